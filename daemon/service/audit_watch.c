@@ -33,6 +33,8 @@ struct AuditSummary {
         const AuditSummary *cached; /* whose unnotified cases may be reused until its rests_until; NULL: none */
         MonoTime rests_until;
         Text html_accepted;
+        ProblemRow *problems; /* read with the findings, so that a dismissal clears both at once */
+        int problem_count;
 };
 
 /* ---- the database ----------------------------------------------------------------------------------------------- */
@@ -89,6 +91,8 @@ static void summary_load(void *userdata, Session *session, WallTime now)
                 r = unnotified_load(s, session_store(session), now);
         if (r >= 0)
                 r = store_meta_get(session_store(session), HTML_ACCEPTED_KEY, s->arena, &s->html_accepted);
+        if (r >= 0)
+                r = s->problem_count = store_problems(session_store(session), s->arena, &s->problems);
         s->error = r < 0 ? r : discontinuities_load(s, session);
 }
 
@@ -162,7 +166,7 @@ static WallTime audited_until(const SourceFindings *s)
 }
 
 /* A removed source keeps its missing responses. */
-static void source_problems(const AuditWatch *w, const SourceFindings *s, Problems *list)
+void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list)
 {
         static const char FAULT[] = "see closedloopctl audit";
         if (s->open.count > 0)
@@ -170,21 +174,35 @@ static void source_problems(const AuditWatch *w, const SourceFindings *s, Proble
                                        audit_missing_text(&s->open, list->arena), WALL_NONE);
         problems_add_of_source(list, NOTICE_CASES_UNNOTIFIED, "a silence, or the configuration", s->row.source,
                                unnotified_text(&s->unnotified, list->arena), WALL_NONE);
-        if (audit_source_is_removed(&s->row, *w->config))
+        if (audit_source_is_removed(&s->row, config))
                 problems_add_of_source(list, NOTICE_SOURCE_REMOVED, "the configuration", s->row.source,
                                        arena_textf(list->arena, "topic \"" TEXT_F "\"", TEXT_ARG(s->row.topic)),
                                        WALL_NONE);
-        if (!is_configured(w, s))
+        if (!config_source(config, s->row.source))
                 return;
         problems_add_of_source(list, NOTICE_FUNNEL_IMPLAUSIBLE, FAULT, s->row.source, s->row.warning, WALL_NONE);
-        if (wall_since(clock_wall(), audited_until(s)).us > OVERDUE_AFTER.us)
+        if (wall_since(now, audited_until(s)).us > OVERDUE_AFTER.us)
                 problems_add_of_source(list, NOTICE_AUDIT_INCOMPLETE, FAULT, s->row.source, s->row.error, WALL_NONE);
 }
 
 void audit_watch_problems(const AuditWatch *w, Problems *list)
 {
         for (size_t i = 0; w->summary && i < w->summary->source_count; i++)
-                source_problems(w, &w->summary->sources[i], list);
+                source_findings_problems(&w->summary->sources[i], *w->config, clock_wall(), list);
+}
+
+Problems audit_watch_stored_problems(const AuditWatch *w, Arena *arena)
+{
+        return problems_new(w->summary ? w->summary->problems : NULL,
+                            w->summary ? (size_t)w->summary->problem_count : 0, arena);
+}
+
+WallTime audit_watch_dismissed_at(const AuditWatch *w, Text source)
+{
+        for (size_t i = 0; w->summary && i < w->summary->source_count; i++)
+                if (text_equal(w->summary->sources[i].row.source, source))
+                        return w->summary->sources[i].row.dismissed_at;
+        return WALL_NONE;
 }
 
 bool audit_watch_accepts_html(const AuditWatch *w, Text channel, Arena *scratch)

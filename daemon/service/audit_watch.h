@@ -45,7 +45,10 @@ void audit_watch_configure(AuditWatch *w); /* another configuration has taken ef
 void audit_watch_poll(AuditWatch *w);      /* reads the findings again */
 void audit_watch_tick(AuditWatch *w);      /* each second */
 
+void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list);
 void audit_watch_problems(const AuditWatch *w, Problems *list);
+Problems audit_watch_stored_problems(const AuditWatch *w, Arena *arena); /* a new list; valid until the next poll */
+WallTime audit_watch_dismissed_at(const AuditWatch *w, Text source);
 bool audit_watch_accepts_html(const AuditWatch *w, Text channel, Arena *scratch);
 void audit_watch_status(const AuditWatch *w, JsonWriter *json); /* a member of an open object */
 void audit_watch_metrics(const AuditWatch *w, Metrics *metrics);

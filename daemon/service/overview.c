@@ -58,7 +58,6 @@ static void overview_run(void *userdata, Session *session, WallTime now)
                 o->restore = s->overview.restore;
         if (funnel_load(session_store(session), now, o->arena, &o->funnel) < 0)
                 o->funnel = s->overview.funnel;
-        o->problem_count = store_problems(session_store(session), o->arena, &o->problems);
         o->drill = drill_find(session, o->arena);
         if (session_config(session)->reports.is_watched)
                 o->recent = recent_find(session, &s->overview.recent, &o->counts, now, o->arena);
@@ -75,7 +74,6 @@ static void overview_done(void *userdata)
         s->overview_is_asked = false;
         feed_events_write(s->feed, s->overview.counts.events_out);
         feed_letters_budget(s->feed, s->overview.counts.dead_letter_bytes, 0);
-        feed_poison_remind(s->feed, s->overview.counts.poison, s->overview.counts.poison_since);
 }
 
 void service_overview_ask(Service *s)

@@ -66,8 +66,6 @@ typedef struct Overview {
         Consistency consistency;
         FunnelCounts funnel;
         Company company;
-        ProblemRow *problems; /* that the operators know of */
-        int problem_count;
 } Overview;
 
 /* Whom the stories are played for: none waits for another. */

@@ -5,24 +5,18 @@ enum {
         SHARED_PROBLEMS_MAX = 32, /* the instance's row is written every few seconds */
 };
 
-#define PROBLEM_TYPE(notice, name, notification, scope) \
-        { NOTICE_##notice, name, PROBLEM_##notification, PROBLEM_OF_##scope },
-const ProblemType PROBLEM_TYPES[] = { PROBLEMS(PROBLEM_TYPE){ 0 } };
-
-const ProblemType *problem_type_named(Text name)
+Problems problems_new(const ProblemRow *stored, size_t stored_count, Arena *arena)
 {
-        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++)
-                if (text_is(name, type->name))
-                        return type;
-        return NULL;
+        return (Problems){ .arena = arena,
+                           .stored = stored,
+                           .stored_count = stored_count,
+                           .has_recovered = arena_array(arena, bool, stored_count) };
 }
 
 HealthProblem *problems_add(Problems *list, NoticeId notice, const char *fault, Text detail, WallTime since)
 {
-        const ProblemType *type = PROBLEM_TYPES;
-        while (type->name && type->notice != notice)
-                type++;
-        must(type->name != NULL);
+        const ProblemType *type = problem_type(notice);
+        list->doubtful_parts |= 1U << type->part;
         list->items = arena_grow(list->arena, list->items, list->count, &list->capacity, sizeof(HealthProblem));
         list->items[list->count] = (HealthProblem){ .type = type, .fault = fault, .detail = detail, .since = since };
         return &list->items[list->count++];
@@ -38,7 +32,68 @@ void problems_add_of_source(Problems *list, NoticeId notice, const char *fault, 
         p->subject = source;
 }
 
-static size_t problems_count(const Problems *list, const ProblemType *type)
+const ProblemRow *problems_find_stored(const Problems *list, NoticeId notice, Text subject)
+{
+        const char *name = problem_type(notice)->name;
+        for (size_t i = 0; i < list->stored_count; i++)
+                if (text_is(list->stored[i].name, name) && text_compare(list->stored[i].subject, subject) == 0)
+                        return &list->stored[i];
+        return NULL;
+}
+
+void problems_add_recovery(Problems *list, NoticeId notice, Text subject)
+{
+        const ProblemRow *row = problems_find_stored(list, notice, subject);
+        if (row)
+                list->has_recovered[row - list->stored] = true;
+}
+
+/* Only the code that records a row with an item can end it. */
+static bool awaits_recovery(const Problems *list, size_t i)
+{
+        const ProblemType *type = problem_type_named(list->stored[i].name);
+        return type && (type->end == END_RECOVERED || list->stored[i].item.len > 0) && !list->has_recovered[i];
+}
+
+bool problems_doubt(const Problems *list, ProblemPart part)
+{
+        return part != PART_OTHER && (list->doubtful_parts >> part & 1);
+}
+
+bool problems_hold(const Problems *list, size_t stored_index)
+{
+        const ProblemType *type = problem_type_named(list->stored[stored_index].name);
+        return awaits_recovery(list, stored_index) || (type && problems_doubt(list, type->part));
+}
+
+static bool is_listed(const HealthProblem *p, const ProblemType *type, const ProblemRow *row)
+{
+        const bool is_alike = p->type == type || (p->type->part == PART_CHANNEL && row->item.len == 0);
+        return is_alike && (text_compare(p->subject, row->subject) == 0 ||
+                            (p->waiting && text_equal(p->waiting->host, row->subject)));
+}
+
+void problems_add_stored(Problems *list)
+{
+        const size_t found = list->count;
+        const unsigned doubtful_parts = list->doubtful_parts;
+        for (size_t i = 0; i < list->stored_count; i++) {
+                const ProblemRow *row = &list->stored[i];
+                const ProblemType *type = problem_type_named(row->name);
+                bool is_new = awaits_recovery(list, i);
+                for (size_t j = 0; j < found && is_new; j++)
+                        is_new = !is_listed(&list->items[j], type, row);
+                if (!is_new)
+                        continue;
+                HealthProblem *p = problems_add(list, type->notice, "see the detail", row->detail, row->since);
+                p->kind = row->kind.len > 0 ? row->kind.data : NULL;
+                p->subject = row->subject;
+                p->is_for_status = true;
+        }
+        list->doubtful_parts = doubtful_parts;
+}
+
+static size_t type_count(const Problems *list, const ProblemType *type)
 {
         size_t count = 0;
         for (size_t i = 0; i < list->count; i++)
@@ -48,13 +103,15 @@ static size_t problems_count(const Problems *list, const ProblemType *type)
 
 bool problems_have(const Problems *list, const ProblemType *type)
 {
-        return problems_count(list, type) > 0;
+        return type_count(list, type) > 0;
 }
 
-Text problem_title(const ProblemType *type, const char *kind, Text subject, Arena *arena)
+size_t problems_count(const Problems *list, ProblemKind kind)
 {
-        const char *what = notice_row(type->notice)->subject;
-        return kind ? arena_textf(arena, "%s, %s \"" TEXT_F "\"", what, kind, TEXT_ARG(subject)) : text_from(what);
+        size_t count = 0;
+        for (size_t i = 0; i < list->count; i++)
+                count += list->items[i].type->kind == kind;
+        return count;
 }
 
 static void waiting_write(JsonWriter *w, const Waiting *o, size_t others)
@@ -89,24 +146,39 @@ static void problem_write(JsonWriter *w, const HealthProblem *p)
         json_close(w, '}');
 }
 
+static void kind_write(const Problems *list, ProblemKind kind, const char *key, JsonWriter *w)
+{
+        json_field_open(w, key, '[');
+        for (size_t i = 0, shown = 0; i < list->count && shown < STATUS_PROBLEMS_MAX; i++)
+                if (list->items[i].type->kind == kind) {
+                        problem_write(w, &list->items[i]);
+                        shown++;
+                }
+        json_close(w, ']');
+}
+
 void problems_write_status(const Problems *list, JsonWriter *w)
 {
-        const size_t shown = MIN_OF(list->count, (size_t)STATUS_PROBLEMS_MAX);
-        json_field_bool(w, "well", list->count == 0);
-        json_field_open(w, "troubles", '[');
-        for (size_t i = 0; i < shown; i++)
-                problem_write(w, &list->items[i]);
-        json_close(w, ']');
-        json_field_integer(w, "more_troubles", (int64_t)(list->count - shown));
+        const int64_t count = (int64_t)problems_count(list, KIND_PROBLEM);
+        json_field_bool(w, "well", count == 0);
+        kind_write(list, KIND_PROBLEM, "troubles", w);
+        json_field_integer(w, "more_troubles", MAX_OF(count - STATUS_PROBLEMS_MAX, INT64_C(0)));
+        kind_write(list, KIND_HINT, "hints", w);
 }
 
 void problems_write_shared(const Problems *list, JsonWriter *w)
 {
-        json_members(w, J_WORD("trouble", list->count > 0 ? notice_row(list->items->type->notice)->subject : NULL));
+        const char *worst = NULL;
         json_field_open(w, "problems", '[');
-        for (size_t i = 0; i < MIN_OF(list->count, (size_t)SHARED_PROBLEMS_MAX); i++)
-                json_object(w, J_WORD("problem", list->items[i].type->name), J_TEXT("subject", list->items[i].subject));
+        for (size_t i = 0; i < MIN_OF(list->count, (size_t)SHARED_PROBLEMS_MAX); i++) {
+                const HealthProblem *p = &list->items[i];
+                if (!worst && p->type->kind == KIND_PROBLEM)
+                        worst = notice_row(p->type->notice)->subject;
+                if (!p->is_for_status)
+                        json_object(w, J_WORD("problem", p->type->name), J_TEXT("subject", p->subject));
+        }
         json_close(w, ']');
+        json_members(w, J_WORD("trouble", worst));
 }
 
 void problems_read_shared(Problems *list, Text state)
@@ -124,17 +196,22 @@ void problems_read_shared(Problems *list, Text state)
 void problems_set_metrics(const Problems *list, Metrics *metrics)
 {
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++)
-                metrics_set(metrics, METRIC_PROBLEMS, text_from(type->name), TEXT_NONE,
-                            (double)problems_count(list, type));
+                metrics_set(metrics, type->kind == KIND_HINT ? METRIC_HINTS : METRIC_PROBLEMS, text_from(type->name),
+                            TEXT_NONE, (double)type_count(list, type));
+        /* A release has published this hint as a problem. */
+        metrics_set(metrics, METRIC_PROBLEMS, text_from(problem_type(NOTICE_SHARE_CHANGED)->name), TEXT_NONE, 0);
 }
 
 void problems_write_table(Buffer *b)
 {
-        buffer_put_literal(b, "| Operators are notified | Problems |\n|---|---|\n");
-        for (int is_later = 0; is_later <= 1; is_later++) {
-                const char *separator = is_later ? "| After five minutes | " : "| At once | ";
+        static const char *const WHEN[DELAY_MAX + 1] = { "Within seconds", "After five minutes", "After 15 minutes",
+                                                         "By that instance", "In the weekly summary (hints)" };
+        buffer_put_literal(b, "| Operators are notified | Names |\n|---|---|\n");
+        for (unsigned delay = 0; delay <= DELAY_MAX; delay++) {
+                const char *separator = " | ";
+                buffer_putf(b, "| %s", WHEN[delay]);
                 for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
-                        if ((type->notification == PROBLEM_LATER) != is_later)
+                        if ((type->kind == KIND_HINT ? DELAY_MAX : type->delay) != delay)
                                 continue;
                         buffer_putf(b, "%s`%s`", separator, type->name);
                         separator = ", ";

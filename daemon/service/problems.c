@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "deliver/oauth.h"
 #include "engine/clock_guard.h"
+#include "outbox/channel_problem.h"
 #include "parts.h"
 #include "store/counts.h"
 #include "store/instances.h"
@@ -31,6 +32,19 @@ static bool is_known_host(Problems *list, const Waiting *waiting)
         return false;
 }
 
+static bool is_recorded(const Problems *list, const ChannelView *view, NoticeId notice)
+{
+        for (size_t i = 0; i < list->stored_count; i++) {
+                const ProblemRow *row = &list->stored[i];
+                const ProblemType *type = problem_type_named(row->name);
+                if (type && type->part == PART_CHANNEL && type->end == END_RECOVERED &&
+                    (row->item.len == 0 || type->notice == notice) &&
+                    (text_equal(row->subject, view->name) || text_equal(row->subject, view->host)))
+                        return true;
+        }
+        return false;
+}
+
 static void channel_look(const Service *s, const ChannelView *view, Problems *list)
 {
         const Waiting *waiting = waiting_of(s, view);
@@ -38,28 +52,27 @@ static void channel_look(const Service *s, const ChannelView *view, Problems *li
         const bool is_failing = view->failures > 0 || (view->detail.data && waiting && waiting->has_retries);
         const bool got_page = view->got_page && config_channel(s->config, view->name) &&
                               !audit_watch_accepts_html(&s->audit, view->name, list->arena);
+        if (view->is_used && !is_failing && !got_page)
+                problems_add_recovery(list, NOTICE_WEBHOOK_PAGE, view->name);
         if (is_failing ? is_known_host(list, waiting) : !got_page)
                 return;
-        NoticeId notice = view->fate == FATE_UNTRIED ? NOTICE_DELIVERIES_LATE : NOTICE_DELIVERY_FAILED;
-        const char *fault = "the receiver, or the network";
-        if (!is_failing) {
-                notice = NOTICE_WEBHOOK_PAGE;
-                fault = "the channel's url, or a proxy";
-        } else if (view->fate == FATE_GONE) {
-                notice = NOTICE_CHANNEL_GONE;
-                fault = "the receiver, or an address";
-        } else if (view->fate == FATE_PERMANENT) {
-                notice = NOTICE_DELIVERY_REFUSED;
-                fault = "the channel, or an address";
-        } else if (view->was_blocking) {
-                notice = NOTICE_CHANNEL_BLOCKED;
-                fault = "the channel's login, or its account's quota";
-        }
+        const NoticeId notice = !is_failing                  ? NOTICE_WEBHOOK_PAGE
+                                : view->fate == FATE_UNTRIED ? NOTICE_DELIVERIES_LATE
+                                                             : channel_problem_notice(view->fate, view->was_blocking);
+        const char *fault = notice == NOTICE_WEBHOOK_PAGE       ? "the channel's url, or a proxy"
+                            : notice == NOTICE_CHANNEL_GONE     ? "the receiver, or an address"
+                            : notice == NOTICE_DELIVERY_REFUSED ? "the channel, or an address"
+                            : notice == NOTICE_CHANNEL_BLOCKED  ? "the channel's login, or its account's quota"
+                                                                : "the receiver, or the network";
         HealthProblem *p =
                 problems_add(list, notice, fault, view->detail, is_failing ? view->failing_since : WALL_NONE);
         p->kind = "channel";
         p->subject = view->name;
         p->waiting = is_failing ? waiting : NULL;
+        /* One recipient's temporary failure is recorded when the channel's patience ends. */
+        p->is_for_status =
+                is_failing && notice != NOTICE_DELIVERIES_LATE &&
+                (view->failures == 0 || !config_channel(s->config, view->name) || is_recorded(list, view, notice));
 }
 
 /* The database knows of late and lost notifications also after a restart, or a success for somebody else. */
@@ -98,17 +111,17 @@ static void customers_look(const Overview *o, Problems *list)
 
 static void source_look(const Service *s, size_t index, Problems *list)
 {
-        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,      NOTICE_NOTHING_JUDGED, NOTICE_FIELD_MISSING,
-                                            NOTICE_SCORE_UNREADABLE, NOTICE_SHARE_CHANGED,  NOTICE_MOSTLY_UNREADABLE,
-                                            NOTICE_ID_CONFLICT };
+        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,  NOTICE_NOTHING_JUDGED,   NOTICE_FIELD_MISSING,
+                                            NOTICE_FIELD_ABSENT, NOTICE_SCORE_UNREADABLE, NOTICE_SHARE_CHANGED,
+                                            NOTICE_ID_CONFLICT,  NOTICE_MOSTLY_UNREADABLE };
         const Source *source = &s->config->sources[index];
-        WallTime since = WALL_NONE;
-        for (size_t i = 0; i < COUNT_OF(misfits); i++)
+        for (size_t i = 0; i < COUNT_OF(misfits); i++) {
                 problems_add_of_source(list, misfits[i], "sources.d, or the survey", source->name,
                                        feed_misfits(s->feed, index, misfits[i], list->arena), WALL_NONE);
-        const Text refusal = webhooks_trouble(s->webhooks, source, list->arena, &since);
-        problems_add_of_source(list, NOTICE_WEBHOOK_REFUSED, "the sender, the source's webhook, or Kafka", source->name,
-                               refusal, since);
+                if (fit_is_proven(feed_fit(s->feed, index), misfits[i]))
+                        problems_add_recovery(list, misfits[i], source->name);
+        }
+        webhooks_problems(s->webhooks, source, audit_watch_dismissed_at(&s->audit, source->name), list);
 }
 
 static void oauth_look(const Config *config, Problems *list)
@@ -154,6 +167,7 @@ static void kafka_look(const Service *s, Problems *list)
         const FeedFigures feed = feed_figures(s->feed);
         Text words = TEXT_NONE;
         const KafkaHealth health = intake_health(feed_intake(s->feed), &words);
+        list->doubtful_parts |= (unsigned)(health != KAFKA_OK) << PART_KAFKA;
         if (health != KAFKA_OK && KAFKA_HEALTHS[health].notice != NOTICE_MAX)
                 problems_add(list, KAFKA_HEALTHS[health].notice, KAFKA_HEALTHS[health].fault, words, feed.out_since);
         if (feed.unread > 0)
@@ -186,8 +200,9 @@ static void data_look(const Overview *o, Problems *list)
                              shared_ids_text(&o->consistency.shared_ids, list->arena), WALL_NONE);
         if (o->counts.poison > 0)
                 problems_add(list, NOTICE_POISON, "this program",
-                             arena_textf(list->arena, "%lld record%s waits for a decision", (long long)o->counts.poison,
-                                         o->counts.poison > 1 ? "s" : ""),
+                             arena_textf(list->arena,
+                                         "%lld record%s for a decision; closedloopctl dead-letters has the offsets",
+                                         (long long)o->counts.poison, o->counts.poison > 1 ? "s wait" : " waits"),
                              o->counts.poison_since);
 }
 
@@ -200,8 +215,12 @@ static void upkeep_look(const Service *s, Problems *list)
         if (s->overview.drill.fault.data)
                 problems_add(list, NOTICE_DRILL_FAILED, "the stage named in the detail", s->overview.drill.fault,
                              s->overview.drill.began_at);
+        const ProblemRow *no_backup = problems_find_stored(list, NOTICE_BACKUP_FAILED, TEXT(""));
         if (backup.data)
                 problems_add(list, NOTICE_BACKUP_FAILED, "the backup directory, or its timer", backup, WALL_NONE);
+        else if (no_backup && (service_is_shared(s) ||
+                               wall_before(wall_sub(no_backup->since, SPAN_MINUTE), s->maintenance.last_backup.at)))
+                problems_add_recovery(list, NOTICE_BACKUP_FAILED, TEXT(""));
         if (s->own->rescued.data)
                 problems_add(list, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
         else if (s->reload_failed)
@@ -216,7 +235,7 @@ static void instance_look(const InstanceRow *row, Problems *list)
         problems_read_shared(&theirs, row->state);
         for (size_t i = 0; i < theirs.count; i++) {
                 const ProblemType *type = theirs.items[i].type;
-                if (type->scope == PROBLEM_OF_SHARED || problems_have(list, type))
+                if (type->is_shared || type->kind == KIND_HINT || problems_have(list, type))
                         continue;
                 problems_add(list, NOTICE_INSTANCE_UNWELL, arena_text(list->arena, row->name).data,
                              text_from(notice_row(type->notice)->subject), WALL_NONE);
@@ -242,7 +261,7 @@ static void company_look(const Service *s, Problems *list)
 /* The worst first: without the database nothing goes on, without Kafka nothing comes in. */
 Problems service_problems(const Service *s, Arena *arena)
 {
-        Problems list = { .arena = arena };
+        Problems list = audit_watch_stored_problems(&s->audit, arena);
         NoticeId id;
         const Text words = text_from(committer_trouble(s->committer, &id));
         if (words.len > 0)
@@ -266,6 +285,7 @@ Problems service_problems(const Service *s, Arena *arena)
         topics_look(s, &list);
         upkeep_look(s, &list);
         audit_watch_problems(&s->audit, &list);
+        problems_add_stored(&list);
         company_look(s, &list);
         return list;
 }
@@ -292,11 +312,9 @@ void service_problems_notify(Service *s)
         ProblemState state = {
                 .own = service_problems(s, arena),
                 .others = { .arena = arena },
-                .stored = s->overview.problems,
-                .stored_count = (size_t)MAX_OF(s->overview.problem_count, 0),
                 .can_store = !committer_trouble(s->committer, &id)[0] || id == NOTICE_STORE_LOW,
         };
-        if (s->config->operator_count == 0 || (state.can_store && s->problem_news.arena))
+        if (state.can_store && s->problem_news.arena)
                 return;
         if (state.can_store && company->count > 0)
                 s->is_follower = !company_is_self(s, &company->instances[0]);
@@ -305,9 +323,11 @@ void service_problems_notify(Service *s)
                         problems_read_shared(&state.others, company->instances[i].state);
         if (!state.can_store && s->is_follower)
                 return;
+        if (state.can_store)
+                webhooks_take_refusals(s->webhooks, &state.own);
         const ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
         if (news && !state.can_store) {
-                sender_notify_operators(s->sender, s->config, news->text);
+                sender_notify_operators(s->sender, s->config, problem_message(&news->row, false, arena));
         } else if (news) {
                 s->problem_news.list = news;
                 s->problem_news.arena = steal(arena);

@@ -5,9 +5,11 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "cluster/cluster.h"
 #include "commands/digest.h"
 #include "deliver/link.h"
 #include "deliver/sample.h"
+#include "outbox/channel_problem.h"
 #include "outbox/commands.h"
 #include "store/id.h"
 #include "values/contact_address.h"
@@ -141,10 +143,13 @@ static void test_end(void *userdata)
         (void)delivery_free(&t->delivery);
 }
 
-static void enable_run(void *userdata, Session *session, WallTime now UNUSED)
+static void enable_run(void *userdata, Session *session, WallTime now)
 {
         const TestSend *t = userdata;
+        Txn tx = txn_new(session, session_scratch(session), now);
         (void)!outbox_enable_channel(session, t->delivery.channel, t->delivery.recipient);
+        const int r = cluster_begin(&tx);
+        (void)!cluster_end(&tx, r < 0 ? r : channel_problems_end(&tx, t->delivery.about->channel, &t->delivery));
 }
 
 static void test_sent(const Sender *s, TestSend *t);

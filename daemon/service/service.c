@@ -677,7 +677,7 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
         s->audit =
                 (AuditWatch){ .config = &s->config, .feed = s->feed, .committer = s->committer, .viewer = s->viewer };
         audit_watch_start(&s->audit);
-        webhooks_attach(s->webhooks, s->feed, s->committer);
+        webhooks_attach(s->webhooks, s->feed);
         s->subscriber = subscriber_new(s->event, s->committer);
         int r = sender_new(s->event, s->channels, s->committer, s->viewer, s->metrics, &s->sender);
         if (r < 0)
@@ -799,18 +799,6 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
         return 0;
 }
 
-static void part_kept_tell(Service *s)
-{
-        Text words = s->own->rescued;
-        s->reload_failed = true; /* what is in the files is not what is in force */
-        notice_log(NOTICE_PART_KEPT, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(words));
-        if (!s->own->is_rescue_news)
-                return;
-        committer_tell(s->committer,
-                       "configuration partly rejected at startup; keeping the previous values for that part:\n" TEXT_F,
-                       TEXT_ARG(words));
-}
-
 int service_run(Service *s, uint64_t loaded_version)
 {
         s->volume_version = loaded_version;
@@ -820,8 +808,10 @@ int service_run(Service *s, uint64_t loaded_version)
         notice_log_plain(NOTICE_READY, ABOUT_NOTHING);
         if (memory_limit() < MEMORY_ENOUGH)
                 notice_log(NOTICE_MEMORY_LITTLE, ABOUT_NOTHING, "%lld MiB", (long long)(memory_limit() >> 20));
-        if (s->own->rescued.data)
-                part_kept_tell(s);
+        if (s->own->rescued.data) {
+                s->reload_failed = true; /* what is in the files is not what is in force */
+                notice_log(NOTICE_PART_KEPT, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(s->own->rescued));
+        }
         if (stories_exist(s->config_path))
                 audition_start(&s->auditions[AUDITION_START], s->event, s->config_path, start_stories_done, s);
         else

@@ -18,7 +18,7 @@ static KafkaHealth kafka_health(const Service *s)
 
 static bool is_healthy(const Service *s, const Problems *problems)
 {
-        return problems->count == 0 && kafka_health(s) != KAFKA_CONNECTING;
+        return problems_count(problems, KIND_PROBLEM) == 0 && kafka_health(s) != KAFKA_CONNECTING;
 }
 
 /* ---- figures ---------------------------------------------------------------------------------------------------- */

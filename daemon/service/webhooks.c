@@ -26,9 +26,9 @@ typedef struct SourceCounts {
         bool is_failing;        /* more than a stray request was refused since then */
         int refused_lately;     /* within a day from lately_since */
         WallTime lately_since;
-        WallTime notified_at;
+        WallTime reported_at;
+        bool is_unreported;
         char reason[256]; /* of the last refusal */
-        char news[256];   /* a reason of which operators are yet to be notified */
 } SourceCounts;
 
 typedef struct Pending {
@@ -42,8 +42,7 @@ struct Webhooks {
         Arena *arena;
         Config *const *config;
         Producer *producer;
-        Feed *feed; /* both NULL until the database is open */
-        Committer *committer;
+        Feed *feed; /* NULL until the database is open */
         Metrics *metrics;
         SourceCounts *counts;
         Pending pending[PENDING_MAX];
@@ -81,15 +80,7 @@ static bool is_within_a_day(WallTime then, WallTime now)
         return wall_is_set(then) && wall_since(now, then).us < SPAN_DAY.us;
 }
 
-static void operators_notify(const Webhooks *w, SourceCounts *c)
-{
-        if (!c->news[0] || !w->committer || w->is_stopping)
-                return;
-        committer_tell(w->committer, "a survey webhook for source \"%s\" was refused: %s", c->name.data, c->news);
-        c->news[0] = '\0';
-}
-
-/* The address is public. So one stray request is only counted, and operators are notified at most once a day. */
+/* The address is public. So one stray request is only counted. */
 static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text reason, bool may_be_stray)
 {
         const WallTime now = clock_wall();
@@ -108,11 +99,7 @@ static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text re
                 c->refused_lately = 0;
         }
         c->refused_lately++;
-        if ((!c->is_failing && c->refused_lately <= STRAYS_MAX) || is_within_a_day(c->notified_at, now))
-                return;
-        c->notified_at = now;
-        memcpy(c->news, c->reason, sizeof(c->news));
-        operators_notify(w, c);
+        c->is_unreported |= c->is_failing && !is_within_a_day(c->reported_at, now);
 }
 
 /* ---- answering -------------------------------------------------------------------------------------------------- */
@@ -337,10 +324,9 @@ Webhooks *webhooks_free(Webhooks *w)
         return NULL;
 }
 
-void webhooks_attach(Webhooks *w, Feed *feed, Committer *committer)
+void webhooks_attach(Webhooks *w, Feed *feed)
 {
         w->feed = feed;
-        w->committer = committer;
 }
 
 void webhooks_tick(Webhooks *w)
@@ -349,7 +335,7 @@ void webhooks_tick(Webhooks *w)
         const MonoTime now = clock_mono();
         for (size_t i = 0; i < config->source_count; i++)
                 if (config->sources[i].webhook)
-                        operators_notify(w, counts_of(w, &config->sources[i]));
+                        (void)counts_of(w, &config->sources[i]);
         producer_tick(w->producer);
         w->idle_ticks = MIN_OF(w->idle_ticks + 1, 2);
         for (Pending *p = w->pending; p < w->pending + PENDING_MAX; p++) {
@@ -372,13 +358,34 @@ bool webhooks_is_idle(const Webhooks *w)
         return w->produced == 0 || w->idle_ticks > 1;
 }
 
-Text webhooks_trouble(const Webhooks *w, const Source *source, Arena *arena, WallTime *ret_since)
+void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list)
 {
+        static const char FAULT[] = "the sender, the source's webhook, or Kafka";
         const SourceCounts *c = source->webhook ? counts_find(w, source->name) : NULL;
-        if (!c || !c->is_failing || !is_within_a_day(c->refused_at, clock_wall()))
-                return TEXT_NONE;
-        *ret_since = c->failing_since;
-        return arena_text(arena, text_from(c->reason));
+        if (!source->webhook || (c && c->accepted > 0 && !c->is_failing))
+                problems_add_recovery(list, NOTICE_WEBHOOK_REFUSED, source->name);
+        if (!c || !wall_before(dismissed_at, c->refused_at))
+                return;
+        const Text reason = arena_text(list->arena, text_from(c->reason));
+        if (c->is_failing) {
+                problems_add_of_source(list, NOTICE_WEBHOOK_REFUSED, FAULT, source->name, reason, c->failing_since);
+                list->items[list->count - 1].is_for_status =
+                        wall_since(clock_wall(), c->failing_since).us < SPAN_HOUR.us;
+        } else if (c->refused_lately > STRAYS_MAX && is_within_a_day(c->lately_since, clock_wall())) {
+                problems_add_of_source(list, NOTICE_WEBHOOK_STRAYS, FAULT, source->name, reason, c->lately_since);
+        }
+}
+
+void webhooks_take_refusals(Webhooks *w, Problems *list)
+{
+        for (SourceCounts *c = w->counts; c; c = c->next) {
+                if (!c->is_unreported)
+                        continue;
+                problems_add_of_source(list, NOTICE_WEBHOOK_REFUSED, "", c->name,
+                                       arena_text(list->arena, text_from(c->reason)), c->refused_at);
+                c->reported_at = c->refused_at;
+                c->is_unreported = false;
+        }
 }
 
 void webhooks_status(Webhooks *w, JsonWriter *json)

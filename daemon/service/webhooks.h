@@ -5,7 +5,7 @@
 #pragma once
 
 #include "intake/feed.h"
-#include "runtime/committer.h"
+#include "service/problem.h"
 #include "web/metrics.h"
 #include "web/web.h"
 
@@ -14,7 +14,7 @@ typedef struct Webhooks Webhooks;
 /* Needs no database. kafka and config must outlive it. */
 Webhooks *webhooks_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, Metrics *metrics);
 Webhooks *webhooks_free(Webhooks *w); /* waiting requests are the web's to free */
-void webhooks_attach(Webhooks *w, Feed *feed, Committer *committer); /* once the database is open */
+void webhooks_attach(Webhooks *w, Feed *feed); /* once the database is open */
 
 /* Of intake.listen; the first can be mounted beside the pages. Their userdata is the Webhooks. */
 extern const WebRoute WEBHOOK_ROUTES[];
@@ -26,6 +26,8 @@ void webhooks_tick(Webhooks *w);
 void webhooks_stop(Webhooks *w);          /* new requests get 503, and waiting ones soon */
 bool webhooks_is_idle(const Webhooks *w); /* none waits, and the last answer has had a tick to go out */
 
-/* Absent unless the source's webhooks are being refused, the last within a day. */
-Text webhooks_trouble(const Webhooks *w, const Source *source, Arena *arena, WallTime *ret_since);
+void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list);
+/* For the operators: a source's first refusal in a day, even if the next webhook was accepted. Further ones reach them
+ * through webhooks_problems() once they have lasted an hour. */
+void webhooks_take_refusals(Webhooks *w, Problems *list);
 void webhooks_status(Webhooks *w, JsonWriter *json); /* a member of an open object */

@@ -1,59 +1,49 @@
-/* problem.h - a list of current problems, and what `status`, the metrics and the other instances are told of it.
+/* problem.h - a list of current problems and hints, and what `status`, the metrics and the other instances are told of it.
  * Owns:    nothing; a list grows in its arena. */
 #pragma once
 
-#include "base/notice.h"
-#include "base/problem_tbl.h"
+#include "outbox/problem_log.h"
 #include "query/query.h"
 #include "web/metrics.h"
-
-typedef enum ProblemNotification {
-        PROBLEM_LATER,     /* once it has lasted five minutes, and when it ends */
-        PROBLEM_AT_ONCE,   /* within seconds, because it does not pass by itself; and when it ends */
-        PROBLEM_OWN_START, /* the code that finds it notifies the operators, but not of its end */
-        PROBLEM_OWN,       /* also of its end */
-} ProblemNotification;
-
-typedef enum ProblemScope {
-        PROBLEM_OF_INSTANCE,
-        PROBLEM_OF_SHARED, /* every instance finds it in the database */
-} ProblemScope;
-
-typedef struct ProblemType {
-        NoticeId notice;
-        const char *name;
-        ProblemNotification notification;
-        ProblemScope scope;
-} ProblemType;
-
-extern const ProblemType PROBLEM_TYPES[]; /* the last one has no name */
-
-const ProblemType *problem_type_named(Text name); /* NULL: it is of another version */
 
 typedef struct HealthProblem {
         const ProblemType *type;
         const char *fault; /* where to look first */
-        const char *kind;  /* of the subject: "channel" or "source"; NULL: it has none */
+        const char *kind;  /* of the subject, as in ProblemRow; NULL: it has none */
         Text subject;
         Text detail;
         WallTime since;         /* unset: not known */
         const Waiting *waiting; /* of a channel; NULL: nothing waits */
         size_t others;          /* channels of the same host that fail too */
+        bool is_for_status;     /* only: other code records it for the operators */
 } HealthProblem;
 
 typedef struct Problems {
         Arena *arena;
         HealthProblem *items;
         size_t count, capacity;
+        const ProblemRow *stored; /* the open ones; may be some seconds old */
+        size_t stored_count;
+        bool *has_recovered;    /* of each of them */
+        unsigned doubtful_parts; /* a bit for each ProblemPart that is not known to work */
 } Problems;
 
-/* The notice must have a row in problem_tbl.h; tests/lint/notices checks that. The result is valid until the next call. */
+Problems problems_new(const ProblemRow *stored, size_t stored_count, Arena *arena);
+/* The result is valid until the next call. */
 HealthProblem *problems_add(Problems *list, NoticeId notice, const char *fault, Text detail, WallTime since);
 /* Nothing is added if the detail is empty. */
 void problems_add_of_source(Problems *list, NoticeId notice, const char *fault, Text source, Text detail,
                             WallTime since);
+/* The evidence that ends a stored problem of END_RECOVERED. */
+void problems_add_recovery(Problems *list, NoticeId notice, Text subject);
+/* Call it last: adds the stored problems that still wait for such evidence. */
+void problems_add_stored(Problems *list);
+
+const ProblemRow *problems_find_stored(const Problems *list, NoticeId notice, Text subject); /* NULL: there is none */
+bool problems_hold(const Problems *list, size_t stored_index); /* its absence from the list would prove nothing */
+bool problems_doubt(const Problems *list, ProblemPart part);
 bool problems_have(const Problems *list, const ProblemType *type);
-Text problem_title(const ProblemType *type, const char *kind, Text subject, Arena *arena);
+size_t problems_count(const Problems *list, ProblemKind kind);
 
 /* These two write members of an open object. */
 void problems_write_status(const Problems *list, JsonWriter *w);

@@ -1,11 +1,9 @@
-/* problem_watch.h - notifies the operators once of a problem that lasts, and once of its end. The database records which
- * problems they know of, so neither a restart nor another instance repeats a notification.
+/* problem_watch.h - passes the problems that the daemon measures to outbox/problem_log.h, once they have lasted or ended.
  * Owns:    since when each problem has been seen.
  * Called:  from the loop thread, except problem_news_store(). */
 #pragma once
 
 #include "service/problem.h"
-#include "store/problems.h"
 
 typedef struct WatchedProblem WatchedProblem;
 
@@ -14,9 +12,7 @@ typedef struct ProblemWatch {
 } ProblemWatch;
 
 typedef struct ProblemState {
-        Problems own, others;     /* the latter: of the other instances */
-        const ProblemRow *stored; /* may be some seconds old */
-        size_t stored_count;
+        Problems own, others; /* the latter: of the other instances */
         bool can_store; /* otherwise only the database's own problem is news, to be sent without the outbox */
 } ProblemState;
 
@@ -24,8 +20,6 @@ typedef struct ProblemNews {
         struct ProblemNews *next;
         const ProblemType *type;
         ProblemRow row;
-        WallTime since;
-        Text text;
         bool is_over;
         bool is_unrecorded; /* its start was sent without the database */
 } ProblemNews;

@@ -1,4 +1,4 @@
-/* Every row of problem_tbl.h shows in status, changes a metric, is in the manual and reaches the operators once. */
+/* Every row of problem_tbl.h shows in status, changes a metric, is in the manual and reaches the operators as it says. */
 #include "deliver/about.h"
 #include "files/file.h"
 #include "outbox/outbox.h"
@@ -14,7 +14,9 @@ static const WallTime START = { INT64_C(1794913200000000) };
 
 typedef struct Instance {
         ProblemWatch watch;
-        const ProblemType *problem; /* NULL: it is healthy */
+        const ProblemType *problem; /* NULL: it has none */
+        const char *subject;        /* NULL: "survey" */
+        const ProblemType *recovered;
 } Instance;
 
 static Stage stage;
@@ -35,6 +37,7 @@ static int stage_begin(void **state UNUSED)
         stage = (Stage){ .arena = arena_new(1 << 16), .now = START, .outbox_room = 16, .hooks.answer = on_answer };
         assert_int_equal(config_load("tests/scenario/config/example/closedloopd.conf", START, report, &stage.config),
                          0);
+        memset(instances, 0, sizeof(instances));
         return stage_start(&stage, NULL);
 }
 
@@ -52,17 +55,24 @@ static int stage_finish(void **state UNUSED)
         return 0;
 }
 
-static Problems problems_of(const ProblemType *type, Arena *arena)
+static Problems problems_of(const Instance *one, Arena *arena)
 {
-        Problems list = { .arena = arena };
-        if (type)
-                problems_add_of_source(&list, type->notice, "somebody", TEXT("survey"), TEXT("the detail"), WALL_NONE);
+        ProblemRow *rows = NULL;
+        const int count = store_problems(session_store(stage.session), arena, &rows);
+        assert_true(count >= 0);
+        Problems list = problems_new(rows, (size_t)count, arena);
+        const Text subject = text_from(one->subject ? one->subject : "survey");
+        if (one->problem)
+                problems_add_of_source(&list, one->problem->notice, "somebody", subject, TEXT("the detail"), WALL_NONE);
+        if (one->recovered)
+                problems_add_recovery(&list, one->recovered->notice, subject);
+        problems_add_stored(&list);
         return list;
 }
 
-static Text shared_state(const ProblemType *type, Arena *arena)
+static Text shared_state(const Instance *one, Arena *arena)
 {
-        const Problems list = problems_of(type, arena);
+        const Problems list = problems_of(one, arena);
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
@@ -80,15 +90,14 @@ static int seconds_pass(int seconds)
         sent = 0;
         for (; seconds > 0; seconds -= STEP) {
                 CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-                ProblemRow *rows = NULL;
-                const int count = store_problems(session_store(stage.session), arena, &rows);
-                assert_true(count >= 0);
+                ProblemState states[COUNT_OF(instances)];
                 for (size_t i = 0; i < COUNT_OF(instances); i++) {
-                        ProblemState state = {
-                                problems_of(instances[i].problem, arena), { .arena = arena }, rows, (size_t)count, true
-                        };
-                        problems_read_shared(&state.others, shared_state(instances[1 - i].problem, arena));
-                        const ProblemNews *news = problem_watch_update(&instances[i].watch, &state, stage.now, arena);
+                        states[i] = (ProblemState){ problems_of(&instances[i], arena), { .arena = arena }, true };
+                        problems_read_shared(&states[i].others, shared_state(&instances[1 - i], arena));
+                }
+                for (size_t i = 0; i < COUNT_OF(instances); i++) {
+                        const ProblemNews *news =
+                                problem_watch_update(&instances[i].watch, &states[i], stage.now, arena);
                         assert_true(!news || problem_news_store(news, stage.session, stage.now) >= 0);
                 }
                 assert_int_equal(stage_turn(&stage), 0);
@@ -97,9 +106,9 @@ static int seconds_pass(int seconds)
         return sent;
 }
 
-static void hours_pass(void)
+static void days_pass(int days)
 {
-        assert_int_equal(stage_advance(&stage, wall_add(stage.now, span_times(SPAN_HOUR, 2)), true), 0);
+        assert_int_equal(stage_advance(&stage, wall_add(stage.now, span_times(SPAN_DAY, days)), true), 0);
 }
 
 static void expect_in(Text text, const char *part)
@@ -115,48 +124,99 @@ static void every_problem_is_in_status_the_metrics_and_the_manual(void **state U
         assert_int_equal(file_read(arena, "docs/monitoring.md", 1 << 20, &manual), 0);
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
                 CLEANUP(metrics_freep) Metrics *metrics = metrics_new();
-                const Problems list = problems_of(type, arena);
+                const Problems list = problems_of(&(Instance){ .problem = type }, arena);
                 Buffer status = buffer_in(arena), page = buffer_in(arena);
                 JsonWriter w = json_writer(&status);
                 assert_ptr_equal(problem_type_named(text_from(type->name)), type);
                 problems_write_status(&list, &w);
-                expect_in(buffer_text(&status), "\"well\":false");
+                expect_in(buffer_text(&status),
+                          type->kind == KIND_HINT ? "\"well\":true,\"troubles\":[]" : "\"well\":false");
                 expect_in(buffer_text(&status), notice_row(type->notice)->subject);
                 problems_set_metrics(&list, metrics);
                 metrics_write(metrics, &page);
                 expect_in(buffer_text(&page),
-                          arena_textf(arena, "closedloop_problems{problem=\"%s\"} 1", type->name).data);
+                          arena_textf(arena, "closedloop_%s=\"%s\"} 1",
+                                      type->kind == KIND_HINT ? "hints{hint" : "problems{problem", type->name)
+                                  .data);
                 expect_in(manual, arena_textf(arena, "`%s`", type->name).data);
         }
 }
 
-/* Also one whose own notification is missing. */
+/* One after the other within minutes: no message suppresses the next. */
 static void every_problem_reaches_the_operators_once_from_two_instances(void **state UNUSED)
 {
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
-                hours_pass();
+                if (type->kind == KIND_HINT || type->delay == DELAY_NEVER)
+                        continue;
+                const int delay = type->delay == DELAY_LONG ? 900 : type->delay == DELAY_SHORT ? 300 : 0;
                 instances[0].problem = instances[1].problem = type;
-                assert_int_equal(seconds_pass(295), type->notification == PROBLEM_AT_ONCE);
-                assert_int_equal(seconds_pass(30), type->notification != PROBLEM_AT_ONCE);
-                expect_in(last_body, "source \"survey\": the detail");
+                instances[0].subject = instances[1].subject = type->name;
+                assert_int_equal(seconds_pass(delay), 0);
+                assert_int_equal(seconds_pass(20), 1);
+                expect_in(last_body, "\": the detail");
                 expect_in(last_body, notice_row(type->notice)->cure);
                 instances[0].problem = NULL;
+                instances[0].recovered = type;
                 assert_int_equal(seconds_pass(60), 0);
                 instances[1].problem = NULL;
-                assert_int_equal(seconds_pass(60), type->notification != PROBLEM_OWN);
+                assert_int_equal(seconds_pass(60), 1);
+                expect_in(last_body, "resolved: ");
         }
 }
 
-static void an_own_notification_is_not_repeated(void **state UNUSED)
+static void each_subject_is_a_problem_of_its_own(void **state UNUSED)
 {
-        Txn tx = txn_new(stage.session, stage.arena, stage.now);
-        assert_int_equal(store_begin(tx.store), 0);
-        assert_true(store_end(tx.store, outbox_notify_operators(&tx, TEXT("the backup failed"))) >= 0);
-        instances[0].problem = problem_type_named(TEXT("backup_failed"));
-        assert_int_equal(seconds_pass(600), 1);
-        instances[0].problem = NULL;
+        instances[0].problem = instances[1].problem = problem_type(NOTICE_FIELD_MISSING);
+        instances[1].subject = "other";
+        assert_int_equal(seconds_pass(60), 2);
+}
+
+static void neither_time_nor_a_restart_is_evidence(void **state UNUSED)
+{
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
+                if (type->kind == KIND_HINT || type->end != END_RECOVERED)
+                        continue;
+                instances[0] = (Instance){ instances[0].watch, type };
+                assert_int_equal(seconds_pass(320), 1);
+                instances_restart();
+                instances[0].problem = NULL;
+                days_pass(40);
+                assert_int_equal(seconds_pass(120), 0);
+                const Problems list = problems_of(&instances[0], stage.arena);
+                assert_true(list.count == 1 && list.items->type == type && text_is(list.items->detail, "the detail"));
+                instances[0].recovered = type;
+                assert_int_equal(seconds_pass(60), 1);
+        }
+}
+
+static void a_worse_problem_of_the_same_part_does_not_resolve_one(void **state UNUSED)
+{
+        instances[0].problem = problem_type(NOTICE_KAFKA_TOPIC_REPLACED);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_body, "resolved: a backup of the database failed");
+        instances[0].problem = problem_type(NOTICE_KAFKA_UNREACHABLE);
+        assert_int_equal(seconds_pass(600), 1);
+        expect_in(last_body, "Kafka cannot be reached");
+        instances[0].problem = NULL;
+        assert_int_equal(seconds_pass(60), 2);
+}
+
+static void hints_are_one_summary_a_week_and_are_not_repeated(void **state UNUSED)
+{
+        instances[0].problem = problem_type(NOTICE_SHARE_CHANGED);
+        assert_int_equal(seconds_pass(60), 1);
+        expect_in(last_body, "changed suddenly, source \"survey\": the detail");
+        instances[0].problem = problem_type(NOTICE_FIELD_ABSENT);
+        assert_int_equal(seconds_pass(600), 0);
+        days_pass(7);
+        instances[1].problem = problem_type(NOTICE_SHARE_CHANGED);
+        assert_int_equal(seconds_pass(60), 1);
+        expect_in(last_body, "a mapped field is absent");
+        assert_null(strstr(last_body.data, "changed suddenly"));
+        instances[0].problem = instances[1].problem = NULL;
+        assert_int_equal(seconds_pass(60), 0);
+        days_pass(30);
+        instances[0].problem = problem_type(NOTICE_SHARE_CHANGED);
+        assert_int_equal(seconds_pass(60), 0);
 }
 
 static void short_problems_pauses_and_restarts_are_no_news(void **state UNUSED)
@@ -189,7 +249,10 @@ int main(void)
         const struct CMUnitTest tests[] = {
                 TEST(every_problem_is_in_status_the_metrics_and_the_manual),
                 TEST(every_problem_reaches_the_operators_once_from_two_instances),
-                TEST(an_own_notification_is_not_repeated),
+                TEST(each_subject_is_a_problem_of_its_own),
+                TEST(neither_time_nor_a_restart_is_evidence),
+                TEST(a_worse_problem_of_the_same_part_does_not_resolve_one),
+                TEST(hints_are_one_summary_a_week_and_are_not_repeated),
                 TEST(short_problems_pauses_and_restarts_are_no_news),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

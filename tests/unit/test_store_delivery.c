@@ -368,7 +368,7 @@ static void an_address_is_lost_for_one_recipient_until_it_is_tried_again(void **
 
 static void how_a_channel_does_is_kept_until_it_works(void **state UNUSED)
 {
-        ChannelRow row = { .name = TEXT("https://hooks.example.com"), .failing_since = NOON, .told_at = noon_plus(1) };
+        ChannelRow row = { .name = TEXT("https://hooks.example.com"), .failing_since = NOON };
         ChannelRow *seen;
         begin();
         assert_int_equal(store_channel_save(store, &row), 0);
@@ -379,7 +379,6 @@ static void how_a_channel_does_is_kept_until_it_works(void **state UNUSED)
         assert_same_text(seen->name, row.name);
         assert_same_text(seen->detail, row.detail);
         assert_same_time(seen->failing_since, NOON);
-        assert_same_time(seen->told_at, noon_plus(1));
         assert_same_time(seen->again_at, noon_plus(60));
         assert_int_equal(store_channel_forget(store, row.name), 0);
         assert_int_equal(store_channels(store, arena, &seen), 0);

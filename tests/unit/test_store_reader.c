@@ -293,23 +293,21 @@ static void damage_that_one_connection_meets_ends_all_writing(void **state UNUSE
 }
 
 /* The table of channels is the same for both, and ahead of what is committed. */
-static void a_look_forgets_nothing_that_operators_are_just_told(void **state UNUSED)
+static void a_look_forgets_no_channel_row_that_is_just_being_stored(void **state UNUSED)
 {
         Config config = { .references = 2 };
         Engine *engine;
         Session *session, *looker;
-        Text words, name;
-        WallTime since = WALL_NEVER;
+        Text words;
         reader = store_free(reader);
         assert_int_equal(engine_new(store, arena, &engine, &words), 0);
         session = engine_session(engine);
         store = NULL; /* the turn's */
         assert_int_equal(session_new_reader(session, &looker), 0);
-        assert_int_equal(channels_trouble(session_channels(session), TEXT("slack"), NOON, &name), TROUBLE_OF_CHANNEL);
+        (void)channels_row(session_channels(session), TEXT("slack"), false, arena);
         assert_int_equal(session_begin_read(looker, &config), 0);
         session_end_read(looker);
-        (void)channels_relief(session_channels(session), TEXT("slack"), HEALTH_CHANNEL_WORKS, &since);
-        assert_int_equal(since.us, NOON.us);
+        assert_same_text(channels_relief(session_channels(session), TEXT("slack"), HEALTH_CHANNEL_WORKS), TEXT("slack"));
         (void)session_free(looker);
         (void)engine_free(engine);
 }
@@ -320,7 +318,7 @@ int main(void)
 {
         const struct CMUnitTest tests[] = {
                 BESIDE(it_sees_what_was_committed_when_it_began_and_nothing_later),
-                BESIDE(a_look_forgets_nothing_that_operators_are_just_told),
+                BESIDE(a_look_forgets_no_channel_row_that_is_just_being_stored),
                 BESIDE(a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage),
                 BESIDE(damage_that_one_connection_meets_ends_all_writing),
                 BESIDE(a_walk_sees_one_moment_however_much_is_written_beside_it),

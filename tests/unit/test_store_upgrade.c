@@ -147,8 +147,8 @@ static void what_is_known_of_channels_survives_an_upgrade(void **state UNUSED)
         assert_int_equal(query("SELECT count(*) FROM address_lost WHERE channel = 'hook-ben' AND recipient = 'ben'"),
                          1);
         assert_int_equal(query("SELECT count(*) FROM address_lost"), 1);
-        assert_int_equal(query("SELECT told_at = failing_since AND detail LIKE '%HTTP 401' FROM channel_state "
-                               "WHERE name = 'hook-joe'"),
+        assert_int_equal(query("SELECT notified_at = failing_since AND c.detail LIKE '%HTTP 401' FROM channel_state AS c "
+                               "JOIN problem_log ON subject = c.name WHERE c.name = 'hook-joe'"),
                          1);
 }
 

@@ -398,7 +398,7 @@ static void who_reached_a_customer_is_asked_how_it_ended(void **state)
         FollowUp f;
         planned(s, &f, MESSAGE_HOW_IT_ENDED);
         assert_wording(s, "Maria Silva, Hotel Sol: how did it end? (#12)",
-                       "You contacted them Thu 17:10. If it is settled, please record the outcome. "
+                       "Contacted Thu 17:10. If it is settled, please record the outcome. "
                        "We ask only once.\nclosedloopctl close 12 --by ana --outcome recovered\n(or partly, or lost)");
 }
 

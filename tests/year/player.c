@@ -9,7 +9,12 @@
  *     undo CUSTOMER           the administrator takes back the last action in their newest case
  *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text", "html"}
  *     audit SOURCE            as the daemon would; writes the report on one line, where "fresh" has the outcomes of the
- *                             records since the last audit. Operators are notified also of the cases that nobody hears of
+ *                             records since the last audit. Operators are notified of its problems and hints
+ *     health SOURCE           writes the problems and hints of `status` on one line, and notifies the operators. From the
+ *                             first call on, this source's mapping is also checked live
+ *     expire SOURCE           Kafka deletes the records so far
+ *
+ * A mail server refuses the addresses that begin with "unknown", "full" or "nodomain", each in its own way.
  *
  * Under tests/system/harness/postgres.py, it empties that database and uses it instead of STORE. */
 #include <stdio.h>
@@ -17,11 +22,15 @@
 #include <unistd.h>
 
 #include "../unit/postgres_sample.h"
+#include "../../daemon/service/audit_watch.h"
+#include "audit/consistency.h"
 #include "audit/report.h"
 #include "commands/action_json.h"
 #include "commands/sheet.h"
 #include "ctl/command_line.h"
+#include "deliver/answer.h"
 #include "intake/lookback.h"
+#include "outbox/customer_health.h"
 #include "rehearsal/stage.h"
 #include "render/view.h"
 #include "service/problem_watch.h"
@@ -29,7 +38,9 @@
 #include "store/cases.h"
 #include "store/dead_letters.h"
 
-static Stage stage = { .outbox_room = 256 };
+static void on_answer(void *userdata, Delivery *d);
+
+static Stage stage = { .outbox_room = 256, .hooks.answer = on_answer };
 static const Backend backend = { .config = &stage.config, .stage = &stage };
 
 /* In the place of Kafka. */
@@ -41,10 +52,12 @@ typedef struct Played {
 typedef struct Topic {
         Text name;
         Played *records;
-        size_t count, capacity, stored, audited;
+        size_t count, capacity, stored, audited, expired;
 } Topic;
 static Topic topics[8];
 static ProblemWatch watch;
+static Fit fits[COUNT_OF(topics)];
+static bool checks_live;
 
 /* In place of the C library's, for SQLite: to wait for the disk would take ten times as long as all else. */
 int fdatasync(int fd UNUSED)
@@ -56,6 +69,20 @@ static _Noreturn void give_up(Text why)
 {
         fprintf(stderr, "player: " TEXT_F "\n", TEXT_ARG(why));
         exit(1);
+}
+
+static void on_answer(void *userdata UNUSED, Delivery *d)
+{
+        static const char *const REFUSALS[][2] = { { "unknown", "550 5.1.1 no such user" },
+                                                   { "full", "452 4.2.2 mailbox full" },
+                                                   { "nodomain", "450 4.1.2 domain not found" } };
+        for (size_t i = 0; i < COUNT_OF(REFUSALS); i++) {
+                if (!d->about->reader || !text_starts(d->about->reader->email, text_from(REFUSALS[i][0])))
+                        continue;
+                const Reply reply = { .status = (int)strtol(REFUSALS[i][1], NULL, 10), .was_greeted = true,
+                                      .is_of_recipient = true, .line = text_from(REFUSALS[i][1]) };
+                answer_judge(&reply, d->about->channel, stage.now, d->memory, &d->fate);
+        }
 }
 
 static Topic *topic_of(Text name)
@@ -80,6 +107,8 @@ static int start(const char *store, Text file, Arena *arena)
         CLEANUP(report_freep) Report *report = report_new();
         Buffer b = buffer_in(arena);
         stage.config = config_unref(stage.config);
+        for (size_t i = 0; i < COUNT_OF(fits); i++)
+                fits[i] = (Fit){ .memory = fits[i].memory };
         if (config_load(file.data, stage.now, report, &stage.config) >= 0) {
                 const int r = stage_start(&stage, store);
                 return r < 0 ? r : audit_record_config(stage.session, stage.now);
@@ -93,6 +122,7 @@ static int record(Text name, Text value)
         const Source *source = config_source(stage.config, name);
         must(source != NULL);
         const Place place = topic_append(source->topic, value);
+        judge_watch(stage.judge, checks_live ? fits : NULL, checks_live);
         (void)stage_record(&stage, source, &place, value);
         return stage_advance(&stage, stage.now, true);
 }
@@ -114,7 +144,8 @@ static void records_audit(Audit *a, Topic *t, AuditReport *report, int64_t fresh
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
         AuditBatch batch = { .arena = memory };
         judge_leave_no_trail(judge);
-        for (size_t i = FIRST_INDEX(t->count, j, !wall_before(t->records[j].at, a->since)); i < t->count; i++) {
+        const size_t first = FIRST_INDEX(t->count, j, !wall_before(t->records[j].at, a->since));
+        for (size_t i = MAX_OF(first, t->expired); i < t->count; i++) {
                 const Place place = { .topic = t->name, .offset = (int64_t)i, .record_time = t->records[i].at };
                 audit_add(a, &batch, judge, &place, t->records[i].value, stage.now);
                 if (batch.count < LOOK_BACK_PORTION && i + 1 < t->count)
@@ -131,14 +162,46 @@ static void records_audit(Audit *a, Topic *t, AuditReport *report, int64_t fresh
         t->audited = t->count;
 }
 
-static void problems_notify(const Audit *a)
+/* Those of service/problems.c that need neither Kafka nor the event loop. */
+static Problems problems_find(const Source *source, Arena *arena)
 {
-        ProblemState state = { .own = { .arena = a->arena }, .can_store = true };
-        problems_add_of_source(&state.own, NOTICE_CASES_UNNOTIFIED, "", a->source->name, a->unnotified, WALL_NONE);
+        Store *store = session_store(stage.session);
+        const Fit *fit = &fits[source - stage.config->sources];
+        CustomerFault faults[CUSTOMER_FAULT_MAX];
+        SourceFindings found;
+        ProblemRow *rows = NULL;
+        const int count = store_problems(store, arena, &rows);
+        must(count >= 0 && store_audit_load(store, source->name, arena, &found.row) >= 0 &&
+             store_findings_open(store, source->name, arena, &found.open) >= 0 &&
+             unnotified_find(store, source->name, stage.now, &found.unnotified) >= 0 &&
+             customer_faults_load(store, stage.now, arena, faults) >= 0);
+        Problems list = problems_new(rows, (size_t)count, arena);
+        source_findings_problems(&found, stage.config, stage.now, &list);
+        for (const Misfit *m = fit->misfits; m < fit->misfits + fit->misfit_count; m++)
+                if (m->what != MISFIT_TERRITORY)
+                        problems_add_of_source(&list, misfit_notice(m), "", source->name, text_from(m->words), WALL_NONE);
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++)
+                if (type->end == END_RECOVERED && !type->is_shared && fit_is_proven(fit, type->notice))
+                        problems_add_recovery(&list, type->notice, source->name);
+        for (size_t i = 0; i < CUSTOMER_FAULT_MAX; i++)
+                if (wall_is_set(faults[i].since))
+                        problems_add(&list, i == CUSTOMER_FAULT_SENDER ? NOTICE_SENDER_REFUSED : NOTICE_CUSTOMERS_UNREACHED, "",
+                                     faults[i].detail, faults[i].since);
+        const GivenUp given_up = query_given_up(stage.session, stage.now, (GivenUp){ 0 });
+        if (given_up.count > 0)
+                problems_add(&list, NOTICE_DELIVERIES_GIVEN_UP, "", TEXT_NONE, given_up.since);
+        problems_add_stored(&list);
+        return list;
+}
+
+static Problems problems_notify(const Source *source, Arena *arena)
+{
+        const ProblemState state = { problems_find(source, arena), .can_store = true };
         for (int tick = 0; tick < 3; tick++) {
-                const ProblemNews *news = problem_watch_update(&watch, &state, stage.now, a->arena);
+                const ProblemNews *news = problem_watch_update(&watch, &state, stage.now, arena);
                 must(!news || problem_news_store(news, stage.session, stage.now) >= 0);
         }
+        return state.own;
 }
 
 static int audit(Text name, Arena *arena)
@@ -156,7 +219,7 @@ static int audit(Text name, Arena *arena)
         must(audit_open(&a, stage.session, stage.now) >= 0);
         records_audit(&a, topic, &report, fresh);
         must(audit_finish(&a, TEXT_NONE, stage.session, stage.now) >= 0);
-        problems_notify(&a);
+        (void)problems_notify(a.source, arena);
         audit_report_source(&report, &a, TEXT_NONE);
         json_open(&w, '{');
         audit_report_write(&report, &w);
@@ -167,6 +230,27 @@ static int audit(Text name, Arena *arena)
         json_close(&w, '}');
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
         return fflush(stdout);
+}
+
+static int health(Text name, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        must(stage_turn(&stage) >= 0);
+        const Problems list = problems_notify(config_source(stage.config, name), arena);
+        checks_live = true;
+        json_open(&w, '{');
+        problems_write_status(&list, &w);
+        json_close(&w, '}');
+        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
+        return fflush(stdout);
+}
+
+static int expire(Text name)
+{
+        Topic *t = topic_of(config_source(stage.config, name)->topic);
+        t->expired = t->count;
+        return 0;
 }
 
 static int64_t case_of(Text customer, Arena *arena)
@@ -253,6 +337,8 @@ static int line_play(const char *store, Text line, Arena *arena)
         return r < 0                         ? r
                : text_is(words[1], "record") ? record(words[2], words[3])
                : text_is(words[1], "audit")  ? audit(words[2], arena)
+               : text_is(words[1], "health") ? health(words[2], arena)
+               : text_is(words[1], "expire") ? expire(words[2])
                : text_is(words[1], "customer") ? customer_answer(words[2], words[3], words[4], arena)
                : text_is(words[1], "undo")   ? undo(words[2], arena)
                : text_is(words[1], "act")    ? act(words[2], words[3], arena)

@@ -1,6 +1,7 @@
 /* waiting.c - what waits for channels that do not work, and what becomes of it next. */
 #include "base/clock.h"
 #include "outbox/outbox.h"
+#include "outbox/problem_log.h"
 #include "query/query.h"
 #include "store/customer_log.h"
 #include "store/outbox.h"
@@ -95,6 +96,17 @@ static bool recipient_exists(const Txn *tx, const Delivery *row)
         return txn_recipient(tx, row) != NULL;
 }
 
+/* The last day, or since a dismissal. An open problem keeps the failures that it began with, however old they become. */
+static WallTime given_up_since(const Txn *tx)
+{
+        const ProblemRow key = problem_row(NOTICE_DELIVERIES_GIVEN_UP, NULL, TEXT_NONE, TEXT_NONE);
+        ProblemRow row = { 0 };
+        (void)!store_problem_load(tx->store, &key, tx->arena, &row);
+        if (wall_is_set(row.since) && !wall_is_set(row.ended_at))
+                return wall_sub(row.since, SPAN_SECOND);
+        return wall_later(wall_sub(tx->now, SPAN_DAY), wall_earlier(row.ended_at, tx->now));
+}
+
 GivenUp query_given_up(Session *session, WallTime now, GivenUp last)
 {
         const MonoTime began = clock_mono();
@@ -104,7 +116,7 @@ GivenUp query_given_up(Session *session, WallTime now, GivenUp last)
         Txn tx = txn_new(session, arena, now);
         GivenUp found = { 0 };
         Delivery *rows;
-        int count = store_deliveries_given_up(tx.store, wall_sub(now, SPAN_DAY), LOOKED_AT_MAX, arena, &rows);
+        int count = store_deliveries_given_up(tx.store, given_up_since(&tx), LOOKED_AT_MAX, arena, &rows);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 bool has_ended = rows[i].list > 0 || !recipient_exists(&tx, &rows[i]); /* an entry follows its list */

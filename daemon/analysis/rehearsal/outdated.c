@@ -218,6 +218,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_no, "a customer can say no before the case is closed" },
         { "0.4.0", DROPPED, "customer-*", lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
         { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", is_live_beyond_max_age, "a response does not grow too old while it waits for the daemon" },
+        { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
         { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, waits_behind_new_message, "the limits of quiet also count newer kinds of message" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

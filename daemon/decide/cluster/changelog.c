@@ -250,7 +250,7 @@ void cluster_rolled_back(Cluster *me)
 {
         if (!me)
                 return;
-        me->stale |= STALE_WORK | STALE_MEMBERS | STALE_TOLD | STALE_ADDRESSES | STALE_FORGETTING;
+        me->stale |= STALE_WORK | STALE_MEMBERS | STALE_FAILURES | STALE_ADDRESSES | STALE_FORGETTING;
         me->says |= STALE_WORK;
 }
 

@@ -348,8 +348,6 @@ int engine_start(Engine *engine, Config *config, WallTime now, Arena *arena, Tex
                 return r;
         }
         config_rescue(config, &before, &change, session_store(session), now);
-        config->is_rescue_news =
-                config->rescued.data && in_force_note(in_force_place(session_store(session), config), config->rescued);
         return engine_reload(engine, config, now, arena, reterr_message);
 }
 

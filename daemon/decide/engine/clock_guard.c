@@ -6,7 +6,7 @@
 #include "base/clock.h"
 #include "cases/stranded.h"
 #include "cluster/cluster.h"
-#include "outbox/outbox.h"
+#include "outbox/problem_log.h"
 #include "store/meta.h"
 #include "store/outbox.h"
 #include "store/responses.h"
@@ -120,7 +120,7 @@ static void clock_look(ClockGuard *guard, Batch *batch, ClockReading now)
         if (batch->result.clock_news == DOUBT_BEGAN && !is_old && guard->doubt.why == DOUBT_AHEAD)
                 guard->gap = guard->doubt.by;
         bool is_turn = batch->result.clock_news == DOUBT_BEGAN || batch->result.clock_news == DOUBT_ENDED;
-        if (is_turn && !is_old && !guard->doubt.is_quiet)
+        if (is_turn && !is_old && (!guard->doubt.is_quiet || batch->result.clock_news == DOUBT_ENDED))
                 guard->says = batch->result.clock_news;
         if (guard->doubt.stepped.us != 0 || batch->result.clock_news != DOUBT_SAME) {
                 timers_reset(guard);
@@ -284,19 +284,16 @@ static int clock_tell(Txn *tx, ClockGuard *guard)
 {
         const Doubt *doubt = &guard->doubt;
         const bool is_shared = tx->writer->cluster != NULL;
-        const char *whose = is_shared ? "the database" : "this machine";
-        if (guard->says == DOUBT_ENDED)
-                return outbox_notify_operators(tx, arena_textf(tx->arena,
-                                                               "the clock of %s is trusted again: %s. Reminders and "
-                                                               "escalations that were held go out now",
-                                                               whose, doubt_end_text(doubt->end)));
-        Text words = clock_words(doubt, tx->arena), hold = span_text(tx->arena, tx->config->clock.hold);
-        return outbox_notify_operators(
-                tx, arena_textf(tx->arena,
-                                "the clock of %s is in doubt: " TEXT_F
-                                ". Reminders and escalations are held until it is %s, at most " TEXT_F
-                                "; alerts are not. If the clock is right: closedloopctl clock trust",
-                                whose, TEXT_ARG(words), is_shared ? "put back" : "synchronised", TEXT_ARG(hold)));
+        ProblemRow row = problem_row(is_shared ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT, NULL, TEXT_NONE, TEXT_NONE);
+        if (guard->says != DOUBT_ENDED) {
+                row.detail = arena_join(tx->arena, clock_words(doubt, tx->arena), TEXT(", and clock.hold is "),
+                                        span_text(tx->arena, tx->config->clock.hold));
+                return problem_begin(tx, &row);
+        }
+        const Text why = arena_textf(tx->arena, "it is trusted again: %s. Reminders and escalations that were held go out now",
+                                     doubt_end_text(doubt->end));
+        row.detail = why;
+        return doubt->end == DOUBT_HELD_LONG_ENOUGH ? problem_close(tx, &row, why.data) : problem_end(tx, &row);
 }
 
 /* A step back is a correction if it undoes steps forward, or once the clock is confirmed. Otherwise the clock may be behind,

@@ -15,7 +15,6 @@
  * well, with the number of what was in force when it began to. */
 static const char IN_FORCE[] = "configuration", FILES[] = "configuration files", OFFER[] = "files of ";
 
-static const Span TOLD_AFTER = { 15 * 60 * INT64_C(1000000) };
 
 struct ConfigSync {
         Arena *memory;
@@ -24,7 +23,7 @@ struct ConfigSync {
         bool is_offered;
         int64_t enacts; /* its first turn puts its files in force with this number, if that is still free; 0: not */
         bool is_known;  /* that the session's configuration is in force */
-        WallTime differs_since, agreed_at, looked_at;
+        WallTime agreed_at, looked_at;
 };
 
 typedef struct Entry {
@@ -199,38 +198,16 @@ static int offer_pursue(Txn *tx, ConfigSync *sync)
         return r;
 }
 
-/* Once for these files beside that configuration, however often it is started. */
-static int difference_tell(Txn *tx, ConfigSync *sync)
-{
-        const char *key = arena_textf(tx->arena, "told of %s", offer_key(tx, sync->name)).data;
-        Text both = arena_join(tx->arena, sync->own->edition.mark, tx->config->edition.mark), told;
-        int r = store_meta_get(tx->store, key, tx->arena, &told);
-        if (r < 0 || text_equal(told, both))
-                return r;
-        r = outbox_notify_operators(
-                tx,
-                arena_textf(
-                        tx->arena,
-                        "the configuration on \"" TEXT_F
-                        "\" is not the active one. A change takes effect when every instance has it: "
-                        "put the same files on all machines, then closedloopctl reload on each. Alerts go on meanwhile",
-                        TEXT_ARG(sync->name)));
-        return r < 0 ? r : store_meta_set(tx->store, key, both);
-}
-
 static int difference_look(Txn *tx, ConfigSync *sync)
 {
         if (text_equal(sync->own->edition.mark, tx->config->edition.mark)) {
-                sync->differs_since = sync->agreed_at = WALL_NONE;
+                sync->agreed_at = WALL_NONE;
                 return 0;
         }
         if (sync->looked_at.us / SPAN_SECOND.us == tx->now.us / SPAN_SECOND.us)
                 return 0;
         sync->looked_at = tx->now;
-        if (!wall_is_set(sync->differs_since))
-                sync->differs_since = tx->now;
-        int r = wall_since(tx->now, sync->differs_since).us >= TOLD_AFTER.us ? difference_tell(tx, sync) : 0;
-        return r < 0 || !sync->is_offered ? r : offer_pursue(tx, sync);
+        return sync->is_offered ? offer_pursue(tx, sync) : 0;
 }
 
 int config_sync_check(ConfigSync *sync, Txn *tx)

@@ -12,6 +12,7 @@
 #include "engine/config_sync.h"
 #include "engine/in_force.h"
 #include "jobs/jobs.h"
+#include "outbox/channel_problem.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "stages.h"
@@ -28,7 +29,7 @@ struct Engine {
         WriterModules modules;
         ClockGuard *clock;
         ConfigSync *sync;
-        bool is_low, told_low; /* the disk is full; operators know that it is */
+        bool is_low; /* the disk is full */
 };
 
 #define JOB_ROW(id, type) [id] = &(type),
@@ -36,7 +37,7 @@ static const JobType *const JOB_TYPES[JOB_MAX] = { JOBS(JOB_ROW) };
 
 /* Everything that a transaction may have changed in memory. */
 static const unsigned STALE_UNCOMMITTED =
-        STALE_ROLLBACK | STALE_WORK | STALE_TOLD | STALE_ADDRESSES | STALE_SILENCES | STALE_FORGETTING | STALE_CLOCK;
+        STALE_ROLLBACK | STALE_WORK | STALE_FAILURES | STALE_ADDRESSES | STALE_SILENCES | STALE_FORGETTING | STALE_CLOCK;
 
 static int modules_invalidate(Session *session, unsigned stale)
 {
@@ -135,7 +136,7 @@ static int config_store(Txn *tx, const Config *config, Text *reterr_message)
         }
         for (Text name; r >= 0 && (name = channels_gone(tx->channels, config)).data;)
                 r = store_channel_forget(tx->store, name);
-        return cluster_end(tx, r);
+        return cluster_end(tx, r < 0 ? r : channel_problems_close(tx, config));
 }
 
 int engine_reload(Engine *engine, const Config *config, WallTime now, Arena *arena, Text *reterr_message)
@@ -173,9 +174,7 @@ int engine_start_shared(Engine *engine, Config *own, Arena *arena, Text *reterr_
                 r = config_sync_start(engine->sync, &tx, own, &config, reterr_message);
         if (r < 0)
                 return r;
-        r = engine_reload(engine, config, tx.now, arena, reterr_message);
-        own->is_rescue_news = own->rescued.data && in_force_note(own->sqlite_path, own->rescued);
-        return r;
+        return engine_reload(engine, config, tx.now, arena, reterr_message);
 }
 
 int engine_offer(Engine *engine, const Config *own, Arena *arena, Text *ret_awaited)
@@ -202,8 +201,6 @@ static void change_apply(Session *session, const ClusterEvent *item)
         if (item->kind == CLUSTER_UPDATABLE)
                 growing_mark_add(modules->growing, (uint32_t)item->numbers[0],
                                  (WallTime){ item->numbers[1] * SPAN_DAY.us });
-        else if (item->kind == CLUSTER_UNREACHABLE)
-                (void)outbox_set_unreachable(modules->outbox, item->text, item->numbers[0] != 0);
         else if (item->kind == CLUSTER_DRILL)
                 drill_on_produced(session, item->numbers[0]);
 }
@@ -249,17 +246,6 @@ static int woken_run(Txn *tx)
         return r;
 }
 
-/* Notifies operators when the disk fills up and when it recovers. */
-static int disk_notify(const Engine *engine, Txn *tx)
-{
-        if (engine->is_low == engine->told_low)
-                return 0;
-        return outbox_notify_operators(
-                tx, engine->is_low ? TEXT("the database disk is full: no responses are consumed until there is space. "
-                                          "Actions are still recorded and notifications sent, for a while")
-                                   : TEXT("the database disk has space again: consuming resumes where it stopped"));
-}
-
 /* No longer out once this is committed, and perhaps due: this turn has passed over it, whatever has made it so. */
 static void returned_expect(Txn *tx)
 {
@@ -284,8 +270,6 @@ static int transaction_run(Engine *engine, Txn *tx)
                 r = scheduler_run(scheduler, tx, JOB_PHASE_AFTER_INPUTS);
         if (r >= 0)
                 r = woken_run(tx);
-        if (r >= 0)
-                r = disk_notify(engine, tx);
         if (r >= 0)
                 r = scheduler_run(scheduler, tx, JOB_PHASE_TIMERS);
         if (r >= 0 && !tx->batch->is_urgent)
@@ -351,7 +335,6 @@ static int transaction_try(Engine *engine, Batch *batch)
                 transaction_rollback(&tx, r, start);
                 return r;
         }
-        engine->told_low = engine->is_low;
         clock_guard_committed(engine->clock);
         outbox_committed(&tx);
         return 0;
@@ -373,7 +356,7 @@ static bool batch_writes(const Engine *engine, const Batch *batch)
                 if (batch->inputs[i].kind != INPUT_CALL)
                         return true;
         return !batch->is_urgent &&
-               (batch_has_moved(batch) || engine->is_low != engine->told_low || config_sync_is_stale(engine->sync) ||
+               (batch_has_moved(batch) || config_sync_is_stale(engine->sync) ||
                 clock_guard_writes(engine->clock, batch) || !wall_before(batch->now, engine_wake_at(engine, batch)));
 }
 

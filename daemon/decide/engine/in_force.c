@@ -19,7 +19,6 @@ enum {
         BYTES_MAX = 64 << 20
 };
 
-static const char REFUSED[] = "refused.txt"; /* why the files are not in force */
 
 static Text file_in(Arena *arena, Text store, const char *name)
 {
@@ -120,15 +119,6 @@ int in_force_put(Text store, const char *name, Text content)
         return file_replace(arena, file_in(arena, store, name), content);
 }
 
-bool in_force_note(Text store, Text why)
-{
-        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-        if (text_equal(in_force_get(store, REFUSED, arena), why))
-                return false;
-        (void)!in_force_put(store, REFUSED, why);
-        return true;
-}
-
 int in_force_mark_replaced(Session *session, const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -146,7 +136,6 @@ int in_force_write(Store *store, const Config *config)
         Buffer policies = buffer_in(arena);
         if (path.len == 0) /* in memory */
                 return 0;
-        (void)unlink(file_in(arena, path, REFUSED).data);
         buffer_put_literal(&policies, "# The policies that cases follow, each version as it was kept.\n");
         Policy *kept;
         int count = store_policies(store, arena, &kept), r = MIN_OF(count, 0);

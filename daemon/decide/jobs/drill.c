@@ -13,6 +13,7 @@
 #include "jobs/commands.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
+#include "outbox/problem_log.h"
 #include "rules/timestamp.h"
 #include "store/cases.h"
 #include "store/dead_letters.h"
@@ -50,11 +51,13 @@ static Text drill_key(const Txn *tx, const DrillRow *d, Arena *arena)
 static int drill_fail(Txn *tx, DrillRow *d, Text fault)
 {
         d->fault = tx->batch->result.figures.drill_fault = arena_text(tx->batch->arena, fault);
-        int r = store_drill_save(tx->store, d);
-        if (r < 0)
-                return r;
-        return outbox_notify_operators(tx, arena_textf(tx->arena, DRILL_MARK "drill %lld has failed: " TEXT_F,
+        const ProblemRow row = problem_row(NOTICE_DRILL_FAILED, NULL, TEXT_NONE,
+                                           arena_textf(tx->arena, DRILL_MARK "drill %lld has failed: " TEXT_F,
                                                        (long long)d->row, TEXT_ARG(fault)));
+        int r = store_drill_save(tx->store, d);
+        if (r >= 0)
+                r = problem_forget(tx, &row); /* an earlier drill's: each one asks for a result */
+        return r < 0 ? r : problem_begin(tx, &row);
 }
 
 static int drill_close(Txn *tx, DrillRow *d)

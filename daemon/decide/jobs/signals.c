@@ -113,7 +113,8 @@ static int quiet_look(Txn *tx, Round *round, TallyList history, const SignalRow 
 {
         const Tally *t = history.items;
         Rhythm r = (t->kind == TALLY_OWNER ? rhythm_of_acts : rhythm_of_answers)(history, round->day);
-        if (r.quiet_days < r.limit)
+        const int64_t days_off = t->kind == TALLY_OWNER ? 0 : config_days_off(tx->config, r.last_day + 1, round->day);
+        if (!rhythm_is_silent(&r, days_off))
                 return known ? store_signal_remove(tx->store, t->kind, t->name) : 0;
         if (t->kind == TALLY_SOURCE && r.heard_days > 0)
                 round->source_silent_day = MAX_OF(round->source_silent_day, r.last_day);

@@ -2,7 +2,6 @@
 
 #include "outbox/customer_address.h"
 #include "store/meta.h"
-#include "store/problems.h"
 
 #define KEY "customer_health"
 #define BOUNCES_WITHIN span_times(SPAN_MINUTE, 10)
@@ -198,18 +197,7 @@ int customer_faults_load(Store *store, WallTime now, Arena *arena, CustomerFault
         return r;
 }
 
-/* Without its row in the table of problems, operators are not told that it is resolved. */
-int customer_faults_dismiss(Store *store, WallTime now, Arena *arena)
+int customer_faults_dismiss(Store *store, Arena *arena)
 {
-        static const char *const PROBLEMS[CUSTOMER_FAULT_MAX] = { "customer_sender_refused", "customers_unreachable" };
-        Health h;
-        int r = health_load(store, now, arena, &h), count = 0;
-        for (size_t i = 0; i < CUSTOMER_FAULT_MAX && r >= 0; i++)
-                if (wall_is_set(h.faults[i].fault.since)) {
-                        r = store_problem_remove(store, &(ProblemRow){ text_from(PROBLEMS[i]), TEXT("") });
-                        count++;
-                }
-        if (r >= 0 && count > 0)
-                r = health_save(store, &(Health){ 0 }, arena);
-        return r < 0 ? r : count;
+        return health_save(store, &(Health){ 0 }, arena);
 }

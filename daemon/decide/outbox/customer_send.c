@@ -263,22 +263,12 @@ static int message_drop(Txn *tx, Delivery *row, const char *why)
         return outbox_drop(tx, row, arena_join(tx->arena, TEXT(CUSTOMER_UNSENT), text_from(why)));
 }
 
-static int operators_notify_daily(Txn *tx, const char *key, Text text)
-{
-        const int64_t today = zone_day(tx->config->zone, tx->now);
-        int64_t notified = 0;
-        int r = txn_number_get(tx, key, &notified);
-        if (r < 0 || notified == today || (r = txn_number_set(tx, key, today)) < 0)
-                return r;
-        return outbox_notify_operators(tx, text);
-}
-
 int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now)
 {
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
         if (r >= 0)
-                r = operators_notify_daily(
+                r = outbox_notify_operators_daily(
                         &tx, "customer_refusal_day",
                         arena_join(
                                 tx.arena, TEXT("a customer's mail was not added to "),
@@ -301,7 +291,7 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
         if (r < 0 || sent < limit)
                 return MIN_OF(r, 0);
 
-        r = operators_notify_daily(
+        r = outbox_notify_operators_daily(
                 tx, "customer_limit_day",
                 arena_textf(tx->arena,
                             "messages to customers have reached customer_messages.per_hour (%lld). Further "

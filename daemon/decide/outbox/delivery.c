@@ -6,6 +6,7 @@
 #include "cluster/cluster.h"
 #include "deliver/link.h"
 #include "outbox/commands.h"
+#include "outbox/channel_problem.h"
 #include "outbox/customer.h"
 #include "outbox/customer_health.h"
 #include "outbox/lists.h"
@@ -253,25 +254,19 @@ int outbox_notify_operators(Txn *tx, Text text)
         return r;
 }
 
+int outbox_notify_operators_daily(Txn *tx, const char *key, Text text)
+{
+        const int64_t today = zone_day(tx->config->zone, tx->now);
+        int64_t notified = 0;
+        int r = txn_number_get(tx, key, &notified);
+        if (r < 0 || notified == today || (r = txn_number_set(tx, key, today)) < 0)
+                return r;
+        return outbox_notify_operators(tx, text);
+}
+
 int outbox_notify_person(Txn *tx, const Person *reader, WallTime at, Text text)
 {
         return note_enqueue(tx, reader->id, MESSAGE_SIGNAL, at, text);
-}
-
-/* False: it was known. */
-static bool recipient_note(Txn *tx, const Delivery *row, bool is_troubled)
-{
-        Text trouble = arena_textf(tx->arena, TEXT_F " " TEXT_F, TEXT_ARG(row->channel), TEXT_ARG(row->recipient));
-        bool is_news = outbox_set_unreachable(tx->writer->outbox, trouble, is_troubled);
-        if (is_news)
-                cluster_publish(tx->writer->cluster, &(ClusterEvent){ CLUSTER_UNREACHABLE, { is_troubled }, trouble });
-        return is_news;
-}
-
-/* Somebody cannot be reached over a channel that works: once until they can. */
-static int recipient_trouble(Txn *tx, const Delivery *row, Text text)
-{
-        return recipient_note(tx, row, true) ? outbox_notify_operators(tx, text) : 0;
 }
 
 static int channel_save(Txn *tx, Text channel, bool is_host)
@@ -280,41 +275,21 @@ static int channel_save(Txn *tx, Text channel, bool is_host)
         return store_channel_save(tx->store, &row);
 }
 
-/* A channel begins to fail: said once, whomever it was to reach and whatever the receiver answers each time, and again
- * when it is over. One that comes and goes is told of once an hour. */
-static int channel_trouble(Txn *tx, Text channel, Text text)
+static int trouble_over(Txn *tx, const Delivery *sent, HealthNews works)
 {
-        Text name;
-        TroubleNews news = channels_trouble(tx->channels, channel, tx->now, &name);
-        if (news == TROUBLE_KNOWN)
-                return 0;
-        if (news == TROUBLE_OF_HOST)
-                text = arena_textf(tx->arena, TEXT_F ". It is all of " TEXT_F ": its other channels wait, too",
-                                   TEXT_ARG(text), TEXT_ARG(host_text(name)));
-        int r = channel_save(tx, channel, news == TROUBLE_OF_HOST);
-        return r < 0 ? r : outbox_notify_operators(tx, text);
-}
-
-static int trouble_over(Txn *tx, const Channel *channel, HealthNews works)
-{
-        WallTime since = WALL_NEVER;
-        Text name;
+        const Channel *channel = sent->about->channel;
         int r = 0;
-        while (r >= 0 && (name = channels_relief(tx->channels, channel->name, works, &since)).data)
+        for (Text name; r >= 0 && (name = channels_relief(tx->channels, channel->name, works)).data;)
                 r = store_channel_forget(tx->store, name);
-        if (r < 0 || since.us == WALL_NEVER.us)
-                return r;
-        Text who = works == HEALTH_HOST_WORKS
-                           ? host_text(channel->target)
-                           : arena_textf(tx->arena, "channel \"" TEXT_F "\"", TEXT_ARG(channel->name));
-        return outbox_notify_operators(
-                tx, arena_textf(tx->arena, TEXT_F " works again, %lld minutes after you were notified", TEXT_ARG(who),
-                                (long long)(wall_since(tx->now, since).us / SPAN_MINUTE.us)));
+        return r < 0 ? r : channel_problems_end(tx, channel, sent->fate.kind == FATE_ACCEPTED ? sent : NULL);
 }
 
-static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text text)
+static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
 {
-        return is_of_target ? channel_trouble(tx, row->channel, text) : recipient_trouble(tx, row, text);
+        const bool is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
+        ProblemRow key = problem_row(channel_problem_notice(row->fate.kind, is_blocked), "channel", row->channel, detail);
+        key.item = is_of_target ? key.item : row->recipient;
+        return channel_problem_begin(tx, key, false);
 }
 
 /* ---- telling ---------------------------------------------------------------------------------------------------- */
@@ -346,11 +321,7 @@ static int tell_nowhere(Txn *tx, Delivery *row)
         if (r <= 0)
                 return r;
         ladder_wake(tx, row);
-        return recipient_trouble(tx, row,
-                                 arena_textf(tx->arena, "\"" TEXT_F "\" cannot %s of theirs works",
-                                             TEXT_ARG(row->recipient),
-                                             row->message == MESSAGE_DIGEST ? "get their digest: no mail channel"
-                                                                            : "be notified of a case: no channel"));
+        return channel_problem_unreachable(tx, row);
 }
 
 /* After an outage a thousand of them are late: people and receivers get them one after the other, the oldest first. */
@@ -582,8 +553,6 @@ static int result_withdrawn(Txn *tx, Delivery *row)
 static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
 {
         delivery_end(row, DELIVERY_ACCEPTED, tx->now);
-        if (outbox_has_unreachable(tx->writer->outbox))
-                (void)recipient_note(tx, row, false);
         int r = store_delivery_save(tx->store, row);
         if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
                 r = store_customer_asked(tx->store, row->case_number, tx->now);
@@ -624,8 +593,7 @@ static int failure_report(Txn *tx, const Delivery *row, bool is_of_target)
 {
         Text words = trouble_words(tx, row);
         return trouble(tx, row, is_of_target,
-                       arena_textf(tx->arena, "channel \"" TEXT_F "\" failed for \"" TEXT_F "\": " TEXT_F,
-                                   TEXT_ARG(row->channel), TEXT_ARG(row->recipient), TEXT_ARG(words)));
+                       arena_textf(tx->arena, "it failed for \"" TEXT_F "\": " TEXT_F, TEXT_ARG(row->recipient), TEXT_ARG(words)));
 }
 
 int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
@@ -664,16 +632,13 @@ static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
         Text words = trouble_words(tx, row);
         int r = fall_over(tx, row);
         if (r >= 0 && is_blocked(tx, row))
-                r = channel_trouble(tx, row->channel,
-                                    arena_textf(tx->arena,
-                                                "channel \"" TEXT_F "\" is blocked, its messages stay queued: " TEXT_F,
-                                                TEXT_ARG(row->channel), TEXT_ARG(words)));
+                r = trouble(tx, row, true, arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
         else if (r >= 0 && tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
                 r = failure_report(tx, row, is_of_target);
         else if (r >= 0)
                 r = trouble(tx, row, is_of_target,
-                            arena_textf(tx->arena, "channel \"" TEXT_F "\" has not worked for %lld minutes: " TEXT_F,
-                                        TEXT_ARG(row->channel), (long long)(tried.us / 60000000), TEXT_ARG(words)));
+                            arena_textf(tx->arena, "it has not worked for %lld minutes: " TEXT_F,
+                                        (long long)(tried.us / 60000000), TEXT_ARG(words)));
         return r < 0 ? r : fate_pass_on(tx, row);
 }
 
@@ -816,7 +781,7 @@ static int result_news(Txn *tx, const Delivery *sent)
         if (news != HEALTH_SAME)
                 channels_wake(tx->channels, sent->channel, news, tx->now);
         return news == HEALTH_HOST_WORKS || sent->fate.kind == FATE_ACCEPTED
-                       ? trouble_over(tx, sent->about->channel, news)
+                       ? trouble_over(tx, sent, news)
                        : 0;
 }
 
@@ -896,7 +861,7 @@ int outbox_channel_removed(Txn *tx, Delivery *row)
         if (r >= 0)
                 r = store_delivery_save(tx->store, row);
         if (r >= 0)
-                r = recipient_trouble(tx, row,
+                r = outbox_notify_operators_daily(tx, arena_join(tx->arena, TEXT("removed channel "), row->channel).data,
                                       arena_textf(tx->arena,
                                                   "channel \"" TEXT_F "\" is no longer in the configuration, but was "
                                                   "to reach \"" TEXT_F "\"",

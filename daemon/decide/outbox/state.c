@@ -10,8 +10,7 @@ struct Outbox {
         NumberSet in_flight;
         Delivery *last; /* of the current batch's deliveries */
         bool awaits_restore_check;
-        Text *unreachable;
-        size_t unreachable_count, unreachable_capacity;
+        bool has_problems;
 };
 
 Outbox *outbox_new(void)
@@ -19,6 +18,7 @@ Outbox *outbox_new(void)
         Arena *memory = arena_new(1024);
         Outbox *outbox = arena_new_of(memory, Outbox);
         outbox->memory = memory;
+        outbox->has_problems = true;
         return outbox;
 }
 
@@ -32,7 +32,8 @@ Outbox *outbox_free(Outbox *outbox)
 static int channel_failures_load(Txn *tx)
 {
         ChannelRow *rows;
-        channels_forget_told(tx->channels);
+        tx->writer->outbox->has_problems = true;
+        channels_forget_kept(tx->channels);
         int count = store_channels(tx->store, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 channels_remember(tx->channels, &rows[i]);
@@ -60,11 +61,9 @@ int outbox_reload(Session *session, unsigned stale)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         Txn tx = txn_new(session, arena, WALL_NONE);
-        if (stale & (STALE_RELOAD | STALE_ROLLBACK))
-                tx.writer->outbox->unreachable_count = 0;
         if (stale & STALE_WORK)
                 channels_tell_again(tx.channels);
-        int r = stale & STALE_TOLD ? channel_failures_load(&tx) : 0;
+        int r = stale & STALE_FAILURES ? channel_failures_load(&tx) : 0;
         return r >= 0 && (stale & STALE_WORK) ? pending_load(&tx, stale & STALE_HEALTH) : r;
 }
 
@@ -109,24 +108,14 @@ bool outbox_is_idle(const Txn *tx)
         return tx->writer->outbox->in_flight.count == 0 && !cluster_others_send(tx->writer->cluster);
 }
 
-bool outbox_set_unreachable(Outbox *outbox, Text key, bool is_unreachable)
+void outbox_set_has_problems(Outbox *outbox, bool has_problems)
 {
-        size_t i = 0;
-        while (i < outbox->unreachable_count && !text_equal(outbox->unreachable[i], key))
-                i++;
-        if (is_unreachable == (i < outbox->unreachable_count))
-                return false;
-        if (is_unreachable)
-                outbox->unreachable = arena_grow(outbox->memory, outbox->unreachable, outbox->unreachable_count++,
-                                                 &outbox->unreachable_capacity, sizeof(Text));
-        outbox->unreachable[i] =
-                is_unreachable ? arena_text(outbox->memory, key) : outbox->unreachable[--outbox->unreachable_count];
-        return true;
+        outbox->has_problems = has_problems;
 }
 
-bool outbox_has_unreachable(const Outbox *outbox)
+bool outbox_has_problems(const Outbox *outbox)
 {
-        return outbox->unreachable_count > 0;
+        return outbox->has_problems;
 }
 
 void outbox_set_restore_check(Outbox *outbox, bool is_pending)

@@ -102,11 +102,8 @@ static void backup_end(Backup *b)
         } else {
                 notice_log(NOTICE_BACKUP_FAILED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(b->words));
         }
-        if (is_lasting_failure(b)) {
-                if (!m->backup_failure[0])
-                        committer_tell(m->committer, "the database backup failed: " TEXT_F, TEXT_ARG(b->words));
+        if (is_lasting_failure(b))
                 (void)snprintf(m->backup_failure, sizeof(m->backup_failure), TEXT_F, TEXT_ARG(b->words));
-        }
         if (b->done)
                 b->done(b->userdata, b->error, b->error == 0 ? text_from(b->file) : b->words);
         backup_free(b);
@@ -353,7 +350,7 @@ Text backup_trouble(const Maintenance *m)
         const bool has_stopped = config->backup.every.us == 0 &&
                                  text_starts(text_from(m->last_backup.file), config->backup.directory) &&
                                  wall_since(clock_wall(), m->last_backup.at).us > OVERDUE_AFTER.us &&
-                                 mono_before(mono_add(m->started_at, OVERDUE_AFTER), clock_mono());
+                                 mono_before(mono_add(m->started_at, SPAN_HOUR), clock_mono()); /* the timer catches up */
         return has_stopped ? TEXT("none for two days; check closedloopd-backup.timer") : TEXT_NONE;
 }
 

@@ -31,15 +31,37 @@ static bool is_needed(uint8_t what)
                what >= MISFIT_JUDGED;
 }
 
-static void misfit_begin(Fit *fit, uint8_t what, Text words)
+static Misfit *misfit_begin(Fit *fit, uint8_t what, Text words)
 {
         Misfit *m = misfit_find(fit, what);
         if (!m && fit->misfit_count >= (size_t)(is_needed(what) ? MISFITS_MAX : MISFITS_MAX - MISFITS_NEEDED))
-                return;
+                return NULL;
         if (!m)
                 m = &fit->misfits[fit->misfit_count++];
         *m = (Misfit){ .what = what, .since = what >= MISFIT_SHARE ? fit->now.since : fit->tallies[what].since };
         memcpy(m->words, words.data, text_cut(words, MISFIT_BYTES - 1).len);
+        return m;
+}
+
+NoticeId misfit_notice(const Misfit *m)
+{
+        return m->what == MISFIT_JUDGED      ? NOTICE_NOTHING_JUDGED
+               : m->what == MISFIT_SHARE     ? NOTICE_SHARE_CHANGED
+               : m->what == MISFIT_SCORE     ? NOTICE_SCORE_UNREADABLE
+               : m->what == MISFIT_TERRITORY ? NOTICE_TERRITORY_UNKNOWN
+               : m->is_hint                  ? NOTICE_FIELD_ABSENT
+                                             : NOTICE_FIELD_MISSING;
+}
+
+static uint8_t recovery_bit(NoticeId notice)
+{
+        return notice == NOTICE_NOTHING_JUDGED ? 1 : notice == NOTICE_FIELD_MISSING ? 2 : notice == NOTICE_SCORE_UNREADABLE ? 4 : 0;
+}
+
+bool fit_is_proven(const Fit *fit, NoticeId notice)
+{
+        const uint32_t enough = notice == NOTICE_NOTHING_JUDGED ? FIT_SOON : notice == NOTICE_FIELD_MISSING ? FIT_LATE : FIT_CLEAN;
+        return (fit->recovered & recovery_bit(notice)) || fit->sampled >= enough;
 }
 
 static void misfit_remove(Fit *fit, Misfit *m)
@@ -50,6 +72,7 @@ static void misfit_remove(Fit *fit, Misfit *m)
 static void misfit_end(Fit *fit, uint8_t what)
 {
         Misfit *m = misfit_find(fit, what);
+        fit->recovered |= m ? recovery_bit(misfit_notice(m)) : 0;
         if (m && m->is_told)
                 m->is_over = true;
         else if (m)
@@ -82,12 +105,20 @@ static void tally_add(FitTally *t, bool is_there)
         }
 }
 
+/* Before the last ones in a row, a twentieth lacked it. */
+static bool is_often_absent(const FitTally *t)
+{
+        const uint32_t before = t->looked - MIN_OF(t->missed, t->looked), absent = before - MIN_OF(t->there, before);
+        return absent >= FIT_SOON / 2 && absent * 20 >= before;
+}
+
 static bool is_missing(const Fit *fit, uint8_t what)
 {
         const FitTally *t = &fit->tallies[what];
         if (t->there == 0)
                 return t->looked >= (is_needed(what) ? FIT_SOON : FIT_LATE);
-        if (t->missed >= RUN_MIN && t->there * 2 >= t->looked - MIN_OF(t->missed, t->looked))
+        const bool is_usual = what == MISFIT_JUDGED && is_often_absent(t); /* a sorted batch has them in a row */
+        if (t->missed >= (is_usual ? FIT_LATE : RUN_MIN) && t->there * 2 >= t->looked - MIN_OF(t->missed, t->looked))
                 return true;
         return is_needed(what) && t->looked >= FIT_LATE && t->there * 50 <= t->looked;
 }
@@ -116,13 +147,24 @@ static Text unknown_words(Response *r, FieldId field, Arena *scratch)
                            near.len > 0 ? "; the keys that are there: " : "", TEXT_ARG(near));
 }
 
+/* It is a problem if its path has never matched, or if flagged responses open no case without it. A classified response
+ * that lacks one score has another. */
 static void field_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scratch)
 {
         const Value *value = response_value(r, place->field);
-        bool is_there = value->type != VALUE_UNKNOWN;
-        bool is_empty = !is_there && (value->why == WHY_NULL || value->why == WHY_NOBODY);
-        if (!is_empty && fit_count(fit, place->field, is_there, r->place.record_time))
-                misfit_begin(fit, place->field, unknown_words(r, place->field, scratch));
+        const FitTally *t = &fit->tallies[place->field];
+        const uint64_t bit = UINT64_C(1) << place->field;
+        const bool is_there = value->type != VALUE_UNKNOWN, was_seen = fit->memory.seen & bit;
+        const bool is_empty = !is_there && (value->why == WHY_NULL || value->why == WHY_NOBODY);
+        fit->memory.seen |= is_there ? bit : 0;
+        if (is_there && was_seen && (t->missed >= RUN_MIN || is_often_absent(t)))
+                fit->memory.optional |= bit;
+        if (is_empty || !fit_count(fit, place->field, is_there, r->place.record_time) || (fit->memory.optional & bit))
+                return;
+        Misfit *m = misfit_begin(fit, place->field, unknown_words(r, place->field, scratch));
+        if (m)
+                m->is_hint = place->has_scale ||
+                             (was_seen && !(place->field == FIELD_CUSTOMER && r->source->anonymous == ANONYMOUS_COUNT));
 }
 
 /* Another format, or the time of another zone: then the record's time is used, and the window is a wrong one. */
@@ -133,6 +175,7 @@ static void time_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scr
                 return;
         }
         response_date(r);
+        fit->memory.seen |= UINT64_C(1) << FIELD_SUBMITTED;
         if (fit_count(fit, FIELD_SUBMITTED, r->submitted_note == SUBMITTED_GIVEN, r->place.record_time))
                 misfit_begin(fit, FIELD_SUBMITTED,
                              arena_textf(scratch, "submitted is %s, at " TEXT_F, submitted_note_text(r->submitted_note),
@@ -257,8 +300,7 @@ static Text example_text(const Response *r, Text value, Arena *scratch)
 static void sporadic_report(Fit *fit, uint8_t what, WallTime at, Text words)
 {
         const Misfit before = is_wrong(fit, what) ? *misfit_find(fit, what) : (Misfit){ .since = at };
-        misfit_begin(fit, what, words);
-        Misfit *m = misfit_find(fit, what);
+        Misfit *m = misfit_begin(fit, what, words);
         must(m != NULL);
         m->since = wall_earlier(before.since, at);
         m->is_told = before.is_told;
@@ -327,6 +369,7 @@ void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch)
         }
         if (!is_judged)
                 return;
+        fit->sampled += fit->sampled < FIT_CLEAN;
         share_look(fit, kind == VERDICT_CALL, r->place.record_time, scratch);
         if (sporadic_is_over(&fit->scores))
                 misfit_end(fit, MISFIT_SCORE);

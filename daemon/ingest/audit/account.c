@@ -76,7 +76,8 @@ int audit_open(Audit *a, Session *session, WallTime now)
                 r = unnotified_find(store, a->source->name, now, &unnotified);
         a->unnotified = unnotified_text(&unnotified, a->arena);
         opinion_open(a);
-        shares_open(a);
+        if (r >= 0)
+                r = shares_open(a, store);
         return r < 0 ? r : rule_history_load(a, store);
 }
 

@@ -7,7 +7,8 @@
 
 enum {
         QUIET_DAYS_MIN = 3,
-        WEEKS = 4,         /* that the last one is compared with */
+        WEEKS_MIN = 4, /* that the last ones are compared with */
+        WEEKS_MAX = 26,
         WEEK_RECORDS = 40, /* in each of them, at least */
 };
 
@@ -61,22 +62,32 @@ int arrivals_find(Audit *a, Store *store)
         return MIN_OF(more, 0);
 }
 
-/* Today counts towards the last week, so that a late batch ends the warning. */
-static Text decline_text(TallyList days, int64_t today, Arena *arena)
+/* The last weeks are each below half of every earlier one, so the end of a campaign is no decline. Today counts towards
+ * the last week, so that a late batch ends it. Weeks with days off, and earlier ones without records, are left out. */
+static Text decline_text(const Config *config, TallyList days, int64_t today, Arena *arena)
 {
-        int64_t weeks[1 + WEEKS] = { 0 }, least = INT64_MAX;
+        int64_t weeks[WEEKS_MAX] = { 0 }, usual[WEEKS_MAX], count = 0, most = 0;
+        const int64_t whole_weeks = MIN_OF((today - days.items[days.count - 1].day) / 7, (int64_t)WEEKS_MAX);
         for (const Tally *t = days.items; t < days.items + days.count; t++)
-                if (t->day <= today && (today - 1 - t->day) / 7 <= WEEKS)
+                if (t->day <= today && (today - 1 - t->day) / 7 < WEEKS_MAX)
                         weeks[(today - 1 - t->day) / 7] += t->answers;
-        for (size_t i = 1; i <= WEEKS; i++)
-                least = MIN_OF(least, weeks[i]);
-        if (least < WEEK_RECORDS || weeks[0] * 2 >= least)
-                return TEXT_NONE;
-        return arena_textf(arena, "%lld records arrived in the last week, against at least %lld in the weeks before",
-                           (long long)weeks[0], (long long)least);
+        for (int64_t i = 0; i < whole_weeks; i++)
+                if (config_days_off(config, today - 7 * i - 7, today - 7 * i) == 0 && (count == 0 || weeks[i] > 0))
+                        usual[count++] = weeks[i];
+        for (int64_t last = 1; last + WEEKS_MIN <= count; last++) {
+                int64_t least = INT64_MAX;
+                most = MAX_OF(most, usual[last - 1]);
+                for (int64_t i = last; i < count; i++)
+                        least = MIN_OF(least, usual[i]);
+                if (least >= WEEK_RECORDS && most * 2 < least)
+                        return arena_textf(arena,
+                                           "%lld records arrived in the last full week, against at least %lld before",
+                                           (long long)usual[0], (long long)least);
+        }
+        return TEXT_NONE;
 }
 
-int volume_judge(const Audit *a, Store *store, Text *ret_warning)
+int volume_judge(const Audit *a, Store *store, Text *ret_hint)
 {
         const int64_t today = zone_day(a->config->zone, a->began_at);
         /* Offsets taken from stored responses have no time, and are all that there is just after an upgrade. */
@@ -85,16 +96,16 @@ int volume_judge(const Audit *a, Store *store, Text *ret_warning)
         const Tally nothing_yet = { TALLY_SOURCE, .day = zone_day(a->config->zone, watched_since) };
         Tally *rows = NULL;
         const int count = store_source_days(store, a->source->name, a->arena, &rows);
-        *ret_warning = TEXT_NONE;
+        *ret_hint = TEXT_NONE;
         /* Cancellations and confirmations have no rhythm of their own, and open no cases. */
         if (count < 0 || a->source->is_of_churn || a->source == a->config->reports.confirm.source)
                 return MIN_OF(count, 0);
         const TallyList days = count > 0 ? (TallyList){ rows, (size_t)count } : (TallyList){ &nothing_yet, 1 };
         const Rhythm rhythm = rhythm_of_answers(days, today);
-        Text text = decline_text(days, today, a->arena);
-        if (rhythm.quiet_days >= MAX_OF(rhythm.limit, (int64_t)QUIET_DAYS_MIN))
-                text = arena_textf(a->arena, "no record has arrived for %lld days", (long long)rhythm.quiet_days);
-        if (text.data)
-                *ret_warning = arena_join(a->arena, text, TEXT(": check that the survey still writes to the topic"));
+        const bool is_silent = rhythm.quiet_days >= QUIET_DAYS_MIN &&
+                               rhythm_is_silent(&rhythm, config_days_off(a->config, rhythm.last_day + 1, today));
+        *ret_hint = is_silent
+                            ? arena_textf(a->arena, "no record has arrived for %lld days", (long long)rhythm.quiet_days)
+                            : decline_text(a->config, days, today, a->arena);
         return 0;
 }

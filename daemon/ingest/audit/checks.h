@@ -2,7 +2,7 @@
 #pragma once
 
 #include "audit/audit.h"
-#include "txn/txn.h"
+#include "outbox/problem_log.h"
 
 /* account.c: the outcome of a stored response of this case, were it the first. *ret_reason: of AUDIT_MISSING. */
 int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason) MUST_CHECK;
@@ -22,17 +22,18 @@ PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch);
 /* findings.c */
 Text replay_advice(const Audit *a); /* for the responses that only later rules flag */
 
-/* opinion.c: sets is_dissatisfied, sign and cause of items that have their outcome. */
+/* opinion.c: sets is_dissatisfied, sign, kind and cause of items that have their outcome. */
 void opinion_open(Audit *a);
 int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch) MUST_CHECK;
 
 /* shares.c */
 typedef struct SharesVerdict {
         int32_t warnings; /* a bit for each AuditSign */
-        Buffer warning, mention;
+        Buffer warning;
+        ProblemRow hints[SIGN_MAX]; /* without a detail: the sign is no hint */
         bool is_conclusive; /* otherwise there are suspects, and too few responses to judge them */
 } SharesVerdict;
-void shares_open(Audit *a);
+int shares_open(Audit *a, Store *store) MUST_CHECK;
 void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset);
 int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret) MUST_CHECK;
 /* is_normal: the period may become part of the source's past. */
@@ -40,4 +41,4 @@ int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal) MUST_C
 
 /* arrivals.c */
 int arrivals_find(Audit *a, Store *store) MUST_CHECK;
-int volume_judge(const Audit *a, Store *store, Text *ret_warning) MUST_CHECK; /* absent: it is as usual */
+int volume_judge(const Audit *a, Store *store, Text *ret_hint) MUST_CHECK; /* absent: it is as usual */

@@ -1,7 +1,6 @@
 /* findings.c - what an audit writes: findings and warnings, which last until they are resolved or dismissed, and alerts
  * for cases that reached nobody. */
 #include "audit/consistency.h"
-#include "base/notice.h"
 #include "checks.h"
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
@@ -10,7 +9,6 @@
 #include "outbox/outbox.h"
 #include "store/meta.h"
 #include "store/outbox.h"
-#include "store/problems.h"
 
 /* The next audit starts this much before the last one, for records with a slightly earlier timestamp. */
 #define OVERLAP SPAN_HOUR
@@ -83,14 +81,6 @@ int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallT
         return cluster_end(&tx, r);
 }
 
-static int operators_notify(const Audit *a, Txn *tx, NoticeId id, Text detail)
-{
-        const NoticeRow *notice = notice_row(id);
-        return outbox_notify_operators(tx, arena_textf(tx->arena, "%s, source \"" TEXT_F "\": " TEXT_F ". %s",
-                                                       notice->subject, TEXT_ARG(a->source->name), TEXT_ARG(detail),
-                                                       notice->cure));
-}
-
 Text replay_advice(const Audit *a)
 {
         char since[ISO8601_BYTES];
@@ -98,26 +88,31 @@ Text replay_advice(const Audit *a)
                            TEXT_ARG(a->source->name), wall_format(a->rule_changed.oldest, since).data);
 }
 
-static int volume_add(const Audit *a, Store *store, AuditRow *state, SharesVerdict *v)
+static int hint_store(Audit *a, Txn *tx, const ProblemRow *hint, bool is_whole)
 {
-        Text text;
-        const int r = volume_judge(a, store, &text);
-        if (r >= 0 && !text.data)
-                state->dismissed &= ~(1 << SIGN_VOLUME);
-        if (r < 0 || !text.data || (state->dismissed & 1 << SIGN_VOLUME))
-                return r;
-        v->warnings |= 1 << SIGN_VOLUME;
-        buffer_putf(&v->warning, "%s" TEXT_F, v->warning.len > 0 ? ". Also, " : "", TEXT_ARG(text));
-        return 0;
+        if (hint->detail.len > 0)
+                a->mention =
+                        a->mention.data ? arena_join(a->arena, a->mention, TEXT(". "), hint->detail) : hint->detail;
+        return !is_whole ? 0 : hint->detail.len > 0 ? problem_begin(tx, hint) : problem_end(tx, hint);
 }
 
-static int warnings_notify(Audit *a, Txn *tx, int32_t new_warnings)
+static int hints_store(Audit *a, Txn *tx, AuditRow *state, const SharesVerdict *v, bool is_whole)
 {
-        int r = new_warnings != 0 ? operators_notify(a, tx, NOTICE_FUNNEL_IMPLAUSIBLE, a->warning) : 0;
-        if (r >= 0 && a->mention.data)
-                r = operators_notify(a, tx, NOTICE_AUDIT_MENTION, a->mention);
-        if (r < 0 || a->rule_changed.newly == 0 || (new_warnings & 1 << SIGN_RULE_CHANGED))
-                return r;
+        ProblemRow volume = problem_row(NOTICE_VOLUME_LOW, "source", a->source->name, TEXT_NONE);
+        int r = volume_judge(a, tx->store, &volume.detail);
+        if (r >= 0 && !volume.detail.data)
+                state->dismissed &= ~(1 << SIGN_VOLUME);
+        if (state->dismissed & 1 << SIGN_VOLUME)
+                volume.detail = TEXT_NONE;
+        for (AuditSign sign = 0; sign < SIGN_MAX && r >= 0; sign++)
+                r = hint_store(a, tx, &v->hints[sign], is_whole);
+        if (r >= 0)
+                r = hint_store(a, tx, &volume, is_whole);
+        return r < 0 ? r : hints_summarise(tx);
+}
+
+static int rule_change_notify(const Audit *a, Txn *tx)
+{
         Buffer b = buffer_in(tx->arena);
         buffer_put_count(&b, a->outcomes[AUDIT_RULE_CHANGED], "earlier response");
         return outbox_notify_operators(
@@ -136,11 +131,10 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
         const bool is_normal = v.warnings == 0 && !is_inconclusive;
         const Span reach = v.warnings != 0 ? WARNING_KEPT : is_inconclusive ? LOOK_BACK : SPAN_ZERO;
         if (r >= 0)
-                r = volume_add(a, tx->store, state, &v);
+                r = hints_store(a, tx, state, &v, is_whole);
         const int32_t new_warnings = v.warnings & ~state->warnings;
         a->has_new_warning = new_warnings != 0;
         a->warning = v.warning.len > 0 ? buffer_text(&v.warning) : TEXT_NONE;
-        a->mention = v.mention.len > 0 ? buffer_text(&v.mention) : TEXT_NONE;
         if (r < 0 || (!is_whole && !a->has_new_warning))
                 return r;
         *ret_reach = wall_is_set(a->scope.since) && v.warnings == 0 ? SPAN_ZERO : reach;
@@ -150,7 +144,9 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
                 r = store_audit_offset_advance(tx->store, &a->offsets[i]);
         if (r >= 0)
                 r = shares_store(a, tx->store, state, is_normal && !wall_is_set(a->scope.since));
-        return r < 0 ? r : warnings_notify(a, tx, new_warnings);
+        if (r < 0 || a->rule_changed.newly == 0 || (new_warnings & 1 << SIGN_RULE_CHANGED))
+                return r;
+        return rule_change_notify(a, tx);
 }
 
 static int result_store(Audit *a, Txn *tx, Text error)
@@ -165,8 +161,11 @@ static int result_store(Audit *a, Txn *tx, Text error)
         if (r >= 0)
                 r = store_findings_advance(tx->store, a->source->name, FINDING_REPORTED);
         a->has_new_findings = r > 0;
-        if (r > 0)
-                r = operators_notify(a, tx, NOTICE_AUDIT_MISSING, audit_missing_text(&open, tx->arena));
+        if (r > 0) { /* here, so that the operators also hear of a loss that is repaired at once */
+                const ProblemRow row = problem_row(NOTICE_AUDIT_MISSING, "source", a->source->name,
+                                                   audit_missing_text(&open, tx->arena));
+                r = problem_begin(tx, &row);
+        }
         if (r < 0)
                 return r;
         const bool is_whole = !error.data && !wall_before(state.resume_at, a->since);
@@ -210,22 +209,51 @@ bool audit_source_is_removed(const AuditRow *row, const Config *config)
         return row->topic.data && !config_source(config, row->source) && !config_source_of(config, row->topic);
 }
 
-static int source_dismiss(Store *store, const Config *config, AuditRow *state, WallTime now)
+static bool is_dismissible(const ProblemRow *row, Text source)
 {
-        const bool is_removed = audit_source_is_removed(state, config);
-        int r = store_findings_advance(store, state->source, FINDING_DISMISSED);
-        const int count = r + __builtin_popcount((unsigned)(state->warnings & ~state->dismissed)) + is_removed;
-        if (r >= 0 && (state->warnings & ~(1 << SIGN_VOLUME)) != 0)
-                r = store_warnings_dismiss(store, state, now);
-        if (r >= 0 && is_removed)
-                r = store_problem_remove(store, &(ProblemRow){ TEXT("source_removed"), state->source });
+        const ProblemType *type = problem_type_named(row->name);
+        if (source.data || text_is(row->kind, "source"))
+                return text_is(row->kind, "source") && text_equal(row->subject, source);
+        return row->kind.len > 0 ||
+               (type && (type->notice == NOTICE_SENDER_REFUSED || type->notice == NOTICE_CUSTOMERS_UNREACHED ||
+                         type->notice == NOTICE_DELIVERIES_GIVEN_UP));
+}
+
+/* Those of a source; without one, those of deliveries. Returns how many. */
+static int problems_dismiss(Txn *tx, Text source, bool *ret_has_volume)
+{
+        ProblemRow *rows = NULL;
+        int r = store_problems(tx->store, tx->arena, &rows), dismissed = 0;
+        for (int i = 0, count = r; i < count && r >= 0; i++) {
+                if (!is_dismissible(&rows[i], source))
+                        continue;
+                *ret_has_volume |= text_is(rows[i].name, problem_type(NOTICE_VOLUME_LOW)->name);
+                r = problem_forget(tx, &rows[i]);
+                dismissed++;
+        }
+        return r < 0 ? r : dismissed;
+}
+
+/* Findings and warnings become problems only seconds later, so the larger count is the true one. */
+static int source_dismiss(Txn *tx, AuditRow *state)
+{
+        const bool is_removed = audit_source_is_removed(state, tx->config);
+        bool has_volume = false;
+        const int problems = problems_dismiss(tx, state->source, &has_volume);
+        const int findings =
+                problems < 0 ? problems : store_findings_advance(tx->store, state->source, FINDING_DISMISSED);
+        const int cases = findings < 0 ? findings : unnotified_dismiss(tx->store, state->source, tx->now, tx->arena);
+        const int count = findings + cases + __builtin_popcount((unsigned)state->warnings) + is_removed;
+        int r = cases;
+        if (r >= 0 && (state->warnings != 0 || problems > has_volume))
+                r = store_warnings_dismiss(tx->store, state, tx->now);
         state->topic = is_removed ? TEXT_NONE : state->topic;
-        state->dismissed |= state->warnings & 1 << SIGN_VOLUME;
-        state->dismissed_at = now;
+        state->dismissed |= has_volume << SIGN_VOLUME;
+        state->dismissed_at = tx->now;
         state->warnings = 0;
         state->warning = TEXT_NONE;
-        r = r < 0 ? r : store_audit_save(store, state);
-        return r < 0 ? r : count;
+        r = r < 0 ? r : store_audit_save(tx->store, state);
+        return r < 0 ? r : MAX_OF(count, problems);
 }
 
 bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch)
@@ -249,26 +277,29 @@ static int html_dismiss(Session *session, Arena *arena)
         return r < 0 ? r : count;
 }
 
+static int deliveries_dismiss(Txn *tx)
+{
+        const ProblemRow given_up = problem_row(NOTICE_DELIVERIES_GIVEN_UP, NULL, TEXT_NONE, TEXT_NONE);
+        const int problems = problems_dismiss(tx, TEXT_NONE, &(bool){ false });
+        const int pages = problems < 0 ? problems : html_dismiss(tx->session, tx->arena);
+        int r = pages < 0 ? pages : customer_faults_dismiss(tx->store, tx->arena);
+        if (r >= 0)
+                r = problem_forget(tx, &given_up); /* also if it is not recorded yet: see query_given_up() */
+        channels_dismiss(tx->channels);
+        return r < 0 ? r : MAX_OF(problems, pages);
+}
+
 int audit_dismiss(Session *session, Text source, WallTime now)
 {
-        Store *store = session_store(session);
-        Arena *arena = session_scratch(session);
+        Txn tx = txn_new(session, session_scratch(session), now);
         AuditRow *rows = NULL;
-        int r = store_begin(store), dismissed = 0;
-        const int count = r = r < 0 ? r : store_audits(store, arena, &rows);
-        for (int i = 0; i < count && r >= 0; i++) {
-                if (source.data && !text_equal(source, rows[i].source))
-                        continue;
-                dismissed += r = source_dismiss(store, session_config(session), &rows[i], now);
-                if (r >= 0)
-                        dismissed += r = unnotified_dismiss(store, rows[i].source, now, arena);
-                if (r >= 0)
-                        r = store_problem_remove(store, &(ProblemRow){ TEXT("cases_unnotified"), rows[i].source });
-        }
+        int r = cluster_begin(&tx), dismissed = 0;
+        const int count = r = r < 0 ? r : store_audits(tx.store, tx.arena, &rows);
+        for (int i = 0; i < count && r >= 0; i++)
+                if (!source.data || text_equal(source, rows[i].source))
+                        dismissed += r = source_dismiss(&tx, &rows[i]);
         if (r >= 0 && !source.data)
-                dismissed += r = html_dismiss(session, arena);
-        if (r >= 0 && !source.data)
-                dismissed += r = customer_faults_dismiss(store, now, arena);
-        r = store_end(store, r);
+                dismissed += r = deliveries_dismiss(&tx);
+        r = cluster_end(&tx, r);
         return r < 0 ? r : dismissed;
 }

@@ -1,6 +1,7 @@
 /* history.c - remembers which rules were in force when. Satisfied responses are not stored, so only the rules of its own
  * time can tell a response that was rightly passed over from one that was lost. */
 #include "checks.h"
+#include "cluster/cluster.h"
 #include "format/decode.h"
 
 enum {
@@ -33,21 +34,46 @@ static uint64_t shadow_routes_hash(const RouteTable *table)
         return hash;
 }
 
-/* After a change, the next audit looks back, and what was accepted under the old settings is not any more. */
-static int source_record(Store *store, const Config *config, const Source *source, WallTime now, Arena *arena)
+/* What the checks of a source have found is void when it is removed, and for its mapping also when that changes. */
+static int source_problems_close(Txn *tx, Text changed_source)
 {
+        ProblemRow *rows = NULL;
+        int r = store_problems(tx->store, tx->arena, &rows);
+        for (int i = 0, count = r; i < count && r >= 0; i++) {
+                const ProblemType *type = text_is(rows[i].kind, "source") ? problem_type_named(rows[i].name) : NULL;
+                const NoticeId id = type ? type->notice : NOTICE_MAX;
+                if (!type || id == NOTICE_AUDIT_MISSING || id == NOTICE_CASES_UNNOTIFIED || id == NOTICE_SOURCE_REMOVED)
+                        continue;
+                if (!config_source(tx->config, rows[i].subject))
+                        r = problem_close(tx, &rows[i], "the source was removed");
+                else if (text_equal(rows[i].subject, changed_source) &&
+                         (id == NOTICE_FIELD_MISSING || id == NOTICE_NOTHING_JUDGED || id == NOTICE_SCORE_UNREADABLE))
+                        r = problem_close(tx, &rows[i],
+                                          "the source's settings have changed, so the check starts again");
+        }
+        return MIN_OF(r, 0);
+}
+
+/* After a change, the next audit looks back, and what was accepted under the old settings is not any more. */
+static int source_record(Txn *tx, const Source *source)
+{
+        const Config *config = tx->config;
+        const WallTime now = tx->now;
+        Store *store = tx->store;
         const uint64_t settings = fit_mapping(source, &config->rules) + (uint64_t)selection_hash(source) +
                                   source->anonymous + shadow_routes_hash(&config->routes);
         AuditRow row;
         int r = store_audit_add(store, source->name, config->loaded_at);
         if (r >= 0)
-                r = store_audit_load(store, source->name, arena, &row);
+                r = store_audit_load(store, source->name, tx->arena, &row);
         if (r < 0 || (row.settings == (int64_t)settings && text_equal(row.topic, source->topic)))
                 return r;
         if (row.settings != 0 && row.settings != (int64_t)settings) {
                 row.changed_at = now;
                 row.resume_at = wall_earlier(row.resume_at, wall_later(row.configured_at, wall_sub(now, LOOK_BACK)));
                 r = store_shares_reject(store, source->name);
+                if (r >= 0)
+                        r = source_problems_close(tx, source->name);
         }
         row.settings = (int64_t)settings;
         row.topic = source->topic;
@@ -83,14 +109,15 @@ int audit_record_config(Session *session, WallTime now)
         const RuleHistoryRow row = { now, settings_text(config, arena) };
         Store *store = session_store(session);
         RuleHistoryRow *newest = NULL;
-        int r = store_begin(store);
+        Txn tx = txn_new(session, arena, now);
+        int r = cluster_begin(&tx);
         if (r >= 0)
                 r = store_rule_history(store, 1, arena, &newest);
         if (r == 0 || (r > 0 && !text_equal(newest->settings, row.settings)))
                 r = store_rule_history_add(store, &row);
         for (size_t i = 0; i < config->source_count && r >= 0; i++)
-                r = source_record(store, config, &config->sources[i], now, arena);
-        return store_end(store, r);
+                r = source_record(&tx, &config->sources[i]);
+        return cluster_end(&tx, r < 0 ? r : source_problems_close(&tx, TEXT_NONE));
 }
 
 static void period_read(const Audit *a, Text settings, RulePeriod *period)

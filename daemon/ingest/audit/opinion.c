@@ -292,6 +292,23 @@ static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, cons
         return error < 0 ? error : trace.dismissed_letters > 0;
 }
 
+/* By the values of the decisive fields; without any, by which fields it has. */
+static uint8_t kind_of(Response *r, uint64_t decisive)
+{
+        uint64_t hash = 0;
+        for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++) {
+                if (p->field == FIELD_COMMENT || (decisive != 0 && !(decisive >> p->field & 1)))
+                        continue;
+                const Value *value = response_value(r, p->field);
+                hash = hash * 31 + (decisive == 0               ? value->type != VALUE_UNKNOWN
+                                    : value->type == VALUE_TEXT ? text_hash(value->text)
+                                    : value->type == VALUE_NUMBER
+                                            ? text_hash((Text){ (const char *)&value->number, sizeof(double) })
+                                            : value->type);
+        }
+        return (uint8_t)(hash * UINT64_C(0x9e3779b97f4a7c15) >> 58);
+}
+
 static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bool is_by_other_score)
 {
         Verdict verdict;
@@ -328,6 +345,11 @@ static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look 
         const int is_known = item->is_dissatisfied ? is_accounted_for(a, tx, item, &r) : 1;
         if (is_known == 0)
                 item->sign = unflagged_sign(a, item, &r, guessed == MOOD_LOW);
+        if (item->sign != SIGN_MAX)
+                item->kind =
+                        kind_of(&r, item->sign == SIGN_UNFLAGGED ? fields_of_calls(&a->config->rules)
+                                    : item->sign == SIGN_IGNORED && a->source->ignore ? expr_reads(a->source->ignore)
+                                                                                      : 0);
         return MIN_OF(is_known, 0);
 }
 
@@ -405,10 +427,12 @@ int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->sign = SIGN_MAX;
                 item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the fault is: "), item->fault) : TEXT_NONE;
                 item->is_dissatisfied = is_flagged(item);
-                if (item->is_dissatisfied)
+                if (item->is_dissatisfied) {
                         item->sign = flagged_sign(a, item, tx->arena);
-                else if (looks[i].root)
+                        item->kind = item->sign == SIGN_MAX ? 0 : kind_of(item->answer.response, 0);
+                } else if (looks[i].root) {
                         r = unflagged_judge(a, tx, item, &looks[i]);
+                }
                 item->cause = arena_text(batch->arena, item->cause);
         }
         return r;

@@ -2,7 +2,10 @@
  *
  * Each partition's records are counted in SLOTS equal parts, in offset order, so that a fault which began late or did not
  * last is not diluted by the rest of the period. Every run of slots is compared with the source's past: the stored counts
- * of earlier audits, and the slots before the run. Fixed thresholds apply to the whole period. */
+ * of earlier audits, and the slots before the run. Fixed thresholds apply to the whole period.
+ *
+ * What stands out is a warning, and so a problem, if dissatisfied customers are behind it in a way that is new to the source.
+ * Otherwise it is a hint. */
 #include "checks.h"
 #include "math/estimate.h"
 
@@ -14,6 +17,7 @@ enum {
         CAUSES_MAX = 8,
         CAUSES_SHOWN = 2,
         EXAMPLES = 3,
+        KINDS = 64,
         PAST_MIN = 100,    /* fewer are no past */
         PAST_ENOUGH = 500, /* from here on, older days fade */
         CONCLUSIVE = 50,   /* dissatisfied customers */
@@ -40,14 +44,14 @@ static const struct {
         const char *finding, *advice;
         int64_t rise_count; /* the fewest that can be a rise above the past; 0: it is not compared */
         Threshold warn;     /* without a past */
-        Threshold mention;  /* likewise: it may be intended, so operators hear of it once and status stays healthy */
+        Threshold hint;     /* likewise, where it may be intended */
         ShareBase base;
 } SIGNS[SIGN_MAX] = {
         /* clang-format off */
         [SIGN_TOO_OLD] = { "dissatisfied responses were too old to alert", "check fields.submitted and max_age",
                            8, { 15, 0.5 }, .base = OF_DISSATISFIED },
         [SIGN_ANONYMOUS] = { "dissatisfied responses name no customer", "check fields.customer",
-                             8, { 15, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
+                             8, { 15, 0.75 }, { 10, 0.2 }, OF_DISSATISFIED },
         [SIGN_DUPLICATE] = { "dissatisfied responses repeat an id with other content",
                              "make fields.id composite, or set updates", 8, { 15, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
         [SIGN_ONE_CASE] = { "dissatisfied responses joined a case that has ten or more",
@@ -67,16 +71,14 @@ static const struct {
         [SIGN_NO_RESPONSE] = { "records were ignored", "check the source's ignore, split and tombstones",
                                0, { 20, 0.5 }, .base = OF_RECORDS },
         [SIGN_IGNORED] = { "responses that look dissatisfied were ignored", "check the source's ignore",
-                           8, { 10, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
+                           8, { 10, 0.75 }, { 10, 0.2 }, OF_DISSATISFIED },
         [SIGN_UNFLAGGED] = { "responses that look dissatisfied match no call rule", "check the rules",
                              5, { 5, 0.75 }, { 8, 0.08 }, OF_DISSATISFIED },
         [SIGN_OTHER_SCORE] = { "responses that look dissatisfied were taken for satisfied", "check the score's path",
                                5, { 8, 0.3 }, { 8, 0.08 }, OF_DISSATISFIED },
         [SIGN_OVERRIDDEN] = { "responses that look dissatisfied were exempted by a rule that overrides",
                               "check that rule and its fields", 8, { 15, 0.75 }, .base = OF_DISSATISFIED },
-        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route",
-                          "check the routes and their fields; these cases stay unnotified, so call the customers that "
-                          "closedloopctl cases marks as shadow",
+        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route", "check the routes and their fields",
                           8, .base = OF_DISSATISFIED },
         [SIGN_CLOSED] = { "dissatisfied responses were closed or erased before anybody was notified",
                           "see closedloopctl cases --state closed", 8, .base = OF_DISSATISFIED },
@@ -99,7 +101,9 @@ typedef struct Evidence {
         int64_t slots[SLOTS];
         Cause causes[CAUSES_MAX];
         Place examples[EXAMPLES];
-        int64_t count;
+        int64_t count, kinds[KINDS];
+        WallTime oldest, newest;
+        int64_t remaining; /* of the records that raised its warning */
         ShareRow row;
         Ratio found; /* what is reported */
         double usual;
@@ -110,7 +114,7 @@ typedef struct Evidence {
 struct AuditShares {
         int64_t bases[BASE_MAX][SLOTS];
         Evidence of[SIGN_MAX];
-        WallTime newest_too_old, newest_alerted;
+        WallTime oldest, newest_too_old, newest_alerted;
 };
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -120,7 +124,12 @@ static void evidence_add(Audit *a, AuditSign sign, const AuditItem *item, size_t
         if (sign == SIGN_MAX)
                 return;
         Evidence *e = &a->shares->of[sign];
+        const WallTime at = item->place.record_time;
         e->slots[slot]++;
+        e->kinds[item->kind]++;
+        e->oldest = e->count > 0 ? wall_earlier(e->oldest, at) : at;
+        e->newest = wall_later(e->newest, at);
+        e->remaining += !wall_before(at, e->row.raised_from) && !wall_before(e->row.raised_until, at);
         e->examples[e->count++ % EXAMPLES] = item->place;
         for (Cause *c = e->causes; item->cause.data && c < e->causes + CAUSES_MAX; c++) {
                 if (!c->text.data)
@@ -157,19 +166,36 @@ static void item_count(Audit *a, const AuditItem *item, size_t slot)
         }
 }
 
-void shares_open(Audit *a)
+static int rows_load(Audit *a, Store *store)
+{
+        ShareRow *rows = NULL;
+        const int count = store_shares(store, a->source->name, a->arena, &rows);
+        for (int32_t sign = 0; sign < SIGN_MAX; sign++) {
+                ShareRow *row = &a->shares->of[sign].row;
+                *row = (ShareRow){ .source = a->source->name, .sign = sign };
+                for (int i = 0; i < count; i++)
+                        *row = rows[i].sign == sign ? rows[i] : *row;
+        }
+        return MIN_OF(count, 0);
+}
+
+int shares_open(Audit *a, Store *store)
 {
         a->shares = arena_new_of(a->arena, AuditShares);
+        a->shares->oldest = WALL_NEVER;
+        return rows_load(a, store);
 }
 
 void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset)
 {
         const int64_t length = MAX_OF(batch->end_offset - first_offset, INT64_C(1));
-        for (const AuditItem *item = batch->items; item < batch->items + batch->count; item++)
+        for (const AuditItem *item = batch->items; item < batch->items + batch->count; item++) {
+                a->shares->oldest = wall_earlier(a->shares->oldest, item->place.record_time);
                 if (!item->is_exempt)
                         item_count(a, item,
                                    (size_t)MIN_OF((item->place.offset - first_offset) * SLOTS / length,
                                                   (int64_t)SLOTS - 1));
+        }
 }
 
 /* ---- comparing -------------------------------------------------------------------------------------------------- */
@@ -206,7 +232,7 @@ static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio r
         Ratio past = { row->count, row->base };
         if (sign == SIGN_LOST) /* never normal, so it is also found if it has ended */
                 past = ratio_join(past, (Ratio){ whole.count - run.count, whole.base - run.base });
-        else if (sign != SIGN_FEW_FLAGGED)
+        else
                 past = ratio_join(past, before);
         return row->accepted > fraction(past) * PER_MILLE ? (Ratio){ row->accepted, PER_MILLE } : past;
 }
@@ -238,7 +264,9 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
                 Ratio run = { 0 };
                 for (size_t to = from; to < SLOTS; to++) {
                         run = ratio_join(run, slots_ratio(s, sign, to, to + 1));
-                        if (run.count == 0 || (run.base < base_min && run.count * 2 < base_min))
+                        const bool is_part =
+                                run.base < whole.base && SIGNS[sign].base == OF_CLASSIFIED; /* as of a sorted batch */
+                        if (run.count == 0 || is_part || (run.base < base_min && run.count * 2 < base_min))
                                 continue;
                         if (fraction(run) * PER_MILLE * 2 >= e->row.accepted)
                                 e->row.accepted_at = now;
@@ -277,15 +305,13 @@ static void causes_put(Buffer *b, Evidence *e)
         }
 }
 
-static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole, bool is_brief)
+static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole)
 {
         Evidence *e = &a->shares->of[sign];
         buffer_putf(b, "%s%lld of %lld %s", b->len > 0 ? ". " : "", (long long)whole.count, (long long)whole.base,
                     SIGNS[sign].finding);
         if (e->is_rise)
                 buffer_putf(b, " (up to %.0f %%, against a usual %.0f %%)", fraction(e->found) * 100, e->usual * 100);
-        if (is_brief)
-                return;
         buffer_put_char(b, '.');
         causes_put(b, e);
         buffer_put_literal(b, " Examples (partition/offset):");
@@ -296,64 +322,142 @@ static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole,
         buffer_put(b, sign == SIGN_RULE_CHANGED ? replay_advice(a) : text_from(SIGNS[sign].advice));
 }
 
-/* Another sign says it better; or old responses ended an hour before the last normal one, and were an import. */
-static bool is_explained(const AuditShares *s, AuditSign sign, int32_t warnings)
+/* Another survey, a campaign or a weekend changes the mix of records that the source has always had. */
+static bool is_familiar(const Evidence *e)
+{
+        int64_t unfamiliar = 0;
+        for (unsigned kind = 0; kind < KINDS; kind++)
+                unfamiliar += (uint64_t)e->row.kinds >> kind & 1 ? 0 : e->kinds[kind];
+        return e->usual >= RISE / 2 && (e->row.base < PAST_MIN || unfamiliar < OFTEN);
+}
+
+/* A shadow route is a choice. Nobody can tell who is behind an unreadable record, or behind more records without a score
+ * than customers would skip. */
+static bool loses_customers(const Evidence *e, AuditSign sign, Ratio whole)
+{
+        if (sign == SIGN_UNCLASSIFIED)
+                return fraction(whole) >= MAX_OF(e->usual * 3, 1.0 / 3);
+        if (sign == SIGN_LOST || sign == SIGN_RULE_CHANGED || sign == SIGN_UNREADABLE)
+                return true;
+        return SIGNS[sign].base == OF_DISSATISFIED && sign != SIGN_SHADOW && !is_familiar(e);
+}
+
+/* A warning ends when its records are read again and fewer have the sign, not when they expire or are outnumbered. */
+static bool is_unrepaired(const AuditShares *s, const Evidence *e)
+{
+        return e->row.raised_count > 0 &&
+               (wall_before(e->row.raised_from, s->oldest) || e->remaining * 4 >= e->row.raised_count * 3);
+}
+
+static void warning_raise(Audit *a, AuditSign sign, Ratio whole, SharesVerdict *v)
+{
+        Evidence *e = &a->shares->of[sign];
+        ShareRow *row = &e->row;
+        if (row->raised_count == 0 || !wall_before(row->raised_from, a->shares->oldest))
+                row->raised_from = e->oldest;
+        row->raised_count = e->count + (wall_before(row->raised_from, a->shares->oldest)
+                                                ? MAX_OF(row->raised_count - e->remaining, INT64_C(0))
+                                                : 0);
+        row->raised_until = e->newest;
+        /* Dismissing a loss covers its records, not the next ones. */
+        if (sign == SIGN_LOST || sign == SIGN_RULE_CHANGED ||
+            (SIGNS[sign].base == OF_RECORDS && (v->warnings & 1 << SIGN_LOST)))
+                row->found = 0;
+        v->warnings |= 1 << sign;
+        evidence_put(&v->warning, a, sign, whole);
+}
+
+static void warning_keep(const ShareRow *row, SharesVerdict *v)
+{
+        char from[ISO8601_BYTES], until[ISO8601_BYTES];
+        v->warnings |= 1 << row->sign;
+        buffer_putf(&v->warning, "%sfrom %s to %s, %lld %s, and no audit has seen them repaired",
+                    v->warning.len > 0 ? ". Also, " : "", wall_format(row->raised_from, from).data,
+                    wall_format(row->raised_until, until).data, (long long)row->raised_count, SIGNS[row->sign].finding);
+}
+
+/* The topic has always had other records; or old responses ended an hour before the last normal one, and were an import. */
+static bool is_explained(const AuditShares *s, AuditSign sign)
 {
         if (sign == SIGN_TOO_OLD)
                 return wall_since(s->newest_alerted, s->newest_too_old).us >= SPAN_HOUR.us;
-        return sign == SIGN_FEW_FLAGGED && warnings != 0;
+        return sign == SIGN_NO_RESPONSE && s->of[sign].usual >= RISE / 2;
+}
+
+/* Its level is a number of records, because a share also grows when another survey rests. */
+static ProblemRow hint_make(const Audit *a, AuditSign sign)
+{
+        const ShareBase base = SIGNS[sign].base;
+        const Span period = wall_since(
+                a->began_at, wall_earlier(a->shares->oldest, wall_sub(a->began_at, span_times(SPAN_HOUR, 6))));
+        ProblemRow hint = problem_row(base == OF_DISSATISFIED ? NOTICE_AUDIT_MENTION
+                                      : base == OF_RECORDS    ? NOTICE_RECORDS_SKIPPED
+                                                              : NOTICE_SHARE_CHANGED,
+                                      "source", a->source->name, TEXT_NONE);
+        hint.item = arena_textf(a->arena, "%d", (int)sign);
+        if (base != OF_CLASSIFIED)
+                hint.level = (int32_t)(a->shares->of[sign].count * 7 * 24 / (period.us / SPAN_HOUR.us));
+        return hint;
 }
 
 static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
 {
+        const AuditShares *s = a->shares;
         Evidence *e = &a->shares->of[sign];
-        const Ratio whole = slots_ratio(a->shares, sign, 0, SLOTS);
+        const Ratio whole = slots_ratio(s, sign, 0, SLOTS);
+        const ShareBase base = SIGNS[sign].base;
+        v->hints[sign] = hint_make(a, sign);
+        e->found = whole;
+        e->usual = fraction((Ratio){ e->row.count, e->row.base });
         e->row.found = 0;
         rise_find(a->shares, sign, a->began_at);
         if (wall_since(a->began_at, e->row.accepted_at).us > ACCEPTED_FOR.us)
                 e->row.accepted = 0;
-        if (is_explained(a->shares, sign, v->warnings))
-                return;
-        if (!e->is_rise)
-                e->found = whole;
-        const int32_t level = (int32_t)(fraction(e->found) * PER_MILLE);
-        if (e->is_rise || is_beyond(e, sign, whole, SIGNS[sign].warn)) {
-                /* Dismissing a loss covers its records, not the next ones. */
-                const bool is_part_of_loss =
-                        (sign == SIGN_UNCLASSIFIED || sign == SIGN_UNREADABLE) && (v->warnings & 1 << SIGN_LOST);
-                e->row.found = sign == SIGN_LOST || sign == SIGN_RULE_CHANGED || is_part_of_loss ? 0 : level;
-                v->warnings |= 1 << sign;
-                evidence_put(&v->warning, a, sign, whole, is_part_of_loss);
-        } else if (is_beyond(e, sign, whole, SIGNS[sign].mention)) {
-                e->row.accepted = level;
-                e->row.accepted_at = a->began_at;
-                evidence_put(&v->mention, a, sign, whole, false);
+        const bool stands_out = !is_explained(s, sign) && (e->is_rise || is_beyond(e, sign, whole, SIGNS[sign].warn));
+        const bool is_hint = stands_out || is_beyond(e, sign, whole, SIGNS[sign].hint);
+        e->row.found = is_hint ? (int32_t)(fraction(e->found) * PER_MILLE) : 0;
+        if (stands_out && loses_customers(e, sign, whole)) {
+                warning_raise(a, sign, whole, v);
+        } else if (!is_explained(s, sign) && is_unrepaired(s, e)) {
+                warning_keep(&e->row, v);
+        } else {
+                Buffer b = buffer_in(a->arena);
+                e->row.raised_count = 0;
+                if (is_hint && (base == OF_DISSATISFIED || v->warnings == 0)) /* else a warning says it better */
+                        evidence_put(&b, a, sign, whole);
+                v->hints[sign].detail = b.len > 0 ? buffer_text(&b) : TEXT_NONE;
+                e->row.found = b.len > 0 ? e->row.found : 0;
         }
 }
 
 int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
 {
         AuditShares *s = a->shares;
-        ShareRow *rows = NULL;
-        const int count = store_shares(store, a->source->name, a->arena, &rows);
+        const int r = rows_load(a, store);
         bool has_suspects = s->of[SIGN_UNCLASSIFIED].count + s->of[SIGN_UNREADABLE].count > 0, may_rise = false;
-        *ret = (SharesVerdict){ .warning = buffer_in(a->arena), .mention = buffer_in(a->arena) };
+        *ret = (SharesVerdict){ .warning = buffer_in(a->arena) };
         for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
                 ShareRow *row = &s->of[sign].row;
-                *row = (ShareRow){ .source = a->source->name, .sign = (int32_t)sign };
-                for (int i = 0; i < count; i++)
-                        *row = rows[i].sign == row->sign ? rows[i] : *row;
                 if (state->dismissed & 1 << sign) { /* by release 0.3.0 */
                         row->accepted = PER_MILLE;
                         row->accepted_at = a->began_at;
                         state->dismissed &= ~(1 << sign);
                 }
+                if (!(state->warnings & 1 << sign))
+                        row->raised_count = 0;
                 sign_judge(a, sign, ret);
                 has_suspects |= SIGNS[sign].base == OF_DISSATISFIED && s->of[sign].count > 0;
                 may_rise |= s->of[sign].may_rise;
         }
         ret->is_conclusive = !may_rise && (!has_suspects || slots_ratio(s, SIGN_LOST, 0, SLOTS).base >= CONCLUSIVE);
-        return MIN_OF(count, 0);
+        return r;
+}
+
+/* Twice the usual share is flagged. As part of the past, it would make the return to normal stand out. */
+static bool is_bad_day(AuditSign sign, const ShareRow *row, Ratio whole)
+{
+        return sign == SIGN_FEW_FLAGGED && row->base >= PAST_MIN &&
+               1 - fraction(whole) >= 2 * (1 - fraction((Ratio){ row->count, row->base }));
 }
 
 int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal)
@@ -365,7 +469,9 @@ int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal)
         for (AuditSign sign = 0; sign < SIGN_MAX && r >= 0; sign++) {
                 ShareRow *row = &a->shares->of[sign].row;
                 const Ratio whole = slots_ratio(a->shares, sign, 0, SLOTS);
-                if (learns) {
+                for (unsigned kind = 0; kind < KINDS && is_normal; kind++)
+                        row->kinds |= (int64_t)((uint64_t)(a->shares->of[sign].kinds[kind] > 0) << kind);
+                if (learns && !is_bad_day(sign, row, whole)) {
                         const int64_t tenths = row->base > PAST_ENOUGH && whole.base > 0 ? 9 : 10;
                         row->count = row->count * tenths / 10 + whole.count;
                         row->base = row->base * tenths / 10 + whole.base;

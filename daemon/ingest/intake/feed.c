@@ -169,7 +169,7 @@ static void dead_add(Feed *f, const Record *record, const char *reason)
         const Place *at = &record->place;
         const Text limit = record_limit_text(record->source, reason, committer_arena(f->committer));
         if (strcmp(reason, DEAD_LETTER_POISON) == 0)
-                poison_note(f, at);
+                poison_note(at);
         else
                 notice_log(NOTICE_RECORD_SET_ASIDE, about_record(at->topic, at->partition, at->offset),
                            "\"" TEXT_F "\" partition %d, offset %lld: %s%s" TEXT_F, TEXT_ARG(at->topic), at->partition,

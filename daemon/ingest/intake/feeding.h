@@ -217,7 +217,6 @@ struct Feed {
         NumberSet suspect_offsets;
         bool wants_hold;     /* of partitions whose next record is tried */
         Trial *trials;       /* under way */
-        int64_t poison_days; /* 1: the oldest was set aside today; as of the last reminder, 0: not looked at */
 
         Letters letters;
         Events events;
@@ -291,7 +290,7 @@ void suspect_add(Feed *f, const Place *place);
 Suspect *suspect_find(const Feed *f, const Place *place); /* NULL: it is none */
 /* Its partition is held meanwhile, then the record comes again. */
 void suspect_try(Feed *f, Bookmark *b, const Record *record);
-void poison_note(Feed *f, const Place *at);
+void poison_note(const Place *at);
 void deaths_tick(Feed *f);
 /* trial.c */
 void trial_start(Feed *f, const Source *source, const Place *place, Text value, SchemaHeader header, TrialDone done,

@@ -1,4 +1,4 @@
-/* fit_watch.c - what does not fit between a source and its messages is said: in the log, to operators, in status. */
+/* fit_watch.c - what does not fit between a source and its messages is said in the log and in status. */
 #include <stdlib.h>
 
 #include "feeding.h"
@@ -8,7 +8,8 @@ enum {
 };
 
 static const NoticeId MISFIT_NOTICES[] = { NOTICE_FIELD_MISSING,    NOTICE_NOTHING_JUDGED,    NOTICE_SHARE_CHANGED,
-                                           NOTICE_SCORE_UNREADABLE, NOTICE_TERRITORY_UNKNOWN, NOTICE_FITS_AGAIN };
+                                           NOTICE_SCORE_UNREADABLE, NOTICE_TERRITORY_UNKNOWN, NOTICE_FIELD_ABSENT,
+                                           NOTICE_FITS_AGAIN };
 
 void fits_renew(Feed *f, const Config *before)
 {
@@ -16,12 +17,13 @@ void fits_renew(Feed *f, const Config *before)
         const Config *config = f->config;
         f->fits = calloc(config->source_count, sizeof(Fit));
         must(f->fits != NULL);
-        for (size_t i = 0; old && i < before->source_count; i++)
-                for (size_t j = 0; j < config->source_count; j++)
-                        if (text_equal(before->sources[i].name, config->sources[j].name) &&
-                            fit_mapping(&before->sources[i], &before->rules) ==
-                                    fit_mapping(&config->sources[j], &config->rules))
-                                f->fits[j] = old[i];
+        for (size_t i = 0; old && i < before->source_count; i++) {
+                const Source *was = &before->sources[i], *is = config_source(config, was->name);
+                if (is && fit_mapping(was, &before->rules) == fit_mapping(is, &config->rules))
+                        f->fits[is - config->sources] = old[i];
+                else if (is && fit_mapping(was, &config->rules) == fit_mapping(is, &config->rules))
+                        f->fits[is - config->sources].memory = old[i].memory;
+        }
         for (size_t i = 0; old && i < config->source_count; i++)
                 if (!text_equal(before->lists[LIST_TERRITORIES], config->lists[LIST_TERRITORIES]))
                         fit_forget_territories(&f->fits[i]);
@@ -32,13 +34,14 @@ void fits_renew(Feed *f, const Config *before)
         judge_watch(f->judge, f->fits, LOOKS_A_SECOND);
 }
 
-static NoticeId notice_of(const Misfit *m)
+const Fit *feed_fit(const Feed *f, size_t source)
 {
-        return m->what == MISFIT_JUDGED      ? NOTICE_NOTHING_JUDGED
-               : m->what == MISFIT_SHARE     ? NOTICE_SHARE_CHANGED
-               : m->what == MISFIT_SCORE     ? NOTICE_SCORE_UNREADABLE
-               : m->what == MISFIT_TERRITORY ? NOTICE_TERRITORY_UNKNOWN
-                                             : NOTICE_FIELD_MISSING;
+        return &f->fits[source];
+}
+
+static bool is_problem(const Misfit *m)
+{
+        return m->what != MISFIT_TERRITORY && m->what != MISFIT_SHARE && !m->is_hint;
 }
 
 static Text misfits_words(const Feed *f, size_t source, NoticeId id, bool only_news, Arena *arena)
@@ -47,7 +50,7 @@ static Text misfits_words(const Feed *f, size_t source, NoticeId id, bool only_n
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < fit->misfit_count; i++) {
                 const Misfit *m = &fit->misfits[i];
-                if ((m->is_over ? NOTICE_FITS_AGAIN : notice_of(m)) != id || (m->is_dismissed && !m->is_over) ||
+                if ((m->is_over ? NOTICE_FITS_AGAIN : misfit_notice(m)) != id || (m->is_over ? !is_problem(m) : m->is_dismissed) ||
                     (only_news && m->is_told && !m->is_over))
                         continue;
                 buffer_putf(&b, "%s%s", b.len > 0 ? "; " : "", m->words);
@@ -70,7 +73,7 @@ size_t feed_misfit_count(const Feed *f, size_t source)
         const Fit *fit = &f->fits[source];
         size_t count = 0;
         for (size_t i = 0; i < fit->misfit_count; i++)
-                count += fit->misfits[i].what != MISFIT_TERRITORY && !fit->misfits[i].is_dismissed;
+                count += is_problem(&fit->misfits[i]) && !fit->misfits[i].is_dismissed;
         return count;
 }
 
@@ -93,11 +96,10 @@ int feed_dismiss(Feed *f, Text name)
 static void misfits_tell(Feed *f, size_t index, NoticeId id)
 {
         const Source *source = &f->config->sources[index];
-        const NoticeRow *row = notice_row(id);
         Text words = misfits_words(f, index, id, true, committer_arena(f->committer));
         if (words.len == 0)
                 return;
-        /* Operators are not notified: the default route may be meant for these. The value may be a customer's text. */
+        /* The value may be a customer's text. */
         if (id == NOTICE_TERRITORY_UNKNOWN) {
                 notice_log(id, about_topic(source->topic),
                            "source \"" TEXT_F "\": closedloopctl status shows an example", TEXT_ARG(source->name));
@@ -105,14 +107,12 @@ static void misfits_tell(Feed *f, size_t index, NoticeId id)
         }
         notice_log(id, about_topic(source->topic), "source \"" TEXT_F "\": " TEXT_F, TEXT_ARG(source->name),
                    TEXT_ARG(words));
-        committer_tell(f->committer, "%s, source \"" TEXT_F "\": " TEXT_F ". %s", row->subject, TEXT_ARG(source->name),
-                       TEXT_ARG(words), row->cure);
 }
 
 /* Does it forget customers? A wrong territory or time does not. */
 static bool passes_over(const Source *source, const Misfit *m)
 {
-        return m->what == FIELD_ID || m->what == MISFIT_JUDGED || m->what == MISFIT_SHARE ||
+        return m->what == FIELD_ID || m->what == MISFIT_JUDGED ||
                (m->what == MISFIT_SCORE && !m->is_over) || /* they can still be replayed once a label is added */
                (m->what == FIELD_CUSTOMER && source->anonymous == ANONYMOUS_COUNT);
 }

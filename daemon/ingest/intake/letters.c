@@ -138,12 +138,5 @@ void feed_letters_budget(Feed *f, int64_t bytes, int64_t dropped)
         if (is_full == f->letters.is_full)
                 return;
         f->letters.is_full = is_full;
-        if (!is_full) {
-                notice_log_plain(NOTICE_DEAD_LETTERS_ROOM, ABOUT_NOTHING);
-                return;
-        }
-        notice_log_plain(NOTICE_DEAD_LETTERS_FULL, ABOUT_NOTHING);
-        committer_tell(f->committer,
-                       "so many records cannot be read that there is no room for more of them, and reading has "
-                       "paused: closedloopctl dead-letters says why they cannot be read");
+        notice_log_plain(is_full ? NOTICE_DEAD_LETTERS_FULL : NOTICE_DEAD_LETTERS_ROOM, ABOUT_NOTHING);
 }

@@ -14,7 +14,7 @@ typedef struct Deaths {
         WallTime first_at;   /* of them */
         WallTime started_at; /* of this process ... */
         WallTime alive_at;   /* ... and when it was last seen */
-        WallTime told_at;    /* to operators; unset: never */
+        WallTime told_at;    /* to the log; unset: never */
 } Deaths;
 
 typedef struct MarkedRecord {

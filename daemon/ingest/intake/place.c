@@ -57,10 +57,6 @@ bool on_cluster(void *userdata, Text id)
                 feed_keep_with(f, CLUSTER_KEY, id, f->has_accepted ? cluster_change(f) : (Discontinuity){ 0 });
         }
         f->is_elsewhere = !text_is(id, f->cluster);
-        if (f->is_elsewhere)
-                committer_tell(f->committer,
-                               "the brokers of kafka.brokers are another cluster than the one that was read until "
-                               "now, so nothing is read. If that is meant: closedloopctl cluster accept");
         return !f->is_elsewhere;
 }
 
@@ -147,25 +143,15 @@ static void gap_pass(Feed *f, const OffsetRow *at, int64_t begin)
         committer_call(f->committer, (Call){ .done = gap_done, .userdata = f });
 }
 
-static void stand_tell(Feed *f, Text topic, int32_t partition, const char *words)
-{
-        committer_tell(f->committer,
-                       "partition %d of topic \"" TEXT_F "\" is stopped%s. Choose where to resume: "
-                       "closedloopctl partition " TEXT_F " %d --from beginning|end|OFFSET",
-                       partition, TEXT_ARG(topic), words, TEXT_ARG(topic), partition);
-}
-
 static void gone_stand(Feed *f, const OffsetRow *at, const Placement *p)
 {
-        char words[128], told[192];
+        char words[128];
         bool is_beyond = at->next_offset > p->end;
         (void)snprintf(words, sizeof(words),
                        is_beyond ? "the log ends at offset %lld: the topic was recreated, or has lost records"
                                  : "the log begins at offset %lld: earlier records expired unread",
                        (long long)(is_beyond ? p->end : p->begin));
-        (void)snprintf(told, sizeof(told), " at offset %lld: %s", (long long)at->next_offset, words);
         intake_stand(f->intake, at->topic, at->partition, words);
-        stand_tell(f, at->topic, at->partition, told);
 }
 
 static void gone_decide(Feed *f, Bookmark *b, const Placement *p)
@@ -223,8 +209,6 @@ void on_stopped(void *userdata, Text topic, int32_t partition, KafkaHealth why)
                 anchor_rewind(f, b);
                 new_log_note(f, b, true);
         }
-        stand_tell(f, topic, partition,
-                   ": it is not the one that was read before, most likely the topic was recreated");
 }
 
 void on_unverified(void *userdata UNUSED, Text topic, int32_t partition)

@@ -127,8 +127,6 @@ static void unread_follow(Feed *f, int64_t unread)
         f->unread = unread;
         intake_rebalance(f->intake);
         notice_log(NOTICE_PARTITIONS_UNREAD, ABOUT_NOTHING, "%lld of them", (long long)unread);
-        const NoticeRow *row = notice_row(NOTICE_PARTITIONS_UNREAD);
-        committer_tell(f->committer, "%s. %s %s", row->subject, row->cause, row->cure);
 }
 
 static void census_done(void *userdata)

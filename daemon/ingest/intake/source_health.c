@@ -1,5 +1,6 @@
 /* source_health.c - two signs that a source loses responses although Kafka works: most of its recent records are dead
- * letters, or a duplicate id belongs to another customer. Both are stored, so that a restart does not hide them. */
+ * letters, or a duplicate id belongs to another customer. Both are stored, so that a restart does not hide them,
+ * and so is what the checks of the mapping have learnt. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -11,7 +12,7 @@
 enum {
         WINDOW = 32, /* records */
         DEAD_MIN = 5,
-        CONFLICT_DAYS = 7,     /* shown in status, unless the mapping changes */
+        CONFLICT_DAYS = 7,     /* for which an earlier release showed one */
         DUPLICATES_MAX = 4096, /* waiting to be compared; more are a mass replay */
 };
 
@@ -19,9 +20,10 @@ struct SourceHealth {
         uint32_t dead; /* bit n: the nth last record was a dead letter */
         int seen;      /* up to WINDOW */
         bool is_reported, needs_saving;
-        char reason[160];   /* of the last dead letter */
-        char conflict[400]; /* the last one */
-        WallTime conflict_at;
+        char reason[160];     /* of the last dead letter */
+        char conflict[400];   /* the last one */
+        WallTime conflict_at; /* unset: there is none, it was dismissed, or the mapping has changed */
+        FitMemory saved;
 };
 
 typedef struct Duplicate {
@@ -50,7 +52,7 @@ static bool is_mostly_dead(const SourceHealth *h)
 
 static bool has_conflict(const SourceHealth *h)
 {
-        return wall_since(clock_wall(), h->conflict_at).us < CONFLICT_DAYS * SPAN_DAY.us;
+        return wall_is_set(h->conflict_at);
 }
 
 Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena)
@@ -64,16 +66,12 @@ Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena)
         return TEXT_NONE;
 }
 
-static void problem_report(Feed *f, const Source *source, NoticeId id, bool notifies)
+static void problem_report(Feed *f, const Source *source, NoticeId id)
 {
-        const NoticeRow *row = notice_row(id);
         const Text text =
                 source_health_text(f, (size_t)(source - f->config->sources), id, committer_arena(f->committer));
         notice_log(id, about_topic(source->topic), "source \"" TEXT_F "\": " TEXT_F, TEXT_ARG(source->name),
                    TEXT_ARG(text));
-        if (notifies)
-                committer_tell(f->committer, "%s, source \"" TEXT_F "\": " TEXT_F ". %s", row->subject,
-                               TEXT_ARG(source->name), TEXT_ARG(text), row->cure);
 }
 
 /* ---- dead letters ----------------------------------------------------------------------------------------------- */
@@ -147,7 +145,6 @@ static void duplicates_compare(void *userdata, Session *session, WallTime now UN
 static void conflict_report(Feed *f, const Source *source, const Duplicate *d)
 {
         SourceHealth *h = health_of(f, source);
-        const bool is_first = !has_conflict(h);
         const Text id = text_is_word(d->id, "-_./:") ? text_cut(d->id, 100) : TEXT("...");
         (void)snprintf(h->conflict, sizeof(h->conflict),
                        "id \"" TEXT_F
@@ -156,7 +153,7 @@ static void conflict_report(Feed *f, const Source *source, const Duplicate *d)
                        (long long)d->first.offset);
         h->conflict_at = clock_wall();
         h->needs_saving = true;
-        problem_report(f, source, NOTICE_ID_CONFLICT, is_first);
+        problem_report(f, source, NOTICE_ID_CONFLICT);
         passed_note(f, source, d->place.record_time);
 }
 
@@ -194,6 +191,11 @@ static int64_t id_mapping(const Source *source)
         return (int64_t)hash;
 }
 
+static int64_t field_mapping(const Source *source)
+{
+        return (int64_t)fit_mapping(source, &(RuleSet){ 0 });
+}
+
 static void state_save(Feed *f, const Source *source, const SourceHealth *h)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
@@ -203,7 +205,9 @@ static void state_save(Feed *f, const Source *source, const SourceHealth *h)
                 &w, J_INTEGER("dead", h->is_reported ? h->dead : 0), J_INTEGER("seen", h->seen),
                 J_WORD("reason", h->reason),
                 J_WORD("conflict", strstr(h->conflict, "at partition")), /* without the id, which erasure would miss */
-                J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping(source)));
+                J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping(source)),
+                J_INTEGER("mapping", field_mapping(source)), J_INTEGER("seen_fields", (int64_t)h->saved.seen),
+                J_INTEGER("optional_fields", (int64_t)h->saved.optional));
         feed_keep(f, state_key(source, arena), buffer_text(&b));
 }
 
@@ -213,7 +217,7 @@ static int64_t state_integer(const JsonValue *state, const char *key)
         return json_integer(json_get(state, text_from(key)), &value) ? value : 0;
 }
 
-static void state_load(Store *store, const Source *source, SourceHealth *h)
+static void state_load(Store *store, const Source *source, SourceHealth *h, Fit *fit)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Text stored = TEXT_NONE;
@@ -230,6 +234,12 @@ static void state_load(Store *store, const Source *source, SourceHealth *h)
         (void)snprintf(h->conflict, sizeof(h->conflict), "the id " TEXT_F, TEXT_ARG(conflict));
         if (state_integer(state, "id_mapping") == id_mapping(source))
                 h->conflict_at.us = state_integer(state, "conflict_at");
+        if (!json_get(state, TEXT("mapping")) &&
+            wall_since(clock_wall(), h->conflict_at).us > CONFLICT_DAYS * SPAN_DAY.us)
+                h->conflict_at = WALL_NONE;
+        if (state_integer(state, "mapping") == field_mapping(source))
+                fit->memory = h->saved = (FitMemory){ (uint64_t)state_integer(state, "seen_fields"),
+                                                      (uint64_t)state_integer(state, "optional_fields") };
 }
 
 void source_health_renew(Feed *f, const Config *before)
@@ -252,7 +262,7 @@ void source_health_load(Feed *f, Store *store)
 {
         source_health_renew(f, NULL);
         for (size_t i = 0; i < f->config->source_count; i++)
-                state_load(store, &f->config->sources[i], &f->health.sources[i]);
+                state_load(store, &f->config->sources[i], &f->health.sources[i], &f->fits[i]);
 }
 
 void source_health_tick(Feed *f)
@@ -261,9 +271,10 @@ void source_health_tick(Feed *f)
                 SourceHealth *h = &f->health.sources[i];
                 const bool has_changed = h->is_reported != is_mostly_dead(h);
                 h->is_reported = is_mostly_dead(h);
-                if (has_changed && h->is_reported) /* operators have already heard of a mapping that does not fit */
-                        problem_report(f, &f->config->sources[i], NOTICE_MOSTLY_UNREADABLE,
-                                       f->fits[i].misfit_count == 0);
+                if (has_changed && h->is_reported)
+                        problem_report(f, &f->config->sources[i], NOTICE_MOSTLY_UNREADABLE);
+                h->needs_saving |= memcmp(&h->saved, &f->fits[i].memory, sizeof(FitMemory)) != 0;
+                h->saved = f->fits[i].memory;
                 if (has_changed || h->needs_saving)
                         state_save(f, &f->config->sources[i], h);
                 h->needs_saving = false;

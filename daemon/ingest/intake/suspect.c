@@ -81,28 +81,11 @@ void suspect_try(Feed *f, Bookmark *b, const Record *record)
         trial_start(f, record->source, &record->place, record->value, header, suspect_tried, f);
 }
 
-void poison_note(Feed *f, const Place *at)
+void poison_note(const Place *at)
 {
         notice_log(NOTICE_POISON, about_record(at->topic, at->partition, at->offset),
                    "\"" TEXT_F "\" partition %d, offset %lld", TEXT_ARG(at->topic), at->partition,
                    (long long)at->offset);
-        committer_tell(f->committer,
-                       "a record that crashes the service was dead-lettered unread: topic \"" TEXT_F
-                       "\", partition %d, offset %lld. It may be the response of a dissatisfied customer: look at it, "
-                       "then closedloopctl replay, or closedloopctl dead-letters --leave",
-                       TEXT_ARG(at->topic), at->partition, (long long)at->offset);
-}
-
-void feed_poison_remind(Feed *f, int64_t count, WallTime since)
-{
-        static const int64_t DAY_US = INT64_C(86400) * 1000000;
-        int64_t days = count > 0 ? wall_since(clock_wall(), since).us / DAY_US + 1 : 1;
-        if (f->poison_days > 0 && days > f->poison_days)
-                committer_tell(f->committer,
-                               "%lld records that crash the service are still dead letters, the first for "
-                               "%lld days. closedloopctl status says what to do",
-                               (long long)count, (long long)days - 1);
-        f->poison_days = days;
 }
 
 /* ---- deaths ----------------------------------------------------------------------------------------------------- */
@@ -123,9 +106,4 @@ void deaths_tick(Feed *f)
         Text since = wall_format(deaths->first_at, time);
         notice_log(NOTICE_DIES_OFTEN, ABOUT_NOTHING, "%lld times since " TEXT_F, (long long)deaths->count,
                    TEXT_ARG(since));
-        committer_tell(f->committer,
-                       "the service has died %lld times since " TEXT_F
-                       ", and was started again each time. Nothing is lost by that, but alerts are late. "
-                       "closedloopctl doctor and the journal say more; most often it has too little memory",
-                       (long long)deaths->count, TEXT_ARG(since));
 }

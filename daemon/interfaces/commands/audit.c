@@ -35,7 +35,7 @@ static void dismiss_run(Request *q, Session *session, WallTime now)
                 request_fail(q, ERROR_TEMPORARY, "could not dismiss the findings: %s",
                              store_error(session_store(session)));
         else
-                json_object(&q->json, J_INTEGER("dismissed", count + live));
+                json_object(&q->json, J_INTEGER("dismissed", MAX_OF(count, live)));
 }
 
 static void dismiss_answer(void *userdata)

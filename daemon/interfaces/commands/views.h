@@ -542,7 +542,7 @@ static const char RELOAD[] =
 
 #define TROUBLE \
         "{~2}{?#=1}UNHEALTHY{;}ALSO{/}: {what}{?source}, source \"{source}\"{/}{?channel}, channel \"{channel}\"{/}" \
-        "{?host} and {other_channels} more at {host}{/}. At fault: {fault}{/}\n" \
+        "{?person}, person \"{person}\"{/}{?host}{?channel} and {other_channels} more{/} at {host}{/}. At fault: {fault}{/}\n" \
         "{?words}  detail     {~}{words}{/}\n{/}" \
         "{?since}  since      {since}\n{/}" \
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} and more{/}, the oldest due since {since}" \
@@ -557,7 +557,8 @@ static const char STATUS[] =
         "{;}{?all_shadow}All is well, but nobody is notified: every route has mode = \"shadow\"."
         "{;}All is well: responses are being read and stored, and notifications sent.{/}{/}\n"
         "{;}{*troubles}" TROUBLE "{/}"
-        "{?more_troubles}{more_troubles:+more problem}\n{/}{/}\n"
+        "{?more_troubles}{more_troubles:+more problem}\n{/}{/}"
+        "{*hints}{~13}HINT         {what}{?source}, source \"{source}\"{/}{?person}, person \"{person}\"{/}: {words}. {cause} {advice}{/}\n{/}\n"
 
         "{*restore}{~13}RESTORED     {at}: {words}{/}\n{/}"
         "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+response} read{/}\n"

@@ -1,7 +1,5 @@
 #include "quote.h"
 
-#include <unictype.h>
-
 #include "base/buffer.h"
 #include "text/fold.h"
 
@@ -323,7 +321,7 @@ static Text skeleton_of(Text text, Arena *arena)
                         const char *url = memmem(word.data, word.len, "http", 4);
                         for (Text rest = { word.data, url ? (size_t)(url - word.data) : word.len }; rest.len > 0;) {
                                 const Character c = text_next(&rest);
-                                if (uc_is_alnum(c.code))
+                                if (character_is_of_word(c.bytes.data))
                                         buffer_put(&b, c.bytes);
                         }
                 }

@@ -284,7 +284,10 @@ void channels_learn(Channels *table, Delivery *d, WallTime now, ChannelNews *ret
 void channels_note_test(Channels *table, const Delivery *accepted)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
-        way_of(t, accepted->about->channel)->got_page = accepted->fate.is_page;
+        Way *lane = way_of(t, accepted->about->channel);
+        lane->got_page = accepted->fate.is_page;
+        lane->is_used = true;
+        lane->failed = lane->fate == FATE_TEMPORARY ? lane->failed : 0; /* what waits is tried next */
 }
 
 bool channels_is_blocked(Channels *table, Text channel)

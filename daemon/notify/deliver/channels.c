@@ -255,12 +255,6 @@ void channels_aim(Channels *table, const Config *config)
         }
 }
 
-static void time_shift(WallTime *time, WallTime now, Span by)
-{
-        if (wall_is_set(*time))
-                *time = wall_earlier(wall_add(*time, by), now);
-}
-
 /* Times in memory that were worked out by the clock before it was set. */
 void channels_shift(Channels *table, WallTime now, Span by)
 {
@@ -273,64 +267,46 @@ void channels_shift(Channels *table, WallTime now, Span by)
                         way->blocked_until = wall_add(way->blocked_until, by);
                 way->paused_until = wall_earlier(way->paused_until, way->blocked_until);
                 rate_shift(&way->rate, by);
-                time_shift(&way->told_at, now, by);
-                time_shift(&way->troubled_since, now, by);
         }
 }
 
-/* ---- what operators are told ------------------------------------------------------------------------------------ */
+/* ---- what a restart has to know --------------------------------------------------------------------------------- */
 
-static bool was_told_lately(const Way *way, WallTime now)
-{
-        return wall_is_set(way->told_at) && now.us < wall_add(way->told_at, SPAN_HOUR).us;
-}
-
-static bool host_is_told(const Way *host)
-{
-        for (const Way *lane = host->channels; lane; lane = lane->sibling)
-                if (lane->has_told)
-                        return true;
-        return host->has_told;
-}
-
-TroubleNews channels_trouble(Channels *table, Text channel, WallTime now, Text *ret_name)
+Text channels_broken_host(Channels *table, Text channel)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
-        Way *lane = way_named(t, channel), *way = lane->host->is_broken ? lane->host : lane;
-        bool is_known = lane->is_troubled || was_told_lately(way, now) || (way->is_host && host_is_told(way));
-        if (!lane->is_troubled)
-                lane->troubled_since = now;
-        lane->is_troubled = true;
-        if (!is_known) {
-                way->has_told = true;
-                way->told_at = now;
-        }
-        line_put(&t->changed, lane);
-        line_put(&t->changed, way);
-        *ret_name = way->name;
-        return is_known ? TROUBLE_KNOWN : way->is_host ? TROUBLE_OF_HOST : TROUBLE_OF_CHANNEL;
+        const Way *host = way_named(t, channel)->host;
+        return host->is_broken ? host_text(host->name) : TEXT_NONE;
 }
 
-/* Its trouble is over. Its name, if the store has a row of it. */
-static Text way_relieve(Channels *t, Way *way, WallTime *since)
+/* Its name, if the store has a row of it. */
+static Text way_relieve(Channels *t, Way *way)
 {
         line_put(&t->changed, way);
         bool was_kept = way->is_kept;
-        if (way->has_told)
-                *since = wall_earlier(*since, way->is_host ? way->told_at : way->troubled_since);
-        way->is_troubled = way->has_told = way->is_kept = false;
+        way->is_kept = false;
         return was_kept ? way->name : TEXT_NONE;
 }
 
-Text channels_relief(Channels *table, Text channel, HealthNews which, WallTime *since)
+Text channels_relief(Channels *table, Text channel, HealthNews which)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         Way *lane = way_named(t, channel);
-        Text name = way_relieve(t, which == HEALTH_HOST_WORKS ? lane->host : lane, since);
+        Text name = way_relieve(t, which == HEALTH_HOST_WORKS ? lane->host : lane);
         for (Way *other = lane->host->channels; which == HEALTH_HOST_WORKS && other && !name.data;
              other = other->sibling)
-                name = way_relieve(t, other, since);
+                name = way_relieve(t, other);
         return name;
+}
+
+void channels_dismiss(Channels *table)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        for (size_t i = 0; i < t->way_count; i++)
+                if (t->ways[i]->fate != FATE_TEMPORARY) {
+                        t->ways[i]->failed = 0;
+                        line_put(&t->changed, t->ways[i]);
+                }
 }
 
 ChannelRow channels_row(Channels *table, Text channel, bool is_host, Arena *arena)
@@ -342,7 +318,6 @@ ChannelRow channels_row(Channels *table, Text channel, bool is_host, Arena *aren
         return (ChannelRow){
                 .name = way->name,
                 .failing_since = way->failing_since,
-                .told_at = way->has_told ? way->told_at : WALL_NONE,
                 .again_at = way->is_blocked ? way->paused_until : way->blocked_until, /* a login may change */
                 .detail = arena_text(arena, text_from(lane->detail)),
         };
@@ -356,9 +331,6 @@ void channels_remember(Channels *table, const ChannelRow *row)
         bool is_host = host_text(row->name).data != NULL;
         Way *way = is_host ? host_named(t, row->name) : way_named(t, row->name);
         way->is_kept = true;
-        way->has_told = way->is_troubled = wall_is_set(row->told_at);
-        way->troubled_since = row->failing_since;
-        way->told_at = row->told_at;
         if (t->turns == 0) {
                 way->is_broken = true;
                 way->in_order = is_host ? 0 : IN_ORDER_MAX;
@@ -369,11 +341,11 @@ void channels_remember(Channels *table, const ChannelRow *row)
         }
 }
 
-void channels_forget_told(Channels *table)
+void channels_forget_kept(Channels *table)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         for (size_t i = 0; i < t->way_count; i++)
-                t->ways[i]->has_told = t->ways[i]->is_troubled = t->ways[i]->is_kept = false;
+                t->ways[i]->is_kept = false;
 }
 
 static bool is_in_file(const Config *config, const Way *way)
@@ -392,7 +364,7 @@ Text channels_gone(Channels *table, const Config *config)
                 Way *way = t->ways[i];
                 if (!way->is_kept || is_in_file(config, way))
                         continue;
-                way->is_troubled = way->has_told = way->is_kept = false;
+                way->is_kept = false;
                 return way->name;
         }
         return TEXT_NONE;
@@ -419,7 +391,7 @@ bool channels_view(Channels *table, size_t *place, Arena *arena, ChannelView *re
                 .host = host_text(lane->host->name),
                 .is_used = lane->is_used,
                 .host_is_broken = lane->host->is_broken,
-                .is_in_trouble = lane->is_troubled || lane->is_broken || lane->host->is_broken || lane->failures > 0 ||
+                .is_in_trouble = lane->is_kept || lane->is_broken || lane->host->is_broken || lane->failures > 0 ||
                                  lane->witness_count > 0 || lane->has_retries || wall_is_set(lane->blocked_until),
                 .waiting = lane->waiting,
                 .out = lane->out,

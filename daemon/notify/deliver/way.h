@@ -80,9 +80,7 @@ struct Way {
         int64_t late_count;
 
         /* what people know */
-        bool is_troubled, has_told; /* it fails; operators have heard of it */
-        bool is_kept;               /* the store has a row of it */
-        WallTime troubled_since, told_at;
+        bool is_kept; /* the store has a row of it */
         bool is_used, is_logged;
         bool got_page; /* see Fate.is_page: of the last accepted message */
         int64_t failed; /* in a row, also what the breaker does not count: an address that is wrong */

@@ -190,4 +190,6 @@ void load_units(Loader *l)
                 units[l->config->unit_count++] = unit_read(l, group, company);
         }
         units[l->config->unit_count] = company;
+        l->config->days_off = company.hours;
+        (void)loader_close(l, &l->config->days_off, company.zone, company.holidays, company.closed); /* reported above */
 }

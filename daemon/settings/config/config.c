@@ -42,6 +42,17 @@ const Policy *config_policy(const Config *config, Text name)
         return NULL;
 }
 
+int64_t config_days_off(const Config *config, int64_t from_day, int64_t until_day)
+{
+        int64_t count = 0;
+        for (size_t i = 0; i < config->days_off.closure_count; i++) {
+                const Closure *c = &config->days_off.closures[i];
+                const int64_t from = MAX_OF(zone_day(config->zone, c->from), from_day);
+                count += MAX_OF(MIN_OF(zone_day(config->zone, c->until), until_day) - from, INT64_C(0));
+        }
+        return count;
+}
+
 const Unit *config_unit(const Config *config, Text name)
 {
         const Unit *unit = config->units;

@@ -38,7 +38,8 @@ int store_audits(Store *store, Arena *arena, AuditRow **ret_rows)
 STATEMENT(SQL_SHARE_SAVE, KEYED,
           "INSERT INTO audit_share ({audit_share}) VALUES ({audit_share?}) ON CONFLICT (source, sign) DO UPDATE "
           "SET count = excluded.count, base = excluded.base, found = excluded.found, accepted = excluded.accepted, "
-          "accepted_at = excluded.accepted_at");
+          "accepted_at = excluded.accepted_at, kinds = excluded.kinds, raised_count = excluded.raised_count, "
+          "raised_from = excluded.raised_from, raised_until = excluded.raised_until");
 
 int store_share_save(Store *store, const ShareRow *row)
 {

@@ -3,7 +3,7 @@
 
 STATEMENT(SQL_CHANNEL_SAVE, KEYED,
           "INSERT INTO channel_state ({channel_state}) VALUES ({channel_state?}) ON CONFLICT (name) DO UPDATE "
-          "SET failing_since = excluded.failing_since, told_at = excluded.told_at, again_at = excluded.again_at, "
+          "SET failing_since = excluded.failing_since, again_at = excluded.again_at, "
           "detail = excluded.detail");
 
 int store_channel_save(Store *store, const ChannelRow *row)

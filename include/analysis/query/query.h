@@ -48,7 +48,7 @@ int query_working_time(Session *session, int64_t case_number, WallTime now, size
 
 /* Who is there and who is away; good until the next turn or look. */
 Staff query_staff(Session *session, WallTime now);
-/* Notifications that failed on every channel within the last day and are still needed. */
+/* Notifications that failed on every channel, are still needed and were not dismissed. */
 typedef struct GivenUp {
         int64_t count;
         int64_t row, case_number; /* of the oldest */

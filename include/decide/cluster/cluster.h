@@ -7,11 +7,10 @@
 
 typedef struct Cluster Cluster;
 
-/* Stored in the change log. 1 and 5 are retired. */
+/* Stored in the change log. 1, 3 and 5 are retired. */
 typedef enum ClusterEventKind {
         CLUSTER_WITHDRAWN = 0,
         CLUSTER_UPDATABLE = 2,  /* a mark, and its last day */
-        CLUSTER_UNREACHABLE = 3, /* whether a recipient is unreachable; which */
         CLUSTER_DRILL = 4,    /* the drill whose record is being produced */
 } ClusterEventKind;
 

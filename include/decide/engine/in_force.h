@@ -9,8 +9,6 @@ typedef struct InForce {
 } InForce;
 Text in_force_place(const Store *store, const Config *config); /* beside which file; empty: nowhere */
 int in_force_read(Text store, Arena *arena, InForce *ret) MUST_CHECK;         /* -ENOENT: there is nothing yet */
-/* A start goes on with what was in force. False: it did so for the same reason before, and operators know. */
-bool in_force_note(Text store, Text why);
 /* Another small file in that folder; absent: it cannot be read. */
 Text in_force_get(Text store, const char *name, Arena *arena);
 int in_force_put(Text store, const char *name, Text content) MUST_CHECK;

@@ -30,4 +30,4 @@ int customer_health_no_address(Txn *tx, const Subject *s) MUST_CHECK;
 
 int customer_faults_load(Store *store, WallTime now, Arena *arena,
                          CustomerFault ret[static CUSTOMER_FAULT_MAX]) MUST_CHECK;
-int customer_faults_dismiss(Store *store, WallTime now, Arena *arena) MUST_CHECK; /* returns their count */
+int customer_faults_dismiss(Store *store, Arena *arena) MUST_CHECK;

@@ -17,9 +17,9 @@ void outbox_rolled_back(Txn *tx);
 bool outbox_is_in_flight(const Txn *tx, int64_t row);
 bool outbox_is_idle(const Txn *tx);
 
-/* key: "CHANNEL RECIPIENT". False if nothing changed. */
-bool outbox_set_unreachable(Outbox *outbox, Text key, bool is_unreachable);
-bool outbox_has_unreachable(const Outbox *outbox);
+/* False: no problem is open that an accepted delivery could end. */
+void outbox_set_has_problems(Outbox *outbox, bool has_problems);
+bool outbox_has_problems(const Outbox *outbox);
 
 /* Messages to customers wait at the start until it is known whether the database was restored. */
 void outbox_set_restore_check(Outbox *outbox, bool is_pending);

@@ -15,7 +15,7 @@ typedef enum Stale {
         STALE_MEMBERS = 1 << 0,
         STALE_WORK = 1 << 1,  /* an instance has dropped the work it had in hand */
         STALE_LANES = 1 << 2, /* notifications queued on the event loop */
-        STALE_TOLD = 1 << 3,  /* which channel failures operators know of */
+        STALE_FAILURES = 1 << 3, /* of channels and recipients */
         STALE_ADDRESSES = 1 << 4,
         STALE_ABSENCES = 1 << 5,
         STALE_SILENCES = 1 << 6,

@@ -23,5 +23,11 @@ typedef struct Rhythm {
 /* history: not empty. */
 Rhythm rhythm_of_answers(TallyList history, int64_t today);
 
+/* Holidays and closing days among the quiet ones are no silence, and neither is the second weekend that they touch. */
+static inline bool rhythm_is_silent(const Rhythm *r, int64_t days_off)
+{
+        return r->quiet_days >= r->limit + (days_off > 0 ? days_off + 2 : 0);
+}
+
 /* Of an owner. Only days with messages are days here, and to be heard is to do something. */
 Rhythm rhythm_of_acts(TallyList history, int64_t today);

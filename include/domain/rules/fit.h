@@ -5,10 +5,11 @@
  *
  * Nobody is alarmed by few answers, nor by a field that customers leave out: what the service itself needs is missed
  * after FIT_SOON answers without it, anything else after FIT_LATE, and what was ever there only if most answers had it
- * until then. A field that is there and empty says nothing.
+ * until then. A field that is there and empty says nothing, and neither does one that comes and goes.
  * Owns:    nothing; no clock: the caller decides how many answers are looked at. */
 #pragma once
 
+#include "base/notice.h"
 #include "roster/people.h"
 #include "rules/rules.h"
 
@@ -33,6 +34,7 @@ typedef struct Misfit {
         uint8_t what;
         WallTime since;           /* of the records, as far as they were looked at */
         bool is_told, is_dismissed; /* the caller's */
+        bool is_hint;             /* no customer is lost by it */
         bool is_over;             /* was told, and fits again */
         char words[MISFIT_BYTES]; /* "customer is not in the message at customer.id; the keys that are there: id, nps"
                                    */
@@ -54,7 +56,15 @@ typedef struct FitSporadic {
         uint32_t count, clean;
 } FitSporadic;
 
+/* What has to survive a restart, as long as the source's mapping is the same: a bit for each field. */
+typedef struct FitMemory {
+        uint64_t seen, optional;
+} FitMemory;
+
 typedef struct Fit {
+        FitMemory memory;
+        uint32_t sampled;  /* classified responses, up to FIT_CLEAN */
+        uint8_t recovered; /* a bit for each kind of misfit that has ended; see fit_is_proven() */
         FitTally tallies[MISFIT_JUDGED + 1]; /* of fields, and of what could be judged */
         uint64_t ids[IDS_KNOWN];          /* hashed */
         uint64_t copies[IDS_KNOWN];       /* the same with the customer and the scores */
@@ -72,6 +82,9 @@ void fit_look_territory(Fit *fit, const Roster *roster, Response *r, WallTime no
 void fit_forget_territories(Fit *fit); /* the roster has changed */
 /* A record that is no answer; r: NULL, or one that lacks its id. */
 void fit_look_unreadable(Fit *fit, Response *r, const char *reason, WallTime at, Arena *scratch);
+NoticeId misfit_notice(const Misfit *m);
+/* Is there evidence against the misfits of this notice, also against those that an earlier process has found? */
+bool fit_is_proven(const Fit *fit, NoticeId notice);
 /* What is over has been told. */
 void fit_forget_over(Fit *fit);
 /* Which paths, scales and rules these are, as a number: as long as it is the same, what was noticed still holds. */

@@ -107,6 +107,7 @@ typedef struct AuditItem {
         bool is_exempt; /* history, a copy, a part of a response, or dismissed */
         bool is_dissatisfied;
         AuditSign sign; /* of a dissatisfied one; SIGN_MAX: none */
+        uint8_t kind;   /* 0 to 63: a hash of what gave it the sign, such as its survey */
         Text cause;
 
         enum { FINDING_KEEP, FINDING_ADD, FINDING_REMOVE } change;
@@ -190,9 +191,9 @@ bool audit_needs_replay(const Audit *a, const AuditItem *item);
 
 /* findings.c */
 int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallTime now) MUST_CHECK;
-/* Records the result and notifies the operators of what is new. error: why it is incomplete; absent: it is not. */
+/* Records the result and its hints. error: why it is incomplete; absent: it is not. */
 int audit_finish(Audit *a, Text error, Session *session, WallTime now) MUST_CHECK;
-/* Accepts the findings and warnings of a source, or of all, as they are; also its removal.
+/* Accepts the findings, problems and hints of a source as they are; without a source, also those of deliveries.
  * Returns how many there were. */
 int audit_dismiss(Session *session, Text source, WallTime now) MUST_CHECK;
 /* The channels whose HTML answers were dismissed: each name between line feeds. */

@@ -59,7 +59,6 @@ void feed_note_again(Feed *feed, const Answer *answer);
 /* What became of an act that was read from a record. */
 void feed_note_act(const Act *act);
 /* So many records that kill the process wait for somebody's decision; a reminder each day. */
-void feed_poison_remind(Feed *feed, int64_t count, WallTime since);
 
 /* ---- how it goes ------------------------------------------------------------------------------------------------ */
 
@@ -88,6 +87,7 @@ size_t feed_misfit_count(const Feed *feed, size_t source);
 int feed_dismiss(Feed *feed, Text source);
 /* What does not fit a source, of the kind that this notice is for; "" if all does. */
 Text feed_misfits(const Feed *feed, size_t source, NoticeId id, Arena *arena);
+const Fit *feed_fit(const Feed *feed, size_t source);
 
 /* ---- what people ask for ---------------------------------------------------------------------------------------- */
 

@@ -5,6 +5,7 @@
 #define METRIC_ROWS(X) \
         X(HEALTHY, "healthy", GAUGE, NULL, NULL, NULL, "1 if closedloopctl status --check passes.") \
         X(PROBLEMS, "problems", GAUGE, "problem", NULL, NULL, "Current problems, by name.") \
+        X(HINTS, "hints", GAUGE, "hint", NULL, NULL, "Current hints, by name.") \
         X(RESPONSES, "responses_total", COUNTER, "source", "outcome", NULL, \
           "Survey responses read, by outcome.") \
         X(WEBHOOKS, "webhooks_total", COUNTER, "source", "status", NULL, \

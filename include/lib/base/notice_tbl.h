@@ -240,8 +240,8 @@
         X(KAFKA_OFFSET_GONE, ERR, "fb4bd9f531d84418aec647e344603a7d", \
           "Kafka offset out of range", \
           "The next record expired before it was consumed, or the topic was recreated.", \
-          "closedloopctl status names the partition. Ask the Kafka administrators what happened to the topic; " \
-          "longer retention prevents expiry.") \
+          "Ask the Kafka administrators what happened to the topic; longer retention prevents expiry. Choose where " \
+          "to resume with closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET.") \
         X(KAFKA_TOPIC_REPLACED, ERR, "65df521fbfea4b5eb41891e81b28339b", \
           "a Kafka topic was recreated or truncated", \
           "The last consumed offset now holds a different record or none, so the stored offsets are invalid and the" \
@@ -335,6 +335,10 @@
           "The response did not reach Kafka. With 401 the secrets differ, or the sender is not your platform.", \
           "Correct the secret, source.limits.bytes or Kafka, then redeliver from the platform what it no longer " \
           "retries. The next accepted webhook clears this.") \
+        X(WEBHOOK_STRAYS, NOTICE, "16a207bfbb634ba78615e154385270b6", \
+          "some survey webhooks are refused while others are accepted", \
+          "A second sender may have the wrong secret, or somebody else is calling the public address.", \
+          "Check the delivery log of each survey on the platform, and correct the secret where deliveries fail.") \
         X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", \
           "a response id recurs with another customer", \
           "The later response was treated as a duplicate and opened no case. Several surveys may share the topic " \
@@ -412,6 +416,12 @@
           "The field's path is wrong or the survey has changed.", \
           "Check with closedloopctl map test SOURCE FILE. Correct or remove the field and reload. closedloopctl " \
           "replay --source SOURCE --since TIME then processes the skipped responses.") \
+        X(FIELD_ABSENT, NOTICE, "ee5d150ee32342b1995d714afe517e56", \
+          "a mapped field is absent from the latest responses", \
+          "Another survey may be writing to the topic, or the survey has changed. The responses are still " \
+          "classified.", \
+          "If the survey has changed, check with closedloopctl map test SOURCE FILE, correct the field and reload. " \
+          "A field that returns is treated as optional from then on.") \
         X(NOTHING_JUDGED, WARNING, "669aa379f2a2456784905fef082f0c96", \
           "most responses cannot be classified", \
           "The id or the scores that the rules need are missing or out of range. These responses cause no alert, " \
@@ -457,6 +467,15 @@
           "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
           "stay queued and also use the recipient's next channel.", \
           "Correct the password, token or permission, then reload; a systemd credential needs a restart.") \
+        X(PERSON_UNREACHABLE, ERR, "7429a5384ece4e4c8dd6e792badea070", \
+          "a person cannot be notified on any channel", \
+          "They have no channel, or all of their addresses are disabled. Their cases escalate at once.", \
+          "Correct their row in people.csv and reload, then confirm it with closedloopctl notify test CHANNEL " \
+          "PERSON.") \
+        X(DIGEST_UNDELIVERABLE, NOTICE, "58535d1866454ff09a5dc8ab4b69abce", \
+          "a reader cannot get the digest", \
+          "The digest is sent by email, and this reader has no email channel that works.", \
+          "Give them an email address and channel in people.csv, then reload.") \
         X(WEBHOOK_PAGE, WARNING, "a4bb37ed122544a5894ef3d7a7d7b75f", \
           "a webhook answers with an HTML page", \
           "Notifications count as accepted, but a sign-in page or a proxy may have answered in place of the receiver.", \
@@ -470,8 +489,9 @@
           "quiet.together.") \
         X(DELIVERIES_GIVEN_UP, ERR, "27186e45101443d8a54388148ac00732", \
           "notifications were given up", \
-          "They failed on all of their recipients' channels within the last day, and are still needed.", \
-          "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed.") \
+          "They failed on all of their recipients' channels, and are still needed.", \
+          "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed, or " \
+          "accept the loss with closedloopctl audit --dismiss.") \
         X(SENDER_REFUSED, ERR, "2decf83814c6430bb84f3fc6b1db08ca", \
           "mail to customers is refused because of its sender", \
           "A mail server rejects our sender address, server or account. The customers' addresses stay in use.", \
@@ -493,7 +513,7 @@
           "The webhook was deleted or revoked (HTTP 410), or the mailbox does not exist (SMTP 5.1.1). The " \
           "channel is disabled for this person and their next channel is used.", \
           "Configure a new webhook URL or correct the address in people.csv. closedloopctl reload enables the " \
-          "channel again.") \
+          "channel again, and closedloopctl notify test CHANNEL PERSON confirms that it works.") \
         X(OAUTH_FAILED, ERR, "4b54fbb59fd7467d8a6cfd50dd8ce575", \
           "an OAuth token could not be obtained", \
           "The identity provider is unavailable or refuses the client. The previous token is used until it expires; " \
@@ -520,8 +540,16 @@
           "this is intended, run closedloopctl audit --dismiss.") \
         X(AUDIT_MENTION, NOTICE, "363791beebda417cbb14646b727bc644", \
           "some dissatisfied customers get no call", \
-          "The configuration excludes them, which may be intended.", \
-          "If this is intended, no action is needed. It is reported again only if the share grows.") \
+          "They are anonymous, or a rule, a route or the source's ignore excludes them. This may be intended.", \
+          "If this is intended, no action is needed. It is mentioned again if their number doubles.") \
+        X(RECORDS_SKIPPED, NOTICE, "890305eecc73476fb64f447111f5b6c5", \
+          "many records are ignored or cannot be classified", \
+          "Customers may be skipping the score, another survey may share the topic, or the survey has changed.", \
+          "Check a record with closedloopctl map test. If this is intended, no action is needed.") \
+        X(VOLUME_LOW, NOTICE, "50d366a21a3b493689349fe3027902cb", \
+          "a source has fewer responses than usual", \
+          "The survey may be paused, or it no longer writes to the topic.", \
+          "Check the survey and its connection to Kafka. If this is intended, no action is needed.") \
         X(CASES_UNNOTIFIED, WARNING, "5e9f337fa302496494de431120eee6c9", \
           "nobody is notified of some cases for over a week", \
           "A silence, a calendar, an escalation step's delay or a failing channel holds their first notification.", \

@@ -1,5 +1,5 @@
 /* channels.h - the one table of hosts and of the channels under them: how much each may have, what waits on the loop
- * for a place, what works and what does not, and what operators were told of that.
+ * for a place, and what works and what does not.
  *
  *     works --(so many failures in a row)--> broken --(one send is accepted)--> works
  *                                            `--(that send fails)--> broken, tried later
@@ -142,25 +142,18 @@ void channels_hear(Channels *table, const JsonValue *ways);
 /* After news was missed: each channel with messages waiting counts as changed, since the others may think that it has none. */
 void channels_tell_again(Channels *table);
 
-/* ---- what operators are told ------------------------------------------------------------------------------------ */
+/* ---- what a restart has to know --------------------------------------------------------------------------------- */
 
-typedef enum TroubleNews {
-        TROUBLE_KNOWN, /* or there was one less than an hour ago */
-        TROUBLE_OF_CHANNEL,
-        TROUBLE_OF_HOST, /* all of its channels wait */
-} TroubleNews;
-
-/* This channel fails: have they to be told? *ret_name: of the channel, or of its host. */
-TroubleNews channels_trouble(Channels *table, Text channel, WallTime now, Text *ret_name);
-/* It works again, or its host does. One name after the other of what the store keeps of that, TEXT_NONE at the end;
- * *since: the earliest trouble that they were told of. */
-Text channels_relief(Channels *table, Text channel, HealthNews which, WallTime *since);
+Text channels_broken_host(Channels *table, Text channel); /* as host_text(); absent: its host works */
+/* It works again, or its host does. One name after the other of what the store keeps of that, TEXT_NONE at the end. */
+Text channels_relief(Channels *table, Text channel, HealthNews which);
+void channels_dismiss(Channels *table); /* forgets the failures that are not retried */
 /* What the store keeps of it, or of its host, from now on. */
 ChannelRow channels_row(Channels *table, Text channel, bool is_host, Arena *arena);
 /* As it was kept before a restart. */
 void channels_remember(Channels *table, const ChannelRow *row);
-void channels_forget_told(Channels *table);
-/* One that they were told of and that is in no file any more; TEXT_NONE: there is none. */
+void channels_forget_kept(Channels *table);
+/* One that the store keeps and that is in no file any more; TEXT_NONE: there is none. */
 Text channels_gone(Channels *table, const Config *config);
 
 /* "hooks.example.com" of "https://hooks.example.com", as people are told of it. */

@@ -339,6 +339,7 @@ typedef struct Config {
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */
         size_t unit_count;
+        Hours days_off; /* only its closures: the whole company's holidays and closing days */
         AbsenceList absences; /* of files, in no order; the store has more */
         const AbsenceFeed *absence_feeds;
         size_t absence_feed_count;
@@ -346,7 +347,6 @@ typedef struct Config {
         Budget budget;
         Text lists[LIST_MAX]; /* what it was read from; absent: there is none */
         Text rescued; /* why people or policies are not what the files say; absent: they are */
-        bool is_rescue_news; /* operators have not heard of it */
         const Channel *channels; /* by channel_order(): there may be one for each person */
         size_t channel_count;
         bool has_changing_chats; /* some of them can change what they were sent */
@@ -382,6 +382,7 @@ DEFINE_CLEANUP(Config, config_unref)
 int channel_order(const void *a, const void *b); /* by name */
 const Channel *config_channel(const Config *config, Text name);
 const Policy *config_policy(const Config *config, Text name);
+int64_t config_days_off(const Config *config, int64_t from_day, int64_t until_day); /* how many; without the last */
 const Unit *config_unit(const Config *config, Text name); /* the company, if there is none of that name */
 /* If it is one of the company's list, or a word that may have been on it; else absent. Without a list people type what they
  * like, also about the customer. */

@@ -8,7 +8,6 @@
 typedef struct ChannelRow {
         Text name;
         WallTime failing_since;
-        WallTime told_at;  /* to operators */
         WallTime again_at; /* it is not tried before */
         Text detail;
 } ChannelRow;

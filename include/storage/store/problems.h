@@ -1,17 +1,19 @@
-/* problems.h - the current problems that the operators know of.
+/* problems.h - the problems and hints that the operators know of; see outbox/problem_log.h.
  * Errors and conventions: store/connection.h. */
 #pragma once
 
 #include "store/connection.h"
 
 typedef struct ProblemRow {
-        Text name, subject; /* the key; the subject may be empty */
-        Text title;
+        Text name, subject, item; /* the key. The item, such as a channel's recipient, and the subject may be empty */
+        Text kind;                /* of the subject: "source", "channel", "host" or "person" */
+        Text detail;
+        int32_t level; /* of a hint: its records per week when the operators were notified */
+        WallTime since, notified_at;
+        WallTime ended_at; /* unset: it is open */
 } ProblemRow;
 
-/* Both return whether they have changed anything. */
-int store_problem_add(Store *store, const ProblemRow *row) MUST_CHECK;
-int store_problem_remove(Store *store, const ProblemRow *row) MUST_CHECK;
-int store_problems(Store *store, Arena *arena, ProblemRow **ret_rows) MUST_CHECK;
-
-int store_operators_notified_at(Store *store, WallTime *ret) MUST_CHECK; /* the last time; unset: never */
+int store_problem_save(Store *store, const ProblemRow *row) MUST_CHECK;
+int store_problem_load(Store *store, const ProblemRow *key, Arena *arena, ProblemRow *ret) MUST_CHECK; /* -ENOENT */
+int store_problems(Store *store, Arena *arena, ProblemRow **ret_rows) MUST_CHECK; /* the open ones, oldest first */
+int store_problems_trim(Store *store, WallTime ended_before) MUST_CHECK;

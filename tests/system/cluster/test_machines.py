@@ -181,7 +181,7 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     eventually(lambda: seen_by(b).get("a", {}).get("differs"), "b knows that a has other files")
     clock.clock(HOUR)
     eventually(lambda: all(daemon.ctl("status")["clock"]["cases_held"] == 1 for daemon in (a, b)), "both hold the reminder")
-    eventually(lambda: company.heard("ines", "is not the active one"), "a's files have differed for an hour")
+    eventually(lambda: company.heard("ines", "the files differ on a"), "a's files have differed for an hour")
     assert b.stop() == 0
     b.start()
     eventually(lambda: "the database's clock is in doubt" in said(b, "status"), "a restart ends no doubt")
@@ -189,7 +189,7 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     b.ctl("clock", "trust")
     eventually(lambda: len(company.heard("ana")) == 5 and not a.ctl("status")["clock"]["in_doubt"], "both believe it")
     eventually(lambda: company.heard("ines", "trusted again"), "the operator hears that it is over")
-    assert [len(company.heard("ines", words)) for words in ("is in doubt", "trusted again", "the active one")] == [1, 1, 1]
+    assert [len(company.heard("ines", words)) for words in ("Check timedatectl", "trusted again", "the files differ")] == [1, 1, 1]
 
 
 def test_one_instance_fetches_replies_and_calendars_and_another_goes_on_with_it(env: Env):

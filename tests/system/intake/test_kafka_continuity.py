@@ -87,7 +87,7 @@ def test_a_silent_network_hides_no_recreated_topic_and_a_failover_needs_an_opera
     mirrored = [response(f"c{i}") for i in range(9)]
     mirror.start(f"--far={port}").produce(mirror.topic(topic), mirrored)
     wire.mend()
-    eventually(lambda: health(daemon) == "other-cluster" and "another cluster" in told(receivers), "reading stops")
+    eventually(lambda: health(daemon) == "other-cluster" and "cluster accept" in told(receivers), "reading stops")
     assert daemon.ctl("status")["answers_read"] == 0
     daemon.ctl("cluster", "accept")
     assert resume(env, daemon, receivers, topic, SECOND + mirrored) == [1, 2, 1]

@@ -97,7 +97,7 @@ def test_a_source_that_stops_at_a_gap_stands_until_somebody_says_where_to_go_on(
     kafka.truncate(topic, 0, 25)
     daemon.start(is_ready=False)
     eventually(lambda: health(daemon) == "offset-gone", "the partition stands still")
-    eventually(lambda: "is stopped at offset 10" in told(receivers), "operators are told")
+    eventually(lambda: "earlier records expired unread" in told(receivers), "operators are told")
     assert daemon.metric("closedloop_kafka_health", 'state="offset-gone"') == 1
     for number, wrong, code in ((0, "24", 65), (0, "41", 65), (0, "-1", 64), (0, "middle", 64), (9, "beginning", 66)):
         try:
@@ -127,7 +127,7 @@ def test_an_offset_beyond_the_end_of_the_log_stands_still_and_is_told(env: Env):
     again = kafka.produce(topic, made[:5])
     daemon.start(is_ready=False)
     eventually(lambda: health(daemon) == "offset-gone", "the partition stands still")
-    eventually(lambda: "is stopped" in told(receivers), "operators are told")
+    eventually(lambda: "the log ends at offset" in told(receivers), "operators are told")
     assert daemon.ctl("status")["answers_read"] == 0
     daemon.ctl("partition", topic, 0, "--from", "beginning")
     eventually(lambda: read_to(daemon, topic, again[-1].offset + 1) and daemon.is_settled(), "it is read from its start")
@@ -203,7 +203,7 @@ def test_another_cluster_is_not_read_until_somebody_accepts_it(env: Env):
     daemon.config.write_text(text.replace(first.bootstrap, second.bootstrap), encoding="utf-8")
     daemon.start(is_ready=False)
     eventually(lambda: health(daemon) == "other-cluster", "it stands still")
-    eventually(lambda: "another cluster" in told(receivers), "operators are told")
+    eventually(lambda: "cluster accept" in told(receivers), "operators are told")
     assert daemon.ctl("status")["answers_read"] == 0
     daemon.ctl("cluster", "accept")
     eventually(lambda: read_to(daemon, topic, 30), "the same records are there, so it goes on")
@@ -368,7 +368,7 @@ def test_dead_letters_that_must_not_be_dropped_pause_reading_until_there_is_room
     changes = with_operator({"store.dead_letters": "1 MiB", "store.dead_letters_full": "pause"})
     daemon = env.daemon(env.config(kafka, topic, receivers, changes)).start()
     eventually(lambda: daemon.ctl("status")["paused_by_dead_letters"], "reading has paused")
-    eventually(lambda: "reading has paused" in told(receivers), "operators are told")
+    eventually(lambda: "consuming is paused" in told(receivers), "operators are told")
     good = kafka.produce(topic, answers(20))
     assert all(d["bytes"] for d in letters(daemon)), "nothing was dropped"
     daemon.config.write_text(daemon.config.read_text(encoding="utf-8").replace("1 MiB", "16 MiB"), encoding="utf-8")
@@ -400,7 +400,7 @@ def test_a_record_that_kills_the_process_also_alone_is_set_aside_unparsed(env: E
     daemon.start()
     eventually(lambda: read_to(daemon, topic, 41) and daemon.is_settled(), "what is behind it is read")
     assert [(d["offset"], d["reason"]) for d in letters(daemon)] == [(killer.offset, "poison")]
-    eventually(lambda: "crashes the service was dead-lettered" in told(receivers), "operators are told")
+    eventually(lambda: "poison record dead-lettered" in told(receivers), "operators are told")
     eventually(lambda: not daemon.ctl("status")["well"], "status says so")
     assert "poison record" in daemon.ctl("status")["troubles"][0]["what"]
     assert daemon.metric("closedloop_poison_records") == 1

@@ -265,7 +265,7 @@ def test_refusals_show_in_status_and_metrics_until_a_webhook_is_accepted(env: En
     counts, = platform.daemon.ctl("status")["webhooks"]
     assert (counts["accepted"], counts["refused"]) == (1, 4)
     assert platform.daemon.metric("closedloop_webhooks_total", 'source="survey"', 'status="413"') == 2
-    assert sum("was refused" in str(alert) for alert in platform.alerts(1)) == 1
+    eventually(lambda: sum("was refused" in str(alert) for alert in platform.alerts(1)) == 1, "the operator hears of it")
 
 
 def test_only_unauthenticated_bursts_are_rate_limited(env: Env):

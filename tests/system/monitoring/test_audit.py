@@ -471,32 +471,33 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
              "name no customer": responses("b", 60, every=2, customer=None),
              "repeat an id": [each for i in range(30) for each in (response("same", i % 7), response("happy", 9))],
              "joined a case": responses("c", 60, every=2, customer="shared"),
-             "responses are flagged": responses("d", 30),
              "": responses("small", 12, days_ago=900)}
-    kafka = MockCluster(env, "answers:1", *(f"t{i}:1" for i in range(len(kinds))))
+    kafka = MockCluster(env, "answers:1", *(f"t{i}:1" for i in range(len(kinds) + 1)))
     site = Site(env, kafka=kafka)
     site.produce(responses("imported", 100, days_ago=400))
     fields = {"id": "response_id", "submitted": "submitted_at", "customer": "customer.id",
               "nps": {"at": "answers.nps", "type": "number", "scale": [0, 10]}}
     site.configure({f"sources.d/t{i}.conf": {"source": {"name": f"t{i}", "topic": f"t{i}", "fields": fields, "start": "earliest"}}
-                    for i in range(len(kinds))})
+                    for i in range(len(kinds) + 1)})
     site.start()
     for i, made in enumerate(kinds.values()):
         kafka.produce(f"t{i}", made)
+    kafka.produce("t5", responses("d", 30))
     warnings = {source["source"]: source["warning"] for source in site.audit()["sources"]}
-    assert warnings.pop("survey") is None
+    assert warnings.pop("survey") is warnings["t5"] is None
+    assert any(hint["source"] == "t5" and "30 of 30 responses are flagged" in hint["words"] for hint in site.daemon.ctl("status")["hints"])
     for i, words in enumerate(kinds):
         assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("To do") == 1 if words else warnings[f"t{i}"] is None, warnings
 
     def implausible():
         return sum("implausible" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])
 
-    assert implausible() == site.daemon.metric("closedloop_audit_warnings") == 5
-    eventually(lambda: sum("implausible funnel" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 5, "Ines is told")
+    assert implausible() == site.daemon.metric("closedloop_audit_warnings") == 4
+    eventually(lambda: sum("implausible funnel" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 4, "Ines is told")
     assert site.daemon.ctl("audit", "--dismiss", "--source", "t0") == {"dismissed": 1}
-    kafka.produce("t4", responses("happy", 10, every=10))
+    kafka.produce("t5", responses("happy", 10, every=10))
     site.audit()
-    assert implausible() == 3
+    assert implausible() == 3 and "30 of 30" not in site.run("status")[1]
 
 
 def test_the_nightly_audit_finds_a_loss_and_clears_it_after_a_replay(env: Env):

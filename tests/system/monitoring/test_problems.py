@@ -10,7 +10,7 @@ from harness.mailserver import Dovecot
 from intake.test_kafka_health import MockCluster
 from mocks.fault_time import Faults
 
-from monitoring.test_audit import MAIN, Site
+from monitoring.test_audit import MAIN, SOURCE, Site, response, responses
 
 
 class Watched(Site):
@@ -25,12 +25,19 @@ class Watched(Site):
     def notes(self, words):
         return [r["body"] for r in self.receivers.records("http", "/hook/ines") if words in r["body"]]
 
+    def advance(self, seconds):
+        self.ahead += seconds
+        self.faults.set(**{"boot_us" if self.postgres else "wall_us": self.ahead * 10 ** 6})
+        time.sleep(1)
+
+    def pass_minutes(self, minutes):
+        for _ in range(6):
+            self.advance(minutes * 10)
+
     def await_note(self, words):
         def arrived():
             if not self.notes(words):
-                self.ahead += 100
-                self.faults.set(**{"boot_us" if self.postgres else "wall_us": self.ahead * 10 ** 6})
-                time.sleep(1)
+                self.advance(100)
             return self.notes(words)
         return eventually(arrived, f"the operator reads {words!r}")
 
@@ -57,3 +64,67 @@ def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
     site.postgres.start()
     eventually(lambda: site.notes("resolved: the database cannot be written to"), "the operator hears of the end")
     assert len(site.notes("the database cannot be written to")) == 2
+
+
+def troubles(site, key="troubles"):
+    return sorted(found["problem"] for found in site.daemon.ctl("status")[key])
+
+
+def test_one_operator_message_does_not_hide_another_problem(env: Env):
+    site = Watched(env).start()
+    site.receivers.http("/hook/ben", {"status": 400})
+    site.receivers.http("/hook/ana", {"status": 500})
+    site.produce([response("Ben's", account={"territory": "EMEA-1"})])
+    eventually(lambda: site.notes("hook-ben"), "the operator hears of Ben")
+    site.produce([response("Ana's")])
+    eventually(lambda: "channel_failing" in troubles(site), "Ana's channel fails")
+    site.await_note("hook-ana")
+    assert site.ahead < 600, "before the channel's patience ends"
+    site.receivers.clear()
+    site.daemon.ctl("notify", "test", "hook-ben", "ben")
+    eventually(lambda: site.notes("resolved: a message was permanently rejected"), "a test message is evidence")
+
+
+def test_a_restart_resolves_nothing_and_a_dismissal_is_silent(env: Env):
+    site = Watched(env, {SOURCE: {"source.fields.customer": "customer.idd"}}, kafka=env.kafka()).start()
+    site.produce(responses("r", 20, every=20))
+    eventually(lambda: site.notes("a mapped field is missing"), "the operator hears of it")
+    assert site.daemon.stop() == 0
+    site.start()
+    site.pass_minutes(10)
+    assert troubles(site) == ["field_missing"] and "customer.idd" in site.run("status")[1]
+    assert site.daemon.ctl("audit", "--dismiss")["dismissed"] == 1 and site.is_well()
+    site.pass_minutes(10)
+    assert len(site.notes("a mapped field is missing")) == 1
+
+
+def test_a_stopped_backup_timer_stays_a_problem_until_there_is_a_backup(env: Env):
+    """The daemon looks for an overdue backup only an hour after its start, so a restart must not resolve it."""
+    site = Watched(env).start()
+    assert site.daemon.stop() == 0
+    now = int(time.time() * 10 ** 6)
+    site.sql("INSERT INTO problem_log (name, subject, item, detail, level, since, notified_at) "
+             f"VALUES ('backup_failed', '', '', 'none for two days', 0, {now}, {now})")
+    site.start()
+    site.pass_minutes(10)
+    assert troubles(site) == ["backup_failed"] and not site.notes("backup")
+    site.daemon.ctl("backup")
+    site.await_note("resolved: a backup")
+
+
+def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):
+    site = Watched(env, kafka=env.kafka()).start()
+    for batch in range(2):
+        made = responses(f"{batch}-", 40, every=40, **({"account": {}} if batch else {}))
+        site.produce(made)
+        eventually(lambda batch=batch: site.daemon.ctl("status")["answers_read"] == 40 * (batch + 1), "they are read")
+        time.sleep(1.2)     # only 50 responses a second are checked
+    eventually(lambda: troubles(site, "hints") == ["field_absent"], "it is listed")
+    code, text = site.run("status", "--check")
+    assert code == 0 and site.daemon.metric("closedloop_healthy") == 1 and site.daemon.metric("closedloop_problems") == 0, text
+    assert site.daemon.metric("closedloop_hints", 'hint="field_absent"') == 1 and "HINT" in site.run("status")[1]
+    eventually(lambda: site.notes("territory is not in the message"), "the summary names it")
+    site.produce([response("back")])
+    eventually(lambda: not troubles(site, "hints"), "it no longer applies")
+    site.pass_minutes(10)
+    assert len(site.notes("")) == 1

@@ -804,6 +804,35 @@ const char *const schema_migrations[] = {
 
         /* version 30 */
         "ALTER TABLE customer_log ADD COLUMN text TEXT;",
+
+        /* version 31 */
+        /* These bits of audit.warnings became hints; see audit/audit.h. */
+        "UPDATE audit SET warnings = 0, warning = NULL WHERE (warnings & ~1073824400) = 0;"
+        "CREATE TABLE problem_log ("
+        " name TEXT NOT NULL,"
+        " subject TEXT NOT NULL,"
+        " item TEXT NOT NULL,"
+        " kind TEXT,"
+        " detail TEXT,"
+        " level INTEGER NOT NULL,"
+        " since INTEGER,"
+        " notified_at INTEGER,"
+        " ended_at INTEGER,"
+        " PRIMARY KEY (name, subject, item)) WITHOUT ROWID, STRICT;"
+        "INSERT INTO problem_log (name, subject, item, kind, level) "
+        "SELECT name, subject, '', CASE WHEN subject = '' THEN NULL WHEN title LIKE '%, channel \"%' THEN 'channel' ELSE 'source' END, 0 "
+        "FROM problem WHERE name NOT IN ('channel_failing', 'channel_blocked', 'receiver_gone', 'notification_rejected', "
+        "'field_missing', 'flagged_share_changed', 'other_instance_unhealthy') "
+        "AND (name <> 'funnel_implausible' OR subject IN (SELECT source FROM audit WHERE warnings <> 0));"
+        "INSERT INTO problem_log (name, subject, item, kind, detail, level, since, notified_at) "
+        "SELECT 'channel_failing', name, '', 'channel', detail, 0, failing_since, told_at FROM channel_state "
+        "WHERE told_at IS NOT NULL AND name NOT LIKE '%://%';"
+        "DROP TABLE problem;"
+        "ALTER TABLE channel_state DROP COLUMN told_at;"
+        "ALTER TABLE audit_share ADD COLUMN kinds INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE audit_share ADD COLUMN raised_count INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE audit_share ADD COLUMN raised_from INTEGER;"
+        "ALTER TABLE audit_share ADD COLUMN raised_until INTEGER;",
 };
 /* clang-format on */
 

@@ -655,7 +655,7 @@ static const Column SIGNAL[] = {
 };
 
 static const Column CHANNEL_STATE[] = {
-        { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
+        { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) },
         { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
 };
 
@@ -770,7 +770,8 @@ static const Column AUDIT[] = {
 
 static const Column AUDIT_SHARE[] = {
         { OF(ShareRow, source), OURS }, { OF(ShareRow, sign) },     { OF(ShareRow, count) },       { OF(ShareRow, base) },
-        { OF(ShareRow, found) },        { OF(ShareRow, accepted) }, { OF(ShareRow, accepted_at) },
+        { OF(ShareRow, found) },        { OF(ShareRow, accepted) }, { OF(ShareRow, accepted_at) }, { OF(ShareRow, kinds) },
+        { OF(ShareRow, raised_count) }, { OF(ShareRow, raised_from) }, { OF(ShareRow, raised_until) },
 };
 
 static const Column AUDIT_OFFSET[] = {
@@ -795,7 +796,13 @@ static const Column AUDIT_FINDING[] = {
 static const Column PROBLEM[] = {
         { OF(ProblemRow, name), OURS },
         { OF(ProblemRow, subject), OURS },
-        { OF(ProblemRow, title), OURS },
+        { OF(ProblemRow, item), OURS },
+        { OF(ProblemRow, kind), OURS },
+        { OF(ProblemRow, detail), OURS },
+        { OF(ProblemRow, level) },
+        { OF(ProblemRow, since) },
+        { OF(ProblemRow, notified_at) },
+        { OF(ProblemRow, ended_at) },
 };
 
 static const Column RULE_HISTORY[] = { { OF(RuleHistoryRow, since) }, { OF(RuleHistoryRow, settings), OURS } };
@@ -895,7 +902,7 @@ const Table store_tables[] = {
         { TABLE(AUDIT_OFFSET, "audit_offset", AuditOffset, "offset") },
         { TABLE(OFFSET_MARK, "offset_mark", OffsetMark, "offset") },
         { TABLE(SOURCE_DAY, "source_day", Text, "count") },
-        { TABLE(PROBLEM, "problem", ProblemRow, "problem") },
+        { TABLE(PROBLEM, "problem_log", ProblemRow, "problem") },
         { TABLE(RULE_HISTORY, "rule_history", RuleHistoryRow, "rule set") },
         { TABLE(DISCARDED, "discarded", Text, "mark") },
         { TABLE(FUNNEL, "funnel", Text, "count") },

@@ -1,0 +1,164 @@
+#include "outbox/channel_problem.h"
+
+#include <errno.h>
+
+#include "cluster/cluster.h"
+#include "outbox/state.h"
+
+#define NOTIFY_EVERY SPAN_HOUR /* of a failure that comes and goes */
+
+NoticeId channel_problem_notice(FateKind fate, bool is_blocked)
+{
+        return fate == FATE_GONE        ? NOTICE_CHANNEL_GONE
+               : fate == FATE_PERMANENT ? NOTICE_DELIVERY_REFUSED
+               : is_blocked             ? NOTICE_CHANNEL_BLOCKED
+                                        : NOTICE_DELIVERY_FAILED;
+}
+
+static bool is_of_deliveries(const ProblemRow *row)
+{
+        const ProblemType *type = problem_type_named(row->name);
+        return type && type->part == PART_CHANNEL && type->end == END_RECOVERED;
+}
+
+/* Every instance then looks at the problems again when one of its deliveries is accepted. */
+static int delivery_problem_begin(Txn *tx, const ProblemRow *row)
+{
+        outbox_set_has_problems(tx->writer->outbox, true);
+        cluster_invalidate(tx->writer->cluster, STALE_FAILURES);
+        return problem_begin(tx, row);
+}
+
+static bool is_same_fault(const Txn *tx, const ProblemRow *open, const ProblemRow *key)
+{
+        const Channel *channel = text_is(open->kind, "channel") ? config_channel(tx->config, open->subject) : NULL;
+        if (text_is(key->kind, "host") && channel && open->item.len == 0)
+                return text_equal(host_text(channel->target), key->subject);
+        return text_equal(open->kind, key->kind) && text_equal(open->subject, key->subject) &&
+               text_equal(open->item, key->item);
+}
+
+static int was_notified_lately(Txn *tx, ProblemRow key)
+{
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
+                ProblemRow known;
+                key.name = text_from(type->name);
+                const int r = is_of_deliveries(&key) ? store_problem_load(tx->store, &key, tx->arena, &known) : -ENOENT;
+                if (r < 0 && r != -ENOENT)
+                        return r;
+                if (r >= 0 && !wall_before(tx->now, known.notified_at) &&
+                    wall_since(tx->now, known.notified_at).us < NOTIFY_EVERY.us)
+                        return 1;
+        }
+        return 0;
+}
+
+/* The operators know that the channel fails. It turns out to be one recipient, whom another's success says nothing about. */
+static int recipient_name(Txn *tx, const ProblemRow *open, const ProblemRow *key)
+{
+        ProblemRow row = *key;
+        row.since = open->since;
+        row.notified_at = open->notified_at;
+        const int r = problem_forget(tx, open);
+        return r < 0 ? r : store_problem_save(tx->store, &row);
+}
+
+int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
+{
+        const Text host = key.item.len == 0 ? channels_broken_host(tx->channels, key.subject) : TEXT_NONE;
+        ProblemRow *rows = NULL;
+        if (host.data)
+                key = problem_row(NOTICE_DELIVERY_FAILED, "host", host,
+                                  arena_join(tx->arena, key.detail, TEXT(". It is all of "), host,
+                                             TEXT(": its other channels wait, too")));
+        int r = store_problems(tx->store, tx->arena, &rows);
+        for (int i = 0; i < r; i++)
+                if (is_of_deliveries(&rows[i]) && is_same_fault(tx, &rows[i], &key))
+                        return 0;
+        for (int i = 0; i < r; i++)
+                if (rows[i].item.len == 0 && text_equal(rows[i].name, key.name) &&
+                    text_equal(rows[i].subject, key.subject))
+                        return recipient_name(tx, &rows[i], &key);
+        if (r >= 0)
+                r = has_lasted ? 0 : was_notified_lately(tx, key);
+        return r != 0 ? MIN_OF(r, 0) : delivery_problem_begin(tx, &key);
+}
+
+int channel_problem_unreachable(Txn *tx, const Delivery *row)
+{
+        const bool is_digest = row->message == MESSAGE_DIGEST;
+        const ProblemRow key = problem_row(
+                is_digest ? NOTICE_DIGEST_UNDELIVERABLE : NOTICE_PERSON_UNREACHABLE, "person", row->recipient,
+                is_digest ? TEXT("they cannot get their digest: no mail channel of theirs works")
+                          : TEXT("they cannot be notified of a case: no channel of theirs works"));
+        const int r = delivery_problem_begin(tx, &key);
+        return r < 0 || !is_digest ? r : hints_summarise(tx);
+}
+
+static bool is_disproved(const ProblemRow *row, const Channel *channel, const Delivery *accepted)
+{
+        if (text_is(row->kind, "host") || !accepted)
+                return text_is(row->kind, "host") && text_equal(row->subject, host_text(channel->target));
+        if (text_is(row->kind, "person"))
+                return text_equal(row->subject, accepted->recipient) &&
+                       (problem_type_named(row->name)->notice != NOTICE_DIGEST_UNDELIVERABLE ||
+                        accepted->message == MESSAGE_DIGEST);
+        return text_equal(row->subject, channel->name) &&
+               (row->item.len == 0 || text_equal(row->item, accepted->recipient));
+}
+
+int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted)
+{
+        ProblemRow *rows = NULL;
+        const int count = outbox_has_problems(tx->writer->outbox) ? store_problems(tx->store, tx->arena, &rows) : 0;
+        int r = MIN_OF(count, 0);
+        bool has_others = false;
+        for (int i = 0; i < count && r >= 0; i++) {
+                ProblemRow *row = &rows[i];
+                const bool is_over = is_of_deliveries(row) && is_disproved(row, channel, accepted);
+                has_others |= is_of_deliveries(row) && !is_over;
+                if (!is_over)
+                        continue;
+                row->detail =
+                        text_is(row->kind, "person") ? TEXT("a message has reached them")
+                        : row->item.len > 0
+                                ? arena_join(tx->arena, TEXT("it works again for \""), row->item, TEXT("\""))
+                                : arena_textf(tx->arena, TEXT_F " works again, %lld minutes after you were notified",
+                                              TEXT_ARG(row->subject),
+                                              (long long)(wall_since(tx->now, row->notified_at).us / SPAN_MINUTE.us));
+                r = problem_end(tx, row);
+        }
+        outbox_set_has_problems(tx->writer->outbox, has_others || r < 0);
+        return MIN_OF(r, 0);
+}
+
+static bool has_left(const Config *config, Text recipient, WallTime now)
+{
+        return recipient.len > 0 && !text_starts(recipient, TEXT("channel:")) &&
+               !roster_has(&config->roster, recipient, now);
+}
+
+static bool is_removed(const Config *config, const ProblemRow *row, WallTime now)
+{
+        if (text_is(row->kind, "person"))
+                return has_left(config, row->subject, now);
+        if (text_is(row->kind, "channel")) {
+                const Channel *channel = config_channel(config, row->subject);
+                return !channel || (channel != config->customers.channel && has_left(config, row->item, now));
+        }
+        for (size_t i = 0; i < config->channel_count; i++)
+                if (text_equal(host_text(config->channels[i].target), row->subject))
+                        return false;
+        return true;
+}
+
+int channel_problems_close(Txn *tx, const Config *config)
+{
+        ProblemRow *rows = NULL;
+        int r = store_problems(tx->store, tx->arena, &rows);
+        for (int i = 0, count = r; i < count && r >= 0; i++)
+                if (problem_type_named(rows[i].name) && rows[i].kind.len > 0 && !text_is(rows[i].kind, "source") &&
+                    is_removed(config, &rows[i], tx->now))
+                        r = problem_forget(tx, &rows[i]);
+        return MIN_OF(r, 0);
+}

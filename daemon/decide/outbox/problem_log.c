@@ -1,0 +1,162 @@
+#include "outbox/problem_log.h"
+
+#include <errno.h>
+
+#include "outbox/outbox.h"
+
+#define SUMMARY_EVERY span_times(SPAN_DAY, 7)
+#define REMEMBERED_FOR span_times(SPAN_DAY, 180) /* a hint that recurs is not mentioned again for so long */
+#define RESOLVED "resolved: "
+#define SUMMARY_KEY "hints_summarised_at"
+
+#define IS_SHARED_INSTANCE false
+#define IS_SHARED_SHARED true
+#define PROBLEM_TYPE(notice, name, kind, delay, end, part, scope) \
+        { NOTICE_##notice, name, KIND_##kind, DELAY_##delay, END_##end, PART_##part, IS_SHARED_##scope },
+const ProblemType PROBLEM_TYPES[] = { PROBLEMS(PROBLEM_TYPE){ 0 } };
+
+const ProblemType *problem_type(NoticeId notice)
+{
+        const ProblemType *type = PROBLEM_TYPES;
+        while (type->name && type->notice != notice)
+                type++;
+        must(type->name != NULL);
+        return type;
+}
+
+const ProblemType *problem_type_named(Text name)
+{
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++)
+                if (text_is(name, type->name))
+                        return type;
+        return NULL;
+}
+
+static bool is_hint(const ProblemRow *row)
+{
+        const ProblemType *type = problem_type_named(row->name);
+        return type && type->kind == KIND_HINT;
+}
+
+ProblemRow problem_row(NoticeId notice, const char *kind, Text subject, Text detail)
+{
+        return (ProblemRow){ .name = text_from(problem_type(notice)->name),
+                             .subject = subject.data ? subject : TEXT(""),
+                             .item = TEXT(""),
+                             .kind = text_from(kind),
+                             .detail = text_trim(detail) };
+}
+
+static Text statement_text(const ProblemRow *row, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        buffer_put(&b, text_from(notice_row(problem_type_named(row->name)->notice)->subject));
+        if (row->kind.len > 0)
+                buffer_putf(&b, ", " TEXT_F " \"" TEXT_F "\"", TEXT_ARG(row->kind), TEXT_ARG(row->subject));
+        if (row->detail.len > 0)
+                buffer_putf(&b, ": " TEXT_F, TEXT_ARG(row->detail));
+        return buffer_text(&b);
+}
+
+Text problem_message(const ProblemRow *row, bool is_over, Arena *arena)
+{
+        const NoticeRow *notice = notice_row(problem_type_named(row->name)->notice);
+        const Text statement = statement_text(row, arena);
+        return is_over ? arena_join(arena, TEXT(RESOLVED), statement)
+                       : arena_textf(arena, TEXT_F ". %s %s", TEXT_ARG(statement), notice->cause, notice->cure);
+}
+
+/* Returns whether it is open. *ret is all zeros if it was never recorded. */
+static int problem_load(Txn *tx, const ProblemRow *key, ProblemRow *ret)
+{
+        *ret = (ProblemRow){ 0 };
+        const int r = store_problem_load(tx->store, key, tx->arena, ret);
+        return r == -ENOENT ? 0 : r < 0 ? r : !wall_is_set(ret->ended_at);
+}
+
+/* A hint whose level has doubled is new again. */
+static bool was_mentioned(const ProblemRow *hint, const ProblemRow *known, WallTime now)
+{
+        return wall_is_set(known->notified_at) && wall_since(now, known->notified_at).us < REMEMBERED_FOR.us &&
+               hint->level <= known->level * 2;
+}
+
+int problem_begin(Txn *tx, const ProblemRow *found)
+{
+        ProblemRow row = *found, known;
+        const int is_open = problem_load(tx, found, &known);
+        row.since = is_open > 0 ? known.since : wall_is_set(found->since) ? found->since : tx->now;
+        int r = is_open;
+        if (r >= 0 && is_hint(found) &&
+            !wall_is_set(known.notified_at)) /* a live check may have found it before the audit */
+                r = problem_load(tx, &(ProblemRow){ found->name, found->subject, TEXT("") }, &known);
+        if (r < 0)
+                return r;
+        const bool is_known = is_hint(found) ? was_mentioned(found, &known, tx->now) : is_open;
+        row.notified_at = is_known ? known.notified_at : is_hint(found) ? WALL_NONE : tx->now;
+        row.level = is_known ? known.level : found->level;
+        r = store_problem_save(tx->store, &row);
+        return r < 0 || is_known || is_hint(found)
+                       ? r
+                       : outbox_notify_operators(tx, problem_message(&row, false, tx->arena));
+}
+
+int problem_forget(Txn *tx, const ProblemRow *row)
+{
+        ProblemRow ended = *row;
+        ended.ended_at = tx->now;
+        ended.detail = TEXT_NONE;
+        return store_problem_save(tx->store, &ended);
+}
+
+static int problem_finish(Txn *tx, const ProblemRow *key, Text prefix, Text detail)
+{
+        ProblemRow row;
+        int r = problem_load(tx, key, &row);
+        if (r <= 0)
+                return r;
+        r = problem_forget(tx, &row);
+        row.detail = detail;
+        return r < 0 || is_hint(&row)
+                       ? r
+                       : outbox_notify_operators(tx, arena_join(tx->arena, prefix, statement_text(&row, tx->arena)));
+}
+
+int problem_end(Txn *tx, const ProblemRow *key)
+{
+        return problem_finish(tx, key, TEXT(RESOLVED), key->detail);
+}
+
+int problem_close(Txn *tx, const ProblemRow *key, const char *why)
+{
+        return problem_finish(tx, key, TEXT("closed, not verified: "), text_from(why));
+}
+
+int hints_summarise(Txn *tx)
+{
+        WallTime last = WALL_NONE;
+        ProblemRow *rows = NULL;
+        Buffer b = buffer_in(tx->arena);
+        int r = txn_number_get(tx, SUMMARY_KEY, &last.us);
+        if (r < 0 || (!wall_before(tx->now, last) && wall_since(tx->now, last).us < SUMMARY_EVERY.us))
+                return r;
+        const int count = r = store_problems(tx->store, tx->arena, &rows);
+        for (int i = 0; i < count && r >= 0; i++) {
+                if (!is_hint(&rows[i]) || wall_is_set(rows[i].notified_at))
+                        continue;
+                buffer_putf(&b, "\n- " TEXT_F, TEXT_ARG(statement_text(&rows[i], tx->arena)));
+                rows[i].notified_at = tx->now;
+                r = store_problem_save(tx->store, &rows[i]);
+        }
+        if (r < 0 || b.len == 0)
+                return MIN_OF(r, 0);
+        r = txn_number_set(tx, SUMMARY_KEY, tx->now.us);
+        if (r >= 0)
+                r = store_problems_trim(tx->store, wall_sub(tx->now, REMEMBERED_FOR));
+        if (r < 0)
+                return r;
+        return outbox_notify_operators(tx, arena_join(tx->arena,
+                                                      TEXT("hints, which need no action if you expect them; "
+                                                           "closedloopctl status explains each one:"),
+                                                      buffer_text(&b)));
+}
