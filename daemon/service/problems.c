@@ -218,7 +218,7 @@ static void upkeep_look(const Service *s, Problems *list)
         const ProblemRow *no_backup = problems_find_stored(list, NOTICE_BACKUP_FAILED, TEXT(""));
         if (backup.data)
                 problems_add(list, NOTICE_BACKUP_FAILED, "the backup directory, or its timer", backup, WALL_NONE);
-        else if (no_backup && (service_is_shared(s) ||
+        else if (no_backup && (service_is_shared(s) || wall_before(clock_wall(), no_backup->since) ||
                                wall_before(wall_sub(no_backup->since, SPAN_MINUTE), s->maintenance.last_backup.at)))
                 problems_add_recovery(list, NOTICE_BACKUP_FAILED, TEXT(""));
         if (s->own->rescued.data)

@@ -297,6 +297,7 @@ static void one_of_each(Metrics *m)
 {
         metrics_set(m, METRIC_HEALTHY, TEXT_NONE, TEXT_NONE, 0);
         metrics_set(m, METRIC_PROBLEMS, TEXT("disk_full"), TEXT_NONE, 1);
+        metrics_set(m, METRIC_HINTS, TEXT("volume_low"), TEXT_NONE, 1);
         metrics_add(m, METRIC_RESPONSES, TEXT("relationship"), TEXT("flagged"), 3);
         metrics_add(m, METRIC_ACTS, TEXT("kafka"), TEXT("done"), 1);
         metrics_add(m, METRIC_CASES_OPENED, TEXT("detractor"), TEXT_NONE, 2);

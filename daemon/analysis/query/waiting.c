@@ -102,7 +102,7 @@ static WallTime given_up_since(const Txn *tx)
         const ProblemRow key = problem_row(NOTICE_DELIVERIES_GIVEN_UP, NULL, TEXT_NONE, TEXT_NONE);
         ProblemRow row = { 0 };
         (void)!store_problem_load(tx->store, &key, tx->arena, &row);
-        if (wall_is_set(row.since) && !wall_is_set(row.ended_at))
+        if (wall_is_set(row.since) && !wall_is_set(row.ended_at) && !wall_before(tx->now, row.since))
                 return wall_sub(row.since, SPAN_SECOND);
         return wall_later(wall_sub(tx->now, SPAN_DAY), wall_earlier(row.ended_at, tx->now));
 }

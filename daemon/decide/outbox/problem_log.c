@@ -95,10 +95,12 @@ int problem_begin(Txn *tx, const ProblemRow *found)
         const bool is_known = is_hint(found) ? was_mentioned(found, &known, tx->now) : is_open;
         row.notified_at = is_known ? known.notified_at : is_hint(found) ? WALL_NONE : tx->now;
         row.level = is_known ? known.level : found->level;
+        if (!is_hint(found) && problem_type_named(found->name)->end == END_ABSENT)
+                row.detail = TEXT_NONE; /* status has it anyway, and it may name a response that is erased later */
         r = store_problem_save(tx->store, &row);
         return r < 0 || is_known || is_hint(found)
                        ? r
-                       : outbox_notify_operators(tx, problem_message(&row, false, tx->arena));
+                       : outbox_notify_operators(tx, problem_message(found, false, tx->arena));
 }
 
 int problem_forget(Txn *tx, const ProblemRow *row)
