@@ -144,7 +144,8 @@ static void config_record(void *userdata, Session *session, WallTime now)
 
 void audit_watch_configure(AuditWatch *w)
 {
-        committer_add(w->committer, INPUT_CALL)->call = (Call){ .run = config_record, .userdata = w };
+        committer_add(w->committer, INPUT_CALL)->call =
+                (Call){ .run = config_record, .done = summary_request, .userdata = w };
 }
 
 /* ---- findings --------------------------------------------------------------------------------------------------- */
@@ -369,7 +370,7 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
                 is_nightly |= is_configured(w, s) && (is_scheduled(w, s, now) || needs_look_back(s, now));
                 is_open |= is_configured(w, s) && (s->open.count > 0 || s->row.warning.data);
         }
-        const bool is_due = is_nightly || summary->discontinuity > 0,
+        const bool is_due = is_nightly || w->is_requested || summary->discontinuity > 0,
                    is_new = summary->discontinuity > w->discontinuity;
         if (is_new || (!is_due && !is_open)) {
                 w->backoff = BACKOFF_MIN;
@@ -383,6 +384,7 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
                 return;
         w->discontinuity = summary->discontinuity;
         w->started_at = mono;
+        w->is_requested = false;
         w->request = (AuditRequest){
                 .parameters = { .scope = { .at_least_since = summary->in_doubt_since,
                                            .is_nightly = !is_open && summary->discontinuity == 0 } },

@@ -29,6 +29,7 @@ typedef struct AuditWatch {
         int64_t discontinuity; /* the newest that it covers, or covered */
         MonoTime started_at, retry_at, recheck_at;
         Span backoff;
+        bool is_requested; /* an audit is due now */
         int64_t replays; /* of the feed, at the last tick */
         struct {
                 Arena *arena; /* NULL: none are being stored */

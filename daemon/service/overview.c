@@ -41,7 +41,7 @@ static void overview_run(void *userdata, Session *session, WallTime now)
 {
         Service *s = userdata;
         Overview *o = &s->overview_found;
-        *o = (Overview){ .arena = arena_new(4096) };
+        *o = (Overview){ .arena = arena_new(4096), .at = now };
         if (store_counts(session_store(session), now, &o->counts) < 0)
                 o->counts = s->overview.counts; /* the last figures stay */
         if (query_waiting(session, now, o->arena, o->waits, WAITS_MAX, &o->wait_count) < 0)

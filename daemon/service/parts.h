@@ -52,6 +52,7 @@ typedef struct Company {
 /* What is known of the store, as of the last look at it. */
 typedef struct Overview {
         Arena *arena; /* NULL: not looked at */
+        WallTime at;
         StoreCounts counts;
         Waiting waits[WAITS_MAX]; /* messages, for channels that do not work */
         size_t wait_count;

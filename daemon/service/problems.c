@@ -48,8 +48,12 @@ static bool is_recorded(const Problems *list, const ChannelView *view, NoticeId 
 static void channel_look(const Service *s, const ChannelView *view, Problems *list)
 {
         const Waiting *waiting = waiting_of(s, view);
-        /* A success for one recipient does not end the failures of another. */
-        const bool is_failing = view->failures > 0 || (view->detail.data && waiting && waiting->has_retries);
+        /* A success for one recipient does not end the failures of another. A rejection is in the database. */
+        const bool is_rejected = view->fate == FATE_GONE || view->fate == FATE_PERMANENT;
+        const bool is_failing =
+                (view->failures > 0 &&
+                 (!is_rejected || is_recorded(list, view, channel_problem_notice(view->fate, false)))) ||
+                (view->detail.data && waiting && waiting->has_retries);
         const bool got_page = view->got_page && config_channel(s->config, view->name) &&
                               !audit_watch_accepts_html(&s->audit, view->name, list->arena);
         if (view->is_used && !is_failing && !got_page)
@@ -75,6 +79,13 @@ static void channel_look(const Service *s, const ChannelView *view, Problems *li
                 (view->failures == 0 || !config_channel(s->config, view->name) || is_recorded(list, view, notice));
 }
 
+/* For up to a second, it may still show what has been dismissed. */
+static bool is_overview_dismissed(const Service *s)
+{
+        const WallTime at = audit_watch_dismissed_at(&s->audit, s->config->sources[0].name);
+        return wall_before(s->overview.at, at) && !wall_before(clock_wall(), at);
+}
+
 /* The database knows of late and lost notifications also after a restart, or a success for somebody else. */
 static void outbox_look(const Service *s, Problems *list)
 {
@@ -87,7 +98,7 @@ static void outbox_look(const Service *s, Problems *list)
         if (list->count == others && wall_is_set(oldest) && wall_before(oldest, wall_sub(clock_wall(), SPAN_MINUTE)))
                 problems_add(list, NOTICE_DELIVERIES_LATE, "a slow receiver, or a channel's rate_limit", TEXT_NONE,
                              oldest);
-        if (lost->count == 0)
+        if (lost->count == 0 || is_overview_dismissed(s))
                 return;
         Buffer b = buffer_in(list->arena);
         buffer_put_count(&b, lost->count, "notification");
@@ -278,7 +289,8 @@ Problems service_problems(const Service *s, Arena *arena)
         for (size_t i = 0; i < s->config->source_count; i++)
                 source_look(s, i, &list);
         outbox_look(s, &list);
-        customers_look(&s->overview, &list);
+        if (!is_overview_dismissed(s))
+                customers_look(&s->overview, &list);
         replies_look(s, &list);
         data_look(&s->overview, &list);
         machine_look(s, &list);
@@ -304,6 +316,23 @@ static void news_stored(void *userdata)
         s->problem_news.arena = arena_free(s->problem_news.arena);
 }
 
+/* That a source works again does not bring back what it has lost meanwhile. */
+static void losses_follow(Service *s, ProblemNews *news)
+{
+        for (; news; news = news->next) {
+                const NoticeId id = news->is_over ? news->type->notice : NOTICE_MAX;
+                if (id == NOTICE_WEBHOOK_REFUSED)
+                        news->row.detail =
+                                TEXT("webhooks are accepted again; the platform has to resend the refused ones");
+                if (id != NOTICE_NOTHING_JUDGED && id != NOTICE_FIELD_MISSING && id != NOTICE_SCORE_UNREADABLE &&
+                    id != NOTICE_MOSTLY_UNREADABLE)
+                        continue;
+                news->row.detail =
+                        TEXT("new records are read correctly; an audit now checks the earlier ones for lost customers");
+                s->audit.is_requested = true;
+        }
+}
+
 void service_problems_notify(Service *s)
 {
         const Company *company = &s->overview.company;
@@ -325,7 +354,8 @@ void service_problems_notify(Service *s)
                 return;
         if (state.can_store)
                 webhooks_take_refusals(s->webhooks, &state.own);
-        const ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
+        ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
+        losses_follow(s, news);
         if (news && !state.can_store) {
                 sender_notify_operators(s->sender, s->config, problem_message(&news->row, false, arena));
         } else if (news) {

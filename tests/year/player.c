@@ -12,6 +12,7 @@
  *                             records since the last audit. Operators are notified of its problems and hints
  *     health SOURCE           writes the problems and hints of `status` on one line, and notifies the operators. From the
  *                             first call on, this source's mapping is also checked live
+ *     dismiss SOURCE          as `audit --dismiss`
  *     expire SOURCE           Kafka deletes the records so far
  *
  * A mail server refuses the addresses that begin with "unknown", "full" or "nodomain", each in its own way.
@@ -338,6 +339,7 @@ static int line_play(const char *store, Text line, Arena *arena)
                : text_is(words[1], "record") ? record(words[2], words[3])
                : text_is(words[1], "audit")  ? audit(words[2], arena)
                : text_is(words[1], "health") ? health(words[2], arena)
+               : text_is(words[1], "dismiss") ? audit_dismiss(stage.session, words[2], stage.now)
                : text_is(words[1], "expire") ? expire(words[2])
                : text_is(words[1], "customer") ? customer_answer(words[2], words[3], words[4], arena)
                : text_is(words[1], "undo")   ? undo(words[2], arena)

@@ -93,7 +93,7 @@ static bool recipient_exists(const Txn *tx, const Delivery *row)
                        store_customer_message_succeeded(tx->store, row->first_tried_at) == 0;
         if (text_starts(row->recipient, TEXT("channel:")))
                 return config_channel(tx->config, text_from_offset(row->recipient, sizeof("channel:") - 1)) != NULL;
-        return txn_recipient(tx, row) != NULL;
+        return roster_person(&tx->config->roster, row->recipient, tx->now) != NULL;
 }
 
 /* The last day, or since a dismissal. An open problem keeps the failures that it began with, however old they become. */

@@ -29,13 +29,36 @@ static int delivery_problem_begin(Txn *tx, const ProblemRow *row)
         return problem_begin(tx, row);
 }
 
-static bool is_same_fault(const Txn *tx, const ProblemRow *open, const ProblemRow *key)
+static bool uses_channel(const Config *config, Text recipient, Text channel, WallTime now)
+{
+        const Person *person = roster_person(&config->roster, recipient, now);
+        return person ? !channel.data || text_is_among(channel, person->channels, person->channel_count)
+                      : text_starts(recipient, TEXT("channel:"));
+}
+
+/* Its person has left, or no longer has that channel, or the channel or host is not configured. */
+static bool is_removed(const Config *config, const ProblemRow *row, WallTime now)
+{
+        if (text_is(row->kind, "person"))
+                return !uses_channel(config, row->subject, TEXT_NONE, now);
+        if (text_is(row->kind, "channel")) {
+                const Channel *channel = config_channel(config, row->subject);
+                return !channel || (channel != config->customers.channel && row->item.len > 0 &&
+                                    !uses_channel(config, row->item, row->subject, now));
+        }
+        for (size_t i = 0; i < config->channel_count; i++)
+                if (text_equal(host_text(config->channels[i].target), row->subject))
+                        return false;
+        return true;
+}
+
+static bool is_same_fault(const Txn *tx, const ProblemRow *open, const ProblemRow *key, bool has_lasted)
 {
         const Channel *channel = text_is(open->kind, "channel") ? config_channel(tx->config, open->subject) : NULL;
         if (text_is(key->kind, "host") && channel && open->item.len == 0)
                 return text_equal(host_text(channel->target), key->subject);
         return text_equal(open->kind, key->kind) && text_equal(open->subject, key->subject) &&
-               text_equal(open->item, key->item);
+               (text_equal(open->item, key->item) || (has_lasted && text_equal(open->name, key->name)));
 }
 
 static int was_notified_lately(Txn *tx, ProblemRow key)
@@ -67,13 +90,15 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
 {
         const Text host = key.item.len == 0 ? channels_broken_host(tx->channels, key.subject) : TEXT_NONE;
         ProblemRow *rows = NULL;
+        if (is_removed(tx->config, &key, tx->now))
+                return 0;
         if (host.data)
                 key = problem_row(NOTICE_DELIVERY_FAILED, "host", host,
                                   arena_join(tx->arena, key.detail, TEXT(". It is all of "), host,
                                              TEXT(": its other channels wait, too")));
         int r = store_problems(tx->store, tx->arena, &rows);
         for (int i = 0; i < r; i++)
-                if (is_of_deliveries(&rows[i]) && is_same_fault(tx, &rows[i], &key))
+                if (is_of_deliveries(&rows[i]) && is_same_fault(tx, &rows[i], &key, has_lasted))
                         return 0;
         for (int i = 0; i < r; i++)
                 if (rows[i].item.len == 0 && text_equal(rows[i].name, key.name) &&
@@ -91,7 +116,7 @@ int channel_problem_unreachable(Txn *tx, const Delivery *row)
                 is_digest ? NOTICE_DIGEST_UNDELIVERABLE : NOTICE_PERSON_UNREACHABLE, "person", row->recipient,
                 is_digest ? TEXT("they cannot get their digest: no mail channel of theirs works")
                           : TEXT("they cannot be notified of a case: no channel of theirs works"));
-        const int r = delivery_problem_begin(tx, &key);
+        const int r = is_removed(tx->config, &key, tx->now) ? 0 : delivery_problem_begin(tx, &key);
         return r < 0 || !is_digest ? r : hints_summarise(tx);
 }
 
@@ -119,37 +144,16 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                 has_others |= is_of_deliveries(row) && !is_over;
                 if (!is_over)
                         continue;
-                row->detail =
-                        text_is(row->kind, "person") ? TEXT("a message has reached them")
-                        : row->item.len > 0
-                                ? arena_join(tx->arena, TEXT("it works again for \""), row->item, TEXT("\""))
-                                : arena_textf(tx->arena, TEXT_F " works again, %lld minutes after you were notified",
-                                              TEXT_ARG(row->subject),
-                                              (long long)(wall_since(tx->now, row->notified_at).us / SPAN_MINUTE.us));
+                row->detail = text_is(row->kind, "person") ? TEXT("a message has reached them")
+                              : row->item.len > 0
+                                      ? arena_join(tx->arena, TEXT("it works again for \""), row->item, TEXT("\""))
+                                      : arena_textf(tx->arena, TEXT_F " works again after %lld minutes",
+                                                    TEXT_ARG(row->subject),
+                                                    (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
                 r = problem_end(tx, row);
         }
         outbox_set_has_problems(tx->writer->outbox, has_others || r < 0);
         return MIN_OF(r, 0);
-}
-
-static bool has_left(const Config *config, Text recipient, WallTime now)
-{
-        return recipient.len > 0 && !text_starts(recipient, TEXT("channel:")) &&
-               !roster_has(&config->roster, recipient, now);
-}
-
-static bool is_removed(const Config *config, const ProblemRow *row, WallTime now)
-{
-        if (text_is(row->kind, "person"))
-                return has_left(config, row->subject, now);
-        if (text_is(row->kind, "channel")) {
-                const Channel *channel = config_channel(config, row->subject);
-                return !channel || (channel != config->customers.channel && has_left(config, row->item, now));
-        }
-        for (size_t i = 0; i < config->channel_count; i++)
-                if (text_equal(host_text(config->channels[i].target), row->subject))
-                        return false;
-        return true;
 }
 
 int channel_problems_close(Txn *tx, const Config *config)

@@ -288,6 +288,7 @@ static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
 {
         const bool is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
         ProblemRow key = problem_row(channel_problem_notice(row->fate.kind, is_blocked), "channel", row->channel, detail);
+        key.since = row->first_tried_at;
         key.item = is_of_target ? key.item : row->recipient;
         return channel_problem_begin(tx, key, false);
 }
@@ -657,12 +658,16 @@ static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is
         return r < 0 ? r : store_delivery_save(tx->store, row);
 }
 
+enum {
+        OPERATOR_DAYS = 30 /* operators get each message only once, so it outlasts an outage of their own channel */
+};
+
 /* How long it may still be tried. A clock in doubt ends nothing, one that ran ahead counts from now. */
 static Span time_left(const Txn *tx, Delivery *row, const Channel *channel)
 {
         row->first_tried_at = wall_earlier(row->first_tried_at, tx->now);
-        return txn_clock_in_doubt(tx) ? channel->give_up
-                                      : wall_since(wall_add(row->first_tried_at, channel->give_up), tx->now);
+        const Span limit = row->message == MESSAGE_OPERATOR ? span_times(SPAN_DAY, OPERATOR_DAYS) : channel->give_up;
+        return txn_clock_in_doubt(tx) ? limit : wall_since(wall_add(row->first_tried_at, limit), tx->now);
 }
 
 static int result_temporary(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)

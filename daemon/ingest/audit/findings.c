@@ -285,7 +285,6 @@ static int deliveries_dismiss(Txn *tx)
         int r = pages < 0 ? pages : customer_faults_dismiss(tx->store, tx->arena);
         if (r >= 0)
                 r = problem_forget(tx, &given_up); /* also if it is not recorded yet: see query_given_up() */
-        channels_dismiss(tx->channels);
         return r < 0 ? r : MAX_OF(problems, pages);
 }
 
@@ -301,5 +300,7 @@ int audit_dismiss(Session *session, Text source, WallTime now)
         if (r >= 0 && !source.data)
                 dismissed += r = deliveries_dismiss(&tx);
         r = cluster_end(&tx, r);
+        if (r >= 0 && !source.data) /* or an address would stay disabled unseen */
+                r = outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
         return r < 0 ? r : dismissed;
 }

@@ -75,6 +75,14 @@ static uint64_t fields_of_calls(const RuleSet *rules)
         return fields;
 }
 
+static uint64_t fields_of_shadows(const RouteTable *table)
+{
+        uint64_t fields = 0;
+        for (const Route *route = table->routes; route < table->routes + table->count; route++)
+                fields |= route->is_shadow && route->when ? expr_reads(route->when) : 0;
+        return fields;
+}
+
 /* On some scales 1 is the best: the rules then flag the other end. */
 static bool is_inverted(const Audit *a, Response *r, const FieldPlace *place)
 {
@@ -293,7 +301,7 @@ static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, cons
 }
 
 /* By the values of the decisive fields; without any, by which fields it has. */
-static uint8_t kind_of(Response *r, uint64_t decisive)
+static uint16_t kind_of(Response *r, uint64_t decisive)
 {
         uint64_t hash = 0;
         for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++) {
@@ -306,7 +314,7 @@ static uint8_t kind_of(Response *r, uint64_t decisive)
                                             ? text_hash((Text){ (const char *)&value->number, sizeof(double) })
                                             : value->type);
         }
-        return (uint8_t)(hash * UINT64_C(0x9e3779b97f4a7c15) >> 58);
+        return (uint16_t)(hash * UINT64_C(0x9e3779b97f4a7c15) >> 48);
 }
 
 static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bool is_by_other_score)
@@ -408,6 +416,7 @@ void opinion_open(Audit *a)
 int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
 {
         const uint64_t fields = fields_of_calls(&a->config->rules) | UINT64_C(1) << FIELD_NPS;
+        const uint64_t routing = fields_of_shadows(&a->config->routes) | UINT64_C(1) << FIELD_TERRITORY;
         Look *looks = arena_array(tx->arena, Look, batch->count);
         double score;
         int r = 0;
@@ -429,7 +438,8 @@ int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
                         item->sign = flagged_sign(a, item, tx->arena);
-                        item->kind = item->sign == SIGN_MAX ? 0 : kind_of(item->answer.response, 0);
+                        item->kind = kind_of(item->answer.response,
+                                             item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);
                 } else if (looks[i].root) {
                         r = unflagged_judge(a, tx, item, &looks[i]);
                 }

@@ -22,6 +22,7 @@ enum {
         PAST_ENOUGH = 500, /* from here on, older days fade */
         CONCLUSIVE = 50,   /* dissatisfied customers */
         OFTEN = 10,
+        NOBODY_DAYS = 3, /* longer than a weekend */
         PER_MILLE = 1000,
 };
 static const double RISE = 0.07;   /* so that a tenth is still found in a noisy sample */
@@ -78,7 +79,9 @@ static const struct {
                                5, { 8, 0.3 }, { 8, 0.08 }, OF_DISSATISFIED },
         [SIGN_OVERRIDDEN] = { "responses that look dissatisfied were exempted by a rule that overrides",
                               "check that rule and its fields", 8, { 15, 0.75 }, .base = OF_DISSATISFIED },
-        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route", "check the routes and their fields",
+        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route",
+                          "check the routes and their fields; if these cases were meant to be live, call the customers that "
+                          "closedloopctl cases marks as shadow",
                           8, .base = OF_DISSATISFIED },
         [SIGN_CLOSED] = { "dissatisfied responses were closed or erased before anybody was notified",
                           "see closedloopctl cases --state closed", 8, .base = OF_DISSATISFIED },
@@ -114,7 +117,9 @@ typedef struct Evidence {
 struct AuditShares {
         int64_t bases[BASE_MAX][SLOTS];
         Evidence of[SIGN_MAX];
-        WallTime oldest, newest_too_old, newest_alerted;
+        WallTime oldest, newest_reached;          /* of all records; of the dissatisfied without a sign */
+        uint8_t live_kinds[(UINT16_MAX + 1) / 8]; /* a bit for each kind of those */
+        int64_t formerly_live;                    /* shadow cases of such kinds */
 };
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -126,7 +131,7 @@ static void evidence_add(Audit *a, AuditSign sign, const AuditItem *item, size_t
         Evidence *e = &a->shares->of[sign];
         const WallTime at = item->place.record_time;
         e->slots[slot]++;
-        e->kinds[item->kind]++;
+        e->kinds[item->kind % KINDS]++;
         e->oldest = e->count > 0 ? wall_earlier(e->oldest, at) : at;
         e->newest = wall_later(e->newest, at);
         e->remaining += !wall_before(at, e->row.raised_from) && !wall_before(e->row.raised_until, at);
@@ -146,8 +151,11 @@ static void item_count(Audit *a, const AuditItem *item, size_t slot)
         AuditShares *s = a->shares;
         const bool is_flagged = item->unchecked == AUDIT_MISSING;
         if (item->is_dissatisfied) {
-                WallTime *newest = item->sign == SIGN_TOO_OLD ? &s->newest_too_old : &s->newest_alerted;
-                *newest = wall_later(*newest, item->place.record_time);
+                if (item->sign == SIGN_MAX) {
+                        s->newest_reached = wall_later(s->newest_reached, item->place.record_time);
+                        s->live_kinds[item->kind / 8] |= (uint8_t)(1 << item->kind % 8);
+                }
+                s->formerly_live += item->sign == SIGN_SHADOW && (s->live_kinds[item->kind / 8] >> item->kind % 8 & 1);
                 s->bases[OF_DISSATISFIED][slot]++;
                 evidence_add(a, item->sign, item, slot);
         }
@@ -322,24 +330,56 @@ static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole)
         buffer_put(b, sign == SIGN_RULE_CHANGED ? replay_advice(a) : text_from(SIGNS[sign].advice));
 }
 
+static int64_t period_hours(const Audit *a)
+{
+        return MAX_OF(wall_since(a->began_at, wall_earlier(a->shares->oldest, a->began_at)).us / SPAN_HOUR.us,
+                      INT64_C(6));
+}
+
+static int64_t kinds_seen(const Evidence *e)
+{
+        uint64_t kinds = 0;
+        for (unsigned kind = 0; kind < KINDS; kind++)
+                kinds |= (uint64_t)(e->kinds[kind] > 0) << kind;
+        return (int64_t)kinds;
+}
+
 /* Another survey, a campaign or a weekend changes the mix of records that the source has always had. */
 static bool is_familiar(const Evidence *e)
 {
+        const bool is_usual = e->usual >= RISE / 2;
+        const uint64_t known = (uint64_t)(e->row.accepted_kinds | (is_usual ? e->row.kinds : 0));
         int64_t unfamiliar = 0;
         for (unsigned kind = 0; kind < KINDS; kind++)
-                unfamiliar += (uint64_t)e->row.kinds >> kind & 1 ? 0 : e->kinds[kind];
-        return e->usual >= RISE / 2 && (e->row.base < PAST_MIN || unfamiliar < OFTEN);
+                unfamiliar += known >> kind & 1 ? 0 : e->kinds[kind];
+        return (is_usual && e->row.base < PAST_MIN) || (unfamiliar < OFTEN && (is_usual || unfamiliar * 2 < e->count));
 }
 
-/* A shadow route is a choice. Nobody can tell who is behind an unreadable record, or behind more records without a score
- * than customers would skip. */
-static bool loses_customers(const Evidence *e, AuditSign sign, Ratio whole)
+/* For days no dissatisfied customer has reached anybody, and there are more such records than when the main survey rests. */
+static bool has_displaced_all(const Audit *a, const Evidence *e)
 {
-        if (sign == SIGN_UNCLASSIFIED)
-                return fraction(whole) >= MAX_OF(e->usual * 3, 1.0 / 3);
-        if (sign == SIGN_LOST || sign == SIGN_RULE_CHANGED || sign == SIGN_UNREADABLE)
-                return true;
-        return SIGNS[sign].base == OF_DISSATISFIED && sign != SIGN_SHADOW && !is_familiar(e);
+        const WallTime since = wall_later(a->shares->newest_reached, a->shares->oldest);
+        const int64_t days = NOBODY_DAYS + config_days_off(a->config, zone_day(a->config->zone, since),
+                                                           zone_day(a->config->zone, a->began_at));
+        return wall_since(e->newest, since).us >= days * SPAN_DAY.us && e->row.hours > 0 &&
+               e->count * e->row.hours * 2 >= e->row.count * period_hours(a) * 3;
+}
+
+static bool loses_customers(const Audit *a, AuditSign sign, Ratio whole)
+{
+        const AuditShares *s = a->shares;
+        const Evidence *e = &s->of[sign];
+        if (sign ==
+            SIGN_SHADOW) /* within a territory, so that a campaign in one that is in shadow mode does not count */
+                return s->formerly_live >= SIGNS[sign].rise_count;
+        if (sign == SIGN_UNCLASSIFIED) /* some look dissatisfied, or they are more than customers would skip */
+                return s->of[SIGN_LOST].count > 0 || fraction(whole) >= MAX_OF(e->usual * 3, 1.0 / 3) ||
+                       has_displaced_all(a, e);
+        if (sign == SIGN_TOO_OLD) /* the catch-all gets a list of an import */
+                return (fraction(whole) >= 0.9 && !is_familiar(e)) || has_displaced_all(a, e);
+        if (sign == SIGN_ANONYMOUS || sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED)
+                return !is_familiar(e) || has_displaced_all(a, e);
+        return SIGNS[sign].base == OF_DISSATISFIED || sign == SIGN_UNREADABLE;
 }
 
 /* A warning ends when its records are read again and fewer have the sign, not when they expire or are outnumbered. */
@@ -359,9 +399,11 @@ static void warning_raise(Audit *a, AuditSign sign, Ratio whole, SharesVerdict *
                                                 ? MAX_OF(row->raised_count - e->remaining, INT64_C(0))
                                                 : 0);
         row->raised_until = e->newest;
+        row->raised_kinds =
+                sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED ? kinds_seen(e) : 0; /* these name a survey or a rule */
         /* Dismissing a loss covers its records, not the next ones. */
         if (sign == SIGN_LOST || sign == SIGN_RULE_CHANGED ||
-            (SIGNS[sign].base == OF_RECORDS && (v->warnings & 1 << SIGN_LOST)))
+            (SIGNS[sign].base == OF_RECORDS && a->shares->of[SIGN_LOST].count > 0))
                 row->found = 0;
         v->warnings |= 1 << sign;
         evidence_put(&v->warning, a, sign, whole);
@@ -380,7 +422,7 @@ static void warning_keep(const ShareRow *row, SharesVerdict *v)
 static bool is_explained(const AuditShares *s, AuditSign sign)
 {
         if (sign == SIGN_TOO_OLD)
-                return wall_since(s->newest_alerted, s->newest_too_old).us >= SPAN_HOUR.us;
+                return wall_since(s->newest_reached, s->of[sign].newest).us >= SPAN_HOUR.us;
         return sign == SIGN_NO_RESPONSE && s->of[sign].usual >= RISE / 2;
 }
 
@@ -388,15 +430,13 @@ static bool is_explained(const AuditShares *s, AuditSign sign)
 static ProblemRow hint_make(const Audit *a, AuditSign sign)
 {
         const ShareBase base = SIGNS[sign].base;
-        const Span period = wall_since(
-                a->began_at, wall_earlier(a->shares->oldest, wall_sub(a->began_at, span_times(SPAN_HOUR, 6))));
         ProblemRow hint = problem_row(base == OF_DISSATISFIED ? NOTICE_AUDIT_MENTION
                                       : base == OF_RECORDS    ? NOTICE_RECORDS_SKIPPED
                                                               : NOTICE_SHARE_CHANGED,
                                       "source", a->source->name, TEXT_NONE);
         hint.item = arena_textf(a->arena, "%d", (int)sign);
         if (base != OF_CLASSIFIED)
-                hint.level = (int32_t)(a->shares->of[sign].count * 7 * 24 / (period.us / SPAN_HOUR.us));
+                hint.level = (int32_t)(a->shares->of[sign].count * 7 * 24 / period_hours(a));
         return hint;
 }
 
@@ -416,7 +456,7 @@ static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
         const bool stands_out = !is_explained(s, sign) && (e->is_rise || is_beyond(e, sign, whole, SIGNS[sign].warn));
         const bool is_hint = stands_out || is_beyond(e, sign, whole, SIGNS[sign].hint);
         e->row.found = is_hint ? (int32_t)(fraction(e->found) * PER_MILLE) : 0;
-        if (stands_out && loses_customers(e, sign, whole)) {
+        if (stands_out && loses_customers(a, sign, whole)) {
                 warning_raise(a, sign, whole, v);
         } else if (!is_explained(s, sign) && is_unrepaired(s, e)) {
                 warning_keep(&e->row, v);
@@ -443,8 +483,10 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
                         row->accepted_at = a->began_at;
                         state->dismissed &= ~(1 << sign);
                 }
-                if (!(state->warnings & 1 << sign))
+                if (row->raised_count > 0 && !(state->warnings & 1 << sign)) { /* it was dismissed */
+                        row->accepted_kinds |= row->raised_kinds;
                         row->raised_count = 0;
+                }
                 sign_judge(a, sign, ret);
                 has_suspects |= SIGNS[sign].base == OF_DISSATISFIED && s->of[sign].count > 0;
                 may_rise |= s->of[sign].may_rise;
@@ -469,10 +511,12 @@ int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal)
         for (AuditSign sign = 0; sign < SIGN_MAX && r >= 0; sign++) {
                 ShareRow *row = &a->shares->of[sign].row;
                 const Ratio whole = slots_ratio(a->shares, sign, 0, SLOTS);
-                for (unsigned kind = 0; kind < KINDS && is_normal; kind++)
-                        row->kinds |= (int64_t)((uint64_t)(a->shares->of[sign].kinds[kind] > 0) << kind);
+                row->kinds |= is_normal ? kinds_seen(&a->shares->of[sign]) : 0;
                 if (learns && !is_bad_day(sign, row, whole)) {
                         const int64_t tenths = row->base > PAST_ENOUGH && whole.base > 0 ? 9 : 10;
+                        if (row->hours == 0 && whole.base > 0) /* an earlier release has not counted them */
+                                row->hours = period_hours(a) * row->base / whole.base;
+                        row->hours = row->hours * tenths / 10 + period_hours(a);
                         row->count = row->count * tenths / 10 + whole.count;
                         row->base = row->base * tenths / 10 + whole.base;
                 }

@@ -85,6 +85,8 @@ static bool record_take(Feed *f, Record *record)
         else
                 responses_take(f, record);
         mark_clear(f->mark);
+        const WallTime at = record->place.is_undated ? WALL_NONE : record->place.record_time;
+        reread->oldest = reread->read > 0 ? wall_earlier(reread->oldest, at) : at;
         reread->read += !f->reread_needs_schema;
         return true;
 }
@@ -97,8 +99,9 @@ static void committed_done(void *userdata)
                 reread->error = -EAGAIN;
                 reread->words = TEXT("the database cannot be written to now: what was found is stored when it can");
         }
-        if (reread->error == 0 && !reread->look && reread->partition < 0 && reread->from < 0 && reread->to < 0)
-                passed_forget(f, reread->source, reread->since);
+        if (reread->error == 0 && !reread->look && reread->partition < 0 && reread->from < 0 && reread->to < 0 &&
+            reread->read > 0) /* Kafka may no longer have what was asked for */
+                passed_forget(f, reread->source, reread->oldest);
         f->replays += !reread->look;
         f->reread = NULL;
         reread->done(reread);

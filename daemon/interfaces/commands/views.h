@@ -548,7 +548,7 @@ static const char RELOAD[] =
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} and more{/}, the oldest due since {since}" \
         "{?fell_over}; {fell_over} fell back to the next channel or escalation step, and are still retried here{/}{/}\n" \
         "{?next_at}  next       {~}{next_at}: the first of them {?next_channel}also goes to {reader} over \"{next_channel}\"" \
-        "{;}is given up on: {reader} has no other channel, so an owner's alert moves to the next escalation step{/}{/}\n{/}{/}" \
+        "{;}has waited for the channel's patience: {reader} has no other channel, so an owner's alert moves to the next escalation step{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
         "  what to do {~}{advice}{/}\n"
 

@@ -299,16 +299,6 @@ Text channels_relief(Channels *table, Text channel, HealthNews which)
         return name;
 }
 
-void channels_dismiss(Channels *table)
-{
-        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
-        for (size_t i = 0; i < t->way_count; i++)
-                if (t->ways[i]->fate != FATE_TEMPORARY) {
-                        t->ways[i]->failed = 0;
-                        line_put(&t->changed, t->ways[i]);
-                }
-}
-
 ChannelRow channels_row(Channels *table, Text channel, bool is_host, Arena *arena)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);

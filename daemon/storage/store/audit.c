@@ -39,6 +39,7 @@ STATEMENT(SQL_SHARE_SAVE, KEYED,
           "INSERT INTO audit_share ({audit_share}) VALUES ({audit_share?}) ON CONFLICT (source, sign) DO UPDATE "
           "SET count = excluded.count, base = excluded.base, found = excluded.found, accepted = excluded.accepted, "
           "accepted_at = excluded.accepted_at, kinds = excluded.kinds, raised_count = excluded.raised_count, "
+          "hours = excluded.hours, accepted_kinds = excluded.accepted_kinds, raised_kinds = excluded.raised_kinds, "
           "raised_from = excluded.raised_from, raised_until = excluded.raised_until");
 
 int store_share_save(Store *store, const ShareRow *row)

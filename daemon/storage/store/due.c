@@ -36,7 +36,7 @@ int store_case_is_held(Store *store, int64_t number, bool *ret)
 
 STATEMENT(SQL_CASES_IN_FUTURE, KEYED,
           "SELECT {number} FROM cases WHERE number > ?1 AND number <= ?2 "
-          "AND EXISTS (SELECT 1 FROM case_event WHERE case_number = cases.number AND at > ?3)");
+          "AND (SELECT max(at) FROM case_event WHERE case_number = cases.number) > ?3");
 
 int store_cases_in_future(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena, int64_t **ret_numbers)
 {

@@ -107,7 +107,7 @@ typedef struct AuditItem {
         bool is_exempt; /* history, a copy, a part of a response, or dismissed */
         bool is_dissatisfied;
         AuditSign sign; /* of a dissatisfied one; SIGN_MAX: none */
-        uint8_t kind;   /* 0 to 63: a hash of what gave it the sign, such as its survey */
+        uint16_t kind;  /* a hash of what gave it the sign, such as its survey; without one, of what a shadow route would read */
         Text cause;
 
         enum { FINDING_KEEP, FINDING_ADD, FINDING_REMOVE } change;

@@ -189,6 +189,7 @@ struct Reread {
         int error; /* 0; -ETIMEDOUT, -EIO: Kafka; -EAGAIN: the store */
         Text words;
         size_t read, judged[JUDGED_MAX];
+        WallTime oldest; /* of the records that were read */
         AgainCounts became; /* of the flagged ones */
 };
 

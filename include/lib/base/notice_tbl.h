@@ -430,9 +430,10 @@
           " --source SOURCE --since TIME.") \
         X(PASSED_OVER, WARNING, "b815e43d22124857b4d00e8e57659960", \
           "skipped responses have not been replayed", \
-          "The responses arrived while the field mapping was wrong. The mapping is fixed, but they have caused no " \
-          "alerts.", \
-          "Run the command in the log line. Known responses do not alert twice.") \
+          "The responses arrived while the field mapping was wrong. The source's settings have changed since, but " \
+          "these responses have caused no alerts.", \
+          "Run the command in the detail; known responses do not alert twice. If the topic no longer holds them, " \
+          "accept the loss with closedloopctl audit --dismiss.") \
         X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", \
           "some responses have an unreadable score", \
           "These responses cannot be classified and open no case.", \

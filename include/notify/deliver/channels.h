@@ -147,7 +147,6 @@ void channels_tell_again(Channels *table);
 Text channels_broken_host(Channels *table, Text channel); /* as host_text(); absent: its host works */
 /* It works again, or its host does. One name after the other of what the store keeps of that, TEXT_NONE at the end. */
 Text channels_relief(Channels *table, Text channel, HealthNews which);
-void channels_dismiss(Channels *table); /* forgets the failures that are not retried */
 /* What the store keeps of it, or of its host, from now on. */
 ChannelRow channels_row(Channels *table, Text channel, bool is_host, Arena *arena);
 /* As it was kept before a restart. */

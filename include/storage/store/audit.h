@@ -33,8 +33,9 @@ typedef struct ShareRow {
         int64_t count, base;     /* on normal days; older ones weigh less */
         int32_t found, accepted; /* per mille: what a dismissal would accept, and what one has */
         WallTime accepted_at;    /* when that was last seen */
-        int64_t kinds;           /* a bit for each AuditItem.kind that had the sign on normal days */
-        int64_t raised_count;    /* while it is a warning: the records behind it, and their period */
+        int64_t hours;           /* in which the count was seen, weighted likewise */
+        int64_t kinds, accepted_kinds; /* a bit for each AuditItem.kind: seen on normal days; dismissed as intended */
+        int64_t raised_kinds, raised_count; /* while it is a warning: the records behind it, and their period */
         WallTime raised_from, raised_until;
 } ShareRow;
 int store_share_save(Store *store, const ShareRow *row) MUST_CHECK;

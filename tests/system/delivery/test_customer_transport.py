@@ -30,7 +30,7 @@ def test_an_unsubscription_holds_for_every_spelling_of_a_number(env: Env) -> Non
     """Release 0.4.0 hashed 07700 900124 without a calling code, which is the hash that +7 700900124 has now."""
     shop = with_sms(env).start(complaint("Now", "ana", phone="07700 900123"), complaint("Earlier", "ana", phone="+7700900124"))
     sent = [json.loads(record["body"])["data"] for record in shop.receivers.await_records(2, "http", "/sms")]
-    assert sent[0]["recipient"]["phone"] == "+447700900123"
+    assert {message["recipient"]["phone"] for message in sent} == {"+447700900123", "+7700900124"}
     for message in sent:
         assert Page(message["unsubscribe_url"], [("List-Unsubscribe", "One-Click")]).status == 200
     phones = ["+44 (0)7700 900123", "07700 900124", "0044 7700 900124"]

@@ -497,7 +497,7 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     assert site.daemon.ctl("audit", "--dismiss", "--source", "t0") == {"dismissed": 1}
     kafka.produce("t5", responses("happy", 10, every=10))
     site.audit()
-    assert implausible() == 3 and "30 of 30" not in site.run("status")[1]
+    assert implausible() == 3 and "responses are flagged" not in site.run("status")[1]
 
 
 def test_the_nightly_audit_finds_a_loss_and_clears_it_after_a_replay(env: Env):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 from harness.chats import secret_file
-from harness.core import Env, eventually
+from harness.core import PEOPLE, Env, eventually
 from harness.mailserver import Dovecot
 from intake.test_kafka_health import MockCluster
 from mocks.fault_time import Faults
@@ -64,6 +64,10 @@ def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
     site.postgres.start()
     eventually(lambda: site.notes("resolved: the database cannot be written to"), "the operator hears of the end")
     assert len(site.notes("the database cannot be written to")) == 2
+
+
+def people(**channels):
+    return [row | {"channels": channels.get(row["id"], row["channels"])} for row in PEOPLE]
 
 
 def troubles(site, key="troubles"):
@@ -128,3 +132,56 @@ def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):
     eventually(lambda: not troubles(site, "hints"), "it no longer applies")
     site.pass_minutes(10)
     assert len(site.notes("")) == 1
+
+
+def test_a_rejected_channel_is_one_message_and_ends_when_nobody_has_it(env: Env):
+    site = Watched(env, {"people.csv": people(ana="hook-ana hook-joe")}).start()
+    site.receivers.http("/hook/ana", {"status": 410})
+    site.produce([response("Ana's")])
+    site.await_note("a receiver is gone")
+    site.pass_minutes(10)
+    assert len(site.notes("")) == 1 and troubles(site) == ["receiver_gone"]
+    site.reload({"people.csv": people(ana="hook-joe")})
+    eventually(site.is_well, "nobody has that channel")
+
+
+def test_a_dismissal_enables_a_disabled_address(env: Env):
+    site = Watched(env).start()
+    site.receivers.http("/hook/ana", {"status": 410})
+    site.produce([response("first")])
+    site.await_note("notifications were given up")
+    site.receivers.clear()
+    assert site.daemon.ctl("audit", "--dismiss")["dismissed"] > 0 and site.is_well()
+    site.produce([response("second")])
+    eventually(lambda: site.alerts("/hook/ana")["second"], "her channel is tried again")
+
+
+def test_operators_get_their_messages_after_a_long_outage_of_their_own_channel(env: Env):
+    site = Watched(env, {SOURCE: {"source.fields.customer": "customer.idd"}}).start()
+    site.receivers.http("/hook/ines", {"status": 503})
+    site.produce(responses("r", 20, every=20))
+    eventually(lambda: site.notes("a mapped field is missing"), "it is tried")
+    site.pass_minutes(30 * 60)
+    site.receivers.clear()
+    eventually(lambda: site.advance(100) or any(r["answer"] == 200 and "a mapped field is missing" in r["body"]
+                                                for r in site.receivers.records("http", "/hook/ines")), "it arrives")
+
+
+def test_later_good_records_do_not_repair_a_loss(env: Env):
+    site = Watched(env, kafka=env.kafka()).start()
+    site.produce([response(f"lost{i}", answers={"score": i % 7}) for i in range(25)])
+    site.await_note("most responses cannot be classified")
+    site.produce(responses("good", 40, every=10))
+    assert "an audit now checks" in site.await_note("resolved: most responses")[0]
+    eventually(lambda: troubles(site) == ["funnel_implausible"], "the loss remains a problem")
+
+
+def test_a_replay_of_records_that_have_expired_repairs_nothing(env: Env):
+    site = Watched(env, {SOURCE: {"source.fields.customer": "customer.idd"}}, kafka=env.kafka()).start()
+    site.produce(responses("lost", 20))
+    eventually(lambda: "field_missing" in troubles(site), "it is noticed")
+    site.kafka.truncate(site.topic, 0, 20)
+    site.reload({SOURCE: {"source.fields.customer": "customer.id"}})
+    site.produce([response("later")])
+    assert site.daemon.ctl("replay", "--source", "survey", "--since", "1 day")["read"] == 1
+    assert "replay_needed" in troubles(site)

@@ -72,6 +72,14 @@ class Survey(Watched):
         assert self.daemon.ctl("audit", "--dismiss")["dismissed"] > 0
         self.is_quiet()
 
+    def hinted(self, name, words):
+        """Dismisses it."""
+        self.is_quiet()
+        assert words in {each["problem"]: each["words"] for each in self.daemon.ctl("status")["hints"]}[name]
+        assert self.daemon.ctl("audit", "--dismiss")["dismissed"] > 0
+        self.is_quiet()
+        assert name not in str(self.daemon.ctl("status")["hints"])
+
     def is_quiet(self):
         assert not self.audit()["has_warnings"] and self.is_well(), self.problems()
 
@@ -124,10 +132,11 @@ def test_everyday_noise_is_quiet_and_a_rise_above_it_is_not(env: Env):
     site.is_quiet()
 
 
-def test_a_route_that_newly_takes_a_quarter_into_the_shadow(env: Env):
+def test_a_campaign_in_a_territory_in_shadow_mode_is_a_hint(env: Env):
     site = Survey(env, {MAIN: {"routes": ({"when": "territory = 'Lab'", "owner": "ben", "mode": "shadow"}, {"owner": "ana"})}}).start()
     site.send(batch("a") + batch("b", lambda r: r.update(territory="Lab")))
-    site.reported("10 of 80 dissatisfied responses took a shadow")
+    site.hinted("customers_not_called", "10 of 80 dissatisfied responses took a shadow")
+    eventually(lambda: site.notes("took a shadow"), "it is mentioned")
 
 
 def test_a_dismissed_shadow_route_is_reported_again_if_it_returns(env: Env):
@@ -145,7 +154,7 @@ def test_ignore_takes_most_records(env: Env):
     site.send(batch("a", count=12) + batch("b", lambda r: r.update(channel="e-mail"), every=1, count=108))
     eventually(lambda: "108 records ignored" in " ".join(site.run("status")[1].split()), "the funnel shows them")
     site.audit()
-    assert "108 of 120 records were ignored" in site.problems()["funnel_implausible"]
+    assert "36 of 40 responses that look dissatisfied were ignored" in site.problems()["funnel_implausible"]
     site.map(ignore="channel = 'preview'").reload({})
     assert site.audit("--repair")["repaired"] == 36
     eventually(site.is_well, "the warning has cleared")
@@ -309,12 +318,12 @@ def test_records_with_event_time_are_audited_by_their_arrival(env: Env):
 
 def test_a_source_that_falls_silent(env: Env):
     site, today = Survey(env).start(), int(time.time()) // 86400
-    for counts, words in (([50] * 34 + [0] * 6, "no record has arrived for"), ([50] * 40, None), ([50] * 32 + [10] * 8, "in the last week")):
+    for counts, words in (([50] * 34 + [0] * 6, "no record has arrived for"), ([50] * 40, None), ([50] * 32 + [10] * 8, "in the last full week")):
         assert site.daemon.stop() == 0
         site.sql("DELETE FROM source_day")
         site.sql("INSERT INTO source_day VALUES " + ", ".join(f"('survey', {today - 40 + i}, {n})" for i, n in enumerate(counts) if n))
         if words:
-            site.start().reported(words, "still writes to the topic")
+            site.start().hinted("volume_low", words)
         else:
             site.start().is_quiet()
 

@@ -830,6 +830,9 @@ const char *const schema_migrations[] = {
         "DROP TABLE problem;"
         "ALTER TABLE channel_state DROP COLUMN told_at;"
         "ALTER TABLE audit_share ADD COLUMN kinds INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE audit_share ADD COLUMN hours INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE audit_share ADD COLUMN accepted_kinds INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE audit_share ADD COLUMN raised_kinds INTEGER NOT NULL DEFAULT 0;"
         "ALTER TABLE audit_share ADD COLUMN raised_count INTEGER NOT NULL DEFAULT 0;"
         "ALTER TABLE audit_share ADD COLUMN raised_from INTEGER;"
         "ALTER TABLE audit_share ADD COLUMN raised_until INTEGER;",

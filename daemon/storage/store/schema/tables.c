@@ -771,6 +771,7 @@ static const Column AUDIT[] = {
 static const Column AUDIT_SHARE[] = {
         { OF(ShareRow, source), OURS }, { OF(ShareRow, sign) },     { OF(ShareRow, count) },       { OF(ShareRow, base) },
         { OF(ShareRow, found) },        { OF(ShareRow, accepted) }, { OF(ShareRow, accepted_at) }, { OF(ShareRow, kinds) },
+        { OF(ShareRow, hours) }, { OF(ShareRow, accepted_kinds) }, { OF(ShareRow, raised_kinds) },
         { OF(ShareRow, raised_count) }, { OF(ShareRow, raised_from) }, { OF(ShareRow, raised_until) },
 };
 
