@@ -49,7 +49,7 @@ static bool is_removed(const Config *config, const ProblemRow *row, WallTime now
         for (size_t i = 0; i < config->channel_count; i++)
                 if (text_equal(host_text(config->channels[i].target), row->subject))
                         return false;
-        return true;
+        return text_is(row->kind, "host");
 }
 
 static bool is_same_fault(const Txn *tx, const ProblemRow *open, const ProblemRow *key, bool has_lasted)
