@@ -52,7 +52,10 @@ static int discontinuities_load(AuditSummary *s, Session *session)
         (void)text_integer(stored, &audited);
         const int count = r < 0 ? r : store_discontinuities(session_store(session), audited, s->arena, &rows);
         for (int i = 0; i < count; i++) {
-                const WallTime since = wall_is_set(rows[i].since) ? rows[i].since : wall_sub(rows[i].at, max_age);
+                WallTime since;
+                const int found = store_doubt_start(session_store(session), &rows[i], max_age, &since);
+                if (found < 0)
+                        return found;
                 s->in_doubt_since = i > 0 ? wall_earlier(s->in_doubt_since, since) : since;
                 s->discontinuity = rows[i].number;
         }

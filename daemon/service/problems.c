@@ -223,6 +223,11 @@ static void upkeep_look(const Service *s, Problems *list)
         const Text catch_all = s->config->routes.routes[s->config->routes.count - 1].owner;
         if (!roster_has(&s->config->roster, catch_all, clock_wall()))
                 problems_add(list, NOTICE_CATCH_ALL_LEFT, "the configuration", catch_all, WALL_NONE);
+        size_t left = 0;
+        for (size_t i = 0; i < s->config->operator_count; i++)
+                left += !roster_person(&s->config->roster, s->config->operators[i], clock_wall());
+        if (left > 0 && left == s->config->operator_count)
+                problems_add(list, NOTICE_OPERATORS_LEFT, "the configuration", TEXT_NONE, WALL_NONE);
         if (s->overview.drill.fault.data)
                 problems_add(list, NOTICE_DRILL_FAILED, "the stage named in the detail", s->overview.drill.fault,
                              s->overview.drill.began_at);
@@ -316,20 +321,29 @@ static void news_stored(void *userdata)
         s->problem_news.arena = arena_free(s->problem_news.arena);
 }
 
-/* That a source works again does not bring back what it has lost meanwhile. */
+/* That a part works again does not bring back what was lost meanwhile. */
 static void losses_follow(Service *s, ProblemNews *news)
 {
+        static const char SKIPPED[] =
+                "new records are read correctly; closedloopctl audit shows what became of the earlier ones";
+        static const char UNREAD[] = "reading has resumed; records that Kafka dropped unread must be sent again";
+        static const char *const REMAINING[NOTICE_MAX] = {
+                [NOTICE_NOTHING_JUDGED] = SKIPPED,
+                [NOTICE_FIELD_MISSING] = SKIPPED,
+                [NOTICE_SCORE_UNREADABLE] = SKIPPED,
+                [NOTICE_MOSTLY_UNREADABLE] = SKIPPED,
+                [NOTICE_KAFKA_OFFSET_GONE] = UNREAD,
+                [NOTICE_KAFKA_TOPIC_REPLACED] = UNREAD,
+                [NOTICE_KAFKA_OTHER_CLUSTER] = UNREAD,
+                [NOTICE_ID_CONFLICT] =
+                        "the source has changed; the responses that conflicted open a case only in a replay",
+                [NOTICE_WEBHOOK_REFUSED] = "webhooks are accepted again; the platform has to resend the refused ones",
+                [NOTICE_WEBHOOK_PAGE] = "earlier notifications were not resent: see closedloopctl cases --open",
+        };
         for (; news; news = news->next) {
-                const NoticeId id = news->is_over ? news->type->notice : NOTICE_MAX;
-                if (id == NOTICE_WEBHOOK_REFUSED)
-                        news->row.detail =
-                                TEXT("webhooks are accepted again; the platform has to resend the refused ones");
-                if (id != NOTICE_NOTHING_JUDGED && id != NOTICE_FIELD_MISSING && id != NOTICE_SCORE_UNREADABLE &&
-                    id != NOTICE_MOSTLY_UNREADABLE)
-                        continue;
-                news->row.detail =
-                        TEXT("new records are read correctly; an audit now checks the earlier ones for lost customers");
-                s->audit.is_requested = true;
+                const char *remaining = news->is_over ? REMAINING[news->type->notice] : NULL;
+                news->row.detail = remaining ? text_from(remaining) : news->row.detail;
+                s->audit.is_requested |= remaining == SKIPPED;
         }
 }
 

@@ -117,6 +117,12 @@ static void answers_that_cannot_be_judged_are_noticed_with_the_score(void **stat
         look(s, 20, VERDICT_UNJUDGEABLE, NO_SCORE);
         assert_string_equal(wrong(MISFIT_JUDGED),
                             "nps is not in the message at answers.nps; the keys that are there: answers.NPS");
+        for (int i = 0; i < 500; i++) { /* a tenth is no recovery */
+                look(s, 1, i % 10 ? VERDICT_UNJUDGEABLE : VERDICT_CALL, i % 10 ? NO_SCORE : GOOD);
+                assert_true(wrong(MISFIT_JUDGED) && !fit_is_proven(&fit, NOTICE_NOTHING_JUDGED));
+        }
+        look(s, 8, VERDICT_CALL, GOOD);
+        assert_true(!wrong(MISFIT_JUDGED) && fit_is_proven(&fit, NOTICE_NOTHING_JUDGED));
         s = survey();
         for (int i = 0; i < 2000; i++) /* a third gives no score */
                 look(s, 1, i % 3 == 0 ? VERDICT_UNJUDGEABLE : VERDICT_SATISFIED, i % 3 == 0 ? NO_SCORE : GOOD);

@@ -128,8 +128,11 @@ static bool is_disproved(const ProblemRow *row, const Channel *channel, const De
                 return text_equal(row->subject, accepted->recipient) &&
                        (problem_type_named(row->name)->notice != NOTICE_DIGEST_UNDELIVERABLE ||
                         accepted->message == MESSAGE_DIGEST);
+        const WallTime shared_since = accepted->fate.shared_since;
+        const bool was_shared = wall_is_set(shared_since) && !wall_before(row->notified_at, shared_since) &&
+                                problem_type_named(row->name)->notice == NOTICE_DELIVERY_FAILED;
         return text_equal(row->subject, channel->name) &&
-               (row->item.len == 0 || text_equal(row->item, accepted->recipient));
+               (row->item.len == 0 || text_equal(row->item, accepted->recipient) || was_shared);
 }
 
 int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted)
@@ -144,12 +147,13 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                 has_others |= is_of_deliveries(row) && !is_over;
                 if (!is_over)
                         continue;
-                row->detail = text_is(row->kind, "person") ? TEXT("a message has reached them")
-                              : row->item.len > 0
-                                      ? arena_join(tx->arena, TEXT("it works again for \""), row->item, TEXT("\""))
-                                      : arena_textf(tx->arena, TEXT_F " works again after %lld minutes",
-                                                    TEXT_ARG(row->subject),
-                                                    (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
+                row->detail =
+                        text_is(row->kind, "person") ? TEXT("a message has reached them")
+                        : row->item.len > 0
+                                ? arena_join(tx->arena, TEXT("it works again for \""), accepted->recipient, TEXT("\""))
+                                : arena_textf(tx->arena, TEXT_F " works again after %lld minutes",
+                                              TEXT_ARG(row->subject),
+                                              (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
                 r = problem_end(tx, row);
         }
         outbox_set_has_problems(tx->writer->outbox, has_others || r < 0);

@@ -58,8 +58,16 @@ static uint8_t recovery_bit(NoticeId notice)
         return notice == NOTICE_NOTHING_JUDGED ? 1 : notice == NOTICE_FIELD_MISSING ? 2 : notice == NOTICE_SCORE_UNREADABLE ? 4 : 0;
 }
 
+/* After a change of scale, a few responses still fit the old one. */
+static bool classifies_half(const Fit *fit)
+{
+        return __builtin_popcount(fit->tallies[MISFIT_JUDGED].recent) >= 8;
+}
+
 bool fit_is_proven(const Fit *fit, NoticeId notice)
 {
+        if (notice == NOTICE_NOTHING_JUDGED && !classifies_half(fit))
+                return false;
         const uint32_t enough = notice == NOTICE_NOTHING_JUDGED ? FIT_SOON : notice == NOTICE_FIELD_MISSING ? FIT_LATE : FIT_CLEAN;
         return (fit->recovered & recovery_bit(notice)) || fit->sampled >= enough;
 }
@@ -98,6 +106,7 @@ static void tally_add(FitTally *t, bool is_there)
 {
         t->looked++;
         t->there += is_there;
+        t->recent = (uint16_t)(t->recent << 1 | is_there);
         t->missed = is_there ? 0 : t->missed + 1;
         if (t->looked == TALLY_LOOKED_MAX) {
                 t->looked /= 2;
@@ -130,7 +139,7 @@ static bool fit_count(Fit *fit, uint8_t what, bool is_good, WallTime at)
         tally_add(t, is_good);
         t->since = t->missed > 1 ? wall_earlier(t->since, at) : at;
         bool was_wrong = is_wrong(fit, what), is_now = is_missing(fit, what);
-        if (was_wrong && !is_now)
+        if (was_wrong && !is_now && (what != MISFIT_JUDGED || classifies_half(fit)))
                 misfit_end(fit, what);
         else if (was_wrong) /* partitions are read one before the other */
                 misfit_find(fit, what)->since = wall_earlier(misfit_find(fit, what)->since, t->since);

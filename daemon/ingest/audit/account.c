@@ -34,8 +34,11 @@ static int source_start_find(Audit *a, Store *store)
                 a->source_start = a->source->start_time;
         else if (a->source->start == START_LATEST && !text_integer(stored, &a->source_start.us))
                 a->source_start = a->state.configured_at;
-        if (a->source->start == START_LATEST && wall_is_set(restore.at) && !wall_is_set(restore.since))
-                a->source_start = wall_earlier(a->source_start, wall_sub(restore.at, a->source->max_age));
+        if (r < 0 || a->source->start != START_LATEST || !wall_is_set(restore.at) || wall_is_set(restore.since))
+                return r;
+        WallTime since;
+        r = store_doubt_start(store, &restore, a->source->max_age, &since);
+        a->source_start = wall_earlier(a->source_start, since);
         return r;
 }
 

@@ -3,6 +3,7 @@
 #include "checks.h"
 #include "cluster/cluster.h"
 #include "format/decode.h"
+#include "outbox/outbox.h"
 
 enum {
         PERIODS_MAX = 100
@@ -75,6 +76,11 @@ static int source_record(Txn *tx, const Source *source)
                 if (r >= 0)
                         r = source_problems_close(tx, source->name);
         }
+        if (r >= 0 && row.topic.len > 0 && !text_equal(row.topic, source->topic))
+                r = outbox_notify_operators(tx, arena_join(tx->arena, TEXT("source \""), source->name,
+                                                           TEXT("\" no longer reads topic \""), row.topic,
+                                                           TEXT("\". Records that were still unread there cause no "
+                                                                "alert, unless you add a source for that topic")));
         row.settings = (int64_t)settings;
         row.topic = source->topic;
         return r < 0 ? r : store_audit_save(store, &row);

@@ -361,20 +361,31 @@ static bool has_displaced_all(const Audit *a, const Evidence *e)
         const WallTime since = wall_later(a->shares->newest_reached, a->shares->oldest);
         const int64_t days = NOBODY_DAYS + config_days_off(a->config, zone_day(a->config->zone, since),
                                                            zone_day(a->config->zone, a->began_at));
-        return wall_since(e->newest, since).us >= days * SPAN_DAY.us && e->row.hours > 0 &&
+        return wall_since(e->newest, since).us >= days * SPAN_DAY.us && e->row.hours > 0 && e->row.base > 0 &&
                e->count * e->row.hours * 2 >= e->row.count * period_hours(a) * 3;
+}
+
+/* They come as fast as all dissatisfied responses usually do, and the others have kept coming: a campaign. */
+static bool is_additional(const Audit *a, const Evidence *e, Ratio whole)
+{
+        const int64_t hours = MAX_OF(wall_since(e->newest, e->oldest).us / SPAN_HOUR.us, INT64_C(24));
+        return e->row.hours > 0 && e->row.base > 0 && whole.count * e->row.hours >= e->row.base * hours &&
+               (whole.base - whole.count) * e->row.hours * 2 >= e->row.base * period_hours(a);
 }
 
 static bool loses_customers(const Audit *a, AuditSign sign, Ratio whole)
 {
         const AuditShares *s = a->shares;
         const Evidence *e = &s->of[sign];
-        if (sign ==
-            SIGN_SHADOW) /* within a territory, so that a campaign in one that is in shadow mode does not count */
+        if (sign == SIGN_SHADOW) /* within a territory: a campaign in one that is in shadow mode does not count */
                 return s->formerly_live >= SIGNS[sign].rise_count;
+        if (sign == SIGN_UNCLASSIFIED && source_grows_for(a->source).us > 0) /* later parts need no score */
+                return s->of[SIGN_LOST].count > 0 || fraction(whole) >= 0.9;
         if (sign == SIGN_UNCLASSIFIED) /* some look dissatisfied, or they are more than customers would skip */
                 return s->of[SIGN_LOST].count > 0 || fraction(whole) >= MAX_OF(e->usual * 3, 1.0 / 3) ||
                        has_displaced_all(a, e);
+        if (sign == SIGN_IGNORED && is_additional(a, e, whole))
+                return has_displaced_all(a, e);
         if (sign == SIGN_TOO_OLD) /* the catch-all gets a list of an import */
                 return (fraction(whole) >= 0.9 && !is_familiar(e)) || has_displaced_all(a, e);
         if (sign == SIGN_ANONYMOUS || sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED)

@@ -158,7 +158,9 @@ static void finished(void *userdata)
         AuditReport *report = &x->request->report;
         if (!x->error.data && !a->repairs)
                 report->repaired += MAX_OF(x->missing_before - a->outcomes[AUDIT_MISSING], INT64_C(0));
-        if (!x->error.data && x->request->parameters.repairs && a->open_findings == 0)
+        const bool is_futile =
+                x->missing_before == 0 && a->outcomes[AUDIT_ANONYMOUS] + a->outcomes[AUDIT_UNCLASSIFIED] > 0;
+        if (!x->error.data && x->request->parameters.repairs && a->open_findings == 0 && !is_futile)
                 passed_forget(x->feed, a->source->name, a->since);
         report->records += x->records;
         audit_report_source(report, a, x->error);

@@ -145,6 +145,7 @@ typedef struct RestoreWatch {
         bool is_new;                /* the database had no offsets then */
         EventStamp last, written;   /* committed by this instance; in the file */
         EventStamp evidence;        /* an event that the database must have */
+        WallTime former_at;         /* the newest event of another database */
         bool has_evidence;          /* it is still to be checked */
         bool has_checked_file;      /* so the file may be overwritten */
         int group_tries;            /* left, to read the consumer group's evidence */

@@ -99,8 +99,10 @@ static void committed_done(void *userdata)
                 reread->error = -EAGAIN;
                 reread->words = TEXT("the database cannot be written to now: what was found is stored when it can");
         }
-        if (reread->error == 0 && !reread->look && reread->partition < 0 && reread->from < 0 && reread->to < 0 &&
-            reread->read > 0) /* Kafka may no longer have what was asked for */
+        const AgainCounts *n = &reread->became;
+        const bool is_futile = reread->read == 0 || /* Kafka may no longer have what was asked for */
+                               (n->opened + n->joined + n->growing == 0 && n->anonymous + reread->judged[JUDGED_UNJUDGEABLE] > 0);
+        if (reread->error == 0 && !reread->look && reread->partition < 0 && reread->from < 0 && reread->to < 0 && !is_futile)
                 passed_forget(f, reread->source, reread->oldest);
         f->replays += !reread->look;
         f->reread = NULL;

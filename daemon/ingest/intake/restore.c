@@ -34,11 +34,13 @@ static void witness_take(RestoreWatch *w, Text text)
         Text word;
         EventStamp seen = { 0 };
         int64_t *const numbers[] = { &seen.case_number, &seen.sequence, &seen.opened_at.us, &seen.at.us };
-        bool is_ours = text_split(&text, ' ', &word) && text_is(word, "closedloopd") && text_split(&text, ' ', &word) &&
-                       text_is(word, w->installation);
-        for (size_t i = 0; is_ours && i < COUNT_OF(numbers); i++)
-                is_ours = text_split(&text, ' ', &word) && text_integer(word, numbers[i]);
-        if (!is_ours)
+        bool is_valid = text_split(&text, ' ', &word) && text_is(word, "closedloopd") && text_split(&text, ' ', &word);
+        const bool is_ours = is_valid && text_is(word, w->installation);
+        for (size_t i = 0; is_valid && i < COUNT_OF(numbers); i++)
+                is_valid = text_split(&text, ' ', &word) && text_integer(word, numbers[i]);
+        if (is_valid && !is_ours)
+                w->former_at = wall_later(w->former_at, seen.at);
+        if (!is_valid || !is_ours)
                 seen = (EventStamp){ .at = { w->is_new } };
         if (wall_before(w->evidence.at, seen.at))
                 w->evidence = seen;
@@ -93,6 +95,8 @@ static int restore_record(Txn *tx, RestoreWatch *w)
                                     .at = w->started_at,
                                     .since = backup_us > 0 ? (WallTime){ backup_us } : w->since };
         r = store_meta_set(tx->store, STORE_BACKUP_KEY, TEXT_NONE);
+        if (r >= 0 && wall_is_set(w->former_at))
+                r = txn_number_set(tx, STORE_FORMER_EVENT_KEY, w->former_at.us);
         if (r >= 0)
                 r = store_discontinuity_add(tx->store, &w->found);
         return r < 0 ? r : outbox_notify_operators(tx, restore_text(&w->found, tx->arena));

@@ -58,14 +58,18 @@ static void lane_failed(Channels *t, Way *lane, const Delivery *d, WallTime now)
                 lane->blocked_until = now;
 }
 
+static bool is_witness(const Way *lane, Text recipient)
+{
+        for (size_t i = 0; i < lane->witness_count; i++)
+                if (lane->witnesses[i] == text_hash(recipient))
+                        return true;
+        return false;
+}
+
 static void witness_add(Way *lane, Text recipient)
 {
-        uint64_t hash = text_hash(recipient);
-        for (size_t i = 0; i < lane->witness_count; i++)
-                if (lane->witnesses[i] == hash)
-                        return;
-        if (lane->witness_count < WITNESSES_MAX)
-                lane->witnesses[lane->witness_count++] = hash;
+        if (lane->witness_count < WITNESSES_MAX && !is_witness(lane, recipient))
+                lane->witnesses[lane->witness_count++] = text_hash(recipient);
 }
 
 /* Settles whom an ambiguous failure concerns, so that one recipient never holds up the others. An error from the
@@ -246,6 +250,8 @@ static void way_learn(Channels *t, Way *lane, Delivery *d, WallTime now, Channel
         lane->load -= lane->load > 0;
         host->load -= host->load > 0;
         bool is_hanging = d->fate.is_ambiguous && (d->fate.code == 0 || d->fate.code == 504);
+        if (d->fate.kind == FATE_ACCEPTED && lane->witness_count > 1 && is_witness(lane, d->recipient))
+                d->fate.shared_since = lane->failing_since;
         failure_attribute(t, lane, d);
         lane_learn(t, lane, d, now);
         if (d->fate.is_of_host && host->name.len > 0)

@@ -1,5 +1,6 @@
 #include "store/discontinuities.h"
 #include "store/internal.h"
+#include "store/meta.h"
 
 #include <errno.h>
 
@@ -28,4 +29,18 @@ int store_last_restore(Store *store, WallTime until, Discontinuity *ret)
         *ret = (Discontinuity){ 0 };
         const int r = row_find(store->db, &SQL_LAST_RESTORE, VALUES(V_INTEGER(until.us)), store->db->scratch, ret);
         return r == -ENOENT ? 0 : r;
+}
+
+int store_doubt_start(Store *store, const Discontinuity *row, Span max_age, WallTime *ret)
+{
+        *ret = wall_is_set(row->since) ? row->since : wall_sub(row->at, max_age);
+        if (wall_is_set(row->since) || row->kind != DISCONTINUITY_RESTORE)
+                return 0;
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        Text stored = TEXT_NONE;
+        WallTime former_at;
+        const int r = store_meta_get(store, STORE_FORMER_EVENT_KEY, arena, &stored);
+        if (r >= 0 && text_integer(stored, &former_at.us))
+                *ret = wall_earlier(*ret, former_at);
+        return r;
 }

@@ -92,6 +92,7 @@ typedef struct Fate {
         bool is_rejection; /* temporary, but possibly final, as HTTP 404: fall back without waiting, and retry soon */
         bool is_page;      /* accepted, but with an HTML page, as from a sign-in proxy */
         Blame blame;
+        WallTime shared_since; /* accepted: this ends a run of failures that its recipient has shared with others since then */
         HealthNews health;  /* what channels_learn() made of it */
         char detail[FATE_DETAIL_BYTES]; /* one line for people: no secret, no URL query, no customer's text */
         char receipt[RECEIPT_BYTES];    /* what the receiver calls the message, if it can be changed; "": nothing */

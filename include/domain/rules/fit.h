@@ -42,6 +42,7 @@ typedef struct Misfit {
 
 typedef struct FitTally {          /* how often something is there */
         uint32_t looked, there; /* the older, the less they count */
+        uint16_t recent;        /* bit n: it was there the nth last time */
         uint32_t missed;        /* the last ones in a row ... */
         WallTime since;         /* ... and when the first of them was made */
 } FitTally;

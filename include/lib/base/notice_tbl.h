@@ -48,6 +48,10 @@
           "the owner of the last route has left", \
           "Their last day in people.csv has passed. Their manager or director, if there is one, is notified instead.", \
           "Name another owner in the last route of closedloopd.conf, then run closedloopctl reload.") \
+        X(OPERATORS_LEFT, WARNING, "cf2de85e498d417dbc6fd7239c552cf5", \
+          "all operators have left", \
+          "Their last days in people.csv have passed, so nobody is notified of problems.", \
+          "Name somebody else in operators in closedloopd.conf, then run closedloopctl reload.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, reloads " \
@@ -432,8 +436,8 @@
           "skipped responses have not been replayed", \
           "The responses arrived while the field mapping was wrong. The source's settings have changed since, but " \
           "these responses have caused no alerts.", \
-          "Run the command in the detail; known responses do not alert twice. If the topic no longer holds them, " \
-          "accept the loss with closedloopctl audit --dismiss.") \
+          "Run the command in the detail; known responses do not alert twice. If it opens no case, check the " \
+          "mapping again, or accept the result with closedloopctl audit --dismiss.") \
         X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", \
           "some responses have an unreadable score", \
           "These responses cannot be classified and open no case.", \
@@ -532,8 +536,9 @@
         X(AUDIT_MISSING, ERR, "db899a67a3ef42d48d662f15cb510811", \
           "the audit found customers whom nobody was alerted to", \
           "Kafka has flagged responses about which no person was notified, and none is scheduled to be.", \
-          "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts, or --dismiss to " \
-          "accept the loss, also if Kafka no longer holds the records.") \
+          "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts (first raise " \
+          "source.max_age if they are older), or --dismiss to accept the loss, also if Kafka no longer holds the " \
+          "records.") \
         X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", \
           "the audit found an implausible funnel", \
           "Responses end in a way that suggests a changed survey, or a wrong field mapping, rule or route.", \

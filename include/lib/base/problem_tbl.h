@@ -20,6 +20,7 @@
         X(PART_KEPT,            "config_partly_rejected",   PROBLEM, NONE,  ABSENT,    CONFIG,   INSTANCE) \
         X(RESTART_NEEDED,       "restart_needed",           PROBLEM, SHORT, ABSENT,    OTHER,    INSTANCE) \
         X(CATCH_ALL_LEFT,       "catch_all_left",           PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
+        X(OPERATORS_LEFT,       "operators_left",           PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(CONFIG_DIFFERS,       "config_differs",           PROBLEM, LONG,  ABSENT,    OTHER,    SHARED) \
         X(INSTANCE_UNWELL,      "other_instance_unhealthy", PROBLEM, NEVER, ABSENT,    OTHER,    SHARED) \
         X(OAUTH_FAILED,         "oauth_failed",             PROBLEM, SHORT, ABSENT,    OTHER,    INSTANCE) \

@@ -25,3 +25,8 @@ int store_discontinuity_add(Store *store, Discontinuity *row) MUST_CHECK;
 int store_discontinuities(Store *store, int64_t after, Arena *arena, Discontinuity **ret_rows) MUST_CHECK;
 /* The last one until that time; all zeros if there has been none. Also outside a transaction. */
 int store_last_restore(Store *store, WallTime until, Discontinuity *ret) MUST_CHECK;
+
+/* In the meta table: the time of the last case event in a lost database that this one replaces. */
+#define STORE_FORMER_EVENT_KEY "former_event_at"
+/* From when responses may be missing because of it. */
+int store_doubt_start(Store *store, const Discontinuity *row, Span max_age, WallTime *ret) MUST_CHECK;

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import time
 from contextlib import closing
 
 from harness.chats import secret_file
@@ -58,6 +59,7 @@ def test_a_rejection_uses_the_next_channel_at_once_and_a_reload_sends_the_rest(e
         team.alert("ben")
         team.await_deliveries(number, "accepted", channel="hook-ana")
         team.await_deliveries(number, "pending", recipient="ben")
+    time.sleep(2)   # until status has read the stored problem
     receivers.clear()
     team.daemon.ctl("reload")
     team.await_deliveries(4, "accepted", recipient="ben")

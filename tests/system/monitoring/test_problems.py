@@ -172,7 +172,7 @@ def test_later_good_records_do_not_repair_a_loss(env: Env):
     site.produce([response(f"lost{i}", answers={"score": i % 7}) for i in range(25)])
     site.await_note("most responses cannot be classified")
     site.produce(responses("good", 40, every=10))
-    assert "an audit now checks" in site.await_note("resolved: most responses")[0]
+    assert "what became of the earlier ones" in site.await_note("resolved: most responses")[0]
     eventually(lambda: troubles(site) == ["funnel_implausible"], "the loss remains a problem")
 
 
@@ -185,3 +185,58 @@ def test_a_replay_of_records_that_have_expired_repairs_nothing(env: Env):
     site.produce([response("later")])
     assert site.daemon.ctl("replay", "--source", "survey", "--since", "1 day")["read"] == 1
     assert "replay_needed" in troubles(site)
+
+
+def test_a_replay_with_a_mapping_that_is_still_wrong_repairs_nothing(env: Env):
+    site = Watched(env, {SOURCE: {"source.fields.customer": "customer.idd"}}, kafka=env.kafka()).start()
+    site.produce(responses("lost", 24, every=6))
+    eventually(lambda: "field_missing" in troubles(site), "it is noticed")
+    site.reload({SOURCE: {"source.fields.customer": "customer.number"}})
+    assert site.daemon.ctl("replay", "--source", "survey", "--since", "1 day")["without_customer"] == 4
+    assert site.audit("--repair")["repaired"] == 0 and "replay_needed" in troubles(site)
+    site.reload({SOURCE: {"source.fields.customer": "customer.id"}})
+    assert site.daemon.ctl("replay", "--source", "survey", "--since", "1 day")["opened"] == 4
+    eventually(site.is_well, "they are recovered")
+
+
+def test_a_long_backlog_behind_a_lost_database_is_missing_and_its_repair_is_too_late(env: Env):
+    site = Watched(env, {SOURCE: {"source.start": "latest"}}, kafka=env.kafka()).start()
+    site.produce([response("before")])
+    eventually(lambda: site.alerts(), "it has worked")
+    assert site.daemon.stop() == 0
+    site.produce(responses("waiting", 3))
+    for file in env.folder.glob("closedloop.db*"):
+        if file.is_file():
+            file.unlink()
+    site.advance(5 * 86400)
+    site.start().await_note("3 flagged responses")
+    output = " ".join(site.run("audit", "--repair")[1].split())
+    assert "3 responses repaired" in output and "3 responses came too late to alert" in output
+
+
+def test_operators_hear_that_a_former_topic_is_no_longer_read(env: Env):
+    site = Watched(env, topics=["new:1"]).start()
+    assert site.daemon.stop() == 0
+    site.configure({SOURCE: {"source.topic": "new"}})
+    site.start().await_note("Records that were still unread there cause no alert")
+
+
+def test_it_is_a_problem_when_the_last_operator_has_left(env: Env):
+    tomorrow = time.strftime("%Y-%m-%d", time.gmtime(time.time() + 86400))
+    rows = [*PEOPLE, PEOPLE[0] | {"id": "otto", "name": "Otto Op", "email": "otto@example.com", "until": tomorrow}]
+    site = Watched(env, {MAIN: {"operators": ["otto"]}, "people.csv": rows}).start()
+    assert site.is_well()
+    site.advance(3 * 86400)
+    eventually(lambda: "operators_left" in troubles(site), "status says so")
+
+
+def test_a_failure_that_two_recipients_shared_ends_when_it_ends_for_one(env: Env):
+    site = Watched(env, {"people.csv": people(ana="hook-joe hook-ana", ben="hook-joe")}).start()
+    site.receivers.http("/hook/joe", {"status": 404})
+    site.produce([response("Ana's"), response("Ben's", account={"territory": "EMEA-1"})])
+    site.await_note("HTTP 404")
+    eventually(lambda: site.alerts("/hook/ana")["Ana's"], "her next channel is used")
+    eventually(lambda: any("Ben's" in r["body"] for r in site.receivers.records("http", "/hook/joe")), "his is tried")
+    site.receivers.clear()
+    site.await_note("resolved: a message could not be delivered")
+    eventually(site.is_well, "nothing of hers is left to try")
