@@ -165,9 +165,8 @@ static int news_store(const ProblemNews *news, Txn *tx)
         }
         if (news->is_over)
                 return problem_end(tx, &news->row);
-        return news->type->part == PART_CHANNEL && news->type->end == END_RECOVERED
-                       ? channel_problem_begin(tx, news->row, true)
-                       : problem_begin(tx, &news->row);
+        return is_channel_problem(news->type) ? channel_problem_begin(tx, news->row, true)
+                                              : problem_begin(tx, &news->row);
 }
 
 int problem_news_store(const ProblemNews *news, Session *session, WallTime now)

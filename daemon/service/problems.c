@@ -37,8 +37,7 @@ static bool is_recorded(const Problems *list, const ChannelView *view, NoticeId 
         for (size_t i = 0; i < list->stored_count; i++) {
                 const ProblemRow *row = &list->stored[i];
                 const ProblemType *type = problem_type_named(row->name);
-                if (type && type->part == PART_CHANNEL && type->end == END_RECOVERED &&
-                    (row->item.len == 0 || type->notice == notice) &&
+                if (is_channel_problem(type) && (row->item.len == 0 || type->notice == notice) &&
                     (text_equal(row->subject, view->name) || text_equal(row->subject, view->host)))
                         return true;
         }

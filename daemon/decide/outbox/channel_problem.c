@@ -15,10 +15,14 @@ NoticeId channel_problem_notice(FateKind fate, bool is_blocked)
                                         : NOTICE_DELIVERY_FAILED;
 }
 
+bool is_channel_problem(const ProblemType *type)
+{
+        return type && type->part == PART_CHANNEL && type->end == END_RECOVERED;
+}
+
 static bool is_of_deliveries(const ProblemRow *row)
 {
-        const ProblemType *type = problem_type_named(row->name);
-        return type && type->part == PART_CHANNEL && type->end == END_RECOVERED;
+        return is_channel_problem(problem_type_named(row->name));
 }
 
 /* Every instance then looks at the problems again when one of its deliveries is accepted. */
@@ -66,7 +70,8 @@ static int was_notified_lately(Txn *tx, ProblemRow key)
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
                 ProblemRow known;
                 key.name = text_from(type->name);
-                const int r = is_of_deliveries(&key) ? store_problem_load(tx->store, &key, tx->arena, &known) : -ENOENT;
+                const int r =
+                        is_channel_problem(type) ? store_problem_load(tx->store, &key, tx->arena, &known) : -ENOENT;
                 if (r < 0 && r != -ENOENT)
                         return r;
                 if (r >= 0 && !wall_before(tx->now, known.notified_at) &&

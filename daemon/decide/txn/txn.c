@@ -66,11 +66,8 @@ bool slice_is_over(MonoTime end)
 
 int txn_number_get(Txn *tx, const char *key, int64_t *ret)
 {
-        Text kept;
-        int r = store_meta_get(tx->store, key, tx->arena, &kept);
-        if (r >= 0 && kept.data)
-                (void)text_integer(kept, ret);
-        return r;
+        const int r = store_meta_integer(tx->store, key, tx->arena, ret);
+        return MIN_OF(r, 0);
 }
 
 int txn_number_set(Txn *tx, const char *key, int64_t number)

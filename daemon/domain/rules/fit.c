@@ -403,3 +403,8 @@ uint64_t fit_mapping(const Source *source, const RuleSet *rules)
                                          rules->rules[i].overrides * 8U);
         return hash;
 }
+
+int64_t fit_field_mapping(const Source *source)
+{
+        return (int64_t)fit_mapping(source, &(RuleSet){ 0 });
+}

@@ -8,7 +8,7 @@
 #include "store/cases.h"
 #include "store/discontinuities.h"
 #include "store/id.h"
-#include "store/meta.h"
+#include "store/offsets.h"
 #include "store/outbox.h"
 #include "txn/subject.h"
 
@@ -24,17 +24,16 @@ enum {
  * were not meant to be left out. */
 static int source_start_find(Audit *a, Store *store)
 {
-        Text stored = TEXT_NONE;
-        Discontinuity restore = { 0 };
-        const char *key = arena_join(a->arena, TEXT("configured_at "), a->source->topic).data;
-        int r = store_meta_get(store, key, a->arena, &stored);
-        if (r >= 0)
-                r = store_last_restore(store, WALL_NEVER, &restore);
         if (a->source->start == START_TIME)
                 a->source_start = a->source->start_time;
-        else if (a->source->start == START_LATEST && !text_integer(stored, &a->source_start.us))
-                a->source_start = a->state.configured_at;
-        if (r < 0 || a->source->start != START_LATEST || !wall_is_set(restore.at) || wall_is_set(restore.since))
+        if (a->source->start != START_LATEST)
+                return 0;
+        Discontinuity restore = { 0 };
+        a->source_start = a->state.configured_at;
+        int r = store_first_start(store, a->source->topic, &a->source_start);
+        if (r >= 0)
+                r = store_last_restore(store, WALL_NEVER, &restore);
+        if (r < 0 || !wall_is_set(restore.at) || wall_is_set(restore.since))
                 return r;
         WallTime since;
         r = store_doubt_start(store, &restore, a->source->max_age, &since);

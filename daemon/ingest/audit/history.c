@@ -15,11 +15,6 @@ struct RulePeriod {
         const JsonValue *source; /* the audited source's settings; NULL: none had its name or its topic */
 };
 
-static int64_t mapping_hash(const Source *source)
-{
-        return (int64_t)fit_mapping(source, &(RuleSet){ 0 });
-}
-
 /* What else decides which records are responses. */
 static int64_t selection_hash(const Source *source)
 {
@@ -99,7 +94,7 @@ static Text settings_text(const Config *config, Arena *arena)
         json_field_open(&w, "sources", '{');
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++) {
                 json_key_text(&w, source->name);
-                json_object(&w, J_TEXT("topic", source->topic), J_INTEGER("mapping", mapping_hash(source)),
+                json_object(&w, J_TEXT("topic", source->topic), J_INTEGER("mapping", fit_field_mapping(source)),
                             J_INTEGER("selection", selection_hash(source)),
                             J_BOOL("counts_anonymous", source->anonymous == ANONYMOUS_COUNT));
         }
@@ -159,7 +154,7 @@ static bool is_mapped_differently(const Audit *a, const RulePeriod *p)
         int64_t mapping = 0, selection = selection_hash(a->source); /* older releases did not record that */
         (void)json_integer(json_get(p->source, TEXT("mapping")), &mapping);
         (void)json_integer(json_get(p->source, TEXT("selection")), &selection);
-        return p->source && (mapping != mapping_hash(a->source) || selection != selection_hash(a->source));
+        return p->source && (mapping != fit_field_mapping(a->source) || selection != selection_hash(a->source));
 }
 
 /* Just after a start or reload, the current configuration has no row yet, and the newest row is a past period too. */

@@ -191,11 +191,6 @@ static int64_t id_mapping(const Source *source)
         return (int64_t)hash;
 }
 
-static int64_t field_mapping(const Source *source)
-{
-        return (int64_t)fit_mapping(source, &(RuleSet){ 0 });
-}
-
 static void state_save(Feed *f, const Source *source, const SourceHealth *h)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
@@ -206,7 +201,7 @@ static void state_save(Feed *f, const Source *source, const SourceHealth *h)
                 J_WORD("reason", h->reason),
                 J_WORD("conflict", strstr(h->conflict, "at partition")), /* without the id, which erasure would miss */
                 J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping(source)),
-                J_INTEGER("mapping", field_mapping(source)), J_INTEGER("seen_fields", (int64_t)h->saved.seen),
+                J_INTEGER("mapping", fit_field_mapping(source)), J_INTEGER("seen_fields", (int64_t)h->saved.seen),
                 J_INTEGER("optional_fields", (int64_t)h->saved.optional));
         feed_keep(f, state_key(source, arena), buffer_text(&b));
 }
@@ -237,7 +232,7 @@ static void state_load(Store *store, const Source *source, SourceHealth *h, Fit 
         if (!json_get(state, TEXT("mapping")) &&
             wall_since(clock_wall(), h->conflict_at).us > CONFLICT_DAYS * SPAN_DAY.us)
                 h->conflict_at = WALL_NONE;
-        if (state_integer(state, "mapping") == field_mapping(source))
+        if (state_integer(state, "mapping") == fit_field_mapping(source))
                 fit->memory = h->saved = (FitMemory){ (uint64_t)state_integer(state, "seen_fields"),
                                                       (uint64_t)state_integer(state, "optional_fields") };
 }

@@ -37,10 +37,8 @@ int store_doubt_start(Store *store, const Discontinuity *row, Span max_age, Wall
         if (wall_is_set(row->since) || row->kind != DISCONTINUITY_RESTORE)
                 return 0;
         CLEANUP(arena_freep) Arena *arena = arena_new(512);
-        Text stored = TEXT_NONE;
-        WallTime former_at;
-        const int r = store_meta_get(store, STORE_FORMER_EVENT_KEY, arena, &stored);
-        if (r >= 0 && text_integer(stored, &former_at.us))
-                *ret = wall_earlier(*ret, former_at);
-        return r;
+        WallTime former_at = WALL_NEVER;
+        const int r = store_meta_integer(store, STORE_FORMER_EVENT_KEY, arena, &former_at.us);
+        *ret = wall_earlier(*ret, former_at);
+        return MIN_OF(r, 0);
 }

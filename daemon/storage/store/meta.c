@@ -13,6 +13,13 @@ int store_meta_get(Store *store, const char *key, Arena *arena, Text *ret)
         return r == -ENOENT ? 0 : r;
 }
 
+int store_meta_integer(Store *store, const char *key, Arena *arena, int64_t *ret)
+{
+        Text stored = TEXT_NONE;
+        const int r = store_meta_get(store, key, arena, &stored);
+        return r < 0 ? r : stored.data && text_integer(stored, ret);
+}
+
 STATEMENT(SQL_META_SET, KEYED,
           "INSERT INTO meta (key, value) VALUES (?, ?) ON CONFLICT (key) DO UPDATE SET value = excluded.value");
 STATEMENT(SQL_META_TAKE, KEYED, "DELETE FROM meta WHERE key = ?");

@@ -123,9 +123,7 @@ static const char *first_start_key(Text topic, Arena *arena)
 int store_first_start(Store *store, Text topic, WallTime *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(512);
-        Text stored = TEXT_NONE;
-        const int r = store_meta_get(store, first_start_key(topic, arena), arena, &stored);
-        return r < 0 ? r : text_integer(stored, &ret->us);
+        return store_meta_integer(store, first_start_key(topic, arena), arena, &ret->us);
 }
 
 int store_first_start_set(Store *store, Text topic, WallTime at)

@@ -7,6 +7,7 @@
 #include "outbox/problem_log.h"
 
 NoticeId channel_problem_notice(FateKind fate, bool is_blocked);
+bool is_channel_problem(const ProblemType *type); /* it is one of these; type may be NULL */
 
 /* key: its subject is the channel, and its item the recipient unless all of them are affected. If the channel's host is
  * down, the host is recorded instead. has_lasted: otherwise it is left out within an hour of its last notification. */

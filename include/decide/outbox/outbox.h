@@ -9,7 +9,6 @@ int outbox_record_result(Txn *tx, const Delivery *sent) MUST_CHECK;
 int outbox_cancel(Txn *tx, Withdrawal withdrawal) MUST_CHECK;
 /* What is not about one case: recipient, why, message, due_at and note are given. */
 int outbox_enqueue_plain(Txn *tx, Delivery *row) MUST_CHECK;
-/* Words for whoever has to mend something. */
 /* Of a single event. A condition that lasts belongs in problem_log.h. */
 int outbox_notify_operators(Txn *tx, Text text) MUST_CHECK;
 int outbox_notify_operators_daily(Txn *tx, const char *key, Text text) MUST_CHECK; /* the first of a day, per key */

@@ -90,3 +90,4 @@ bool fit_is_proven(const Fit *fit, NoticeId notice);
 void fit_forget_over(Fit *fit);
 /* Which paths, scales and rules these are, as a number: as long as it is the same, what was noticed still holds. */
 uint64_t fit_mapping(const Source *source, const RuleSet *rules);
+int64_t fit_field_mapping(const Source *source); /* likewise without the rules, as it is stored */

@@ -58,7 +58,6 @@ void feed_drill(Feed *feed, const BatchCounts *figures);
 void feed_note_again(Feed *feed, const Answer *answer);
 /* What became of an act that was read from a record. */
 void feed_note_act(const Act *act);
-/* So many records that kill the process wait for somebody's decision; a reminder each day. */
 
 /* ---- how it goes ------------------------------------------------------------------------------------------------ */
 
