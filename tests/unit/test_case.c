@@ -411,6 +411,17 @@ static void a_contact_stops_everything(void **state UNUSED)
         assert_int_equal(due(&c, at("2026-12-17T10:00-03:00"), ALERT_ACCEPTED, c.opened_at).tell_count, 0);
 }
 
+static void a_due_time_that_was_edited_into_a_contacted_case_is_dropped(void **state UNUSED)
+{
+        Case c = case_opened("ana", "2026-11-17T09:00-03:00");
+        (void)contact(&c, at("2026-11-17T10:00-03:00"));
+        c.due_at = at("2036-11-17T10:00-03:00");
+        CaseEvent note = event_of(EVENT_NOTE, at("2026-11-17T11:00-03:00"));
+        note.note = TEXT("called twice");
+        assert_true(step(&c, &note).is_recorded);
+        assert_false(wall_is_set(c.due_at));
+}
+
 /* An event of an older version reads as it did then: what is stored came of that. */
 static void a_contact_counts_from_when_it_was_made(void **state UNUSED)
 {
@@ -802,6 +813,7 @@ int main(void)
                 cmocka_unit_test(one_member_who_knows_is_enough_for_a_groups_case),
                 cmocka_unit_test(a_due_event_with_nothing_due_leaves_no_trace),
                 cmocka_unit_test(a_contact_stops_everything),
+                cmocka_unit_test(a_due_time_that_was_edited_into_a_contacted_case_is_dropped),
                 cmocka_unit_test(a_contact_counts_from_when_it_was_made),
                 cmocka_unit_test(the_first_contact_is_kept_when_the_case_opens_again),
                 cmocka_unit_test(joining_raises_the_severity_and_nothing_else),

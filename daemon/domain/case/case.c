@@ -892,7 +892,7 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
                 c = &corrected;
         }
         CaseWork w = { .c = c, .event = event, .arena = arena, .next = *c, .refusal = cell->reason };
-        w.next.due_at = ladder_due_at(c);
+        w.next.due_at = c->state == CASE_OPEN ? ladder_due_at(c) : WALL_NONE;
         w.next.state = cell->next;
         w.next.sequence++;
         if (cell->verb->act)
