@@ -153,17 +153,44 @@ static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *ro
                              "are still not sent");
 }
 
+/* Operators are told of a problem once, and a rejected message is not retried. When they can be reached again, the
+ * all-clear therefore names the problems that are still open. */
+static Text missed_problems(const Txn *tx, const ProblemRow *over, const ProblemRow *rows, int count)
+{
+        const NoticeId notice = problem_type_named(over->name)->notice;
+        const Text recipient = text_is(over->kind, "person") ? over->subject : over->item;
+        Buffer b = buffer_in(tx->arena);
+        if (notice == NOTICE_DELIVERY_FAILED || notice == NOTICE_CHANNEL_BLOCKED ||
+            (recipient.len > 0 && !text_is_among(recipient, tx->config->operators, tx->config->operator_count)))
+                return TEXT("");
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
+                bool is_open = false;
+                for (int i = 0; i < count; i++)
+                        is_open |= text_is(rows[i].name, type->name) && !wall_is_set(rows[i].ended_at);
+                if (is_open && type->kind != KIND_HINT)
+                        buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", type->name);
+        }
+        return b.len == 0 ? TEXT("")
+                          : arena_join(tx->arena,
+                                       TEXT(". Messages to operators may have been lost meanwhile. Still open: "),
+                                       buffer_text(&b), TEXT("; see closedloopctl status"));
+}
+
 int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted)
 {
         ProblemRow *rows = NULL;
         const int count = outbox_has_problems(tx->writer->outbox) ? store_problems(tx->store, tx->arena, &rows) : 0;
         int r = MIN_OF(count, 0);
         bool has_others = false;
-        for (int i = 0; i < count && r >= 0; i++) {
+        for (int i = 0; i < count; i++) {
                 ProblemRow *row = &rows[i];
                 const bool is_over = is_of_deliveries(row) && is_disproved(row, channel, accepted);
                 has_others |= is_of_deliveries(row) && !is_over;
-                if (!is_over)
+                row->ended_at = is_over ? tx->now : WALL_NONE;
+        }
+        for (int i = 0; i < count && r >= 0; i++) {
+                ProblemRow *row = &rows[i];
+                if (!wall_is_set(row->ended_at))
                         continue;
                 row->detail =
                         text_is(row->kind, "person") ? TEXT("a message has reached them")
@@ -172,6 +199,7 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                                 : arena_textf(tx->arena, TEXT_F " works again after %lld minutes",
                                               TEXT_ARG(row->subject),
                                               (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
+                row->detail = arena_join(tx->arena, row->detail, missed_problems(tx, row, rows, count));
                 r = recovery_report(tx, channel, row);
         }
         outbox_set_has_problems(tx->writer->outbox, has_others || r < 0);
