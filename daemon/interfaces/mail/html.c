@@ -55,6 +55,8 @@ typedef struct HtmlReader {
         bool is_in_line, is_blank; /* something stands in the line; white space is due */
         Text quote;                /* the element that holds a quote, and how many of its kind are open in it */
         size_t quote_depth;
+        Text link;      /* the target of the open <a>, as written */
+        size_t link_at; /* where its text begins in the output */
 } HtmlReader;
 
 typedef struct HtmlTag {
@@ -186,13 +188,49 @@ static void quote_follow(HtmlReader *h, const HtmlTag *tag)
         }
 }
 
+/* The http or https address in a tag's href. */
+static Text link_target(Text tag)
+{
+        Text name;
+        while (text_split(&tag, '=', &name)) {
+                if (tag.len == 0 || name.len < 4 || !text_is_in_any_case(text_from_offset(name, name.len - 4), "href"))
+                        continue;
+                const Text value = text_from_offset(tag, tag.data[0] == '"' || tag.data[0] == '\'');
+                size_t len = 0;
+                while (len < value.len && !strchr(" \t\r\n\"<>", value.data[len]) && value.data[len] != '\'')
+                        len++;
+                return len > 4 && text_is_in_any_case((Text){ value.data, 4 }, "http") ? (Text){ value.data, len }
+                                                                                       : TEXT_NONE;
+        }
+        return TEXT_NONE;
+}
+
+/* Writes "here <https://...>", as mail programs do in plain text, unless the link has no text or shows an address. */
+static void link_end(HtmlReader *h)
+{
+        const Text shown = text_from_offset(buffer_text(&h->out), h->link_at);
+        if (!h->link.data || text_trim(shown).len == 0 || memmem(shown.data, shown.len, "://", 3))
+                return;
+        h->is_blank = true;
+        character_put(h, '<');
+        while (h->link.len > 0)
+                character_put(h, character_cut(&h->link));
+        character_put(h, '>');
+}
+
 static void tag_read(HtmlReader *h, Text *rest)
 {
         if (text_starts(*rest, TEXT("!--"))) {
                 *rest = passed(*rest, "-->");
                 return;
         }
+        const Text before = *rest;
         HtmlTag tag = tag_cut(rest, &h->tag);
+        if (text_is(tag.name, "a")) {
+                link_end(h);
+                h->link = h->quote_depth == 0 ? link_target((Text){ before.data, before.len - rest->len }) : TEXT_NONE;
+                h->link_at = h->out.len;
+        }
         if (is_any_in(tag.attributes, ENDS, COUNT_OF(ENDS))) { /* as in Outlook's plain text */
                 buffer_put_literal(&h->out, "\n________________________________");
                 line_end(h);
