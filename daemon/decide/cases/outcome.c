@@ -147,6 +147,11 @@ static int doubt_find(Txn *tx, const Case *c, const CaseEvent *event, const char
                 *ret = PHRASE("The customer was recorded as lost. %who% has changed the outcome.");
                 return 1;
         }
+        if (is_closing && event->outcome == OUTCOME_LOST && event->has_amount && c->measure.value.is_known &&
+            event->amount * 10 < c->measure.value.number) {
+                *ret = PHRASE("%who% has recorded a loss of less than a tenth of the customer's value.");
+                return 1;
+        }
         const bool is_unchecked = is_closing || text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE));
         if (is_uncalled && is_unchecked && event->outcome != OUTCOME_UNREACHABLE && (r = has_recent_threat(tx, c))) {
                 *ret = PHRASE("The customer threatens to leave. %who% has closed the case without a contact.");
