@@ -12,8 +12,8 @@ import tempfile
 from contextlib import closing
 from pathlib import Path
 
-from harness.core import ROOT, Env, answers, eventually
-from harness.machine import CACHE, RELEASES, UBUNTU, UNIT, Bare, Machine, apt_configure, checked, running_release
+from harness.core import ROOT, Env, Skipped, answers, eventually
+from harness.machine import CACHE, RELEASES, UBUNTU, UNIT, Bare, Machine, Unavailable, apt_configure, checked, running_release
 
 from install.test_deployment import Pod, await_alert, servers
 
@@ -54,7 +54,10 @@ class Server:
         CACHE.mkdir(parents=True, exist_ok=True)
         # One at a time: all servers share this computer's network, and so the default metrics port.
         fcntl.flock(env.cleanup.enter_context((CACHE / "server.lock").open("w")), fcntl.LOCK_EX)
-        self.machine = Machine(Path(tempfile.mkdtemp(prefix="server-", dir=CACHE)), None, is_private=False, release=release)
+        try:
+            self.machine = Machine(Path(tempfile.mkdtemp(prefix="server-", dir=CACHE)), None, is_private=False, release=release)
+        except Unavailable as error:
+            raise Skipped(str(error)) from error
         env.cleanup.callback(self.machine.close)
         apt_configure(self.machine.root)
         self.machine.file("/etc/apt/apt.conf.d/yes").write_text('APT::Get::Assume-Yes "true"; APT::Install-Recommends "false";\n')
@@ -209,7 +212,9 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
     cases, configuration = server.ctl("cases"), server.sh(checksums)
 
     server.sh("cd old; " + "\n".join(commands("upgrading.md", "From `make install` to the package")).replace("/path/to", "/srv"))
-    assert server.sh(checksums) == configuration
+    before, after = set(configuration.splitlines()), set(server.sh(checksums).splitlines())
+    assert before <= after, before - after
+    assert all(re.search(r"/holidays/[^/]+\.ics$", line) for line in after - before), "only new calendars are added"
     for old, new in zip(cases, server.ctl("cases"), strict=True):
         assert old.items() <= new.items(), (old, new)
     assert "Gets a new card" in server.sh("closedloopctl case 2")
