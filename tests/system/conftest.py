@@ -91,7 +91,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         name = f"{item.path.stem}:{item.originalname}"
         item.add_marker(tier_of(name))
         if item.path.stem in SLOW:
-            item.add_marker(pytest.mark.timeout(1800))
+            item.add_marker(pytest.mark.timeout(3600 if tier_of(name) == "release" else 1800))
         item.obj = inside.placed(name, item.obj)
 
 

@@ -26,7 +26,7 @@ FULL = {"test_imports:test_a_restored_postgresql_does_not_bring_leavers_back",
         "test_journey:test_a_customer_writes_while_the_rep_is_away",
         "test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}
 
-# Started first, and given twice the timeout.
+# Started first, and given a longer timeout.
 SLOW = {"test_bare", "test_image", "test_package", "test_journey", "test_group_faults", "test_three_machines", "test_accessibility"}
 
 
