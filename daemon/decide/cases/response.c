@@ -347,6 +347,18 @@ int response_skip_duplicate(Txn *tx, Answer *answer)
         return 0;
 }
 
+/* A complaint that opens a case is compared with the customer's last one, so that an address changed by staff shows. */
+static int complaint_compare(Txn *tx, const Case *last, Response *entered, CaseEvent *corrected)
+{
+        ResponseRow row;
+        Response known;
+        const int r = store_response_of_case(tx->store, last->number, tx->arena, &row);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        response_restore(tx, &row, tx->arena, &known);
+        return contact_details_correct(tx->store, last, entered, &known, corrected);
+}
+
 /* On a copy, because a retried transaction stores the original again. */
 static int response_complete(Txn *tx, const Answer *answer, Subject *s, int64_t corrected_case, CaseEvent *corrected)
 {
@@ -390,6 +402,8 @@ int case_on_response(Txn *tx, Answer *answer)
         if (is_new <= 0)
                 return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);
         error = response_complete(tx, answer, &s, last.is_corrected ? last.number : 0, &corrected);
+        if (error >= 0 && answer->entry && s.c.state == CASE_NEW && last.number != 0)
+                error = complaint_compare(tx, &last, s.response, &corrected);
         return error < 0 ? error : answer_case(tx, answer, &routed, &corrected, &s);
 }
 

@@ -291,7 +291,7 @@ int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, 
         const bool is_consent = event->kind == EVENT_UNSUBSCRIBE || event->kind == EVENT_UNBLOCK;
         const Message message = message_of_event(tx, event, next);
         int r = is_consent ? customer_consent_record(tx, s, event->kind) : 0;
-        if (r >= 0 && (event->kind == EVENT_CORRECT || (event->kind == EVENT_FLAGGED && s->c.state != CASE_NEW)))
+        if (r >= 0 && (event->kind == EVENT_CORRECT || (case_event_is_complaint(event) && event->resets_attempts)))
                 r = stop_carry_over(tx, s, event);
         if (r >= 0 && message != MESSAGE_MAX)
                 r = message_add(tx, s, next, message, false);
