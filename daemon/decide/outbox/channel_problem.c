@@ -141,10 +141,16 @@ static bool is_disproved(const ProblemRow *row, const Channel *channel, const De
                (row->item.len == 0 || text_equal(row->item, accepted->recipient) || was_shared);
 }
 
-/* One case's success does not repair another's record, which notifications_given_up goes on reporting. */
+/* One case's success does not repair another's record, which notifications_given_up goes on reporting.
+ * Nor does one customer's message vouch for another's: a gateway may refuse a single country. */
 static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *row)
 {
         Delivery *failed;
+        if (channel == tx->config->customers.channel &&
+            problem_type_named(row->name)->notice == NOTICE_DELIVERY_REFUSED)
+                return problem_close(tx, row,
+                                     "a message to one customer was accepted, but others may still be rejected; "
+                                     "see closedloopctl deliveries --failed");
         const int r = channel->is_sync ? sync_failures(tx, channel->name, 1, &failed) : 0;
         if (r <= 0)
                 return r < 0 ? r : problem_end(tx, row);

@@ -175,6 +175,16 @@ def test_the_twilio_recipe_names_the_company_time_and_opt_out_in_two_segments(en
     assert not problems(shop)
 
 
+def test_an_sms_to_another_country_does_not_resolve_a_rejection(env: Env) -> None:
+    shop = with_recipe(env, "twilio")
+    shop.receivers.http("/sms", {"status": 400, "body": '{"code": 21408}', "times": 1}, {"status": 201})
+    shop.start(complaint("Marta", "ana", phone="+55 11 91234 5678"))
+    eventually(lambda: shop.mails("otto@example.com"), "the operator is notified")
+    shop.produce(complaint("Tom", "ana", phone="07700 900124"))
+    last, = eventually(lambda: shop.mails("otto@example.com")[1:], "the problem ends")
+    assert "closed, not verified" in last.get_body(("plain",)).get_content()
+
+
 def test_the_vonage_recipe_marks_unicode_and_waits_for_credit(env: Env) -> None:
     shop = with_recipe(env, "vonage")
     shop.receivers.http("/sms", {"body": '{"messages": [{"status": "0"}]}', "times": 1},
