@@ -211,7 +211,7 @@ static const Column FACT[] = {
         { VIEW("source", "(SELECT text FROM name WHERE name.number = source)"), MEANS = "as in v_case" },
         { VIEW("outcome", "outcome"), MEANS = "as in v_case" },
         { VIEW("cause", "cause"), MEANS = "as in v_case" },
-        { VIEW("worth", "coalesce(amount, value)"), MEANS = "closing amount, else the field reports.value; a sum counts an account once per case" },
+        { VIEW("worth", "coalesce(amount, value)"), MEANS = "closing amount, else the field reports.value; each case repeats its account's value" },
         { VIEW("our_delay_seconds", "our_delay / 1000000"),
           MEANS = "owner's working time from asked_at to their alert, as of the last event" },
         { VIEW("worked_seconds", "worked"), MEANS = "the owner's working time from asked_at to reached_at" },
