@@ -37,8 +37,9 @@ static Resolution *attempt_begin(History *h, WallTime at)
                                .unit = owner_unit(h),
                                .outcome = OUTCOME_MAX };
         h->list.count += h->list.count < RESOLUTIONS_MAX;
-        *resolution_last(h->list) = r;
-        return resolution_last(h->list);
+        Resolution *last = &h->list.items[h->list.count - 1];
+        *last = r;
+        return last;
 }
 
 static void closing_record(Resolution *r, const Case *closed)
