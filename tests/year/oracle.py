@@ -69,6 +69,8 @@ class Views:
         deadlines = pd.read_sql("SELECT d.*, department, territory, rule, source, cause FROM v_deadline d "
                                 "JOIN v_fact ON number = case_number", db).fillna(np.nan)
         cases = pd.read_sql("SELECT number, customer FROM v_case", db).set_index("number").customer
+        self.reopened = pd.read_sql("SELECT case_number, outcome, closed_at_us, ended_at_us FROM v_resolution "
+                                    "WHERE closed_at_us IS NOT NULL AND ended_at_us IS NOT NULL", db, index_col="case_number")
         db.close()
         # Nobody is erased in this year, and all customer IDs are in lower case.
         self.facts["holder"] = self.facts.account_key.fillna(self.facts.number.map(cases)).fillna(-self.facts.number).astype(str)
@@ -131,6 +133,8 @@ class Views:
         then = copy(self)
         then.now -= days_ago * 86400 * 10 ** 6
         times = "reached_at_us", "second_at_us", "met_at_us", "waived_at_us"
+        closed = self.reopened[(self.reopened.closed_at_us <= then.now) & (self.reopened.ended_at_us > then.now)]
+        f = f.assign(**{name: f.number.map(closed[name]).fillna(f[name]) for name in ("outcome", "closed_at_us")})
         return then.figures(with_shares(f.assign(**{name: f[name].mask(f[name] > then.now) for name in times},
                                                  **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")})))
 
