@@ -166,6 +166,8 @@ def test_the_image_turns_a_signed_webhook_into_an_alert(env: Env):
             assert [pod.complain(customer, secret) for secret in ("wrong", "first", "first")] == [401, 200, 200]
             await_alert(receivers, "ana@", customer)
             eventually(lambda: list(env.folder.glob("data/backups/*.db")), "a backup is made")
+            # buildah kills the daemon, and a problem whose end is not stored yet outlasts that.
+            eventually(lambda: any("resolved: a survey webhook" in mail["Subject"] for _, mail in receivers.mails()), "the refusal is resolved")
     assert len({mail["Message-ID"] for _, mail in receivers.mails() if "ana@" in mail["To"]}) == 2
 
 
