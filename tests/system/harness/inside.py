@@ -11,6 +11,7 @@ outside, with INSIDE=must a test that cannot be run inside fails: make check-sys
 from __future__ import annotations
 
 import functools
+import inspect
 import itertools
 import os
 import select
@@ -213,8 +214,8 @@ def is_outside(name: str) -> bool:
 
 
 def placed(name: str, test: Test) -> Test:
-    """The test where it belongs."""
-    if is_outside(name) or not IS_ASKED_FOR:
+    """The test where it belongs. One without `env` starts no daemon."""
+    if is_outside(name) or not IS_ASKED_FOR or "env" not in inspect.signature(test).parameters:
         return test
 
     @functools.wraps(test)
