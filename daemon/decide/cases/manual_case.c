@@ -140,19 +140,12 @@ static void text_set(Response *r, FieldId field, Text text)
                 r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
 }
 
-int complaint_inherit(Txn *tx, const Case *c, bool joins, Response *r)
+void complaint_inherit(Response *earlier, bool joins, Response *r)
 {
         static const FieldId INHERITED[] = { FIELD_ACCOUNT, FIELD_TERRITORY, FIELD_LANGUAGE };
-        ResponseRow row;
-        Response earlier;
-        const int error = store_response_of_case(tx->store, c->number, tx->arena, &row);
-        if (error < 0)
-                return error == -ENOENT ? 0 : error;
-        response_restore(tx, &row, tx->arena, &earlier);
         for (size_t i = 0; i < COUNT_OF(INHERITED); i++)
                 if (!response_text(r, INHERITED[i]).data && (joins || INHERITED[i] != FIELD_TERRITORY))
-                        text_set(r, INHERITED[i], response_text(&earlier, INHERITED[i]));
-        return 0;
+                        text_set(r, INHERITED[i], response_text(earlier, INHERITED[i]));
 }
 
 /* ---- the response ------------------------------------------------------------------------------------------------ */

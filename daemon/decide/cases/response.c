@@ -347,16 +347,16 @@ int response_skip_duplicate(Txn *tx, Answer *answer)
         return 0;
 }
 
-/* A complaint that opens a case is compared with the customer's last one, so that an address changed by staff shows. */
-static int complaint_compare(Txn *tx, const Case *last, Response *entered, CaseEvent *corrected)
+/* *ret stays NULL if the case has no response any more. */
+static int last_response_load(Txn *tx, const Case *last, Response **ret)
 {
         ResponseRow row;
-        Response known;
         const int r = store_response_of_case(tx->store, last->number, tx->arena, &row);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        response_restore(tx, &row, tx->arena, &known);
-        return contact_details_correct(tx->store, last, entered, &known, corrected);
+        *ret = arena_new_of(tx->arena, Response);
+        response_restore(tx, &row, tx->arena, *ret);
+        return 0;
 }
 
 /* On a copy, because a retried transaction stores the original again. */
@@ -390,6 +390,7 @@ int case_on_response(Txn *tx, Answer *answer)
         if (answer->entry)
                 route_override(tx, answer, &routed);
         Case last = { 0 };
+        Response *earlier = NULL; /* only for a complaint that staff have entered */
         CaseEvent corrected = { 0 };
         int error = case_find(tx, answer, &routed, &s, &last);
         if (error < 0)
@@ -397,13 +398,15 @@ int case_on_response(Txn *tx, Answer *answer)
         if (s.c.state == CASE_NEW)
                 error = store_case_next(tx->store, &s.c.number);
         if (error >= 0 && answer->entry && last.number != 0)
-                error = complaint_inherit(tx, &last, s.c.state != CASE_NEW, r);
+                error = last_response_load(tx, &last, &earlier);
+        if (earlier)
+                complaint_inherit(earlier, s.c.state != CASE_NEW, r);
         int is_new = error < 0 ? error : response_store(tx, answer, &routed, &s);
         if (is_new <= 0)
                 return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);
         error = response_complete(tx, answer, &s, last.is_corrected ? last.number : 0, &corrected);
-        if (error >= 0 && answer->entry && s.c.state == CASE_NEW && last.number != 0)
-                error = complaint_compare(tx, &last, s.response, &corrected);
+        if (error >= 0 && earlier && s.c.state == CASE_NEW) /* so that an address changed by staff shows */
+                error = contact_details_correct(tx->store, &last, s.response, earlier, &corrected);
         return error < 0 ? error : answer_case(tx, answer, &routed, &corrected, &s);
 }
 

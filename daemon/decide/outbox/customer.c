@@ -39,7 +39,7 @@ const Silence *customer_silence(const Txn *tx, const Case *c)
         for (size_t i = 0; i < all.count; i++)
                 if (all.items[i].customer.data &&
                     silence_find((SilenceList){ &all.items[i], 1 }, &tx->config->roster, &open, tx->now))
-                        return all.items + i;
+                        return all.items + i; /* cppcheck takes &all.items[i] for a local address */
         return NULL;
 }
 

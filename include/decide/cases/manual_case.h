@@ -39,4 +39,4 @@ int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret) MUST_CHECK
 
 /* Fills in what a complaint leaves out from the customer's last case. A new case has been routed already, so it takes no
  * territory. */
-int complaint_inherit(Txn *tx, const Case *c, bool joins, Response *r) MUST_CHECK;
+void complaint_inherit(Response *earlier, bool joins, Response *r);
