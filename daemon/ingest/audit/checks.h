@@ -32,6 +32,7 @@ typedef struct SharesVerdict {
         Buffer warning;
         ProblemRow hints[SIGN_MAX]; /* without a detail: the sign is no hint */
         bool is_conclusive; /* otherwise there are suspects, and too few responses to judge them */
+        bool has_unproven_rise;
 } SharesVerdict;
 int shares_open(Audit *a, Store *store) MUST_CHECK;
 void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset);

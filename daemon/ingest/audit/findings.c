@@ -128,9 +128,11 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
         if (state->dismissed_at.us != a->state.dismissed_at.us)
                 return 0; /* it has counted records that were dismissed meanwhile */
         int r = shares_judge(a, tx->store, state, &v);
-        const bool is_inconclusive = !v.is_conclusive && wall_since(a->began_at, a->since).us < LOOK_BACK.us;
+        /* A small source needs longer to prove a rise. Ending the period would make the rise part of its past. */
+        const Span period_max = v.has_unproven_rise ? WARNING_KEPT : LOOK_BACK;
+        const bool is_inconclusive = !v.is_conclusive && wall_since(a->began_at, a->since).us < period_max.us;
         const bool is_normal = v.warnings == 0 && !is_inconclusive;
-        const Span reach = v.warnings != 0 ? WARNING_KEPT : is_inconclusive ? LOOK_BACK : SPAN_ZERO;
+        const Span reach = v.warnings != 0 ? WARNING_KEPT : is_inconclusive ? period_max : SPAN_ZERO;
         if (r >= 0)
                 r = hints_store(a, tx, state, &v, is_whole);
         const int32_t new_warnings = v.warnings & ~state->warnings;

@@ -381,7 +381,7 @@ static bool loses_customers(const Audit *a, AuditSign sign, Ratio whole)
         const AuditShares *s = a->shares;
         const Evidence *e = &s->of[sign];
         if (sign == SIGN_SHADOW) /* within a territory: a campaign in one that is in shadow mode does not count */
-                return s->formerly_live >= SIGNS[sign].rise_count;
+                return s->formerly_live >= SIGNS[sign].rise_count || has_displaced_all(a, e);
         if (sign == SIGN_UNCLASSIFIED && source_grows_for(a->source).us > 0) /* later parts need no score */
                 return s->of[SIGN_LOST].count > 0 || fraction(whole) >= 0.9;
         if (sign == SIGN_UNCLASSIFIED) /* some look dissatisfied, or they are more than customers would skip */
@@ -504,6 +504,7 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
                 sign_judge(a, sign, ret);
                 has_suspects |= SIGNS[sign].base == OF_DISSATISFIED && s->of[sign].count > 0;
                 may_rise |= s->of[sign].may_rise;
+                ret->has_unproven_rise |= s->of[sign].may_rise && !s->of[sign].is_rise;
         }
         ret->is_conclusive = !may_rise && (!has_suspects || slots_ratio(s, SIGN_LOST, 0, SLOTS).base >= CONCLUSIVE);
         return r;
