@@ -245,7 +245,7 @@ static void the_owner_hears_that_help_was_asked_for(void **state)
         s->facts.message = MESSAGE_HELP_TOLD;
         s->facts.now = wall("2026-11-20T16:00:00Z");
         assert_wording(s, "Maria Silva, Hotel Sol, by 16:40: Joe Marsh may help (#12)",
-                       "Joe Marsh knows and may help. Maria Silva is still yours.\n" AFTER_THE_CALL);
+                       "We are asking Joe Marsh to help. Maria Silva is still yours.\n" AFTER_THE_CALL);
 }
 
 static void after_the_window_the_owner_is_encouraged(void **state)
@@ -713,7 +713,7 @@ static void a_customer_without_a_name_is_called_by_id_or_is_a_customer(void **st
         s->facts.message = MESSAGE_HELP_TOLD;
         s->facts.manager_name = TEXT_NONE;
         assert_wording(s, "A customer, by Fri 16:40: your manager may help (#12)",
-                       "Your manager knows and may help. A customer is still yours.\n" AFTER_THE_CALL);
+                       "We are asking your manager to help. A customer is still yours.\n" AFTER_THE_CALL);
 }
 
 static void no_command_is_shown_that_a_shell_could_misread(void **state)

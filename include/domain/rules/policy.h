@@ -59,7 +59,7 @@ typedef enum Message {
         MESSAGE_ALERT,
         MESSAGE_REMINDER,
         MESSAGE_HELP_NEEDED,
-        MESSAGE_HELP_TOLD, /* to the owner: MANAGER knows and may help */
+        MESSAGE_HELP_TOLD, /* to the owner: the manager is being asked to help */
         MESSAGE_WINDOW_MISSED,
         MESSAGE_WAITING_LIST,
         MESSAGE_JOINED, /* the same customer is unhappy again */

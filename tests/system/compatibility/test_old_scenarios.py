@@ -48,6 +48,7 @@ def test_every_scenario_that_a_release_passed_still_passes() -> None:
 START = "at Tue 2026-11-17 09:00 America/Sao_Paulo\nanswer r-1 customer=c-1 territory=BR-S nps=2 comment=told\nexpect ana gets alert\n"
 HANDED_OVER = START + 'ana promises note="a part" due="Fri 12:00"\nana assigns to rui\nexpect rui gets alert\n'
 SEVERE = START + "answer r-2 customer=c-1 territory=BR-S nps=2 value=300000\n"
+ESCALATED = START + "at Wed 08:00\nexpect ana gets reminder\nexpect joe gets help-needed\nexpect ana gets help-told\n"
 CONTACTED = START + "ana contacts by phone: spoke\n"
 FAR = CONTACTED + 'ana promises note="a refund" due="2027-03-01 12:00"\n'
 REOPENED = CONTACTED + "ana reopens note=again\nexpect ana gets reopened\n"
@@ -74,8 +75,9 @@ AWAY = "at Tue 2026-11-17 09:00 Europe/London\neva is away until Mon 00:00 deleg
         UNSETTLED + "anything may happen\nafter 1 hour\nexpect case 1 mode is too-old"]),
     ("customers", START + 'ana appoints due="Wed 14:00"\nana contacts by phone: spoke\nat Wed 15:00', [
         START + 'ana appoints due="Wed 14:00"\nat Wed 15:00']),
+    ("example", ESCALATED + 'expect it says "Joe Marsh já sabe e pode ajudar"', [ESCALATED + 'expect it says "Ben Okoye já sabe e pode ajudar"']),
 ], ids=["hand-over", "stricter policy", "wording", "queue", "customer's no", "resolution limit", "late appointment", "outage",
-        "early contact"])
+        "early contact", "manager asked"])
 def test_a_change_excuses_only_what_it_explains(configuration: str, outdated: str, mistakes: list[str]) -> None:
     version = subprocess.run([DAEMON, "--version"], capture_output=True, text=True, check=True).stdout.split()[1]
     stories = [outdated, f"release 0.2.0\n{outdated}", f"release {version}\n{outdated}", *mistakes]
