@@ -149,6 +149,25 @@ static bool has_unread_answer(const ScoreTally *t)
         return false;
 }
 
+/* The label of a row of averages cannot identify it: "Average" is also an answer. NULL: no warning. */
+static const char *fraction_warning(const ScoreTally *t, const ScoreChoice *score, double threshold)
+{
+        int64_t all = 0, fractions = 0;
+        bool has_unflagged_detractor = false;
+        for (const GroupCount *g = t->on_scale.items; g < t->on_scale.items + t->on_scale.count; g++) {
+                all += g->scored;
+                fractions += g->key % 1000 != 0 ? g->scored : 0;
+                has_unflagged_detractor |= g->key > 6000 && g->key < 6500;
+        }
+        if (fractions > 0 && fractions * 10 < all)
+                return PHRASE("A few values of “%question%” are not whole numbers. If the file has a row of averages, "
+                              "delete it: it counts as a response");
+        if (has_unflagged_detractor && score->field == FIELD_NPS && threshold == 6 && !score->is_reversed)
+                return PHRASE("NPS counts scores between 6 and 6.5 as detractors, but they do not count as "
+                              "dissatisfied. To include them, use --threshold 6.499");
+        return NULL;
+}
+
 static void column_warnings_write(const Writer *x)
 {
         const Assessment *a = x->a;
@@ -236,6 +255,7 @@ static void warnings_write(const Writer *x)
                 const ScoreChoice *score = &x->plan->scores[i];
                 const char *const phrases[] = {
                         score_warning(score),
+                        fraction_warning(&a->tallies[i], score, a->columns->thresholds[i]),
                         i == 0 && a->columns->is_subject_unclear
                                 ? PHRASE("“%question%” may not measure satisfaction. If it does not, these results are "
                                          "wrong: use --score")

@@ -87,6 +87,18 @@ def test_a_row_of_totals_is_no_response(env: Env) -> None:
     assert (result["responses"], result["revenue_at_risk"], result["warnings"]) == (100, 1000, [])
 
 
+def test_fractions_that_distort_the_result_have_a_warning(env: Env) -> None:
+    for label in "Average", "Mittelwert", "":
+        file = export(env, {"Customer": [*(f"c{i}" for i in range(100)), label], "NPS": [*NPS, 7.43]})
+        assert "row of averages" in "".join(ctl("assess", file)["warnings"]), label
+    options = "--score", "NPS", "--scale", "0-10"
+    slider = export(env, {"NPS": [9.5, 8.2, 10, 6.3, 2.5] * 20})
+    assert "--threshold 6.499" in "".join(ctl("assess", slider, *options)["warnings"])
+    result = ctl("assess", slider, *options, "--threshold", "6.499")
+    assert (result["flagged"], result["nps"], result["warnings"]) == (40, 0, [])
+    assert ctl("assess", export(env, {"NPS": [9.5, 8, 10, 6.5, 2.5] * 20}), *options)["warnings"] == []
+
+
 def test_hours_for_only_some_of_the_dissatisfied_have_a_warning(env: Env) -> None:
     file = export(env, {"NPS": [3] * 20 + [9] * 80, "Email Address": [f"c{i}@example.org" if i % 4 == 0 else "" for i in range(100)]})
     assert "without a customer: 15." in "".join(ctl("assess", file)["warnings"])
