@@ -66,6 +66,14 @@ static bool is_promoter(const Verdict *verdict, Response *r)
         return verdict->kind == VERDICT_THANK && response_text(r, FIELD_CUSTOMER).data;
 }
 
+static bool declines_contact(const Verdict *verdict, Response *r)
+{
+        if (verdict->kind != VERDICT_NOTE || !verdict->rule->overrides)
+                return false;
+        const Value *wish = response_value(r, FIELD_CONTACT_ME);
+        return wish->type == VALUE_FLAG && !wish->flag && response_text(r, FIELD_CUSTOMER).data;
+}
+
 static bool has_left(const Config *config, const Verdict *verdict)
 {
         return config->pilot.left && verdict->truths[config->pilot.left - config->rules.rules] == TRUTH_TRUE;
@@ -90,6 +98,7 @@ static void answer_keep(Judge *judge, const Config *config, const Verdict *verdi
                 .rule = verdict->kind == VERDICT_CALL ? verdict->rule : NULL,
                 .rules_trail = buffer_text(&trail),
                 .is_promoter = is_promoter(verdict, r),
+                .declines_contact = declines_contact(verdict, r),
                 .has_left = has_left(config, verdict),
                 .is_too_old = now.us > wall_add(kept->submitted, kept->source->max_age).us,
         };
@@ -291,7 +300,7 @@ static Judged judged_of(VerdictKind kind)
 static bool is_for_turn(const Config *config, Response *r, const Verdict *verdict)
 {
         return verdict->kind == VERDICT_CALL || r->source == config->reports.confirm.source ||
-               is_promoter(verdict, r) || has_left(config, verdict);
+               is_promoter(verdict, r) || has_left(config, verdict) || declines_contact(verdict, r);
 }
 
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,

@@ -72,6 +72,8 @@ static int response_apply(Txn *tx, Answer *answer)
                 r = confirmation_record(tx, answer);
         if (r >= 0 && answer->is_promoter && !answer->is_drill)
                 r = promoter_record(tx, answer);
+        if (r >= 0 && answer->declines_contact && !answer->is_drill && !answer->is_repeated && !answer->is_change)
+                r = contact_wish_record(tx, answer);
         if (r >= 0 && !answer->is_repeated && !answer->is_change)
                 r = tallies_store(tx, answer->tallies);
         if (r >= 0 && (answer->may_be_second || answer->has_left))

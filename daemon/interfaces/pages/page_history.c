@@ -57,7 +57,7 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
                      J_TEXT("due", page_time(p, e->due_at)),
                      J_WORD("outcome", has_outcome ? outcome_words(e->outcome) : NULL));
-        if (has_words) {
+        if (has_words && !(e->kind == EVENT_NOTE && case_event_is_nobodys(e))) { /* the page translates that note */
                 const Text note = text_is(e->by, "roster")
                                           ? person_labels_insert(&p->config->roster, e->note, p->q->arena)
                                           : e->note;

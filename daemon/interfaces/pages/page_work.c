@@ -44,6 +44,10 @@ static int note_write(const PageView *p, const Case *c, Arena *scratch)
         const int r = work_unread_note(session_store(p->session), c, scratch, &note);
         if (r < 0 || !note || note->kind == EVENT_PREFER || (note->kind == EVENT_NOTE && case_event_is_customers(note)))
                 return r;
+        if (case_event_is_nobodys(note)) {
+                json_field_bool(&p->q->json, "declines_contact", true);
+                return 0;
+        }
         json_key(&p->q->json, "note");
         json_object(&p->q->json, J_TEXT("by", event_kind_is_customers(note->kind) ? TEXT_NONE : page_name(p, note->by)),
                     J_TEXT("text", grapheme_excerpt(scratch, note->note, EXCERPT_CHARACTERS)));

@@ -21,6 +21,9 @@ int response_ingest(Txn *tx, Answer *answer) MUST_CHECK;
 /* Classifies the partial response that has waited longest. 1: done; 0: none is due. */
 int response_settle_next(Txn *tx) MUST_CHECK;
 
+/* contact_wish.c */
+int contact_wish_record(Txn *tx, const Answer *answer) MUST_CHECK;
+
 /* thanks.c */
 int promoter_record(Txn *tx, Answer *answer) MUST_CHECK;
 

@@ -24,6 +24,7 @@ typedef struct Answer {
         bool is_drill;
         bool has_left; /* its customer, by pilot.left */
         bool is_promoter; /* who is to be thanked */
+        bool declines_contact; /* a named customer, and an overriding rule honours it */
         bool may_be_second; /* its score may be the second one of a case */
         TallyList tallies; /* what it counts for, if it is a new one */
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */

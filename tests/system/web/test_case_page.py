@@ -242,6 +242,18 @@ def test_a_request_for_help_leads_the_page_until_it_is_answered(env: Env) -> Non
     assert "Joe Marsh added a note. Approved" in company.page("ana").follow("Maria").text.partition("Nobody called back.")[0]
 
 
+def test_a_later_request_for_no_contact_shows_before_the_call(env: Env) -> None:
+    company, words = Company(env), "In a later response, the customer asked not to be contacted."
+    company.files["sources.d/survey.conf"]["source.fields"]["contact_me"] = {"at": "customer.call", "type": "flag"}
+    company.files["rules.d/no-call.conf"] = {"rules": ({"name": "no-call", "when": "contact_me = no", "then": "note", "overrides": True},)}
+    company.start(complaint("Maria", "ana", hours_ago=1))
+    company.produce(*[complaint("Maria", "ana", "Leave me alone.", call=False)] * 2, complaint("Olga", "ana"))
+    queue = company.page("ana")
+    assert queue.text.count(words) == 1 and words not in queue.follow("Olga").text
+    status, _, history = queue.follow("Maria").text.partition("Nobody called back.")
+    assert (status.count(words), history.count(words)) == (1, 1)
+
+
 def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
     company = Company(env)
     company.people |= {f"r{i}": person(f"r{i}", f"Rep {min(i, 498)}", manager="mia") | {"channels": "hook-ana"} for i in range(500)}

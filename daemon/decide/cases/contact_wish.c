@@ -1,0 +1,59 @@
+/* contact_wish.c - a later response asks for no contact while a case of that customer is not closed.
+ * The response may be about another visit, so the case gets a note and its owner decides. */
+#include <errno.h>
+
+#include "cases/events.h"
+#include "cases/inputs.h"
+#include "store/case_scan.h"
+#include "store/events.h"
+#include "store/id.h"
+#include "text/phrase.h"
+
+enum {
+        CASES_MAX = 64 /* the newest of a customer */
+};
+
+static int note_add(Txn *tx, Subject *s, const Response *later)
+{
+        const char *const words = PHRASE("In a later response, the customer asked not to be contacted.");
+        char key[ID_TEXT_BYTES];
+        CaseOutcome outcome;
+        EventRow known;
+        CaseEvent event = {
+                .kind = EVENT_NOTE,
+                .engine = CASE_ENGINE,
+                .at = tx->now,
+                .by = TEXT("survey"),
+                .key = id_text(id_of_case(WALL_NONE, later->source->name, later->id), key),
+                .note = text_from(words),
+        };
+        if (!s->response || !wall_before(s->response->submitted, later->submitted))
+                return 0;
+        int r = store_event_of_key(tx->store, event.key, s->c.number, tx->arena, &known);
+        if (r < 0 ? r != -ENOENT : known.case_number == s->c.number)
+                return r;
+        r = resolve_note(tx, s, &(Act){ .by = event.by, .note = event.note }, &event);
+        subject_say(s, words, TEXT_NONE, TEXT_NONE);
+        return r < 0 ? r : case_apply(tx, s, &event, &outcome);
+}
+
+int contact_wish_record(Txn *tx, const Answer *answer)
+{
+        Case *cases;
+        const CaseFilter filter = { .customer = response_text(answer->response, FIELD_CUSTOMER), .limit = CASES_MAX };
+        const int count = store_cases(tx->store, &filter, tx->arena, &cases);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++) {
+                Subject s;
+                /* In another survey, the same ID may be another customer's. */
+                if (cases[i].state == CASE_CLOSED || cases[i].mode != MODE_LIVE ||
+                    !(text_equal(cases[i].source, answer->source->name) || source_is_manual(cases[i].source)))
+                        continue;
+                r = subject_load(tx, cases[i].number, true, &s);
+                if (r < 0)
+                        break;
+                r = note_add(tx, &s, answer->response);
+                subject_done(&s);
+        }
+        return r;
+}
