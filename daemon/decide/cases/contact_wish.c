@@ -4,14 +4,10 @@
 
 #include "cases/events.h"
 #include "cases/inputs.h"
-#include "store/case_scan.h"
+#include "store/cases.h"
 #include "store/events.h"
 #include "store/id.h"
 #include "text/phrase.h"
-
-enum {
-        CASES_MAX = 64 /* the newest of a customer */
-};
 
 static int note_add(Txn *tx, Subject *s, const Response *later)
 {
@@ -30,8 +26,10 @@ static int note_add(Txn *tx, Subject *s, const Response *later)
         if (!s->response || !wall_before(s->response->submitted, later->submitted))
                 return 0;
         int r = store_event_of_key(tx->store, event.key, s->c.number, tx->arena, &known);
-        if (r < 0 ? r != -ENOENT : known.case_number == s->c.number)
+        if (r < 0 && r != -ENOENT)
                 return r;
+        if (r >= 0 && known.case_number == s->c.number) /* the response was sent or read again */
+                return 0;
         r = resolve_note(tx, s, &(Act){ .by = event.by, .note = event.note }, &event);
         subject_say(s, words, TEXT_NONE, TEXT_NONE);
         return r < 0 ? r : case_apply(tx, s, &event, &outcome);
@@ -40,8 +38,8 @@ static int note_add(Txn *tx, Subject *s, const Response *later)
 int contact_wish_record(Txn *tx, const Answer *answer)
 {
         Case *cases;
-        const CaseFilter filter = { .customer = response_text(answer->response, FIELD_CUSTOMER), .limit = CASES_MAX };
-        const int count = store_cases(tx->store, &filter, tx->arena, &cases);
+        const Text customer = response_text(answer->response, FIELD_CUSTOMER);
+        const int count = store_cases_of_customer(tx->store, customer, tx->arena, &cases);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 Subject s;

@@ -4,12 +4,11 @@
 
 #include "cases/events.h"
 #include "cases/inputs.h"
-#include "store/case_scan.h"
+#include "store/cases.h"
 #include "store/events.h"
 #include "store/responses.h"
 
 enum {
-        CASES_MAX = 64, /* the newest of a customer */
         EVENTS_MAX = 64 /* the newest of a case */
 };
 
@@ -81,8 +80,7 @@ int cooldown_on_action(Txn *tx, const Act *act)
         if (!c->customer.data || !(is_reached || is_taken_back))
                 return 0;
         Case *cases;
-        int count =
-                store_cases(tx->store, &(CaseFilter){ .customer = c->customer, .limit = CASES_MAX }, tx->arena, &cases);
+        int count = store_cases_of_customer(tx->store, c->customer, tx->arena, &cases);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 Subject s;

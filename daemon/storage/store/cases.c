@@ -100,6 +100,15 @@ int store_case_not_closed_of_customer(Store *store, Text source, Text customer, 
         return case_of_customer(store, &SQL_CASE_NOT_CLOSED_OF_CUSTOMER, source, customer, arena, ret);
 }
 
+STATEMENT(SQL_CASES_OF_CUSTOMER, KEYED,
+          "SELECT {cases} FROM cases WHERE number"
+          AMONG("SELECT number FROM cases WHERE " THEIRS("?1") NEWEST_FIRST " LIMIT 64") " ORDER BY number DESC");
+
+int store_cases_of_customer(Store *store, Text customer, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store->db, &SQL_CASES_OF_CUSTOMER, VALUES(V_TEXT(customer)), arena, ret_rows);
+}
+
 static int in_touch(Store *store, const Statement *id, BoundValue whose, InTouch which, Arena *arena, Case **ret_rows)
 {
         const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));
