@@ -94,6 +94,8 @@ def record(env: Env, release: str) -> None:
     for line in (line.split("\t")[0] for line in RECORDINGS[release].read_text().splitlines()):
         status, data = interfaces.send(line)
         new = {path: value for path, value in values(data) if seen.get(path, ...) != value or path.endswith("#")}
+        if line.startswith("ctl open "):        # a new case's ID contains the time
+            new.pop(".case.id", None)
         seen |= new
         lines.append(f"{line}\t{status}\t{json.dumps(new, ensure_ascii=False, separators=(',', ':'))}\n")
     RECORDINGS[release].write_text("".join(lines))

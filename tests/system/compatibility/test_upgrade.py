@@ -178,17 +178,38 @@ def assert_attempts_are_rebuilt(site):
     assert {"key": "funnel-no-address", "title": "No usable address", "count": 1} in report["funnel"]["steps"][3]["remainders"]
 
 
+def assert_no_customer_is_notified(site, before):
+    old, new = ([(row["delivery"], row["state"]) for row in rows if row["recipient"] == "customer"]
+                for rows in (before["output"]["deliveries"], site.query("deliveries --limit 1000")))
+    assert old and new == old, "no customer gets a message because of the upgrade"
+
+
 def test_from_9ae739c9(env):
     site, before = upgraded_with_links(env, "9ae739c9")
     assert site.query("case 7")["case"]["customer_confirmed"] is True
-    old, new = ([(row["delivery"], row["state"]) for row in rows if row["recipient"] == "customer"]
-                for rows in (before["output"]["deliveries"], site.query("deliveries")))
-    assert old and new == old, "no customer gets a message because of the upgrade"
+    assert_no_customer_is_notified(site, before)
     assert_attempts_are_rebuilt(site)
 
 
 def test_from_9ae739c9_on_postgresql(env):
     assert_attempts_are_rebuilt(upgraded(env, "9ae739c9", "postgresql")[0])
+
+
+def assert_conversation_continues(site, before):
+    """The customer of case 10 has an appointment, and awaits an answer."""
+    assert site.query("case 10")["case"]["source"] == "staff-entry"
+    assert_no_customer_is_notified(site, before)
+    site.query("dismiss 10 --by ana")
+    site.query("cancel 10 --by ana")
+    assert {"dismiss", "cancel"} <= {event["kind"] for event in site.query("case 10")["events"]}
+
+
+def test_from_e0de7c00(env):
+    assert_conversation_continues(*upgraded_with_links(env, "e0de7c00"))
+
+
+def test_from_e0de7c00_on_postgresql(env):
+    assert_conversation_continues(*upgraded(env, "e0de7c00", "postgresql"))
 
 
 def test_commands_that_earlier_releases_accepted_only_warn(env):

@@ -53,7 +53,7 @@ class Installation:
             "sqlite": str(env.folder / "closedloop.db")}
         values = {"BROKERS": brokers, "STORE": " ".join(f'{name} = "{value}";' for name, value in store.items()), "WEB": self.web,
                   "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder), "HOOK": self.receivers.url("/hook"),
-                  "CHAT": self.receivers.url("/chat"), "SMS": self.receivers.url("/sms")}
+                  "CHAT": self.receivers.url("/chat"), "SMS": self.receivers.url("/sms"), "CRM": self.receivers.url("/crm")}
         main = shutil.copytree(FIXTURES / release / "etc", env.folder / "etc") / "closedloopd.conf"
         main.write_text(re.sub(r"@([A-Z]+)@", lambda name: values[name[1]], main.read_text()))
         env.secret()
@@ -101,6 +101,29 @@ def resolutions_play(site: Installation, kafka: Kafka) -> list[int]:
     return list(accounts)
 
 
+def clerk_replace(site: Installation, old: str, new: str) -> None:
+    people = site.daemon.config.with_name("people.csv")
+    people.write_text(people.read_text().replace(old, new))
+    site.query("reload --yes")
+    site.query("reload")        # ends the hint about the reused ID
+
+
+def complaints_play(site: Installation) -> list[int]:
+    """For releases with New case. Mia enters case 10 and a complaint that joins case 8, and then her ID passes to Nora. Case 10
+    gets an appointment, a message, and a reply that awaits an answer. Returns its number."""
+    mia, nora = "Mia Wolf,mia@", "Nora Vik,nora@"
+    clerk_replace(site, nora, mia)
+    sent = len(list(site.receivers.records("http", "/sms")))
+    site.query("open --by clerk --name Marta --phone +442055500110 --territory UKI --comment Overcharged --key call-1")
+    receipt = json.loads(site.receivers.await_records(sent + 1, "http", "/sms")[-1]["body"])
+    site.query("open --by clerk --name Tom --customer c-8 --phone +442055500118 --comment Again --key call-2")
+    clerk_replace(site, mia, nora)
+    site.query("appointment 10 --by ana --at 2d")
+    site.query("message 10 --by ana --text Sorry")
+    Page(f"http://{site.web}{urlsplit(receipt['data']['url']).path}").submit(comment="Please bring the invoice")
+    return [10]
+
+
 def record(env: Env, release: str, database: str = "sqlite") -> None:
     kafka = env.kafka()
     server = env.postgres() if database == "postgresql" else None
@@ -113,8 +136,10 @@ def record(env: Env, release: str, database: str = "sqlite") -> None:
     for action in ACTIONS:
         site.daemon.ctl(*action)
     more = resolutions_play(site, kafka) if "customer_messages" in site.daemon.config.read_text() else []
+    more += complaints_play(site) if "clerk" in site.daemon.config.with_name("people.csv").read_text() else []
     queries = [*QUERIES, *(f"case {number}" for number in more)]
     eventually(lambda: all(row["state"] in ("accepted", "dropped") for row in site.query("deliveries")), "all notifications are delivered")
+    eventually(lambda: not server or not site.query("status")["instances"][0]["state"]["problems"], "passing problems have ended")
     seen = {"at": int(time.time()), "notifications": site.notifications(), "output": {command: site.query(command) for command in queries}}
     assert site.daemon.stop() == 0
     (FIXTURES / release / f"{database}.json").write_text(json.dumps(seen, ensure_ascii=False) + "\n")
