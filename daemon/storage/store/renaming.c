@@ -1,5 +1,6 @@
 #include "store/renaming.h"
 
+#include <errno.h>
 #include <stdlib.h>
 
 #include "base/number_set.h"
@@ -80,6 +81,46 @@ static void event_rename(Renaming *x, CaseEvent *e, Arena *arena)
         e->back = back;
 }
 
+static Text author_member(Text id, Arena *arena)
+{
+        return arena_join(arena, TEXT("\"" ENTERED_BY_KEY "\":\""), json_inside(arena, id), TEXT("\""));
+}
+
+STATEMENT(SQL_AUTHOR_REPLACE, KEYED, "UPDATE response SET fields = replace(fields, ?, ?) WHERE number = ?");
+
+/* An erased response has no author. */
+static int author_refresh(Store *store, const CaseEvent *e, Arena *arena)
+{
+        ResponseRow row;
+        const JsonValue *fields = NULL;
+        if (!case_event_is_complaint(e) || !e->response_id.data)
+                return 0;
+        const int r = store_response_find(store, e->source, e->response_id, arena, &row);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        (void)json_read_in(arena, row.fields, &fields);
+        const Text stored = json_text(json_get(fields, TEXT(ENTERED_BY_KEY)));
+        if (!stored.data || text_equal(stored, e->by))
+                return 0;
+        return statement_run(
+                store->db, &SQL_AUTHOR_REPLACE, NULL,
+                VALUES(V_TEXT(author_member(stored, arena)), V_TEXT(author_member(e->by, arena)), V_INTEGER(row.row)));
+}
+
+STATEMENT(SQL_COMPLAINT_EVENTS, SCAN,
+          "SELECT {case_event} FROM case_event WHERE case_number BETWEEN ? AND ? AND detail LIKE '%" MANUAL_SOURCE "%'");
+
+int store_authors_refresh(Store *store, int64_t first_case, int64_t last_case, Arena *scratch)
+{
+        EventRow *events = NULL;
+        const int count = rows_find(store->db, &SQL_COMPLAINT_EVENTS,
+                                    VALUES(V_INTEGER(first_case), V_INTEGER(last_case)), scratch, &events);
+        int r = count;
+        for (int i = 0; i < count && r >= 0; i++)
+                r = author_refresh(store, &events[i].event, scratch);
+        return MIN_OF(r, 0);
+}
+
 static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
 {
         Case before;
@@ -98,6 +139,8 @@ static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
                 x->has_changed = false;
                 event_rename(x, &events[i].event, arena);
                 r = x->has_changed ? store_event_rewrite(x->store, &events[i]) : 0;
+                if (r >= 0)
+                        r = author_refresh(x->store, &events[i].event, arena);
         }
         return MIN_OF(r, 0);
 }

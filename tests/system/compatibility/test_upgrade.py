@@ -13,13 +13,14 @@ from contextlib import closing
 from urllib.parse import urlsplit
 from urllib.request import Request, urlopen
 
+import pytest
 from harness.core import CTL
 from harness.patience import eventually
 from harness.postgres import Postgres
 from mocks.fault_time import Faults
 from web.test_page import Phone, token
 
-from compatibility.upgrade import ACTIONS, CASES, FIXTURES, Installation
+from compatibility.upgrade import ACTIONS, CASES, FIXTURES, Installation, database_dump
 
 STABLE = ("number", "id", "state", "owner", "customer", "severity", "rule", "submitted_at", "window_ends_at", "contacted_at", "outcome")
 STABLE_IF_PRESENT = ("resolve_by", "customer_confirmed")
@@ -44,14 +45,15 @@ def assert_only_grown(old, new, what):
     assert not broken, f"{what}: {broken}"
 
 
-def restored(env, release, database, more_options=""):
+def restored(env, release, database, more_options="", more_sql=""):
     """The daemon runs on the release's data, at a time when the reminders of the open cases are due."""
     before = json.loads((FIXTURES / release / f"{database}.json").read_text())
-    dump = (FIXTURES / release / f"{database}.sql").read_text()
+    dump = (FIXTURES / release / f"{database}.sql").read_text() + more_sql
     server = env.cleanup.enter_context(Postgres(env.folder / "postgres.txt")) if database == "postgresql" else None
     clock = Faults((server or env).folder)       # links expire, so the clocks are set back to the day of the recording
     clock.clock(before["at"] + 200 - time.time())
     clock.set(is_synchronised=1)
+    env.database = server
     site = Installation(env, release, "127.0.0.1:1", server)
     site.daemon.config.write_text(site.daemon.config.read_text() + more_options)
     if server:
@@ -199,6 +201,8 @@ def assert_conversation_continues(site, before):
     """The customer of case 10 has an appointment, and awaits an answer."""
     assert site.query("case 10")["case"]["source"] == "staff-entry"
     assert_no_customer_is_notified(site, before)
+    authors = [row["fields"].get("entered-by") for number in (8, 10) for row in site.query(f"why {number}")["responses"]]
+    assert sorted(filter(None, authors)) == ["clerk:2:former"] * 2, "the ID's new holder has not entered these complaints"
     site.query("dismiss 10 --by ana")
     site.query("cancel 10 --by ana")
     assert {"dismiss", "cancel"} <= {event["kind"] for event in site.query("case 10")["events"]}
@@ -210,6 +214,23 @@ def test_from_e0de7c00(env):
 
 def test_from_e0de7c00_on_postgresql(env):
     assert_conversation_continues(*upgraded(env, "e0de7c00", "postgresql"))
+
+
+def test_cases_that_an_earlier_migration_skipped_on_postgresql_are_completed(env):
+    site, _ = restored(env, "e0de7c00", "postgresql", more_sql="UPDATE public.cases SET account = 0, resolutions = NULL;")
+    assert_attempts_are_rebuilt(site)
+    assert {account["account"] for account in site.query("accounts")} == {"Hotel Sol", "Berg Tours"}
+
+
+@pytest.mark.parametrize(("database", "schema"), [("sqlite", "main"), ("postgresql", "public")])
+def test_stored_examples_of_unreadable_scores_are_removed(env, database, schema):
+    detail = 'nps is not a number at nps in 1 response, for example "it gurgles"'
+    site, _ = restored(env, "e0de7c00", database, more_sql=f"""
+        INSERT INTO {schema}.problem_log (name, subject, item, detail, level) VALUES ('score_unreadable', 'survey', '', '{detail}', 0);
+        UPDATE {schema}.delivery SET message = 12, note = 'some responses have an unreadable score: {detail}' WHERE number = 2;""")
+    assert site.daemon.stop() == 0
+    dump = database_dump(site, env.database)
+    assert "unreadable score: nps is not a number at nps in 1 response'" in dump and "gurgles" not in dump
 
 
 def test_commands_that_earlier_releases_accepted_only_warn(env):

@@ -5,6 +5,7 @@
 #include "db/postgres.h"
 #include "store/accounts.h"
 #include "store/meta.h"
+#include "store/renaming.h"
 #include "store/resolutions.h"
 #include "store/schema.h"
 
@@ -16,6 +17,7 @@ typedef struct Backfill {
 static const Backfill BACKFILLS[] = {
         { "accounts_unfilled", store_accounts_fill },
         { "resolutions_to_rebuild", store_resolutions_rebuild },
+        { "authors_to_refresh", store_authors_refresh },
 };
 
 enum {

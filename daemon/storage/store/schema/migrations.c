@@ -32,7 +32,7 @@ _Static_assert(COVER_AWAY == 1, "stored");
 _Static_assert(GAP_EXPIRED == 0 && GAP_SKIPPED == 1 && GAP_WHY_MAX == 2, "stored");
 _Static_assert(SILENCE_ENDING == 2 && SILENCE_OVER == 3, "stored");
 _Static_assert(EVENT_UNDO == 7 && EVENT_COMMIT == 11 && EVENT_REFER == 12 && EVENT_KEPT == 13, "stored");
-_Static_assert(MESSAGE_COMMITMENT == 16 && MESSAGE_COMMITMENT_SETTLED == 18, "stored");
+_Static_assert(MESSAGE_OPERATOR == 12 && MESSAGE_COMMITMENT == 16 && MESSAGE_COMMITMENT_SETTLED == 18, "stored");
 _Static_assert(MESSAGE_ALERT == 0 && MESSAGE_TOO_OLD == 11 && EPOCH_OF_LISTS == 1 && RECIPIENT_OWNER == 0, "stored");
 _Static_assert(AGEING_ASKED == 0 && AGEING_PERSON == 1 && AGEING_COMMENTS == 2 && AGEING_LETTER == 3, "stored");
 
@@ -41,6 +41,10 @@ _Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIS
 /* One text a version; never changed once it was released. What a store lacks is applied in one transaction.
  * They are in SQLite's words, which postgres_ddl.c translates; EITHER() is for what it cannot. */
 /* clang-format off */
+/* Starts one of backfill.c for all cases. Without the table's name, PostgreSQL would sort by the text, 9 after 10. */
+#define BACKFILL(key) "DELETE FROM meta WHERE key = '" key "';" \
+        "INSERT INTO meta SELECT '" key "', CAST(number AS TEXT) FROM cases ORDER BY cases.number DESC LIMIT 1;"
+
 #define BUCKET(name, i) " " name "_" #i " INTEGER NOT NULL,"
 #define HISTOGRAM(name)                                                                                 \
         BUCKET(name, 0) BUCKET(name, 1) BUCKET(name, 2) BUCKET(name, 3) BUCKET(name, 4) BUCKET(name, 5) \
@@ -786,12 +790,12 @@ const char *const schema_migrations[] = {
         /* version 28 */
         /* see store/accounts.h */
         "ALTER TABLE cases ADD COLUMN value_repeats INTEGER NOT NULL DEFAULT 0;"
-        "INSERT INTO meta SELECT 'accounts_unfilled', CAST(number AS TEXT) FROM cases ORDER BY number DESC LIMIT 1;",
+        BACKFILL("accounts_unfilled"),
 
         /* version 29 */
         /* see case/resolution_history.h; backfill.c fills it */
         "ALTER TABLE cases ADD COLUMN resolutions TEXT;"
-        "INSERT INTO meta SELECT 'resolutions_to_rebuild', CAST(number AS TEXT) FROM cases ORDER BY number DESC LIMIT 1;"
+        BACKFILL("resolutions_to_rebuild")
         "ALTER TABLE cases ADD COLUMN notice_from INTEGER;"
         "ALTER TABLE delivery ADD COLUMN obstacle INTEGER NOT NULL DEFAULT 0;"
         "CREATE INDEX delivery_question ON delivery (case_number) WHERE message = 40;"
@@ -855,6 +859,16 @@ const char *const schema_migrations[] = {
         " seen_at INTEGER NOT NULL,"
         " PRIMARY KEY (item)) WITHOUT ROWID, STRICT;"
         "CREATE INDEX poll_item_expiry ON poll_item (seen_at);",
+
+        /* version 33 */
+        BACKFILL("authors_to_refresh")
+        /* A PostgreSQL database that release 0.5.0 migrated has these only up to case 9, 99, 999 and so on. */
+        IN_PGSQL(BACKFILL("accounts_unfilled") BACKFILL("resolutions_to_rebuild"))
+        /* The example of an unreadable score may be a customer's words. */
+        "UPDATE problem_log SET detail = substr(detail, 1, " EITHER("instr", "strpos") "(detail, ', for example \"') - 1) "
+        "WHERE name = 'score_unreadable' AND detail LIKE '%, for example \"%';"
+        "UPDATE delivery SET note = substr(note, 1, " EITHER("instr", "strpos") "(note, ', for example \"') - 1) "
+        "WHERE message = 12 AND note LIKE '%unreadable score%, for example \"%';",
 };
 /* clang-format on */
 
