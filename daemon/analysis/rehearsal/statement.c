@@ -521,6 +521,7 @@ static bool act_match(StoryLine *line, Act *act)
 static const StaffComplaint *complaint_read(World *w, const StoryLine *line)
 {
         StaffComplaint *c = arena_new_of(w->arena, StaffComplaint);
+        c->author = PRINCIPAL_OF_ADMINISTRATOR;
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 c->values[f] = option_of(line, complaint_field_text(f));
         if (!c->values[COMPLAINT_KEY].data)

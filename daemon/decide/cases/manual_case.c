@@ -134,6 +134,28 @@ int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret)
         return r == -ENOENT ? live_case_find(tx, customer, STATE_FILTER_ANY, ret) : r;
 }
 
+bool complaint_may_change(const StaffComplaint *complaint, const Case *c)
+{
+        return access_decide(&complaint->author, OPERATION_ACT, c) != ACCESS_NONE;
+}
+
+/* The complaint as it joins a case that its author may not change. The contact details move into the comment, where the
+ * owner can read them and decide on a correction. */
+static const StaffComplaint *complaint_restrict(const StaffComplaint *given, Arena *arena)
+{
+        StaffComplaint *restricted = arena_new_of(arena, StaffComplaint);
+        *restricted = *given;
+        Text *values = restricted->values;
+        const Text phone = values[COMPLAINT_PHONE], email = values[COMPLAINT_EMAIL];
+        if (phone.data || email.data)
+                values[COMPLAINT_COMMENT] =
+                        arena_join(arena, values[COMPLAINT_COMMENT], TEXT(" ("), values[COMPLAINT_NAME], TEXT(", "),
+                                   phone, phone.data && email.data ? TEXT(", ") : TEXT_NONE, email, TEXT(")"));
+        values[COMPLAINT_PHONE] = values[COMPLAINT_EMAIL] = TEXT_NONE;
+        values[COMPLAINT_ACCOUNT] = values[COMPLAINT_TERRITORY] = values[COMPLAINT_OWNER] = TEXT_NONE;
+        return restricted;
+}
+
 static void text_set(Response *r, FieldId field, Text text)
 {
         if (text.data)
@@ -260,21 +282,32 @@ static int repeat_find(Txn *tx, Text key, ResponseRow *ret)
                                    tx->arena, ret);
 }
 
+static bool complaint_matches(const StaffComplaint *complaint, Response *known)
+{
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++) {
+                const Text given = complaint->values[f];
+                const Text stored = FIELDS[f].field == FIELDS_MAX ? TEXT_NONE : response_text(known, FIELDS[f].field);
+                if (given.data && stored.data && !text_equal(given, stored))
+                        return false;
+        }
+        return true;
+}
+
 /* A key that is reused for another complaint must not make that one disappear. */
 static int repeat_answer(Txn *tx, Act *act, const ResponseRow *row)
 {
         Response known;
+        const int r = result_load(tx, act, row->case_number);
+        if (r < 0)
+                return r;
         response_restore(tx, row, tx->arena, &known);
-        bool differs = known.entered_by.data && !text_equal(known.entered_by, act->by);
-        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++) {
-                const Text given = act->complaint->values[f];
-                const Text stored = FIELDS[f].field == FIELDS_MAX ? TEXT_NONE : response_text(&known, FIELDS[f].field);
-                differs |= given.data && stored.data && !text_equal(given, stored);
-        }
-        if (differs)
+        const bool is_same = complaint_matches(act->complaint, &known) ||
+                             (!complaint_may_change(act->complaint, &act->after) &&
+                              complaint_matches(complaint_restrict(act->complaint, tx->arena), &known));
+        if (!is_same || (known.entered_by.data && !text_equal(known.entered_by, act->by)))
                 return act_reject(act, "key", "this key was already used for a different complaint");
         act->is_done = act->is_repeated = true;
-        return result_load(tx, act, row->case_number);
+        return 0;
 }
 
 static int complaint_record(Txn *tx, Act *act)
@@ -293,7 +326,16 @@ static int complaint_record(Txn *tx, Act *act)
                           .source = &SOURCE_MANUAL,
                           .entry = act };
         rule_choose(tx, act->complaint->values[COMPLAINT_SEVERITY], &answer);
-        r = case_on_response(tx, &answer);
+        Act entry = *act;
+        Case joined;
+        r = case_find_joined(tx, &answer, &joined);
+        if (r > 0 && !complaint_may_change(act->complaint, &joined)) {
+                entry.complaint = complaint_restrict(act->complaint, tx->arena);
+                answer.entry = &entry;
+                answer.response = response_build(tx, &entry, customer, serial + 1, memory);
+        }
+        if (r >= 0)
+                r = case_on_response(tx, &answer);
         if (r < 0)
                 return r;
         act->is_done = true;

@@ -66,7 +66,7 @@ static int case_of_other_source(Txn *tx, const Answer *answer, Case *c, const Po
 }
 
 /* The customer's case that this answer belongs to; else a new one. *ret_last: their last case, if any. */
-static int case_find(Txn *tx, const Answer *answer, const Routed *routed, Subject *s, Case *ret_last)
+static int case_find(Txn *tx, const Answer *answer, bool is_shadow, Subject *s, Case *ret_last)
 {
         Response *r = answer->response;
         Text customer = response_text(r, FIELD_CUSTOMER);
@@ -77,7 +77,7 @@ static int case_find(Txn *tx, const Answer *answer, const Routed *routed, Subjec
         Case found;
         const Policy *of_case = NULL;
         int error = case_of_customer(tx, r->source->name, customer, &found, &of_case);
-        if (!routed->is_shadow && (error == -ENOENT || (error >= 0 && found.state == CASE_CLOSED))) {
+        if (!is_shadow && (error == -ENOENT || (error >= 0 && found.state == CASE_CLOSED))) {
                 const int replaced = case_of_other_source(tx, answer, &found, &of_case);
                 error = replaced != 0 ? replaced : error;
         }
@@ -90,6 +90,13 @@ static int case_find(Txn *tx, const Answer *answer, const Routed *routed, Subjec
         if (of_case)
                 s->policy = of_case;
         return 0;
+}
+
+int case_find_joined(Txn *tx, const Answer *answer, Case *ret)
+{
+        Subject s;
+        const int r = case_find(tx, answer, false, &s, ret);
+        return r < 0 ? r : s.c.state != CASE_NEW;
 }
 
 static void trail_write(const Answer *answer, const Routed *routed, const Policy *policy, Buffer *b)
@@ -371,8 +378,17 @@ static int response_complete(Txn *tx, const Answer *answer, Subject *s, int64_t 
         s->response = copy;
         if (s->c.state == CASE_NEW)
                 return contact_details_inherit(tx->store, corrected_case, copy, &corrected->correction);
-        return answer->entry ? contact_details_correct(tx->store, &joined, answer->response, copy, corrected)
-                             : contact_details_complete(tx->store, &joined, copy);
+        if (answer->entry && complaint_may_change(answer->entry->complaint, &s->c))
+                return contact_details_correct(tx->store, &joined, answer->response, copy, corrected);
+        return contact_details_complete(tx->store, &joined, copy);
+}
+
+/* A new case takes over details of the customer's last one. An author who can open only the new case would learn them. */
+static bool would_disclose(const Answer *answer, const Routed *routed, const Case *last)
+{
+        const StaffComplaint *complaint = answer->entry->complaint;
+        const Case next = { .owner = party_id(routed->owner), .territory = complaint->values[COMPLAINT_TERRITORY] };
+        return !complaint_may_change(complaint, last) && complaint_may_change(complaint, &next);
 }
 
 int case_on_response(Txn *tx, Answer *answer)
@@ -392,9 +408,11 @@ int case_on_response(Txn *tx, Answer *answer)
         Case last = { 0 };
         Response *earlier = NULL; /* only for a complaint that staff have entered */
         CaseEvent corrected = { 0 };
-        int error = case_find(tx, answer, &routed, &s, &last);
+        int error = case_find(tx, answer, routed.is_shadow, &s, &last);
         if (error < 0)
                 return error;
+        if (s.c.state == CASE_NEW && answer->entry && last.number != 0 && would_disclose(answer, &routed, &last))
+                last = (Case){ 0 };
         if (s.c.state == CASE_NEW)
                 error = store_case_next(tx->store, &s.c.number);
         if (error >= 0 && answer->entry && last.number != 0)

@@ -52,7 +52,7 @@ bool command_open(Request *q, const OpenArgs *a)
         if (!arguments_are_storable(q))
                 return false;
         StaffComplaint *complaint = arena_new_of(q->arena, StaffComplaint);
-        *complaint = (StaffComplaint){ 0 };
+        *complaint = (StaffComplaint){ .author = q->principal };
         Text *values = complaint->values;
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 values[f] = *(const Text *)arguments_value(q, arguments_option(q, text_from(complaint_field_text(f))));

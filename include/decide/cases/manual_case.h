@@ -3,6 +3,7 @@
  * Errors:  those of the store. */
 #pragma once
 
+#include "access/access.h"
 #include "txn/subject.h"
 
 /* In the order of the form. */
@@ -23,7 +24,11 @@ typedef enum ComplaintField {
 typedef struct StaffComplaint {
         Text values[COMPLAINT_FIELD_MAX]; /* absent: not given. The key becomes the response ID, and is required. */
         const char *problems[COMPLAINT_FIELD_MAX]; /* phrases; NULL: the value is valid */
+        Principal author; /* the rights with which it is entered */
 } StaffComplaint;
+
+/* Anybody may add a complaint to a case, but only an author who may act on the case changes anything else in it. */
+bool complaint_may_change(const StaffComplaint *complaint, const Case *c);
 
 const char *complaint_field_text(ComplaintField field); /* the name of the option and of the form field */
 

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 
 import pytest
+from delivery.test_customer_messages import Shop, link, text
 from harness.chats import secret_file
 from harness.company import Company, complaint
 from harness.core import CtlError, Env, eventually
+from harness.forms import Page
 from storage.test_restore import replace_database
 
 from web.test_api import System, token_of
@@ -56,7 +59,7 @@ def check_page(company: Company) -> None:
     assert reused.status == 409 and "Case #6 was opened" in reused.submit(name="Kim").text
 
     case = company.page("ben").follow("Zoë b").text
-    assert all(text in case for text in ("Rita Sand entered their complaint", "& two")) and not any(text in case for text in ("survey", "Responded"))
+    assert all(words in case for words in ("Rita Sand entered their complaint", "& two")) and not any(words in case for words in ("survey", "Responded"))
     own = company.page("ana", "new").submit(name="Maria", comment="Still cold", customer="Maria")
     assert "Added to the customer's case #1" in own.text
     joined = own.follow("Open the case").text
@@ -92,3 +95,57 @@ def test_a_restore_keeps_the_complaints_of_its_backup_and_a_clean_audit(env: Env
     assert company.ctl("open", "--by", "ana", "--name", "Lost", "--comment", "Late", "--customer", "Lost")["case"]["number"] == 4
     assert company.ctl("audit")["missing"] == []
     assert "(manual)" not in company.output("forget", "--customer", "Early")
+
+
+def test_an_author_without_access_adds_the_complaint_and_nothing_else(env: Env) -> None:
+    shop = Shop(env)
+    shop.main["api"] = {"tokens": ({"name": "south", "token": secret_file(env, "south", token_of("south"))} | TOKENS["south"],)}
+    shop.start(complaint("Maria", "ana", mail="maria@example.org", phone="+44 20 7946 0111", company="Acme"))
+    south, own_page = System(shop.listen, token_of("south")), link(shop.mail("maria@example.org", "will contact you"))
+    shop.ctl("contact", 1, "--by", "ana")
+    body = {"by": "dan", "customer": "Maria", "name": "Sven", "email": "sven@example.org", "phone": "+44 20 7946 0222", "account": "Bolt",
+            "owner": "dan", "comment": "Still cold", "key": "k1"}
+    assert south.ask("cases", body).said["joined"] and south.ask("cases", body).said["repeated"]
+    assert [south.ask("cases", body | other).status for other in ({"comment": "Still"}, {"email": "x@example.org"})] == [409, 409]
+    assert south.ask("cases/1").status == 404
+
+    alert = shop.mail("ana@example.com", "Still cold (Sven, +44 20 7946 0222")
+    assert "Maria, Acme" in alert["Subject"] and "7946 0111" in text(alert)
+    row, = csv.DictReader(io.StringIO(shop.output("cases", "--csv")))
+    assert {"Maria", "maria@example.org", "Acme", "ANA", "Ana Lima"} <= set(row.values()), row
+    assert [person["customer_name"] for person in shop.ctl("account", "Acme")["people"]] == shop.page("ana", "cases").customers() == ["Maria"]
+    shop.ctl("appointment", 1, "--by", "ana", "--at", "1d")
+    eventually(lambda: any(list(mail.iter_attachments()) for mail in shop.mails("maria@example.org")), "Maria gets the appointment")
+    assert Page(own_page).status == 200 and not shop.mails("sven@example.org")
+
+
+def test_a_new_case_shows_its_author_nothing_of_an_earlier_one_that_they_cannot_open(env: Env) -> None:
+    company = Company(env)
+    company.files["policies.d/one-day.conf"] = {"policy.reopens": "0 minutes"}
+    company.start(*(complaint(name, "ana", mail="secret@example.org", company="Acme") for name in ("Maria", "Olga")))
+    for number in 1, 2:
+        company.ctl("close", number, "--by", "ana", "--outcome", "declined")
+    typed = {"name": "Sven", "email": "sven@example.org", "comment": "Cold"}
+    own = company.page("dan", "new").submit(customer="Maria", owner="dan", **typed).follow("Open the case")
+    assert "#3" in own.text and "secret@" not in own.body and "Acme" not in own.body
+    company.page("rita", "new").submit(customer="Olga", territory="ANA", **typed)
+    assert "Acme" in company.page("ana").follow("Sven").text, "a complaint that the reception passes on keeps its account"
+
+
+def test_complaints_stay_with_their_author_when_ids_change(env: Env) -> None:
+    company = Company(env).start()
+    for who, name in ("rita", "Marta"), ("pam", "Olga"):
+        company.ctl("open", "--by", who, "--name", name, "--comment", "Late", "--territory", "ANA", "--key", name)
+    company.people["rita"] |= {"name": "Nora Vik", "email": "nora@example.com"}
+    company.people["pam"]["id"] = "1007"
+    company.configure()
+    company.ctl("reload", "--yes")
+    Page(f"{company.url}/").submit(email="nora@example.com")
+    sent = eventually(lambda: [record["body"] for record in company.receivers.records("http") if "Nora Vik" in record["body"]], "her link")
+    assert "Marta" not in Page(re.search(r"http[^\"]+?/me/[-\w]+", sent[0])[0]).follow("New case").text
+    assert "Olga" in company.page("pam", "new").text
+    case = company.page("ana").follow("Marta").text
+    assert re.search(r"Rita Sand.{0,20} entered their", case) and "by Nora" not in case
+    for shown in company.output("why", "1"), company.output("export", "--case", "1"):
+        assert "Rita Sand" in shown and "Nora" not in shown, shown
+    assert company.ctl("open", "--by", "1007", "--name", "Olga", "--comment", "Late", "--key", "Olga")["repeated"]
