@@ -5,6 +5,7 @@
 #include "cases/events.h"
 #include "cases/inputs.h"
 #include "cases/owners.h"
+#include "deliver/link.h"
 #include "outbox/customer.h"
 #include "rules/threat.h"
 #include "text/grapheme.h"
@@ -169,8 +170,6 @@ static int address_state_load(Txn *tx, Subject *s, AddressState *ret)
 int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         AddressState state;
-        const Text pages =
-                tx->config->web.url.data ? arena_join(tx->arena, tx->config->web.url, TEXT("/c/")) : TEXT_NONE;
         const int r = address_state_load(tx, s, &state);
         if (r < 0 || (act->reason = message_refusal(tx, &s->c, state)))
                 return r;
@@ -178,9 +177,10 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_reject(act, "text", PHRASE("write a message"));
         if (!customer_uses_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)
                 return act_reject(act, "text", PHRASE("Please shorten your text."));
-        if (memmem(act->note.data, act->note.len, pages.data, pages.len))
-                return act_reject(act, "text",
-                                  PHRASE("remove the link to the case: the customer could act in your name with it"));
+        if (link_is_in_text(&tx->config->web, act->note, tx->arena))
+                return act_reject(
+                        act, "text",
+                        PHRASE("remove the link to the staff pages: the customer could act in your name with it"));
         event->channel = customer_uses_email(tx->config) ? TEXT("email") : TEXT("sms");
         event->result = TEXT("written");
         return s->c.state == CASE_OPEN ? resolve_attempt(tx, s, act, event) : 0;

@@ -143,6 +143,32 @@ LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena
         return wall_before(now, link.until) ? LINK_GOOD : LINK_EXPIRED;
 }
 
+static bool starts_with_staff_address(const WebAccess *web, Text text)
+{
+        const Text path = text_starts(text, web->url) ? text_from_offset(text, web->url.len) : TEXT("");
+        return text_starts(path, TEXT("/")) && !text_starts(path, TEXT("/customer/"));
+}
+
+/* In base64, the version makes every token begin with "A". */
+static bool starts_with_token(const WebAccess *web, Text text, Arena *scratch)
+{
+        size_t len = 0;
+        if (text.data[0] != 'A')
+                return false;
+        while (len < text.len && len <= TOKEN_BYTES && text_is_word((Text){ text.data + len, 1 }, "-_"))
+                len++;
+        return len > MAC_BYTES && len <= TOKEN_BYTES &&
+               link_read(web, (Text){ text.data, len }, WALL_NEVER, scratch, &(Link){ 0 }) != LINK_BAD;
+}
+
+bool link_is_in_text(const WebAccess *web, Text text, Arena *scratch)
+{
+        for (; web->url.data && text.len > 0; text = text_from_offset(text, 1))
+                if (starts_with_staff_address(web, text) || starts_with_token(web, text, scratch))
+                        return true;
+        return false;
+}
+
 void link_identify(Link *link, const Roster *roster)
 {
         link->key = link_holder(link);

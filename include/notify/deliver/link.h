@@ -53,6 +53,9 @@ Text link_page_url(const WebAccess *web, const Link *link, const char *page, Tex
 /* Signed with the key or the one before it. ret: written unless it is bad; its texts are in the arena. */
 LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena, Link *ret);
 
+/* Whether the text has the address of a staff page, or a signed token behind any host name or inside another URL. */
+bool link_is_in_text(const WebAccess *web, Text text, Arena *scratch);
+
 /* For a link of staff that was read: its person gets today's ID, which is empty if they are not in the roster. */
 void link_identify(Link *link, const Roster *roster);
 

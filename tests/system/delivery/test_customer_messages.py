@@ -10,7 +10,7 @@ from collections import Counter
 from email.message import EmailMessage
 from email.utils import parseaddr
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import quote, urljoin, urlsplit
 
 import icalendar
 import pytest
@@ -301,3 +301,16 @@ def test_the_audit_does_not_take_the_customer_for_a_notified_person(env: Env) ->
     shop.start(complaint("Marta", "ana", mail="marta@example.org")).mail("marta@example.org", "received")
     eventually(lambda: shop.daemon.is_settled() and shop.ctl("deliveries", "--failed"), "the alert has failed")
     assert [missing["reason"] for missing in shop.daemon.ask("audit")["data"]["missing"]] == ["undelivered"]
+
+
+def test_no_staff_link_is_sent_to_the_customer(env: Env) -> None:
+    shop = Shop(env).start(complaint("Marta", "ana", mail="marta@example.org"))
+    start = shop.page("joe")
+    addresses = {urljoin(start.url, found.attributes["href"]) for found in start.links} | {shop.page("ana").follow("Marta").url}
+    assert {"me", "board", "report", "c"} <= {address.split("/")[3] for address in addresses}
+    for address in addresses:
+        for pasted in address, address.replace(shop.url, "intranet"), f"https://scanner.example/?url={quote(address, safe='')}&x=1":
+            answer = shop.daemon.ask("message", 1, "--by", "ana", "--text", f"See ({pasted}).")
+            assert answer["exit"] == 65 and "remove the link" in json.dumps(answer), pasted
+    shop.ctl("message", 1, "--by", "ana", "--text", "See https://parcel.example/me/AQz8Yw4AAGFuYV9ub3Rfb3Vyc19hdF9hbGw")
+    shop.mail("marta@example.org", "parcel.example")
