@@ -195,7 +195,7 @@ static void words_take(const Digesting *g, const Deeds *deeds, Voice *v, Arena *
         const Mask mask = deeds_mask(deeds, g->config, !v->may_quote, scratch);
         for (size_t i = 0; i < deeds->answer_count && !v->words.data; i++)
                 v->words = quote_of(g, &mask, response_text(&deeds->answers[i], FIELD_COMMENT), scratch);
-        if (deeds->close && v->may_quote)
+        if (deeds->close && v->may_quote && v->access == ACCESS_FULL)
                 v->ending = quote_of(g, &mask, deeds->close->note, scratch);
 }
 
@@ -219,6 +219,7 @@ static int voice_read(const Digesting *g, Voice *v)
                 v->reached_at = case_event_done_at(e);
         }
         v->is_forgotten = case_is_forgotten(&c);
+        v->access = access_decide(&g->principal, OPERATION_READ_CASES, &c);
         v->may_quote = false;
         v->cause = arena_text(g->arena, config_cause(g->config, c.cause));
         if (!v->is_forgotten)

@@ -46,6 +46,7 @@ typedef struct Tale {
         Fact fact;
         Deeds deeds;
         Mask mask;
+        bool has_full_access; /* without it, the reader sees no notes and no amounts */
         TaleStep *steps;
         size_t step_count, step_capacity;
 } Tale;
@@ -185,7 +186,7 @@ static void act_add(Tale *tale, const CaseEvent *e)
                  e->kind == EVENT_ASSIGN  ? e->owner
                  : e->kind == EVENT_REFER ? e->keeper
                                           : e->by,
-                 e->kind == EVENT_ASSIGN ? TEXT_NONE : e->note,
+                 e->kind == EVENT_ASSIGN || !tale->has_full_access ? TEXT_NONE : e->note,
                  e->kind == EVENT_CLOSE || (is_contact && at.us == tale->fact.reached_at.us));
 }
 
@@ -215,6 +216,7 @@ static int tale_read(Tale *tale)
                                           : -ENOENT;
         if (r < 0)
                 return r;
+        tale->has_full_access = access_decide(&t->q->principal, OPERATION_READ_CASES, &tale->c) == ACCESS_FULL;
         tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
         for (size_t i = 0; i < deeds->answer_count; i++)
                 step_add(tale, deeds->answers[i].submitted,
@@ -276,7 +278,7 @@ static void numbers_write(const Tale *tale, JsonWriter *w)
                 const FigureKind *kind = &FIGURE_KINDS[SHOWN[i]];
                 double value;
                 if (!fact_value(&tale->fact, SHOWN[i], t->now, &value) ||
-                    (kind->quantity == QUANTITY_MONEY && value <= 0) ||
+                    (kind->quantity == QUANTITY_MONEY && (value <= 0 || !tale->has_full_access)) ||
                     (SHOWN[i] == FIGURE_WAIT && !wall_is_set(tale->fact.reached_at)))
                         continue;
                 json_object(w, J_WORD("key", kind->key), J_WORD("title", phrase(t->eyes.language, kind->title)),

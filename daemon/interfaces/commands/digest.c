@@ -14,8 +14,8 @@
 
 static int digest_prepare(Digesting *g)
 {
-        const Principal reader = principal_of_person(session_config(g->session), g->digest.reader, g->now);
-        const AccessLevel level = access_decide(&reader, OPERATION_READ_REPORTS, NULL);
+        g->principal = principal_of_person(session_config(g->session), g->digest.reader, g->now);
+        const AccessLevel level = access_decide(&g->principal, OPERATION_READ_REPORTS, NULL);
         g->has_board = level != ACCESS_NONE;
         g->sees_all = level == ACCESS_FULL;
         const int r = digest_choose(g);
@@ -23,7 +23,7 @@ static int digest_prepare(Digesting *g)
                 return r;
         FigureQuery shown = g->query; /* the bars go back further than the numbers */
         shown.from = zone_day_begins(g->reader->zone, g->days[DIGEST_PERIODS]);
-        return reach_find(session_store(g->session), &reader, &shown, &g->reach);
+        return reach_find(session_store(g->session), &g->principal, &shown, &g->reach);
 }
 
 /* tapped: what its reader is about to say of it. */
@@ -106,6 +106,7 @@ int digest_page(const PageView *p)
         return r;
 }
 
+/* Opens the case that the digest presents, which is the first. Any other needs access to the case. */
 int story_page(const PageView *p)
 {
         Digesting g;
@@ -115,7 +116,8 @@ int story_page(const PageView *p)
                 r = digest_prepare(&g);
         (void)text_integer(p->query, &number);
         for (size_t i = 0; r >= 0 && i < g.won.count; i++)
-                if (g.won.items[i].number == number && !g.won.items[i].is_forgotten) {
+                if (g.won.items[i].number == number && !g.won.items[i].is_forgotten &&
+                    (i == 0 || g.won.items[i].access == ACCESS_FULL)) {
                         story_write(p->q, p->session, p->now, number, digest_covers, &g);
                         return 0;
                 }

@@ -1,6 +1,7 @@
 /* digest.h - one digest while it is made: digest_choice.c finds its figures and cases, digest_words.c says them. */
 #pragma once
 
+#include "access/access.h"
 #include "base/number_set.h"
 #include "report/scores.h"
 #include "report/topics.h"
@@ -25,6 +26,7 @@ typedef struct Voice {
         Text caller; /* id of who reached them first */
         Text cause;
         bool may_quote, is_forgotten;
+        AccessLevel access; /* the reader's, to the case */
         Text words, ending; /* theirs, and the note of the close; without consent masked, and absent */
 } Voice;
 
@@ -59,6 +61,7 @@ typedef struct Digesting {
         bool has_stable_links;
         bool has_board, sees_all; /* the reader may open the reports; of the whole company */
         Reach reach;
+        Principal principal; /* of the reader */
 
         /* by digest_choose() */
         const Config *config;
