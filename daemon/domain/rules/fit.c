@@ -335,7 +335,8 @@ void fit_look_score(Fit *fit, const RuleSet *rules, const Verdict *verdict, Resp
         Buffer b = buffer_in(scratch);
         buffer_put(&b, arena_join(scratch, unknown_words(r, field, scratch), TEXT(" in ")));
         buffer_put_count(&b, fit->scores.count, "response");
-        buffer_put(&b, example_text(r, response_raw_text(r, field), scratch));
+        /* The value may be a customer's words, and this text is stored and sent where erasure does not reach it. */
+        buffer_putf(&b, ", most recently at partition %d, offset %lld", (int)r->place.partition, (long long)r->place.offset);
         sporadic_report(fit, MISFIT_SCORE, r->place.record_time, buffer_text(&b));
 }
 

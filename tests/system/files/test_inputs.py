@@ -230,13 +230,14 @@ def test_unreadable_scores_are_reported_and_can_be_replayed(env: Env) -> None:
     company.send(given["answers"] * given["times"])
     assert company.daemon.metric("closedloop_responses_total", 'outcome="unjudgeable"') == 30
     status = company.says("status")
-    assert 'nps is not a number at nps in 30 responses, for example "Not at all likely"' in status, status
-    eventually(lambda: "Not at all likely" in env.logs(), "the log has an example")
+    last = max(offset for offset, record in enumerate(given["answers"] * given["times"]) if record.get("nps") == "Not at all likely")
+    assert f"nps is not a number at nps in 30 responses, most recently at partition 0, offset {last}" in status, status
+    eventually(lambda: "most recently at partition 0, offset" in env.logs(), "the log has a position")
     company.edit("[0, 10];", '[0, 10]; labels = ( { label = "Not at all likely"; number = 0; } );')
     company.daemon.ctl("reload")
     replay = re.search(r"closedloopctl (replay --source s --since \S+Z)", company.says("status"))[1]
     assert company.daemon.ctl(*replay.split())["opened"] == 30
-    assert "Not at all" not in company.says("status")
+    assert "nps is not a number" not in company.says("status")
 
 
 def test_unknown_territories_are_reported_until_they_are_added(env: Env) -> None:
