@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/memory.h"
 #include "base/number_set.h"
 #include "deliver/answer.h"
 #include "intake/poll_page.h"
@@ -347,11 +348,20 @@ static void chunk_start(SourcePoller *p)
 
 /* ---- fetching --------------------------------------------------------------------------------------------------- */
 
+/* All sources may hold a page at once, and the rest of the daemon needs room meanwhile. */
+static size_t page_memory(const SourcePoller *p)
+{
+        size_t sources = 1;
+        for (const Source *other = p->config->sources; other < p->config->sources + p->config->source_count; other++)
+                sources += other->poll && other != p->source;
+        return memory_available() / 4 * 3 / sources;
+}
+
 static void page_fetch(void *userdata)
 {
         SourcePoller *p = userdata;
-        const PollRequest request = { p->source->poll, p->pass.first_url, p->pass.url, p->pass.pages,
-                                      &p->poller->is_cancelled };
+        const PollRequest request = { p->source->poll, p->pass.first_url, p->pass.url,
+                                      page_memory(p),  p->pass.pages,     &p->poller->is_cancelled };
         p->page = poll_page_fetch(&request, p->page_arena);
         p->items = poll_items_make(p->config, p->source, p->page.items, p->pass.began_at, p->page_arena);
         p->item_count = json_count(p->page.items);

@@ -13,6 +13,10 @@ enum {
         PAGE_MIB_MAX = 16,
         PAGE_ITEMS_MAX = 100000,
         NEXT_BYTES_MAX = 8192,
+        /* Bytes of memory. A page's budget has to cover the download, the parser and the copies of the items. */
+        MEMORY_PER_BYTE = 16,
+        COPY_MEMORY_PER_BYTE = 7, /* the JSON writer reserves room to escape every character */
+        MEMORY_PER_ITEM = 512,
 };
 
 WallTime poll_first_cursor(const Source *source, WallTime now)
@@ -209,16 +213,27 @@ static Text utf8_repair(Text text, Arena *arena)
         if (text_is_utf8(text))
                 return text;
         Buffer b = buffer_in(arena);
+        (void)buffer_room(&b, text.len * strlen("\uFFFD"));
         while (text.len > 0)
                 buffer_put_character(&b, text_next(&text).code);
         return buffer_text(&b);
+}
+
+static PollPage memory_error(void)
+{
+        return (PollPage){ .error = TEXT("a page is too large for the service's memory limit; request fewer items in "
+                                         "poll.url, or raise the limit") };
 }
 
 PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena *arena)
 {
         const SourcePoll *poll = request->poll;
         const JsonValue *root;
-        const JsonFault fault = json_read_in(arena, utf8_repair(text_without_bom(body), arena), &root);
+        const Text json = utf8_repair(text_without_bom(body), arena);
+        const size_t reserved = MIN_OF(arena_bytes(arena) + json.len * COPY_MEMORY_PER_BYTE, request->memory_bytes);
+        const JsonFault fault = json_read_bounded(arena, json, request->memory_bytes - reserved, &root);
+        if (fault == JSON_FAULT_TOO_LONG)
+                return memory_error();
         if (fault != JSON_FAULT_NONE)
                 return (PollPage){ .is_transient = true,
                                    .error = arena_textf(arena, "the page is %s%s", json_fault_text(fault),
@@ -231,6 +246,8 @@ PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena 
         if (json_count(items) > PAGE_ITEMS_MAX)
                 return (PollPage){ .error = arena_textf(arena, "a page exceeds %d items; request fewer in poll.url",
                                                         PAGE_ITEMS_MAX) };
+        if (json_count(items) > request->memory_bytes / MEMORY_PER_ITEM)
+                return memory_error();
         PollPage page = { .items = json_count(items) > 0 ? items : NULL,
                           .has_more = json_is_true(value_at(poll->more, root)) };
         page.paging_error = next_find(request, root, link, arena, &page.next_url);
@@ -264,11 +281,13 @@ PollPage poll_page_fetch(const PollRequest *request, Arena *arena)
                 .allows_private_network = http->allows_private_network,
                 .allows_plain_http = http->allows_plain_http,
                 .timeout = http->timeout,
-                .response_bytes_max = PAGE_MIB_MAX << 20,
+                .response_bytes_max = MIN_OF(request->memory_bytes / MEMORY_PER_BYTE + 1, (size_t)PAGE_MIB_MAX << 20),
                 .is_cancelled = request->is_cancelled,
         };
         HttpResponse response;
         const int r = oauth_fetch(http->oauth, &get, arena, &response);
+        if (r == -EFBIG && get.response_bytes_max < PAGE_MIB_MAX << 20)
+                return memory_error();
         if (r == -EFBIG)
                 return (PollPage){ .error = arena_textf(arena, "a page exceeds %d MiB; request fewer items in poll.url",
                                                         PAGE_MIB_MAX) };

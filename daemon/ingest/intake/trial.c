@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "base/clock.h"
 #include "feeding.h"
 #include "store/dead_letters.h"
@@ -57,18 +58,6 @@ static void limit_set(__rlimit_resource_t resource, rlim_t most)
         (void)setrlimit(resource, &limit);
 }
 
-static size_t bytes_mapped(void)
-{
-        size_t pages = 0;
-        FILE *file = fopen("/proc/self/statm", "re");
-        if (file) {
-                if (fscanf(file, "%zu", &pages) != 1)
-                        pages = 0;
-                (void)fclose(file);
-        }
-        return pages * (size_t)sysconf(_SC_PAGESIZE);
-}
-
 static void responses_judge(const Trial *t)
 {
         judge_watch(t->feed->judge, NULL, 0); /* its fits may be those of a newer configuration */
@@ -86,7 +75,7 @@ static _Noreturn void child_run(const Trial *t)
 {
         Act act;
         (void)close_range(STDERR_FILENO + 1, ~0U, 0); /* neither the store nor a connection is its own */
-        size_t mapped = bytes_mapped();
+        size_t mapped = (size_t)memory_use().mapped;
         limit_set(RLIMIT_CPU, CHILD_SECONDS_MAX);
         if (mapped > 0)
                 limit_set(RLIMIT_AS, mapped + CHILD_BYTES_SPARE + t->value.len * CHILD_BYTES_FOR_EACH);

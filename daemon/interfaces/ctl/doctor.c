@@ -496,7 +496,7 @@ static void poll_look(Doctor *d, const Source *source)
                 return;
         const WallTime since = poll_since(source, poll_first_cursor(source, clock_wall()));
         const Text url = source_poll_url(source->poll, since, d->arena);
-        const PollPage page = poll_page_fetch(&(PollRequest){ source->poll, url, url }, d->arena);
+        const PollPage page = poll_page_fetch(&(PollRequest){ source->poll, url, url, memory_available() }, d->arena);
         const Text error = page.error.data ? page.error : page.paging_error;
         char digits[ISO8601_BYTES];
         if (error.data)

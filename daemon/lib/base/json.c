@@ -109,17 +109,28 @@ static JsonFault container_check(yyjson_val *container, unsigned depth_left, Are
         return JSON_FAULT_NONE;
 }
 
-static void *arena_malloc(void *arena, size_t size)
+typedef struct JsonMemory {
+        Arena *arena;
+        size_t bytes_left;
+        bool is_exhausted;
+} JsonMemory;
+
+static void *arena_realloc(void *userdata, void *old, size_t old_size, size_t size)
 {
-        return arena_stretch(arena, NULL, 0, size);
+        JsonMemory *memory = userdata;
+        memory->is_exhausted |= size > memory->bytes_left;
+        if (memory->is_exhausted)
+                return NULL;
+        memory->bytes_left -= size;
+        return arena_stretch(memory->arena, old, old_size, MAX_OF(old_size, size));
 }
 
-static void *arena_realloc(void *arena, void *old, size_t old_size, size_t size)
+static void *arena_malloc(void *userdata, size_t size)
 {
-        return arena_stretch(arena, old, old_size, MAX_OF(old_size, size));
+        return arena_realloc(userdata, NULL, 0, size);
 }
 
-static void arena_forget(void *arena UNUSED, void *pointer UNUSED)
+static void arena_forget(void *userdata UNUSED, void *pointer UNUSED)
 {
 }
 
@@ -150,9 +161,10 @@ static char *surrogates_replace(Arena *arena, Text text)
         return copy;
 }
 
-static JsonFault document_read(Arena *arena, Text text, yyjson_doc **ret, yyjson_read_err *reterr)
+static JsonFault document_read(Arena *arena, Text text, size_t memory_bytes, yyjson_doc **ret, yyjson_read_err *reterr)
 {
-        yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, arena };
+        JsonMemory memory = { arena, memory_bytes };
+        yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, &memory };
         /* The bytes are only written with the in-situ flag. */
         *ret = yyjson_read_opts((char *)(uintptr_t)text.data, text.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena, reterr);
         if (!*ret && text.len > 0 && memmem(text.data, text.len, "\\u", 2))
@@ -160,6 +172,8 @@ static JsonFault document_read(Arena *arena, Text text, yyjson_doc **ret, yyjson
                                         reterr);
         if (*ret)
                 return JSON_FAULT_NONE;
+        if (memory.is_exhausted)
+                return JSON_FAULT_TOO_LONG;
         return text_trim(text).len == 0 ? JSON_FAULT_EMPTY
                : text_is_utf8(text)     ? JSON_FAULT_NOT_JSON
                                         : JSON_FAULT_NOT_UTF8;
@@ -169,7 +183,7 @@ JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue 
 {
         must(limits.depth_max >= 1 && limits.depth_max <= DEPTH_MAX);
         yyjson_doc *doc;
-        JsonFault fault = text.len > limits.bytes_max ? JSON_FAULT_TOO_LONG : document_read(arena, text, &doc, NULL);
+        JsonFault fault = text.len > limits.bytes_max ? JSON_FAULT_TOO_LONG : document_read(arena, text, SIZE_MAX, &doc, NULL);
         if (fault == JSON_FAULT_NONE && unsafe_yyjson_is_ctn(doc->root))
                 fault = container_check(doc->root, limits.depth_max, arena);
         if (fault == JSON_FAULT_NONE)
@@ -179,8 +193,13 @@ JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue 
 
 JsonFault json_read_in(Arena *arena, Text text, const JsonValue **ret_root)
 {
+        return json_read_bounded(arena, text, SIZE_MAX, ret_root);
+}
+
+JsonFault json_read_bounded(Arena *arena, Text text, size_t memory_bytes, const JsonValue **ret_root)
+{
         yyjson_doc *doc;
-        JsonFault fault = document_read(arena, text, &doc, NULL);
+        JsonFault fault = document_read(arena, text, memory_bytes, &doc, NULL);
         if (fault == JSON_FAULT_NONE)
                 *ret_root = ours(yyjson_doc_get_root(doc));
         return fault;
@@ -188,7 +207,7 @@ JsonFault json_read_in(Arena *arena, Text text, const JsonValue **ret_root)
 
 Text json_format(Arena *arena, const JsonValue *value)
 {
-        const yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, arena };
+        const yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, &(JsonMemory){ arena, SIZE_MAX } };
         Text text;
         text.data = yyjson_val_write_opts(lent(value), YYJSON_WRITE_NOFLAG, &in_arena, &text.len, NULL);
         must(text.data != NULL);
@@ -199,7 +218,7 @@ bool json_is_whole(Arena *arena, Text text, size_t *ret_offset)
 {
         yyjson_doc *doc;
         yyjson_read_err error = { 0 };
-        bool is_whole = document_read(arena, text, &doc, &error) == JSON_FAULT_NONE;
+        bool is_whole = document_read(arena, text, SIZE_MAX, &doc, &error) == JSON_FAULT_NONE;
         if (!is_whole)
                 *ret_offset = MIN_OF(error.pos, text.len);
         return is_whole;

@@ -93,6 +93,26 @@ int64_t memory_share(int parts, int64_t least, int64_t most)
         return MAX_OF(least, MIN_OF(memory_limit() / parts, most));
 }
 
+MemoryUse memory_use(void)
+{
+        long long mapped, resident, shared, data;
+        FILE *file = fopen("/proc/self/statm", "re");
+        if (!file)
+                return (MemoryUse){ 0 };
+        const bool is_read = fscanf(file, "%lld %lld %lld %*d %*d %lld", &mapped, &resident, &shared, &data) == 4;
+        (void)fclose(file);
+        const int64_t page = sysconf(_SC_PAGESIZE);
+        return is_read ? (MemoryUse){ mapped * page, data * page, (resident - shared) * page } : (MemoryUse){ 0 };
+}
+
+size_t memory_available(void)
+{
+        const MemoryUse use = memory_use();
+        const int64_t of_process = MIN_OF(resource_limit(RLIMIT_DATA) - use.data, resource_limit(RLIMIT_AS) - use.mapped);
+        const int64_t left = MIN_OF(of_process, memory_limit() - use.anonymous);
+        return left > 0 ? (size_t)MIN_OF(left, (int64_t)SSIZE_MAX) : 0;
+}
+
 /* With a backlog, librdkafka's fetch buffers are used again instead of being mapped, zeroed and given back each time.
  * But glibc applies these thresholds to each thread's heap, and every audit, backup and report brings threads: in the
  * long run each heap would keep the most that it ever needed. */

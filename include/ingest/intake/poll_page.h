@@ -15,6 +15,7 @@
 typedef struct PollRequest {
         const SourcePoll *poll;
         Text first_url, url;
+        size_t memory_bytes; /* for the page and a copy of its items; a page that needs more is an error */
         int earlier_pages;
         const atomic_bool *is_cancelled; /* may be NULL */
 } PollRequest;

@@ -47,6 +47,8 @@ JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue 
 
 /* The same without duplicate and depth checks: for documents that we wrote. */
 JsonFault json_read_in(Arena *arena, Text text, const JsonValue **ret_root);
+/* The same, but JSON_FAULT_TOO_LONG if the parser needs more memory than this. It needs 4 to 60 times the text's size. */
+JsonFault json_read_bounded(Arena *arena, Text text, size_t memory_bytes, const JsonValue **ret_root);
 
 /* Of a record in Kafka: without the zero and the four bytes of a schema's id that Confluent's serializers put before an
  * object. No JSON begins with a zero, so nobody has to say so. */

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 /* The least with which everything works, also when every customer writes 60 kB: measured by tests/system/engine/test_pressure.py. */
@@ -17,7 +18,15 @@ int64_t memory_limit(void);
 /* One part of so many of it, within these bounds: for what may grow. */
 int64_t memory_share(int parts, int64_t least, int64_t most);
 
-/* The same of what stands in a file like /proc/self/cgroup, with the trees below a folder like /sys/fs/cgroup; INT64_MAX:
+/* How much more the process can allocate now, under all of these limits. */
+size_t memory_available(void);
+
+typedef struct MemoryUse {
+        int64_t mapped, data, anonymous; /* bytes, as ulimit -v, ulimit -d and a control group count them; 0: unknown */
+} MemoryUse;
+MemoryUse memory_use(void);
+
+/* memory_limit() of what stands in a file like /proc/self/cgroup, with the trees below a folder like /sys/fs/cgroup; INT64_MAX:
  * there is none. */
 int64_t memory_limit_of(const char *groups_file, const char *trees);
 

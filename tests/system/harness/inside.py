@@ -50,6 +50,8 @@ OUTSIDE = {
     "test_check": "closedloopd -t is run by hand, by whoever edits the configuration",
     "test_pressure:test_without_file_descriptors_the_loop_rests_and_status_still_answers":
         "it takes the descriptors of a process that runs, which the unit's container forbids",
+    "test_poll:test_a_page_that_exceeds_the_memory_limit_is_a_problem":
+        "it lowers the data limit of a process that runs, which the unit's container forbids",
     "test_tour": "a debugger walks through the program, and needs its sources beside it",
     "test_daemon:test_valgrind_finds_no_leak_over_a_start_a_thousand_records_and_a_stop":
         "valgrind runs code that it has written, which MemoryDenyWriteExecute= is there to forbid",

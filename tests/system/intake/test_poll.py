@@ -1,6 +1,7 @@
 """The poller against a platform whose every answer the test decides. Vendors' formats are in test_poll_presets."""
 
 import json
+import resource
 import sqlite3
 import subprocess
 import threading
@@ -8,6 +9,7 @@ import time
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from urllib.parse import parse_qsl, urlsplit
 
 from harness.core import CTL, Env, eventually
@@ -323,3 +325,20 @@ def test_a_new_database_polls_from_the_last_event_of_the_lost_one(env: Env):
     site.api.add(1, 0, age=5 * DAY)
     site.daemon.start()
     eventually(lambda: site.daemon.ctl("cases"), "the response from the gap has a case")
+
+
+def test_a_page_that_exceeds_the_memory_limit_is_a_problem(env: Env):
+    site = Site(env)
+    pid = site.daemon.start().process.pid
+    site.api.add(0, 0)
+    site.await_alerts(0)
+    for body in (" " * ((16 << 20) + 1), json.dumps({"data": [{"id": f"r{i}", "nps": 9, "comment": "x" * 900} for i in range(15000)]}),
+                 '{"data": [[' + "0," * 1000000 + '"\\ud83d"]]}'):      # small, but parsed twice into a million values
+        used = int(Path(f"/proc/{pid}/statm").read_text().split()[5]) * resource.getpagesize()
+        resource.prlimit(pid, resource.RLIMIT_DATA, (used + (64 << 20), resource.RLIM_INFINITY))
+        site.api.answer = lambda query, page, body=body: (200, body, {})
+        site.await_problem("memory limit")
+        site.api.answer = lambda query, page: (200, page | {"padding": "x" * 100000}, {})
+        site.api.add(len(site.api.items), 0)
+        eventually(lambda: not site.problem(), "an ordinary page fits")
+    site.await_alerts(*site.api.items)
