@@ -101,10 +101,13 @@ static void commands_write(Buffer *b)
 {
         EACH_COMMAND (c) {
                 JsonWriter w = json_writer(b);
+                bool has_viewer = false;
+                for (const Parameter *p = c->parameters; p->member; p++)
+                        has_viewer |= p->type == PARAMETER_VIEWER;
                 json_object(&w, J_WORD("name", c->name), J_INTEGER("interfaces", c->interfaces),
                             J_BOOL("is_action", c->is_action), J_BOOL("is_filtered", c->is_filtered),
                             J_BOOL("has_page", c->html != NULL), J_WORD("route", c->route.path),
-                            J_BOOL("is_post", c->route.is_post));
+                            J_BOOL("is_post", c->route.is_post), J_BOOL("has_viewer", has_viewer));
                 buffer_put_char(b, '\n');
         }
 }

@@ -14,7 +14,7 @@ MAIN = {"test_init", "test_init_detection", "test_contradictions",
         "test_improvements:test_forms_keep_what_was_typed_and_respect_rights",
         "test_poll:test_each_version_is_produced_once_and_each_response_counts_once",
         "test_survey_webhooks:test_each_scheme_accepts_its_sender_and_nobody_else",
-        "test_erasure:test_only_an_unambiguous_match_is_exported_or_erased", "test_isolation", "test_build", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
+        "test_erasure:test_only_an_unambiguous_match_is_exported_or_erased", "test_isolation", "test_build", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_exposure", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
 # make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or take minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
