@@ -85,9 +85,10 @@ soak: ## 24 simulated hours of random faults, then a memory check; MINUTES=24 SE
 	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
 	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak-memory $(if $(MINUTES),--minutes $(MINUTES))
 
-demo: ## run a one-minute demo, no Kafka needed; KEEP=1 leaves it running, MACHINES=3 shows failover
+demo: ## follow one complaint, no Kafka needed; LONG=1 shows more, KEEP=1 leaves it running, MACHINES=3 shows failover
 	@tests/deps $(if $(filter-out 1,$(MACHINES)),machines,demo)
 	@$(MAKE) -s --no-print-directory $(PROGRAMS) $(B)/tests/mockbroker $(B)/player
-	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(KEEP),--keep) $(MACHINES:%=--machines=%)
+	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(LONG),--long) $(if $(KEEP),--keep) \
+	        $(MACHINES:%=--machines=%)
 
 .PHONY: system-build tests-build coverage check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo
