@@ -69,11 +69,12 @@ $(B)/flags:
 	@mkdir -p $(@D); printf '%s\n' $(call QUOTED,$(FLAGS)) >$@
 
 # WERROR is not in that file, or alternating "make" and "make check" would rebuild everything. Instead, an object that was built
-# without it is marked, and only these are compiled again with it.
+# without it keeps the compiler's warnings, if there were any, and only such objects are compiled again with it.
 $(B)/%.o: %.c $(B)/flags
-	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -MMD -MP -c -o $@ $< && $(if $(WERROR),rm -f,touch) $@.unchecked
+	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) $(if $(MAKE_TERMERR),-fdiagnostics-color) -MMD -MP -c -o $@ $< 2>$@.warnings; \
+	  status=$$?; [ ! -s $@.warnings ] || cat $@.warnings >&2; $(if $(WERROR),[ $$status != 0 ] || : >$@.warnings;) exit $$status
 
-$(basename $(if $(WERROR),$(shell find $(addprefix $(B)/,daemon tests bench) -name '*.unchecked' 2>/dev/null))): FORCE
+$(basename $(if $(WERROR),$(shell find $(addprefix $(B)/,daemon tests bench) -name '*.warnings' ! -empty 2>/dev/null))): FORCE
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
 LIBLINEAR = -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'

@@ -44,9 +44,12 @@ def test_other_flags_rebuild_and_a_touched_makefile_does_not(tree):
     assert make(tree, "-q", OBJECT, "build/templates.h").returncode == 0
 
 
-def test_werror_compiles_again_only_what_was_built_without_it(tree):
+def test_werror_compiles_again_only_what_had_warnings(tree):
     strict = ["WERROR=-Werror"]
-    assert [compiles(tree, OBJECT, *words) for words in ([], strict, strict, [], strict)] == [True, True, False, False, False]
+    assert [compiles(tree, OBJECT, *words) for words in ([], strict, strict, [], strict)] == [True, False, False, False, False]
+    (tree / "daemon/probe.c").write_text("int main(void) { int unused; }\n")
+    runs = [make(tree, "build/daemon/probe.o", *words) for words in ([], strict, strict)]
+    assert [run.returncode for run in runs] == [0, 2, 2] and all("unused" in run.stderr for run in runs)
 
 
 def test_a_deprecated_function_is_the_only_warning_that_passes(tree):
