@@ -18,6 +18,9 @@ CHANGED = {
     # Its customer_messages has no company.name and no calling_code, which are warnings now.
     ("9ae739c9", "ctl reload --plan"): {".words": "str"},
     ("9ae739c9", "ctl reload --yes"): {".words": "str"},
+    # The complaint's author was shown as the next holder of her ID.
+    ("e0de7c00", "ctl why 10"): {".responses.fields.entered-by": "clerk:2:former"},
+    ("e0de7c00", "ctl export --case 10"): {".cases.responses.fields.entered-by": "clerk:2:former"},
 }
 
 

@@ -59,8 +59,9 @@ class Installation:
         env.secret()
         (env.folder / "link.key").touch(0o600)
         (env.folder / "link.key").write_text(LINK_KEY)
-        (env.folder / "named.json").write_text(json.dumps(response(0)))
-        (env.folder / "anonymous.json").write_text(json.dumps(response(0) | {"customer": {}}))
+        sample = response(0) | {"submitted_at": "2099-01-01T00:00:00Z"}     # after every recording, whatever today is
+        (env.folder / "named.json").write_text(json.dumps(sample))
+        (env.folder / "anonymous.json").write_text(json.dumps(sample | {"customer": {}}))
         self.daemon: Daemon = env.daemon({"store": store, "metrics": {"listen": values["METRICS"]},
                                           "control": {"socket": str(env.folder / "control.sock")}})
 
