@@ -14,6 +14,9 @@ ifeq ($(MAKELEVEL)$(filter clean,$(MAKECMDGOALS)),0)
 MAKEFLAGS += -j$(shell nproc)
 endif
 
+# Trying the built-in rules on every header would take most of a run that has nothing to do.
+MAKEFLAGS += --no-builtin-rules
+
 # Link-time optimisation saves 4 % of the CPU per response and doubles the build time. Packages and benchmarks set LTO=-flto=auto.
 LTO ?=
 INSTRUMENT := $(if $(SAN),-fsanitize=$(SAN)) $(if $(filter coverage,$(VARIANT)),--coverage -fprofile-update=atomic)

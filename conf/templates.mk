@@ -10,7 +10,7 @@ $(B)/templates.h: $(PRESETS) $(POLLING) $(TEMPLATES) $(TRANSLATED) $(PAGES) conf
 	  echo "#define $$1_$$(basename $$2 .mustache | tr a-z.- A-Z__) \\"; sed "$$3"'; s/[\\"]/\\&/g; s/.*/        "&'$$4'" \\/' $$2; echo '        ""'; }; \
 	  (for file in $(TEMPLATES); do text TEMPLATE $$file 's/^//' '\\n'; done; \
 	  echo '#define TRANSLATIONS \'; for file in $(TRANSLATED); do \
-	    echo "        { \"$$(basename $$(dirname $$file))\", \"$$(basename $$file .mustache)\", \"\" \\"; \
+	    name=$${file#conf/templates/}; name=$${name%.mustache}; echo "        { \"$${name%/*}\", \"$${name#*/}\", \"\" \\"; \
 	    sed 's/[\\"]/\\&/g; s/.*/        "&\\n" \\/' $$file; echo '        "" }, \'; done; echo; \
 	  for file in $(PRESETS); do text PRESET $$file 's/^//' '\\n'; done; \
 	  for file in $(POLLING); do text POLLING $$file 's/^//' '\\n'; done; \
