@@ -6,6 +6,7 @@
  * Under tests/system/harness/postgres.py they are played on that database. */
 #include "venue.h"
 
+#include <fcntl.h>
 #include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
@@ -14,6 +15,7 @@
 #include "query/work_queue.h"
 
 #include "../unit/postgres_sample.h"
+#include "base/memory.h"
 #include "commands/digest.h"
 #include "commands/sheet.h"
 #include "ctl/command_line.h"
@@ -177,6 +179,23 @@ static const StoryStatement STATEMENTS[] = {
         { NULL },
 };
 
+/* Creating the schema would be half of a short scenario, so all but the first get a copy of the empty database. */
+static void database_create(const char *path)
+{
+        static Arena *arena;
+        static Text empty;
+        if (arena) {
+                const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+                must(fd >= 0 && write(fd, empty.data, empty.len) == (ssize_t)empty.len && close(fd) == 0);
+                return;
+        }
+        Store *store = NULL;
+        arena = arena_new(4096);
+        must(store_open(path, arena, &store, &(Text){ 0 }) == 0);
+        (void)store_free(store);
+        must(file_read(arena, path, 16 << 20, &empty) >= 0);
+}
+
 static bool file_play(Venue venue, const char *file)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
@@ -192,6 +211,8 @@ static bool file_play(Venue venue, const char *file)
         if (venue.is_shared)
                 postgres_empty();
         venue.store = venue.is_shared ? postgres_conninfo() : arena_textf(arena, "%s/closedloop.db", folder).data;
+        if (!venue.is_shared)
+                database_create(venue.store);
         int r = file_read(arena, file, 64 << 20, &story);
         if (r < 0)
                 printf("%s: could not be read: %s\n", file, strerror(-r));
@@ -215,6 +236,7 @@ int main(int argc, char **argv)
                 .waits = forecast_take,
                 .waited = forecast_check,
         };
+        memory_tune(true); /* the checks after each transaction reuse their memory */
         (void)setvbuf(stdout, NULL, _IOLBF, 0);
         for (int i = 1; i < argc; i++) {
                 if (strcmp(argv[i], "--restart-everywhere") == 0) {

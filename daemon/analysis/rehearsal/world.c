@@ -214,7 +214,7 @@ void world_settle(World *w)
 CaseList cases_read(World *w, Arena *arena)
 {
         CaseList list = { .arena = arena };
-        int count = store_cases(session_store(w->stage.session), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
+        int count = store_cases_newest(session_store(w->stage.session), arena, &list.cases);
         check(w, MIN_OF(count, 0), "list cases");
         list.count = (size_t)count;
         return list;

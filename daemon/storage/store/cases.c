@@ -109,6 +109,13 @@ int store_cases_of_customer(Store *store, Text customer, Arena *arena, Case **re
         return rows_find(store->db, &SQL_CASES_OF_CUSTOMER, VALUES(V_TEXT(customer)), arena, ret_rows);
 }
 
+STATEMENT(SQL_CASES_NEWEST, SCAN, "SELECT {cases} FROM cases ORDER BY number DESC LIMIT 256");
+
+int store_cases_newest(Store *store, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store->db, &SQL_CASES_NEWEST, NULL, arena, ret_rows);
+}
+
 static int in_touch(Store *store, const Statement *id, BoundValue whose, InTouch which, Arena *arena, Case **ret_rows)
 {
         const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));

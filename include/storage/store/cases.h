@@ -37,6 +37,8 @@ int store_case_of_customer(Store *store, Text source, Text customer, Arena *aren
 int store_case_not_closed_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret) MUST_CHECK;
 /* The newest 64 over all sources, the newest first. Unlike store_cases(), it compiles its query only once. */
 int store_cases_of_customer(Store *store, Text customer, Arena *arena, Case **ret_rows) MUST_CHECK;
+/* Likewise the newest 256 of all, which scenarios read after every transaction. */
+int store_cases_newest(Store *store, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* Of the newest 256 of a customer over all sources, or of an account: the live ones that wait for a call, and those in
  * which somebody was reached after `since`. The newest first. */
