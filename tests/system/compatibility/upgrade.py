@@ -59,9 +59,9 @@ class Installation:
         env.secret()
         (env.folder / "link.key").touch(0o600)
         (env.folder / "link.key").write_text(LINK_KEY)
-        sample = response(0) | {"submitted_at": "2099-01-01T00:00:00Z"}     # after every recording, whatever today is
+        sample = response(0) | {"submitted_at": "2099-01-01T00:00:00Z"}     # in the future of the daemon's shifted clock, whatever today is
         (env.folder / "named.json").write_text(json.dumps(sample))
-        (env.folder / "anonymous.json").write_text(json.dumps(sample | {"customer": {}}))
+        (env.folder / "anonymous.json").write_text(json.dumps(response(0) | {"customer": {}}))
         self.daemon: Daemon = env.daemon({"store": store, "metrics": {"listen": values["METRICS"]},
                                           "control": {"socket": str(env.folder / "control.sock")}})
 
