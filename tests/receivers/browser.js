@@ -10,14 +10,14 @@ const axe = load("axe-core");
 const WIDTHS = [320, 360, 980];
 const isTooWide = page => page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
 
-async function faults(browser, url, colorScheme) {
+async function faults(page, url, colorScheme) {
   const found = [];
-  const context = await browser.newContext({ bypassCSP: true, colorScheme, viewport: { width: 360, height: 780 } });
-  const page = await context.newPage();
+  await page.goto("about:blank");       // the same URL with a fragment would not be loaded again
+  await page.emulateMedia({ colorScheme });
   await page.goto(url);
   await page.evaluate(() => document.querySelectorAll(".choices details").forEach(e => { e.name = ""; e.open = true; }));
   await page.evaluate(axe.source);
-  const result = await page.evaluate(() => axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }));
+  const result = await page.evaluate(() => axe.run({ resultTypes: ["violations"], runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }));
   for (const { id, nodes } of result.violations) found.push(`${id}: ${nodes[0].html.slice(0, 200)}`);
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 780 });
@@ -29,7 +29,6 @@ async function faults(browser, url, colorScheme) {
   found.push(...small.map(html => `smaller than 24 pixels: ${html}`));
   await page.addStyleTag({ content: "html { font-size: 200% }" });
   if (await isTooWide(page)) found.push("wider than the phone with letters of twice the size");
-  await context.close();
   return found;
 }
 
@@ -94,9 +93,10 @@ async function sheets(browser, url) {
   try {
     const result = { faults: {} };
     for (const picture of input.pictures ?? []) await photograph(browser, picture);
+    const page = await browser.newPage({ bypassCSP: true, viewport: { width: 360, height: 780 } });
     for (const url of input.pages)
       for (const scheme of ["light", "dark"])
-        for (const fault of await faults(browser, url, scheme)) (result.faults[`${url} ${scheme}`] ??= []).push(fault);
+        for (const fault of await faults(page, url, scheme)) (result.faults[`${url} ${scheme}`] ??= []).push(fault);
     for (const url of input.printed ?? []) (result.sheets ??= []).push(await sheets(browser, url));
     result.story = input.case && await story(browser);
     console.log(JSON.stringify(result));

@@ -143,7 +143,7 @@ def checked(records: Iterable[dict]) -> list[dict]:
 
 def chromium() -> str:
     """Optional on Ubuntu, which has no Debian package of it."""
-    found = shutil.which("chromium")
+    found = shutil.which("chromium-headless-shell") or shutil.which("chromium")
     if not found and platform.freedesktop_os_release()["ID"] == "ubuntu":
         raise Skipped("Chromium is not installed: snap install chromium")
     assert found, "Chromium is not installed: tests/deps check"
