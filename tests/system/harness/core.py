@@ -32,7 +32,7 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any, Callable, Iterable, Optional, Union
 
-from harness.patience import WAIT_SECONDS_MAX, eventually, free_port, is_polling
+from harness.patience import WAIT_SECONDS_MAX, eventually, free_port
 from harness.postgres import Postgres
 from mocks.receivers import Receivers
 
@@ -47,7 +47,7 @@ SESSION_CLEANUP = ExitStack()                     # for what several tests share
 
 SOURCE = "survey"                       # the name of the default configuration's source
 STOP_SECONDS_MAX = 30
-POLLED = ("cases", "case", "deliveries", "dead-letters", "queue", "report", "silences")
+QUERIES = ("cases", "case", "deliveries", "dead-letters", "queue", "report", "silences")
 KAFKA_PORTS_MAX = 7                     # with all secure listeners
 
 
@@ -491,7 +491,7 @@ class Daemon:
 
     def ctl(self, *arguments: Any) -> Any:
         """A verb of closedloopctl, answered as JSON (None when it says nothing)."""
-        if arguments == ("status",) or (is_polling() and arguments[0] in POLLED):       # starting closedloopctl costs 15 ms of CPU
+        if arguments == ("status",) or arguments[0] in QUERIES:       # starting closedloopctl costs 15 ms of CPU
             with suppress(OSError, ValueError):
                 if (said := self.ask(*arguments))["exit"] == 0:
                     return said["data"]

@@ -2,7 +2,6 @@
 
 import random
 import socket
-import threading
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -10,32 +9,23 @@ from typing import Any, Callable
 
 WAIT_SECONDS_MAX = 60
 POLL_SECONDS_MIN, POLL_SECONDS_MAX = 0.02, 0.1
-POLLING = threading.local()
 RESERVATIONS: list[socket.socket] = []
 
 
 def eventually(condition: Callable[[], Any], what: str, seconds_max: float = WAIT_SECONDS_MAX) -> Any:
     """Polls until the condition is true, and returns what it gave. It may index a list that is still too short."""
-    until, pause, was_polling = time.monotonic() + seconds_max, POLL_SECONDS_MIN, is_polling()
+    until, pause = time.monotonic() + seconds_max, POLL_SECONDS_MIN
     while True:
         cause = None
         try:
-            POLLING.is_on = True
             if result := condition():
                 return result
         except IndexError as error:
             cause = error
-        finally:
-            POLLING.is_on = was_polling
         if time.monotonic() > until:
             raise AssertionError(f"not within {seconds_max:g} s: {what}") from cause
         time.sleep(pause)
         pause = min(pause * 1.2, POLL_SECONDS_MAX)
-
-
-def is_polling() -> bool:
-    """Whether the caller is a condition of eventually()."""
-    return getattr(POLLING, "is_on", False)
 
 
 def free_port() -> int:

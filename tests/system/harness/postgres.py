@@ -10,6 +10,7 @@ others; it and the superuser postgres need no password, every other role does.""
 from __future__ import annotations
 
 import atexit
+import fcntl
 import os
 import pwd
 import shutil
@@ -23,6 +24,7 @@ from typing import Any, Optional
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from harness.patience import eventually, free_port
 
+TEMPLATES = Path(__file__).resolve().parents[3] / "build/tests/postgres"
 NAME = "closedloop"                     # of the role, and of its first database
 ACCESS = f"""host all postgres,{NAME} 127.0.0.0/8 trust
 host replication postgres 127.0.0.0/8 trust
@@ -113,11 +115,24 @@ class Postgres(Server):
         self.settings = {"listen_addresses": "127.0.0.1", "unix_socket_directories": "", "fsync": "off",
                          "wal_retrieve_retry_interval": "200ms"} | settings
 
+    def data_create(self) -> None:
+        """initdb takes most of a second, so its result is kept in build/ for as long as the program is the same."""
+        template = TEMPLATES / str(os.stat(program("initdb")).st_mtime_ns)
+        TEMPLATES.mkdir(parents=True, exist_ok=True)
+        with open(TEMPLATES / "lock", "w", encoding="ascii") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not template.exists():
+                self.tool("initdb", "--no-sync", "--auth=trust", "--username=postgres", "--encoding=UTF8", self.data)
+                shutil.copytree(self.data, TEMPLATES / "new", dirs_exist_ok=True).rename(template)
+                return
+        subprocess.run(["cp", "-a", template, self.data], check=True)
+        subprocess.run(["chown", "-R", f"--reference={self.folder}", self.data], check=True)
+
     def start(self) -> Postgres:
         """Also again, with its data and on its port."""
         is_new = not self.data.exists()
         if is_new:
-            self.tool("initdb", "--no-sync", "--auth=trust", "--username=postgres", "--encoding=UTF8", self.data)
+            self.data_create()
             (self.data / "pg_hba.conf").write_text(ACCESS, encoding="ascii")
         self.launch("postgres", "-D", self.data, "-p", self.port, *(f"--{name}={value}" for name, value in self.settings.items()))
         if is_new:

@@ -551,6 +551,7 @@ class Receivers:
         folder.mkdir(parents=True, exist_ok=True)
         self.file = folder / "received.ndjson"
         self.seen: list[dict] = []
+        self.parsed_mails: list[EmailMessage] = []      # tests poll them, and parsing is slow
         self.read_bytes = 0
         command = [sys.executable, str(Path(__file__).resolve()), "--record", str(self.file), "--until-stdin-closes"]
         for name, value in options.items():
@@ -638,9 +639,10 @@ class Receivers:
                 self.read_bytes += len(line)
 
     def mails(self) -> Iterator[tuple[dict, EmailMessage]]:
-        for record in self.records("mail"):
-            yield record, message_from_bytes(  # type: ignore[misc]
-                base64.b64decode(record["raw_base64"]), policy=policy.default)
+        for index, record in enumerate(self.records("mail")):
+            if index == len(self.parsed_mails):
+                self.parsed_mails.append(message_from_bytes(base64.b64decode(record["raw_base64"]), policy=policy.default))
+            yield record, self.parsed_mails[index]
 
     def await_records(self, count: int, kind: Optional[str] = None, path: Optional[str] = None,
                       seconds_max: float = 60) -> list[dict]:
