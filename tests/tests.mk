@@ -36,15 +36,15 @@ $(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop
 $(B)/tests/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
-check: ## the main tests, in about six minutes; installs what it needs and ends with "N passed, N failed"
+check: ## the main tests, in five to eight minutes after the build; installs what it needs and ends with "N passed, N failed"
 	@tests/deps check
 	@tests/check main
 
-check-full: ## what check leaves out: the other system tests, ASan and UBSan, restarts, three instances
+check-full: ## what check leaves out: the other system tests, ASan and UBSan, a sample with restarts and on three instances
 	@tests/deps full
 	@tests/check full
 
-check-release: ## before a release: bare Debian 12 and 13, the package, TSan, make lint, soak, the simulated year, fuzzing
+check-release: ## before a release: all that check-full samples, bare Debian 12 and 13, the package, TSan, make lint, soak, the simulated year, fuzzing
 	@tests/deps release
 	@tests/check release
 

@@ -1,20 +1,18 @@
 """tiers - which make target runs a system test. Entries are files or FILE:TEST; what is not listed runs in check-full."""
 
 # make check: the main paths, chosen by measured duration. They need only the "check" set of tests/packages.txt.
-MAIN = {"test_init", "test_init_detection", "test_contradictions",
+MAIN = {"test_init",
         "test_assess:test_figures_agree_with_python_however_a_spreadsheet_saves_the_file",
-        "test_response_files:test_all_commands_get_the_same_count_or_the_same_reason",
         "test_inputs:test_records_are_read_like_their_clean_twins", "test_inputs:test_files_are_read_like_their_clean_twins",
-        "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",
         "test_api", "test_bodies", "test_chat_buttons", "test_check", "test_confirm", "test_journey", "test_mapping",
         "test_imports", "test_one_customer", "test_output", "test_names", "test_times", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_old_scenarios", "test_wins",
-        "test_customer_messages", "test_customer_mail", "test_report_links", "test_accounts", "test_new_case", "test_login", "test_roles", "test_work_queue", "test_responses", "test_team", "test_model", "test_audit:test_withheld_records_are_found_exactly_on_sqlite",
+        "test_customer_messages", "test_customer_mail", "test_report_links", "test_accounts", "test_new_case", "test_login", "test_roles", "test_work_queue", "test_responses", "test_team", "test_audit:test_withheld_records_are_found_exactly_on_sqlite",
         "test_audit:test_no_customer_is_lost_through_topic_changes_an_outage_and_a_restore_on_sqlite",
         "test_improvement_journey", "test_improvements:test_the_effect_is_measured_on_imported_history",
         "test_improvements:test_forms_keep_what_was_typed_and_respect_rights",
         "test_poll:test_each_version_is_produced_once_and_each_response_counts_once",
         "test_survey_webhooks:test_each_scheme_accepts_its_sender_and_nobody_else",
-        "test_erasure:test_only_an_unambiguous_match_is_exported_or_erased", "test_isolation", "test_build", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_exposure", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
+        "test_erasure:test_only_an_unambiguous_match_is_exported_or_erased", "test_isolation", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_exposure", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
 # make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or take minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
@@ -22,8 +20,10 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_bare", "test_image", "test_package", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # make check-full, although their file is in MAIN.
-FULL = {"test_imports:test_a_restored_postgresql_does_not_bring_leavers_back",
-        "test_journey:test_a_customer_writes_while_the_rep_is_away",
+FULL = {"test_imports:test_a_restored_postgresql_does_not_bring_leavers_back", "test_imports:test_a_month_of_nightly_exports",
+        "test_journey:test_a_customer_writes_while_the_rep_is_away", "test_journey:test_a_teams_week",
+        "test_case_page:test_a_random_walk_finds_no_offered_control_that_fails",
+        "test_mapping:test_without_a_broker_it_is_said_that_nothing_could_be_read_again",
         "test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}
 
 # Started first, and given a longer timeout.

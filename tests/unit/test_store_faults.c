@@ -120,10 +120,12 @@ static void assert_as_without_faults(const char *what)
 }
 
 /* SQLite writes each WAL frame in two calls, hundreds in a row. An odd stride hits both, in every commit.
- * make check-release sets EVERY_WRITE, which takes minutes. */
+ * make check-release sets EVERY_WRITE, which takes minutes. CI sets an odd SAMPLE, which multiplies the stride. */
 static int stride_of(FaultKind kind)
 {
-        return (kind == FAULT_WRITE || kind == FAULT_FULL) && !getenv("EVERY_WRITE") ? MAX_OF((int)STRIDE, 5) : STRIDE;
+        if ((kind != FAULT_WRITE && kind != FAULT_FULL) || getenv("EVERY_WRITE"))
+                return STRIDE;
+        return MAX_OF((int)STRIDE, 5) * atoi(getenv("SAMPLE") ?: "1");
 }
 
 static int fail_each(FaultKind kind, bool is_for_ever, Run *ret_sum)

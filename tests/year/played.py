@@ -66,13 +66,14 @@ class Played:
 
 def run_all(program: str, seed_try: Callable[[int, Path], tuple[bool, str]], seeds: list[int],
             named: dict[str, Callable[[Path], tuple[bool, str]]]) -> int:
-    """Those that the command line selects: FIRST-SEED [COUNT], or NAME. VERBOSE=1 also prints the results of passed ones."""
+    """Those that the command line selects: FIRST-SEED [COUNT], or NAME. VERBOSE=1 also prints the results of passed ones.
+    SAMPLE=N takes every Nth seed, and all named tests."""
     subprocess.run(["make", "-s", "-C", PLAYER.parents[1], "build/player"], check=True)
     words, failed = sys.argv[1:], 0
     if words:
         named = {name: named[name] for name in words if name in named}
         seeds = [] if named else [int(words[0]) + i for i in range(int(words[1]) if words[1:] else 1)]
-    tests = {str(seed): partial(seed_try, seed) for seed in seeds} | named
+    tests = {str(seed): partial(seed_try, seed) for seed in seeds[::int(os.environ.get("SAMPLE", "1"))]} | named
     for name, test in tests.items():
         with tempfile.TemporaryDirectory(prefix=f"closedloop-{program}-") as folder:
             is_good, result = test(Path(folder))
