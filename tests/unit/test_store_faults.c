@@ -120,12 +120,10 @@ static void assert_as_without_faults(const char *what)
 }
 
 /* SQLite writes each WAL frame in two calls, hundreds in a row. An odd stride hits both, in every commit.
- * make check-release sets EVERY_WRITE, which takes minutes. CI sets an odd SAMPLE, which multiplies the stride. */
+ * make check-release sets EVERY_WRITE, which takes minutes. */
 static int stride_of(FaultKind kind)
 {
-        if ((kind != FAULT_WRITE && kind != FAULT_FULL) || getenv("EVERY_WRITE"))
-                return STRIDE;
-        return MAX_OF((int)STRIDE, 5) * atoi(getenv("SAMPLE") ?: "1");
+        return (kind == FAULT_WRITE || kind == FAULT_FULL) && !getenv("EVERY_WRITE") ? MAX_OF((int)STRIDE, 5) : STRIDE;
 }
 
 static int fail_each(FaultKind kind, bool is_for_ever, Run *ret_sum)
@@ -280,11 +278,13 @@ static void assert_whole_of_one_version(void)
         assert_int_equal(sqlite3_close(db), SQLITE_OK);
 }
 
+/* Each round runs all migrations twice, so CI sets SAMPLE, an odd factor for the stride. */
 static void an_upgrade_that_fails_at_any_call_leaves_a_store_of_one_version(void **state UNUSED)
 {
+        const int sample = atoi(getenv("SAMPLE") ?: "1");
         for (int kind = 0; kind < FAULT_MAX; kind++) {
                 int failed = 0;
-                for (int n = 0;; n += stride_of((FaultKind)kind)) {
+                for (int n = 0;; n += stride_of((FaultKind)kind) * sample) {
                         files_remove();
                         old_store_make();
                         fault_plan = (FaultPlan){ .kind = (FaultKind)kind, .left = n, .is_for_ever = true };
