@@ -1190,7 +1190,7 @@ static void the_files_are_the_built_in_templates(void **state)
         for (Message m = 0; m < MESSAGE_MAX; m++) {
                 Text path = arena_textf(s->arena, "conf/templates/%s.mustache", message_text(m));
                 assert_string_equal(file_read(s->arena, path.data).data, wording_default(m, false, NULL).data);
-                if (!wording_is_for_rooms(m))
+                if (!message_has(m, KIND_FOR_ROOMS))
                         continue;
                 path = arena_textf(s->arena, "conf/templates/%s.shared.mustache", message_text(m));
                 assert_string_equal(file_read(s->arena, path.data).data, wording_default(m, true, NULL).data);

@@ -14,17 +14,9 @@ static bool has_moved(const Case *before, const Case *now)
         return before->state != now->state || !text_equal(before->owner, now->owner);
 }
 
-/* They ask for nothing, and stay true. */
-static bool is_news(Message message)
-{
-        return message == MESSAGE_CLAIMED || message == MESSAGE_CONTACTED || message == MESSAGE_CLOSED ||
-               message == MESSAGE_ANSWER || message == MESSAGE_SHIFT || message == MESSAGE_NOTE ||
-               message == MESSAGE_OUTCOME_QUESTIONED || is_postscript(message);
-}
-
 static bool asked(const Delivery *row)
 {
-        return row->state == DELIVERY_ACCEPTED && row->receipt.data && !is_news(row->message) &&
+        return row->state == DELIVERY_ACCEPTED && row->receipt.data && !message_has(row->message, KIND_IS_NEWS) &&
                !is_of_commitment(row->message);
 }
 
@@ -110,7 +102,7 @@ int outbox_find_thread(Txn *tx, const Delivery *row, Text *ret)
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = row->case_number, .limit = ROWS_MAX };
         const Channel *channel = config_channel(tx->config, row->channel);
-        if (!channel || !channel->driver->has_threads || row->changes.data || !is_news(row->message))
+        if (!channel || !channel->driver->has_threads || row->changes.data || !message_has(row->message, KIND_IS_NEWS))
                 return 0;
         int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++)

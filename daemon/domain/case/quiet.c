@@ -30,65 +30,14 @@ static ListKind kind_named(Text name)
 /* What a person has asked for, or set a time for, does not wait. */
 static ListKind message_list_kind(const Delivery *d, const Policy *policy)
 {
-        switch (d->message) {
-        case MESSAGE_LIST:
+        if (d->message == MESSAGE_LIST)
                 return kind_named(d->note);
-        case MESSAGE_ALERT:
-        case MESSAGE_REOPENED:
-        case MESSAGE_HANDED_OVER:
-                return LIST_OF_ALERTS;
-        case MESSAGE_REMINDER:
-        case MESSAGE_HELP_TOLD:
-        case MESSAGE_WINDOW_MISSED:
-        case MESSAGE_JOINED:
-        case MESSAGE_NO_SECOND_CALL:
-        case MESSAGE_CHANGED:
-        case MESSAGE_CLAIMED:
-        case MESSAGE_CONTACTED:
-        case MESSAGE_CLOSED:
-        case MESSAGE_HOW_IT_ENDED:
-        case MESSAGE_RESOLUTION_DUE:
-        case MESSAGE_UNRESOLVED:
-        case MESSAGE_UNANSWERED:
-                return LIST_OF_UPDATES;
-        case MESSAGE_HELP_NEEDED:
-                return d->rung >= 0 ? LIST_OF_UPDATES : LIST_KIND_MAX;
-        case MESSAGE_WAITING_LIST:
-                return delivery_is_any_time(d, policy) ? LIST_OF_UPDATES : LIST_OF_WAITING;
-        case MESSAGE_TOO_OLD:
-                return LIST_OF_TOO_OLD;
-        case MESSAGE_THANKS:
-                return LIST_OF_THANKS;
-        case MESSAGE_COMMITMENT_DUE:
-                return delivery_is_to_keeper(d) ? LIST_KIND_MAX : LIST_OF_COMMITMENTS;
-        case MESSAGE_OPERATOR:
-        case MESSAGE_TEST:
-        case MESSAGE_HANDED_ON:
-        case MESSAGE_SIGNAL:
-        case MESSAGE_SHIFT:
-        case MESSAGE_DID_YOU_MEET:
-        case MESSAGE_COMMITMENT:
-        case MESSAGE_APPOINTMENT:
-        case MESSAGE_COMMITMENT_SETTLED:
-        case MESSAGE_DIGEST:
-        case MESSAGE_IMPROVEMENT:
-        case MESSAGE_WIN_UNDONE:
-        case MESSAGE_LINK:
-        case MESSAGE_ANSWER:
-        case MESSAGE_NOTE:
-        case MESSAGE_OUTCOME_QUESTIONED:
-        case MESSAGE_CUSTOMER_RECEIVED:
-        case MESSAGE_CUSTOMER_TRIED:
-        case MESSAGE_CUSTOMER_APPOINTMENT:
-        case MESSAGE_CUSTOMER_RESOLVED:
-        case MESSAGE_CUSTOMER_CANCELLED:
-        case MESSAGE_CUSTOMER_UPDATE:
-        case MESSAGE_CUSTOMER_MESSAGE:
-        case MESSAGE_SYNC:
-        case MESSAGE_MAX:
-        default:
+        if ((d->message == MESSAGE_HELP_NEEDED && d->rung < 0) ||
+            (d->message == MESSAGE_COMMITMENT_DUE && delivery_is_to_keeper(d)))
                 return LIST_KIND_MAX;
-        }
+        if (d->message == MESSAGE_WAITING_LIST && delivery_is_any_time(d, policy))
+                return LIST_OF_UPDATES;
+        return message_kind(d->message)->list;
 }
 
 /* An edit of an earlier message makes no sound. */

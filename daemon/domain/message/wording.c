@@ -158,22 +158,6 @@ static Wording page_make(WordingPage page, const Facts *facts)
                           .value = if_contained(body, page.values[WORDING_VALUE]) };
 }
 
-/* What a message asks of its case's owner. */
-typedef enum Asks {
-        ASKS_NOTHING,
-        ASKS_FOR_CALL,
-        ASKS_HOW_IT_WENT,
-} Asks;
-
-static const Asks ASKS[MESSAGE_MAX] = {
-        [MESSAGE_ALERT] = ASKS_FOR_CALL,           [MESSAGE_REMINDER] = ASKS_FOR_CALL,
-        [MESSAGE_HELP_TOLD] = ASKS_FOR_CALL,       [MESSAGE_WINDOW_MISSED] = ASKS_FOR_CALL,
-        [MESSAGE_REOPENED] = ASKS_FOR_CALL,        [MESSAGE_JOINED] = ASKS_FOR_CALL,
-        [MESSAGE_TOO_OLD] = ASKS_FOR_CALL,         [MESSAGE_DID_YOU_MEET] = ASKS_HOW_IT_WENT,
-        [MESSAGE_HOW_IT_ENDED] = ASKS_HOW_IT_WENT, [MESSAGE_COMMITMENT_DUE] = ASKS_HOW_IT_WENT,
-        [MESSAGE_RESOLUTION_DUE] = ASKS_HOW_IT_WENT, [MESSAGE_UNRESOLVED] = ASKS_HOW_IT_WENT,
-};
-
 /* Only what the template shows gets a button, and not a number or address that has just failed. */
 static void reach_put(Wording *wording, const Facts *facts, const Text *values)
 {
@@ -190,20 +174,20 @@ static void reach_put(Wording *wording, const Facts *facts, const Text *values)
 /* Of a group's case there is something to decide first: who takes it. */
 static void button_put(Wording *wording, const Facts *facts, const Text *values)
 {
-        Asks asks = values[WORDING_TO_OWNER].data ? ASKS[facts->message] : ASKS_NOTHING;
-        wording->asks_for_call = asks == ASKS_FOR_CALL && facts->takes_replies;
+        unsigned asks = values[WORDING_TO_OWNER].data ? message_kind(facts->message)->properties & (KIND_ASKS_FOR_CALL | KIND_ASKS_FOR_RESULT) : 0;
+        wording->asks_for_call = asks == KIND_ASKS_FOR_CALL && facts->takes_replies;
         if (!facts->link.data)
                 return;
-        if (asks == ASKS_FOR_CALL && values[WORDING_TO_GROUP].data)
-                asks = ASKS_NOTHING;
+        if (asks == KIND_ASKS_FOR_CALL && values[WORDING_TO_GROUP].data)
+                asks = 0;
         wording->link = facts->link;
         const char *label = facts->message == MESSAGE_LINK   ? PHRASE("See your cases")
                             : facts->message == MESSAGE_IMPROVEMENT ? PHRASE("Open the improvement")
                             : facts->message == MESSAGE_LIST ? PHRASE("Open the list")
-                            : asks == ASKS_NOTHING           ? PHRASE("Open the case")
+                            : asks == 0           ? PHRASE("Open the case")
                                                              : PHRASE("Record what happened");
         wording->label = text_from(phrase(facts->language, label));
-        wording->lead = asks == ASKS_FOR_CALL
+        wording->lead = asks == KIND_ASKS_FOR_CALL
                                 ? text_from(phrase(facts->language, PHRASE("After the call, tell us here:")))
                                 : TEXT_NONE;
 }
@@ -263,7 +247,7 @@ Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
                 page.first = arena_join(arena, page.first, page.first.data ? TEXT("\n") : TEXT(""), facts->next_steps);
         Wording wording = { 0 };
         wording_values(facts, arena, page.values);
-        if (template && (!facts->is_shared || wording_is_for_rooms(facts->message))) {
+        if (template && (!facts->is_shared || message_has(facts->message, KIND_FOR_ROOMS))) {
                 if (!facts->is_shared && page.values[WORDING_TO_ACT].data)
                         details_template_values(facts->response, facts->language, arena, page.values + WORDING_MAX);
                 page.template = template;

@@ -71,12 +71,7 @@ static bool is_asked_to_act(const Facts *facts)
                 return false;
         if (stands_for_owner(facts) || facts->why == RECIPIENT_CATCH_ALL)
                 return true;
-        bool is_question = facts->message == MESSAGE_HELP_NEEDED || facts->message == MESSAGE_WINDOW_MISSED ||
-                           facts->message == MESSAGE_TOO_OLD || facts->message == MESSAGE_COMMITMENT ||
-                           facts->message == MESSAGE_COMMITMENT_DUE || facts->message == MESSAGE_APPOINTMENT ||
-                           facts->message == MESSAGE_UNRESOLVED || facts->message == MESSAGE_OUTCOME_QUESTIONED ||
-                           facts->message == MESSAGE_UNANSWERED;
-        return is_question && facts->why != RECIPIENT_INFORM;
+        return message_has(facts->message, KIND_ASKS_ANY_RECIPIENT) && facts->why != RECIPIENT_INFORM;
 }
 
 /* --- times --- */
@@ -620,15 +615,10 @@ static const bool IS_FOR_ROOMS[WORDING_MAX] = {
 static void message_put(Values *v)
 {
         const Facts *facts = v->facts;
-        bool is_ours = facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
-                       facts->message == MESSAGE_REOPENED || facts->message == MESSAGE_HELP_NEEDED ||
-                       facts->message == MESSAGE_COMMITMENT_SETTLED || facts->message == MESSAGE_ANSWER ||
-                       facts->message == MESSAGE_SHIFT || facts->message == MESSAGE_CHANGED ||
-                       facts->message == MESSAGE_NOTE || facts->message == MESSAGE_OUTCOME_QUESTIONED || !facts->c;
+        bool is_ours = message_has(facts->message, KIND_SHOWS_NOTE) || !facts->c;
         v->texts[WORDING_READER] = inside_text(v, facts->reader_name, NAME_CHARACTERS);
         Text note = facts->note, headline;
-        if ((facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_DIGEST || facts->message == MESSAGE_IMPROVEMENT) &&
-            is_ours && text_split(&note, '\n', &headline))
+        if (message_has(facts->message, KIND_HAS_HEADLINE) && is_ours && text_split(&note, '\n', &headline))
                 v->texts[WORDING_HEADLINE] = inside_text(v, headline, NOTE_CHARACTERS);
         if (is_ours)
                 v->texts[WORDING_NOTE] = inside_text(
@@ -649,10 +639,7 @@ static void message_put(Values *v)
 
 void wording_values(const Facts *facts, Arena *arena, Text *ret_values)
 {
-        must(facts->c || facts->message == MESSAGE_HANDED_ON || facts->message == MESSAGE_SIGNAL ||
-             facts->message == MESSAGE_LIST || facts->message == MESSAGE_THANKS || facts->message == MESSAGE_OPERATOR ||
-             facts->message == MESSAGE_TEST || facts->message == MESSAGE_LINK || facts->message == MESSAGE_DIGEST ||
-             facts->message == MESSAGE_IMPROVEMENT);
+        must(facts->c || message_has(facts->message, KIND_NO_CASE));
         Values v = { .facts = facts, .language = facts->language, .c = facts->c, .arena = arena, .texts = ret_values };
         for (size_t i = 0; i < WORDING_MAX; i++)
                 ret_values[i] = TEXT_NONE;

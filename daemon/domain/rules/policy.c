@@ -180,57 +180,6 @@ bool recipient_parse(Text text, Recipient *ret)
         return true;
 }
 
-static const char *const message_texts[MESSAGE_MAX] = {
-        [MESSAGE_ALERT] = "alert",
-        [MESSAGE_REMINDER] = "reminder",
-        [MESSAGE_HELP_NEEDED] = "help-needed",
-        [MESSAGE_HELP_TOLD] = "help-told",
-        [MESSAGE_WINDOW_MISSED] = "window-missed",
-        [MESSAGE_WAITING_LIST] = "waiting-list",
-        [MESSAGE_JOINED] = "joined",
-        [MESSAGE_CHANGED] = "changed",
-        [MESSAGE_NO_SECOND_CALL] = "no-second-call",
-        [MESSAGE_REOPENED] = "reopened",
-        [MESSAGE_CLAIMED] = "claimed",
-        [MESSAGE_CONTACTED] = "contacted",
-        [MESSAGE_WIN_UNDONE] = "win-undone",
-        [MESSAGE_CLOSED] = "closed",
-        [MESSAGE_TOO_OLD] = "too-old",
-        [MESSAGE_LIST] = "list",
-        [MESSAGE_THANKS] = "thanks",
-        [MESSAGE_OPERATOR] = "operator",
-        [MESSAGE_DIGEST] = "digest",
-        [MESSAGE_IMPROVEMENT] = "improvement",
-        [MESSAGE_SIGNAL] = "signal",
-        [MESSAGE_SHIFT] = "shift",
-        [MESSAGE_TEST] = "test",
-        [MESSAGE_DID_YOU_MEET] = "did-you-meet",
-        [MESSAGE_HOW_IT_ENDED] = "how-it-ended",
-        [MESSAGE_COMMITMENT] = "commitment",
-        [MESSAGE_COMMITMENT_DUE] = "commitment-due",
-        [MESSAGE_COMMITMENT_SETTLED] = "commitment-settled",
-        [MESSAGE_APPOINTMENT] = "appointment",
-        [MESSAGE_LINK] = "link",
-        [MESSAGE_HANDED_ON] = "handed-on",
-        [MESSAGE_ANSWER] = "answer",
-        [MESSAGE_RESOLUTION_DUE] = "resolution-due",
-        [MESSAGE_UNRESOLVED] = "unresolved",
-        [MESSAGE_OUTCOME_QUESTIONED] = "outcome-questioned",
-        [MESSAGE_NOTE] = "note",
-        [MESSAGE_HANDED_OVER] = "handed-over",
-        [MESSAGE_CUSTOMER_RECEIVED] = "customer-received",
-        [MESSAGE_CUSTOMER_TRIED] = "customer-tried",
-        [MESSAGE_CUSTOMER_APPOINTMENT] = "customer-appointment",
-        [MESSAGE_CUSTOMER_RESOLVED] = "customer-resolved",
-        [MESSAGE_CUSTOMER_CANCELLED] = "customer-cancelled",
-        [MESSAGE_CUSTOMER_UPDATE] = "customer-update",
-        [MESSAGE_CUSTOMER_MESSAGE] = "customer-message",
-        [MESSAGE_UNANSWERED] = "unanswered",
-        [MESSAGE_SYNC] = "sync",
-};
-DEFINE_TEXT(Message, message)
-DEFINE_PARSE(Message, message)
-
 bool policy_alerts_any_time(const Policy *policy)
 {
         for (const Rung *rung = policy->ladder; rung < policy->ladder + policy->rung_count; rung++)

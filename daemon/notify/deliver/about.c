@@ -43,42 +43,6 @@ static const char *const LIST_TYPES[LIST_KIND_MAX] = {
         [LIST_OF_TOO_OLD] = "cases.too-old", [LIST_OF_THANKS] = "promoters", [LIST_OF_COMMITMENTS] = "cases.commitments",
 };
 
-/* The type of the other messages depends on the row; that of an escalation step, on the step. */
-static const char *const FIXED_TYPES[MESSAGE_MAX] = {
-        [MESSAGE_REOPENED] = "case.reopened",
-        [MESSAGE_DID_YOU_MEET] = "case.reminded",
-        [MESSAGE_HOW_IT_ENDED] = "case.reminded",
-        [MESSAGE_COMMITMENT] = "case.reminded",
-        [MESSAGE_APPOINTMENT] = "case.reminded",
-        [MESSAGE_RESOLUTION_DUE] = "case.reminded",
-        [MESSAGE_WIN_UNDONE] = "case.updated",
-        [MESSAGE_ANSWER] = "case.updated",
-        [MESSAGE_JOINED] = "case.updated",
-        [MESSAGE_CLAIMED] = "case.updated",
-        [MESSAGE_COMMITMENT_SETTLED] = "case.updated",
-        [MESSAGE_NOTE] = "case.updated",
-        [MESSAGE_HANDED_OVER] = "case.updated",
-        [MESSAGE_CONTACTED] = "case.contacted",
-        [MESSAGE_CLOSED] = "case.closed",
-        [MESSAGE_TOO_OLD] = "case.opened",
-        [MESSAGE_HANDED_ON] = "cases.handed-on",
-        [MESSAGE_THANKS] = "promoter",
-        [MESSAGE_OPERATOR] = "operator",
-        [MESSAGE_DIGEST] = "digest",
-        [MESSAGE_IMPROVEMENT] = "improvement",
-        [MESSAGE_SIGNAL] = "signal",
-        [MESSAGE_SHIFT] = "unit.shifted",
-        [MESSAGE_TEST] = "test",
-        [MESSAGE_LINK] = "link",
-        [MESSAGE_CUSTOMER_RECEIVED] = "customer.received",
-        [MESSAGE_CUSTOMER_TRIED] = "customer.tried",
-        [MESSAGE_CUSTOMER_APPOINTMENT] = "customer.appointment",
-        [MESSAGE_CUSTOMER_RESOLVED] = "customer.resolved",
-        [MESSAGE_CUSTOMER_CANCELLED] = "customer.cancelled",
-        [MESSAGE_CUSTOMER_UPDATE] = "customer.update",
-        [MESSAGE_CUSTOMER_MESSAGE] = "customer.message",
-};
-
 const char *delivery_type(const Delivery *d)
 {
         const Message m = d->message;
@@ -90,7 +54,7 @@ const char *delivery_type(const Delivery *d)
                 return case_is_forgotten(d->about->c) ? "case.forgotten" : "case.changed";
         if (m == MESSAGE_LIST)
                 return LIST_TYPES[list_kind(d, NULL)];
-        return FIXED_TYPES[m] ? FIXED_TYPES[m] : rung_type(d);
+        return message_kind(m)->event_type ?: rung_type(d);
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------------ */

@@ -25,7 +25,7 @@ static bool template_name(Loader *l, Text file, Text name, Message *ret_message,
                 *ret_is_shared = is_shared;
                 if (text_equal(known, name))
                         return true;
-                if (!is_shared || wording_is_for_rooms(message))
+                if (!is_shared || message_has(message, KIND_FOR_ROOMS))
                         suggestion_offer(&nearest, known);
         }
         report_error(l->report, file, 0, "no message has this name%s", suggestion_text(&nearest, l->scratch));
@@ -47,7 +47,7 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         int r = loader_read(l, l->arena, file, TEMPLATE_BYTES_MAX, &content);
         if (is_shared && language > 0)
                 report_error(l->report, file, 0, "shared channels always use English");
-        else if (is_shared && !wording_is_for_rooms(message))
+        else if (is_shared && !message_has(message, KIND_FOR_ROOMS))
                 report_error(l->report, file, 0, "shared channels never receive \"%s\"", message_text(message));
         else if (r < 0)
                 report_error(l->report, file, 0, "could not be read: %s",

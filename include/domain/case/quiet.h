@@ -16,17 +16,6 @@ static inline bool quiet_is_on(const Quiet *quiet)
         return quiet->together.us > 0 || quiet->at_most > 0;
 }
 
-/* Alerts are a kind of their own: no reminder keeps the first unhappy answer waiting. Stored. */
-typedef enum ListKind {
-        LIST_OF_ALERTS,
-        LIST_OF_UPDATES, /* reminders, escalations, news */
-        LIST_OF_WAITING, /* these two each morning */
-        LIST_OF_TOO_OLD,
-        LIST_OF_THANKS, /* on the first morning of the week */
-        LIST_OF_COMMITMENTS, /* the overdue ones of a manager's team, each morning */
-        LIST_KIND_MAX,  /* it never waits */
-} ListKind;
-
 const char *list_kind_text(ListKind kind);
 /* Of a list, or of the list on which this message would stand. policy: of its case; NULL: it has none. */
 ListKind list_kind(const Delivery *d, const Policy *policy);

@@ -65,10 +65,6 @@ typedef struct Facts {
 extern const char *const WORDING_NAMES[];
 extern const size_t WORDING_NAME_COUNT;
 
-/* May a room hear of it? Of the others no room should be sent anything; if it is all the same, it hears only who has
- * it. */
-bool wording_is_for_rooms(Message message);
-
 /* The default template of a message. The first line is the title, the rest the body. is_shared: the shy form, which is in
  * English: a room has many readers. */
 Text wording_default(Message message, bool is_shared, const Language *language);

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
+#include "rules/message_kind.h"
 
 /* "4 hours", "4 working hours", "2 working days", "window". "N days" is N x 24 hours. */
 typedef enum DelayKind {
@@ -55,95 +56,12 @@ const char *recipient_kind_text(RecipientKind kind); /* "owner", "manager", ... 
  * around the name. */
 bool recipient_parse(Text text, Recipient *ret);
 
-typedef enum Message {
-        MESSAGE_ALERT,
-        MESSAGE_REMINDER,
-        MESSAGE_HELP_NEEDED,
-        MESSAGE_HELP_TOLD, /* to the owner: the manager is being asked to help */
-        MESSAGE_WINDOW_MISSED,
-        MESSAGE_WAITING_LIST,
-        MESSAGE_JOINED, /* the same customer is unhappy again */
-        MESSAGE_REOPENED,
-        MESSAGE_CLAIMED,
-        MESSAGE_CONTACTED,
-        MESSAGE_CLOSED,
-        MESSAGE_TOO_OLD,
-        MESSAGE_OPERATOR,
-        MESSAGE_TEST,
-        MESSAGE_DID_YOU_MEET, /* a plan or an appointment has passed */
-        MESSAGE_HOW_IT_ENDED, /* the customer was reached, and nobody has closed the case */
-        MESSAGE_COMMITMENT, /* what was promised to the customer, to whoever has to do it */
-        MESSAGE_COMMITMENT_DUE,
-        MESSAGE_COMMITMENT_SETTLED, /* done, or taken back */
-        MESSAGE_LINK, /* to their pages: they have asked for it */
-        MESSAGE_ANSWER, /* what came of their reply */
-        MESSAGE_CHANGED, /* the customer has changed their answer */
-        MESSAGE_SIGNAL, /* to who runs the programme; the first line of its note is its title */
-        MESSAGE_NO_SECOND_CALL, /* unhappy, but somebody has just reached them */
-        MESSAGE_HANDED_ON, /* to who has left: others have their cases */
-        MESSAGE_LIST, /* in the place of several others; its note says of which kind */
-        MESSAGE_THANKS, /* about no case: its occurrence is the number of a promoter */
-        MESSAGE_SHIFT, /* to who has a unit's case */
-        MESSAGE_DIGEST, /* about no case: its occurrence is the number of a digest */
-        MESSAGE_WIN_UNDONE, /* to a room that was told of a win */
-        MESSAGE_APPOINTMENT, /* to whoever has taken it over */
-        MESSAGE_IMPROVEMENT, /* about no case: its sequence is the number of an improvement */
-        MESSAGE_RESOLUTION_DUE, /* to the owner, before the resolution deadline */
-        MESSAGE_UNRESOLVED, /* it has passed */
-        MESSAGE_OUTCOME_QUESTIONED, /* by a declined commitment, whose event is the occurrence, or by the customer */
-        MESSAGE_NOTE, /* by a colleague or the customer */
-        MESSAGE_HANDED_OVER, /* to the new owner of a contacted case */
-        MESSAGE_CUSTOMER_RECEIVED, /* these seven are for the customer: see outbox/customer.h */
-        MESSAGE_CUSTOMER_TRIED,
-        MESSAGE_CUSTOMER_APPOINTMENT,
-        MESSAGE_CUSTOMER_RESOLVED,
-        MESSAGE_CUSTOMER_CANCELLED, /* the appointment */
-        MESSAGE_CUSTOMER_UPDATE, /* a new link, where no other message applies */
-        MESSAGE_CUSTOMER_MESSAGE, /* written by staff */
-        MESSAGE_UNANSWERED, /* to staff: what the customer wrote awaits an answer */
-        MESSAGE_SYNC, /* to a system: the case as it is; see outbox/sync.h */
-        MESSAGE_MAX,
-} Message;
-
-static inline bool is_for_customer(Message message)
-{
-        return message >= MESSAGE_CUSTOMER_RECEIVED && message <= MESSAGE_CUSTOMER_MESSAGE;
-}
-
-/* They speak of a follow-up: its number is their occurrence. */
-static inline bool is_of_follow_up(Message message)
-{
-        return (message >= MESSAGE_DID_YOU_MEET && message <= MESSAGE_COMMITMENT_SETTLED) || message == MESSAGE_APPOINTMENT ||
-               message == MESSAGE_RESOLUTION_DUE || message == MESSAGE_UNRESOLVED || message == MESSAGE_UNANSWERED;
-}
-
-/* And go on when the customer was reached. */
-static inline bool is_of_commitment(Message message)
-{
-        return message >= MESSAGE_COMMITMENT && message <= MESSAGE_COMMITMENT_SETTLED;
-}
-
-/* What the customer has said since: it asks for no call of its own, and is told whatever state the case is in. */
-static inline bool is_postscript(Message message)
-{
-        return message == MESSAGE_CHANGED || message == MESSAGE_NO_SECOND_CALL;
-}
-
-/* A contact, a close or a hand-over does not withdraw it. */
-static inline bool outlasts_contact(Message message)
-{
-        return is_of_commitment(message) || is_postscript(message) || message >= MESSAGE_OUTCOME_QUESTIONED;
-}
-
 /* The message that asks the owner to call: the ladder waits until they have it. Said once more of a case that a person has
  * opened again. */
 static inline bool is_owner_alert(Message message, RecipientKind why)
 {
         return (message == MESSAGE_ALERT || message == MESSAGE_REOPENED) && why == RECIPIENT_OWNER;
 }
-
-const char *message_text(Message message); /* "alert", "help-needed", ...: the template's name */
-bool message_parse(Text text, Message *ret);
 
 typedef struct Rung {
         Delay after;
