@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "config/compatibility.h"
 #include "deliver/oauth.h"
 #include "engine/change.h"
 #include "engine/engine.h"
@@ -172,6 +173,7 @@ static int config_check(const Config *config)
         Buffer warnings = buffer_in(arena);
         channel_warnings_write(config, &warnings);
         config_write_unused(config, NULL, &warnings);
+        compatibility_notice_write(config, &warnings);
         fputs(buffer_text(&warnings).data, stderr);
         int code = config_compare(config);
         const StoryResults stories = stories_play(config->path.data, arena);

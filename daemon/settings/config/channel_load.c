@@ -146,6 +146,7 @@ static void channel_read(Loader *l, Setting *group, Channel *channel)
                 .name = setting_text(group, "name"),
                 .driver = loader_driver(l, setting_text(group, "type")),
                 .is_shared = setting_flag(group, "shared"),
+                .is_team = setting_flag(group, "team"),
                 .allows_private_network = setting_flag(group, "private_network"),
                 .allows_plain_http = setting_flag(group, "plain_http"),
                 .in_flight = (int)setting_integer(group, "in_flight"),

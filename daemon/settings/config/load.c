@@ -1,4 +1,5 @@
 /* load.c - files in, one configuration out: all that is read, in the order in which one needs the other. */
+#include "config/compatibility.h"
 #include "config/loader.h"
 #include "config/outbound.h"
 
@@ -252,6 +253,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         if (!purpose.own && is_forbidden(&l, path))
                 return config;
         tree_read(&l);
+        load_compatibility(&l);
         load_outbound(&l);
         load_main(&l);
         load_brand(&l);

@@ -10,6 +10,9 @@ const SectionNames SECTIONS[SECTION_MAX] = {
 
 /* Parents stand before what is in them. */
 const Option OPTIONS[] = {
+        { "compatibility", OPTION_CHOICE, "0.5|0.6", .fallback = "\"0.5\"",
+          .sentence = "the release whose defaults apply; closedloopd -t says what raising it would change",
+          .also = "compatibility_level" },
         { "kafka", OPTION_GROUP, .is_required = true, .needs_restart = true, .sentence = "Kafka connection" },
         { "kafka.brokers", OPTION_TEXT, .is_required = true, .needs_restart = true,
           .sentence = "bootstrap brokers: host:port, separated by commas" },
@@ -457,6 +460,9 @@ const Option OPTIONS[] = {
         { "channel.tls", OPTION_CHOICE, "required|opportunistic|none", .fallback = "\"required\"",
           .only = ONLY_BY_DRIVER, .sentence = "STARTTLS policy for smtp://" },
         { "channel.ca_file", OPTION_TEXT, .sentence = "CA certificates (PEM) replacing the system's" },
+        { "channel.team", OPTION_FLAG,
+          .sentence = "everybody who lists the channel reads it, so messages name their recipient and carry no "
+                      "personal link; detected where possible" },
         { "channel.shared", OPTION_FLAG, .fallback = "false",
           .sentence = "the channel is a chat room, so it never receives comments, customer names, reminders or "
                       "escalations" },
@@ -627,6 +633,10 @@ const Option OPTIONS[] = {
           .sentence = "the scale's minimum is the best score; rules, alerts and reports get mirrored values" },
         { "source.fields.*.label", OPTION_TEXT,
           .sentence = "caption; a field that has one appears on the case page, in exports and in templates" },
+        { "source.fields.*.in_alerts", OPTION_FLAG,
+          .sentence = "whether alerts show the labelled field; on by default with compatibility 0.6" },
+        { "source.fields.*.link", OPTION_TEXT,
+          .sentence = "URL that the labelled field links to, with {{value}} for its value" },
         { "source.fields.*.unit", OPTION_TEXT, .sentence = "unit for display, such as EUR" },
         { "source.fields.*.erased_with", OPTION_CHOICE, "nothing|comments|people",
           .sentence = "retention period that erases the field; by default \"people\" for custom text, and "

@@ -81,6 +81,7 @@ typedef struct Channel {
         size_t person_count; /* people who list this channel */
         bool has_buttons; /* a chat with one person, who can answer there: see chat/telegram.h and chat/buttons.h */
         bool is_shared; /* a room: never a comment, a name, a reminder or an escalation */
+        bool is_team;   /* a room in which several people get their own notifications */
         bool is_sync;   /* a system that gets each change of a case, and nothing else */
         bool allows_private_network;
         bool allows_plain_http;
@@ -291,8 +292,15 @@ typedef struct Edition {
         Text files; /* absent in a Config that was loaded from an edition */
 } Edition;
 
+/* The defaults that the option `compatibility` selects. Only the loader reads the level itself. */
+typedef struct Defaults {
+        bool shows_fields_in_alerts;
+        bool detects_team_channels;
+} Defaults;
+
 typedef struct Config {
         Arena *arena;
+        Defaults defaults;
         Text path; /* of the main file */
         Text folder;
         WallTime loaded_at;
