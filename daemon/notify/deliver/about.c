@@ -1,6 +1,5 @@
 #include "deliver/about.h"
 
-#include "deliver/link.h"
 #include "message/wording_customer.h"
 #include "reply/reply.h"
 #include "text/sink.h"
@@ -62,30 +61,6 @@ const char *delivery_type(const Delivery *d)
 const Language *delivery_language(const Delivery *d)
 {
         return d->about->reader && !d->about->channel->is_shared ? language_find(d->about->reader->language) : NULL;
-}
-
-Text delivery_link(const Delivery *d, Arena *arena)
-{
-        const About *about = d->about;
-        const bool is_improvement = d->message == MESSAGE_IMPROVEMENT;
-        if (about->customer)
-                return about->customer->url;
-        if (!(about->c || about->list || d->message == MESSAGE_LINK || is_improvement) || !about->reader ||
-            about->channel->is_shared || !about->config)
-                return TEXT_NONE;
-        const Link link = {
-                .case_number = about->c ? about->c->number : 0,
-                .sequence = about->list ? d->occurrence : is_improvement ? 0 : d->sequence,
-                .key = person_key(about->reader),
-                .until = wall_add(d->due_at, LINK_LASTS),
-                .id = about->c      ? about->c->id
-                      : about->list ? link_id(d->due_at, person_key(about->reader))
-                                    : (CaseId){ { 0 } },
-        };
-        if (is_improvement)
-                return link_page_url(&about->config->web, &link, "improvements",
-                                     arena_textf(arena, "?number=%d", (int)d->sequence), arena);
-        return link_url(&about->config->web, &link, arena);
 }
 
 /* RFC 6068 */
