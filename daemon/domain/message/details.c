@@ -3,9 +3,11 @@
 #include "message/wording.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
+#include "text/sink.h"
 
 enum {
         PAGE_CHARACTERS = 1000,
+        URL_BYTES_MAX = 500, /* half of a field in Discord */
         MESSAGE_CHARACTERS = 60
 };
 
@@ -30,6 +32,17 @@ static Text value_format(const Value *value, Text unit, const Language *language
         return buffer_text(&b);
 }
 
+/* A browser would resolve "." and ".." to another page. */
+static Text url_make(const FieldPlace *place, const Value *value, Arena *arena)
+{
+        if (!place->link || (value->type == VALUE_LIST && value->list.count > 1))
+                return TEXT_NONE;
+        const Text encoded =
+                sink_url(arena, text_cut(text_trim(value_format(value, TEXT_NONE, NULL, arena)), URL_BYTES_MAX));
+        const Text url = mustache_render(place->link, &encoded, arena, SIZE_MAX);
+        return url.len > URL_BYTES_MAX || text_is(encoded, ".") || text_is(encoded, "..") ? TEXT_NONE : url;
+}
+
 Details details_of(Response *r, const Language *language, Arena *arena)
 {
         Details details = { 0 };
@@ -43,7 +56,8 @@ Details details_of(Response *r, const Language *language, Arena *arena)
                         continue;
                 details.items = arena_grow(arena, details.items, details.count, &capacity, sizeof(Detail));
                 details.items[details.count++] =
-                        (Detail){ place->field, place->label, grapheme_excerpt(arena, value, PAGE_CHARACTERS) };
+                        (Detail){ place->field, place->label, grapheme_excerpt(arena, value, PAGE_CHARACTERS),
+                                  url_make(place, response_value(r, place->field), arena) };
         }
         return details;
 }

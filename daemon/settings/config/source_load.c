@@ -122,6 +122,51 @@ static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldP
                               quoted(l, s->name));
 }
 
+/* Some of these would end a link in a chat's markup. */
+static Text link_escape(Text link, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < link.len; i++) {
+                const unsigned char c = (unsigned char)link.data[i];
+                buffer_putf(&b, c >= 0x7f || strchr("\"()*<>[\\]`|", c) ? "%%%02X" : "%c", c);
+        }
+        return buffer_text(&b);
+}
+
+static void field_link_read(Loader *l, const Setting *field, const Setting *link, FieldPlace *place)
+{
+        static const char *const NAMES[] = { "value" };
+        const Text origin = url_origin(link->text);
+        const Text source = arena_join(l->arena, origin, link_escape(text_from_offset(link->text, origin.len), l->scratch));
+        Mustache *template;
+        TextFault error;
+        if (mustache_compile(l->arena, source, NAMES, COUNT_OF(NAMES), &template, &error) < 0) {
+                setting_error(l, link, "field %s: link: " TEXT_F, quoted(l, field->name), TEXT_ARG(error.message));
+                return;
+        }
+        Text fragment = mustache_render(template, &TEXT("x"), l->scratch, SIZE_MAX), url = TEXT("");
+        (void)text_split(&fragment, '#', &url);
+        const char *fault = url_fault(arena_join(l->scratch, url, TEXT("/"), fragment), "https|http", true, l->scratch);
+        if (!fault && (mustache_use(template, 0) == MUSTACHE_UNUSED || memchr(origin.data, '{', origin.len)))
+                fault = "needs {{value}} after the host, as in \"https://help.example.com/t/{{value}}\"";
+        if (fault)
+                setting_error(l, link, "field %s: link %s", quoted(l, field->name), fault);
+        place->link = template;
+}
+
+static void display_read(Loader *l, const Setting *s, FieldPlace *place)
+{
+        const Setting *link = setting_get(s, "link");
+        place->unit = setting_text(s, "unit");
+        place->label = setting_text(s, "label");
+        place->in_alerts = setting_get(s, "in_alerts") ? setting_flag(s, "in_alerts") : l->config->defaults.shows_fields_in_alerts;
+        if (place->label.len == 0 && (link || setting_flag(s, "in_alerts")))
+                setting_error(l, s, "field %s: %s needs a label, because only labelled fields are shown", quoted(l, s->name),
+                              link ? "link" : "in_alerts");
+        if (link)
+                field_link_read(l, s, link, place);
+}
+
 static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
 {
         FieldPlace place = { 0 };
@@ -137,8 +182,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         if (!field_number(l, s, type, has_type, &place.field))
                 return false;
         type = l->config->fields.fields[place.field].type;
-        place.unit = setting_text(s, "unit");
-        place.label = setting_text(s, "label");
+        display_read(l, s, &place);
         place.placeholders = setting_texts(l->arena, s, "placeholders", &place.placeholder_count);
         paths_read(l, s, &place);
         join_read(l, s, type, &place);

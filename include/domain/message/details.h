@@ -9,6 +9,7 @@ typedef struct Detail {
         FieldId field;
         Text label;
         Text value; /* one line, with its unit */
+        Text url;   /* from the field's link; absent: none */
 } Detail;
 
 typedef struct Details {

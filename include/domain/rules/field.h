@@ -163,6 +163,8 @@ typedef struct FieldPlace { /* where one source keeps one field */
         size_t label_count;
         Erasure erased_with;
         Text label; /* caption on the case page and in templates; absent: not shown */
+        bool in_alerts;
+        const struct Mustache *link; /* a URL with {{value}}; NULL: none */
         const JsonValue *fallback; /* used when no path exists in the record; NULL: none */
 } FieldPlace;
 
