@@ -7,6 +7,7 @@
 #include "commands/command.h"
 #include "query/links.h"
 #include "query/query.h"
+#include "reply/reply_pattern.h"
 #include "store/events.h"
 
 static void request_start(MessageReply *r, void (*answered)(Request *q))
@@ -69,6 +70,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         reply->customer = r < 0 ? TEXT_NONE : s.values[WORDING_CUSTOMER];
         reply->state = r < 0 ? CASE_CLOSED : s.outlook.c.state;
         reply->awaits_answer = r >= 0 && follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_REPLY);
+        reply->may_assign = r >= 0 && s.role != RECIPIENT_INFORM && s.role != RECIPIENT_PERSON;
         reply->is_put_off = r < 0 && r != -ENOENT && r != -ESTALE;
         reply->is_refused = r == -ESTALE;
         reply->said = r == -ESTALE ? message_reply_outdated(reply) : NULL;
@@ -92,7 +94,7 @@ static const struct {
         CommandId command;
         const char *value, *done; /* value: the result or outcome */
 } ACTS[REPLY_KIND_MAX] = {
-        [REPLY_NOTE] = { COMMAND_NOTE, NULL, PHRASE("your words are with the case") },
+        [REPLY_NOTE] = { COMMAND_NOTE, NULL, PHRASE("saved as a note") },
         [REPLY_SPOKE] = { COMMAND_CONTACT, "spoke", PHRASE("you spoke to them; the reminders have stopped") },
         [REPLY_VOICEMAIL] = { COMMAND_ATTEMPT, "voicemail", PHRASE("you left a message; we ask again later") },
         [REPLY_NO_ANSWER] = { COMMAND_ATTEMPT, "no-answer", PHRASE("no answer yet; we ask again later") },
@@ -132,12 +134,14 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
         Principal person = principal_of_person(r->config, r->person->id, clock_wall());
         person.linked_case = r->case_number;
         request_start(r, then);
-        ActionArgs *a = arguments_begin(&r->q, command_get(ACTS[kind].command));
+        const bool assigns = kind == REPLY_NOT_MINE && r->assignee;
+        ActionArgs *a = arguments_begin(&r->q, command_get(assigns ? COMMAND_ASSIGN : ACTS[kind].command));
+        a->to = assigns ? r->assignee->id : TEXT_NONE;
         a->number = r->case_number;
         a->key = arena_textf(r->arena, TEXT_F " #%lld%s", TEXT_ARG(r->key), (long long)r->case_number, step);
         a->note = note.len > 0 ? text_cut(note, REQUEST_TEXT_BYTES_MAX) : TEXT_NONE;
         *(ACTS[kind].command == COMMAND_CLOSE ? &a->outcome : &a->result) = text_from(value);
-        (void)arguments_parse(&r->q, &a->event, r->event);
+        (void)arguments_parse(&r->q, &a->event, kind == REPLY_NOTE ? TEXT_NONE : r->event);
         command_run(&person, &r->q);
 }
 
@@ -156,10 +160,10 @@ static void ask_back(MessageReply *r)
                 question = PHRASE("saved as an internal note, not sent to the customer; answer them on the case's page");
         } else if (r->state == CASE_OPEN) {
                 r->choices = results;
-                question = PHRASE("your words are with the case; did you contact them?");
+                question = PHRASE("saved as a note; did you reach them?");
         } else if (r->state == CASE_CONTACTED) {
                 r->choices = outcomes;
-                question = PHRASE("your words are with the case; how did it end?");
+                question = PHRASE("saved as a note; how did it end?");
         }
         say(r, r->refusal ? r->refusal : question);
 }
@@ -215,14 +219,30 @@ static void on_act(Request *q)
                 close_start(r, TEXT_NONE);
         else if (r->kind == REPLY_NOTE)
                 ask_back(r);
+        else if (r->assignee)
+                say_done(r, phrase_with(r->arena, language_find(r->person->language), PHRASE("assigned to %name%"),
+                                        { "name", party_name((Party){ r->assignee }) }).data);
         else
                 say_done(r, ACTS[r->kind].done);
 }
 
+static ReplyIntent words_read(MessageReply *r)
+{
+        ReplyIntent intent = reply_intent(r->words, r->customer, r->arena);
+        if (intent.kind != REPLY_NOTE || intent.outcome)
+                return intent;
+        const Text name = r->may_assign ? reply_assignee(r->words, r->arena) : TEXT_NONE;
+        r->event = reply_kept_event(r->words, r->arena);
+        r->assignee = name.len > 0 ? reply_colleague(&r->config->roster, name, r->customer, clock_wall(), r->arena) : NULL;
+        if (name.len > 0 && !r->assignee)
+                r->refusal = PHRASE("not assigned; please give the colleague's full name or email address");
+        intent.kind = r->assignee ? REPLY_NOT_MINE : r->event.data ? REPLY_KEPT : REPLY_NOTE;
+        return intent;
+}
+
 void message_reply_act(MessageReply *r)
 {
-        ReplyIntent intent = r->kind == REPLY_NOTE ? reply_intent(r->words, r->customer, r->arena)
-                                                   : (ReplyIntent){ .kind = r->kind };
+        ReplyIntent intent = r->kind == REPLY_NOTE ? words_read(r) : (ReplyIntent){ .kind = r->kind };
         r->kind = intent.kind;
         r->outcome = intent.outcome;
         r->is_refused = !r->is_theirs && r->kind != REPLY_UNDO; /* of "not mine" */

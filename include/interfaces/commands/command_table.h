@@ -124,7 +124,7 @@
           "add a note to a case", .example = "12 --by ana --note \"Prefers mornings\"") \
         X(CLAIM, "claim", TEAM, ANY, EVENT_CLAIM, ARG_BY_REQUIRED ARG_NOTE, "take a case that belongs to your group", \
           .example = "12 --by ana") \
-        X(ASSIGN, "assign", TEAM, ANY & ~REPLY, EVENT_ASSIGN, \
+        X(ASSIGN, "assign", TEAM, ANY, EVENT_ASSIGN, \
           ARG(PERSON, from_owner, "ID", OR, EXPECTED, CLI_ONLY, .about = "reassign all open cases of this person or group") \
           ARG(TEXT, territory, "T", CLI_ONLY, .about = "reassign the open cases of this territory or row of territories.csv") \
           ARG(FLAG, plan, NULL, CLI_ONLY, .about = "dry run: only list the cases") \

@@ -33,6 +33,8 @@ struct MessageReply {
         CaseState state;     /* of the case, before the reply */
         bool awaits_answer;  /* likewise: the customer has written */
         const char *outcome; /* to close the case with; NULL: none */
+        const Person *assignee; /* whom the reply names as the new owner; NULL: nobody */
+        bool may_assign;
         const char *refusal;
         bool is_theirs;
         Request q;

@@ -1,0 +1,92 @@
+#include "reply/reply_pattern.h"
+
+#include "text/fold.h"
+
+enum {
+        NAME_WORDS_MAX = 4,
+        LINE_BYTES_MAX = 400
+};
+
+static size_t word_count(Text text)
+{
+        size_t count = 0;
+        for (Text word; text_split(&text, ' ', &word);)
+                count += word.len > 0;
+        return count;
+}
+
+/* Folded. A short line that ends in a comma is a greeting. */
+static Text first_line(Text reply, Arena *arena)
+{
+        for (Text line; text_split(&reply, '\n', &line);) {
+                line = text_cut(text_trim(line), LINE_BYTES_MAX);
+                if (line.len > 0 && !(text_ends(line, TEXT(",")) && word_count(line) <= 2))
+                        return text_is_utf8(line) ? text_fold(arena, line) : TEXT("");
+        }
+        return TEXT("");
+}
+
+static bool ends_sentence(Text rest)
+{
+        return rest.len == 0 ||
+               ((rest.data[0] == '.' || rest.data[0] == '!') && (rest.len == 1 || rest.data[1] == ' '));
+}
+
+static Text placeholder_find(Text line, Text pattern)
+{
+        Text before, placeholder;
+        if (!text_split(&pattern, '%', &before) || !text_split(&pattern, '%', &placeholder) ||
+            !text_starts(line, before))
+                return TEXT_NONE;
+        line = text_from_offset(line, before.len);
+        for (size_t len = 1; len + pattern.len <= line.len; len++)
+                if (text_starts(text_from_offset(line, len), pattern) &&
+                    ends_sentence(text_from_offset(line, len + pattern.len)))
+                        return text_trim((Text){ line.data, len });
+        return TEXT_NONE;
+}
+
+static Text pattern_match(Text line, const char *english, Arena *arena)
+{
+        Text found = TEXT_NONE;
+        for (size_t i = 0; i < LANGUAGE_MAX && !found.data; i++)
+                found = placeholder_find(line, text_fold(arena, text_from(phrase(language_of(i), english))));
+        return found;
+}
+
+Text reply_kept_event(Text reply, Arena *arena)
+{
+        const Text found = pattern_match(first_line(reply, arena), REPLY_KEPT_PATTERN, arena);
+        int64_t number;
+        return text_integer(found, &number) && number > 0 && number <= INT32_MAX ? found : TEXT_NONE;
+}
+
+Text reply_assignee(Text reply, Arena *arena)
+{
+        const Text line = first_line(reply, arena);
+        Text name = pattern_match(line, PHRASE("%name% should call"), arena);
+        if (!name.data)
+                name = pattern_match(line, PHRASE("Assign to %name%"), arena);
+        return word_count(name) <= NAME_WORDS_MAX ? name : TEXT_NONE;
+}
+
+static bool is_called(Text full_name, Text name, Arena *arena)
+{
+        Text rest = full_name, first;
+        return text_split(&rest, ' ', &first) &&
+               (text_fold_equal(arena, first, name) || text_fold_equal(arena, full_name, name));
+}
+
+const Person *reply_colleague(const Roster *roster, Text name, Text customer, WallTime now, Arena *arena)
+{
+        const Person *found = NULL;
+        size_t count = 0;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                if ((is_called(p->name, name, arena) || text_fold_equal(arena, p->id, name) ||
+                     text_fold_equal(arena, p->email, name)) &&
+                    roster_person(roster, p->id, now) == p) {
+                        found = p;
+                        count++;
+                }
+        return count == 1 && !is_called(customer, name, arena) ? found : NULL;
+}
