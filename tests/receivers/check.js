@@ -37,6 +37,7 @@ const url = { type: "string", maxLength: 200, pattern: `^${PAGE}$` };
 const label = { enum: LABEL.split("|") };
 const quote = object({ type: { const: "rich_text_quote" },
                        elements: list(object({ type: { const: "text" }, text: text(3000) }), 1) });
+const field = { oneOf: [plain(2000), object({ type: { const: "mrkdwn" }, verbatim: { const: true }, text: text(2000) })] };
 const slack = (more) => object({
     ...more, text: text(3000), mrkdwn: { const: false }, link_names: { const: false }, unfurl_links: { const: false },
     unfurl_media: { const: false },
@@ -44,38 +45,44 @@ const slack = (more) => object({
       object({ type: { const: "header" }, text: plain(150) }),
       object({ type: { const: "section" }, text: plain(3000) }),
       object({ type: { const: "section" }, text: object({ type: { const: "mrkdwn" }, text: text(3000) }) }),
+      object({ type: { const: "section" }, fields: list(field, 10) }),
       object({ type: { const: "rich_text" }, elements: list(quote, 1) }),
       object({ type: { const: "context" }, elements: list(plain(2000), 10) })] }, 50) });
 const schemas = {
   slack: slack({}),
   "slack-app": slack({ channel: { pattern: "^[A-Z0-9]+$" } }),
   teams: object({
-    type: { const: "message" }, recipient: text(320),
+    type: { const: "message" }, recipient: text(320), summary: text(1000),
     attachments: list(object({
       contentType: { const: "application/vnd.microsoft.card.adaptive" }, contentUrl: { const: null },
       content: object({
         $schema: { const: "http://adaptivecards.io/schemas/adaptive-card.json" }, type: { const: "AdaptiveCard" },
         version: { const: "1.4" }, fallbackText: text(1000),
-        body: list(object({ type: { const: "RichTextBlock" }, inlines: list(run, 1) }), 500),
+        body: list({ oneOf: [
+          object({ type: { const: "RichTextBlock" }, inlines: list(run, 1) }),
+          object({ type: { const: "FactSet" }, facts: list(object({ title: text(256), value: text(2000) }), 25) })] }, 500),
         actions: list(object({ type: { const: "Action.OpenUrl" }, title: label, url }), 1) },
-        ["$schema", "type", "version", "fallbackText", "body"]) }), 1) }, ["type", "attachments"]),
+        ["$schema", "type", "version", "fallbackText", "body"]) }), 1) }, ["type", "summary", "attachments"]),
   mattermost: object({
     text: text(16383),
-    attachments: list(object({ fallback: text(1000), text: text(16383, 0), footer: text(300) },
+    attachments: list(object({ fallback: text(1000), text: text(16383, 0), footer: text(300),
+                               fields: list(object({ short: { const: true }, title: text(256), value: text(2000) }), 25) },
                              ["fallback", "text"]), 1) }),
   "google-chat": object({
-    fallbackText: text(4096), thread: object({ threadKey: text(4000) }),
+    text: text(4096), fallbackText: text(4096), thread: object({ threadKey: text(4000) }),
     cardsV2: list(object({
       cardId: text(64),
       card: object({ header: object({ title: text(4096) }),
                      sections: list(object({
                        widgets: list({ oneOf: [
                          object({ textParagraph: object({ text: text(30000) }) }),
+                         object({ decoratedText: object({ topLabel: text(256), wrapText: { const: true }, text: text(4000) }) }),
                          object({ buttonList: object({ buttons: list(object({
                            text: label, onClick: object({ openLink: object({ url }) }) }), 1) }) })] }, 100) }), 1) }) }), 1) }),
   discord: object({
     allowed_mentions: object({ parse: list({}, 0, 0) }),
-    embeds: list(object({ url, title: text(256), description: text(4096), footer: object({ text: text(2048) }) },
+    embeds: list(object({ url, title: text(256), description: text(4096), footer: object({ text: text(2048) }),
+                          fields: list(object({ inline: { const: true }, name: text(256), value: text(1024) }), 25) },
                         ["title"]), 10) }),
   telegram: object({
     chat_id: text(64), parse_mode: { const: "HTML" }, text: text(4096 * 2),
@@ -171,6 +178,18 @@ function discord_text(source) {
   }).join("");
 }
 
+// A fact may link to the customer's number or address, or to the system that the tests configure. It is shown as "Label: value".
+const FACT_URL = "tel:\\+?\\d+|mailto:[-\\w.%+]+@[-\\w.]+|https://shop\\.example\\.com/o\\?v=1&(?:amp;)?id=[-\\w.~%]+";
+const is_fact_url = (href) => new RegExp(`^(?:${FACT_URL})$`).test(href);
+const or_fact_link = (allowed) => (name, given) => allowed(name, given) || (name === "a" && Object.keys(given).length === 1 && is_fact_url(given.href));
+const unlinked = (source) => source.replace(new RegExp(`^\\[(.*)\\]\\((?:${FACT_URL})\\)$`), "$1");
+function inert(source) {
+  claim(!/[*~`[\]<>\\|{]|(^|[^A-Za-z0-9])_|^([-+#]+|\d+[.)]) /.test(source), "markup that cannot be escaped: " + source);
+  return source;
+}
+const slack_field = (f) => (f.type === "plain_text" ? f.text
+  : inert(f.text.replace(new RegExp(`\\n<(?:${FACT_URL})\\|(.*)>$`), "\n$1"))).replace("\n", ": ");
+
 // --- each receiver
 
 const SLACK_LINK = new RegExp(`^\\*<(${PAGE})\\|(?:${LABEL})>\\*$`);
@@ -178,7 +197,7 @@ const see = {
   slack(m) {
     const quotes = m.blocks.filter((b) => b.type === "rich_text").map((b) => quoted(b.elements[0].elements[0].text));
     const parts = [m.text, ...m.blocks.filter((b) => b.type !== "rich_text")
-      .flatMap((b) => b.elements ? b.elements.map((e) => e.text) : [b.text.text])];
+      .flatMap((b) => b.fields ? b.fields.map(slack_field) : b.elements ? b.elements.map((e) => e.text) : [b.text.text])];
     claim(!/[<>]/.test(quotes.join()), "an angle bracket in Slack's quote");
     return quotes.concat(parts.filter((part) => !SLACK_LINK.test(part)).map((part) => {
       claim(!/[<>]/.test(part), "an angle bracket in Slack's text");
@@ -194,6 +213,10 @@ const see = {
     const shown = [];
     for (let i = 0; i < parsed.getItemCount(); i++) {
       const block = parsed.getItemAt(i);
+      if (block instanceof cards.FactSet) {
+        shown.push(...block.facts.map((fact) => `${inert(fact.name)}: ${inert(unlinked(fact.value))}`));
+        continue;
+      }
       claim(block instanceof cards.RichTextBlock, "not a RichTextBlock");
       for (let j = 0; j < block.getInlineCount(); j++) {
         const word = block.getInlineAt(j);
@@ -203,20 +226,24 @@ const see = {
     }
     return shown;
   },
-  mattermost: (m) => [markdown(m.text), markdown(without_ours(m.attachments[0].text)), m.attachments[0].footer || ""],
+  mattermost: (m) => [markdown(m.text), markdown(without_ours(m.attachments[0].text)),
+                      ...(m.attachments[0].fields || []).map((f) => `${f.title}: ${markdown(unlinked(f.value))}`), m.attachments[0].footer || ""],
   "google-chat"(m) {
     const card = m.cardsV2[0].card;
     claim(!/[<>]/.test(m.fallbackText + card.header.title), "an angle bracket in Google Chat's title");
-    return [card.header.title,
+    const facts = card.sections[0].widgets.flatMap((widget) => widget.decoratedText || []);
+    return [card.header.title, inert(m.text), ...facts.map((f) => `${f.topLabel}: ${html(f.text, or_fact_link(no_elements))}`),
             ...card.sections[0].widgets.filter((widget) => widget.textParagraph).map((widget) => html(widget.textParagraph.text, only("i")))];
   },
   discord(m) {
     const embed = m.embeds[0], sizes = [embed.title, embed.description || "", embed.footer ? embed.footer.text : ""];
-    claim(sizes.reduce((sum, part) => sum + part.length, 0) <= 6000, "an embed of more than 6000");
-    return [discord_text(sizes[0]), discord_text(without_ours(sizes[1])), sizes[2]]; // a footer is plain text
+    const fields = embed.fields || [];
+    claim(sizes.concat(fields.map((f) => f.name + f.value)).reduce((sum, part) => sum + part.length, 0) <= 6000, "an embed of more than 6000");
+    return [discord_text(sizes[0]), discord_text(without_ours(sizes[1])),
+            ...fields.map((f) => `${discord_text(f.name)}: ${discord_text(unlinked(f.value))}`), sizes[2]]; // a footer is plain text
   },
   telegram(m) {
-    const shown = html(m.text, only("b", "i", "blockquote"));
+    const shown = html(m.text, or_fact_link(only("b", "i", "blockquote")));
     claim(shown.length <= 4096, "more than 4096");
     no_mention(shown);
     return [shown];
@@ -264,11 +291,11 @@ async function mail(record) {
         "headers: " + names.join(" "));
   claim(message.to.value.length === 1 && message.to.value[0].address === record.to, "another addressee");
   claim(message.attachments.length === 0, "an attachment");
-  const elements = ["html", "head", "meta", "title", "body", "table", "tr", "td", "a"], links = [];
+  const elements = ["html", "head", "meta", "title", "body", "table", "tr", "td", "a", "span"], links = [];
   const attributes = ["lang", "charset", "name", "content", "style", "role", "width", "cellpadding", "cellspacing",
                       "border", "dir", "align", "bgcolor", "href"];
   const shown = html(message.html, (name, given) => {
-    if (given.href && !/^tel:\+?\d+$/.test(given.href)) links.push(given.href); // the Call button only dials
+    if (given.href && !is_fact_url(given.href)) links.push(given.href);
     return elements.includes(name) && Object.keys(given).every((attribute) => attributes.includes(attribute));
   });
   claim(links.every((link) => new RegExp(`^${PAGE}$`).test(link) && message.text.split("\n").includes(link)),

@@ -7,11 +7,11 @@
 #include "store/cases.h"
 #include "store/events.h"
 #include "store/id.h"
-#include "text/phrase.h"
+#include "txn/situation.h"
 
 static int note_add(Txn *tx, Subject *s, const Response *later)
 {
-        const char *const words = PHRASE("In a later response, the customer asked not to be contacted.");
+        const char *const words = NO_CONTACT_NOTE;
         char key[ID_TEXT_BYTES];
         CaseOutcome outcome;
         EventRow known;

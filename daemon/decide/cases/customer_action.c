@@ -7,12 +7,12 @@
 #include "store/cases.h"
 #include "store/events.h"
 #include "text/outside.h"
+#include "txn/situation.h"
 
 enum {
         NOTIFIED_MAX = 3,    /* messages in a row without an answer, so that nobody floods a rep; reminders go on */
         UNANSWERED_MAX = 50, /* further ones are refused */
         AUTOMATIC_EVENTS_MAX = 200, /* of a case that still records automatic mail */
-        QUOTED_CHARACTERS = 200,
 };
 
 static const Span WISH_AHEAD_MAX = { 90 * INT64_C(86400) * 1000000 };
@@ -90,7 +90,7 @@ static int automatic_mail_resolve(Txn *tx, Subject *s, Act *act, const EventRow 
         while (in_a_row < count && text_is(newest[in_a_row].event.channel, CHANNEL_AUTOMATIC))
                 in_a_row++;
         subject_say(s, PHRASE("This mail from the customer may be automatic: %what%"), TEXT_NONE,
-                    outside_words(tx->arena, text_trim(act->note), QUOTED_CHARACTERS));
+                    outside_words(tx->arena, text_trim(act->note), NOTE_QUOTE_CHARACTERS));
         if (in_a_row < NOTIFIED_MAX)
                 event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         return 0;
@@ -138,7 +138,7 @@ static int words_resolve(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *e
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         const Text note = text_trim(act->note);
-        const Text words = note.len > 0 ? outside_words(tx->arena, note, QUOTED_CHARACTERS) : TEXT_NONE;
+        const Text words = note.len > 0 ? outside_words(tx->arena, note, NOTE_QUOTE_CHARACTERS) : TEXT_NONE;
         const bool is_answer = act->kind == EVENT_CONFIRM || act->kind == EVENT_REJECT;
         if (is_answer && !case_takes_customer_view(&s->c))
                 return act_refuse(tx->batch, act, PHRASE("the case is not closed"));

@@ -92,7 +92,7 @@ static Text answers_words(Arena *arena, TallyKind kind, const Rhythm *r)
                             kind == TALLY_RULE ? "fired" : "had responses", (long long)r->heard_days,
                             (long long)r->days, RHYTHM_ODDS, kind == TALLY_RULE ? "; two weeks at least" : "");
         else
-                buffer_putf(&b, "Rule: %lld days, where too little came to learn a rhythm.", (long long)r->limit);
+                buffer_putf(&b, "Rule: %lld days, since there is too little data to know the usual pauses.", (long long)r->limit);
         return buffer_text(&b);
 }
 

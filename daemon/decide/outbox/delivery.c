@@ -110,6 +110,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         about->credit = s->credit;
         about->handover = s->handover;
         about->next_steps = s->next_steps;
+        about->occasion = s->occasion;
         about->owner_name = party_name(s->scene.owner);
         about->manager_name = manager_name(tx, &s->scene);
         about->told_at = c->told_at;

@@ -3,6 +3,7 @@
 #include "store/events.h"
 #include "text/outside.h"
 #include "text/phrase.h"
+#include "txn/situation.h"
 
 enum {
         EVENTS_MAX = 32, /* the newest of a case */
@@ -72,11 +73,6 @@ static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Read
         return MIN_OF(count, 0);
 }
 
-static void next_step_add(Subject *s, Text words)
-{
-        s->next_steps = arena_join(s->memory, s->next_steps, s->next_steps.data ? TEXT(" ") : TEXT(""), words);
-}
-
 static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
 {
         for (size_t i = 0, listed = 0; i < c->follow_ups.count && listed < NEXT_STEPS_MAX; i++) {
@@ -89,78 +85,22 @@ static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Deliver
                 const int r = next_step_words(tx, c, f, reader, &words);
                 if (r < 0)
                         return r;
-                next_step_add(s, words);
+                situation_add(s, words);
                 listed++;
         }
         return 0;
 }
 
-static bool asks_about_customer(const Case *c, const Delivery *row)
-{
-        const Message m = row->message;
-        if (!c || row->why == RECIPIENT_INFORM || row->changes.data)
-                return false;
-        return m == MESSAGE_UNANSWERED || (m == MESSAGE_NOTE && row->occurrence > 0) ||
-               (c->state == CASE_OPEN && (m <= MESSAGE_JOINED || m == MESSAGE_REOPENED));
-}
-
-/* The last thing that the customer has written since the case was opened, or that awaits an answer. */
-static int wish_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
-{
-        EventRow *newest = NULL;
-        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        const bool may_have = row->message != MESSAGE_NOTE && (reply || (c->informs_customer && c->sequence > 1));
-        const int count = may_have ? store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest) : 0;
-        for (int i = 0; i < count && (reply || !wall_before(newest[i].event.at, c->submitted_at)); i++) {
-                const CaseEvent *e = &newest[i].event;
-                if (!e->wants_answer)
-                        continue;
-                const Text what = outside_words(tx->arena, e->note, STEP_CHARACTERS);
-                const char *words = !wall_is_set(e->due_at)
-                                            ? what.data ? PHRASE("The customer writes: %what%")
-                                                        : PHRASE("The customer says that it is not resolved.")
-                                    : what.data ? PHRASE("The customer asks for a call %when%: %what%")
-                                                : PHRASE("The customer asks for a call %when%.");
-                next_step_add(s,
-                              phrase_with(tx->arena, reader->language, words, { "what", what },
-                                          { "when", wording_time(tx->arena, reader, tx->now, e->due_at, DAY_NAMED) }));
-                break;
-        }
-        if (reply && row->message == MESSAGE_NOTE)
-                next_step_add(
-                        s, phrase_with(tx->arena, reader->language, PHRASE("Please answer by %when%."),
-                                       { "when", wording_time(tx->arena, reader, tx->now, reply->due_at, DAY_NAMED) }));
-        return MIN_OF(count, 0);
-}
-
-/* What the customer wants, and the call that is planned. */
-static int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
-{
-        const FollowUp *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
-        const int r = wish_describe(tx, s, c, row, reader);
-        if (call && wall_before(tx->now, call->due_at) && !is_to_new_owner(row))
-                next_step_add(
-                        s, phrase_with(tx->arena, reader->language,
-                                       call->is_appointment ? PHRASE("Appointment %when%.")
-                                                            : PHRASE("Call planned %when%."),
-                                       { "when", wording_time(tx->arena, reader, tx->now, call->due_at, DAY_NAMED) }));
-        return r;
-}
-
 int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         const CaseEvent *event;
-        const bool is_new_to_reader = is_to_new_owner(row) || is_to_new_keeper(row);
-        const bool has_situation = asks_about_customer(c, row) && (c->follow_ups.count > 0 || c->informs_customer);
-        const Person *reader = is_new_to_reader || has_situation ? txn_recipient(tx, row) : NULL;
-        s->handover = s->next_steps = TEXT_NONE;
-        if (!reader)
-                return 0;
+        s->handover = TEXT_NONE;
+        int r = situation_describe(tx, s, c, row, !is_to_new_owner(row));
+        const Person *reader = is_to_new_owner(row) || is_to_new_keeper(row) ? txn_recipient(tx, row) : NULL;
+        if (r < 0 || !reader)
+                return r;
         const Language *language = language_find(reader->language);
         const Reader eyes = { reader->zone, language };
-        int r = has_situation ? situation_describe(tx, s, c, row, &eyes) : 0;
-        if (r < 0 || !is_new_to_reader)
-                return r;
         r = row->message == MESSAGE_COMMITMENT ? 0 : next_steps_describe(tx, s, c, row, &eyes);
         if (r >= 0)
                 r = reassignment_find(tx, c, row, &event);

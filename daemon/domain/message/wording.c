@@ -1,6 +1,7 @@
 #include "message/wording.h"
 
 #include "message/details.h"
+#include "message/layout.h"
 #include "message/wording_names.h"
 #include "roster/person_label.h"
 #include "text/grapheme.h"
@@ -8,9 +9,10 @@
 
 enum {
         TITLE_CHARACTERS = 60,
+        FULL_TITLE_CHARACTERS = 100,
         BODY_CHARACTERS = 400,
         OPERATOR_BODY_CHARACTERS = 1600, /* a problem with its cause and remedy */
-        RENDERED_BYTES_MAX = 16 * 1024,
+        RENDERED_BYTES_MAX = 512 * 1024,
 };
 
 /* What gives way when a part is too long, in this order. */
@@ -23,10 +25,12 @@ typedef struct Shrink {
 static const Shrink TITLE_SHRINKS[] = {
         { WORDING_ACCOUNT, 1, 8, true },    { WORDING_NOTE, 1, 20, false },  { WORDING_TERRITORY, 1, 6, true },
         { WORDING_MANAGER, 2, 10, false },  { WORDING_WHO, 2, 10, false },   { WORDING_OWNER, 2, 10, false },
+        { WORDING_AUTHOR, 1, 10, false },   { WORDING_KEEPER, 1, 10, false },
         { WORDING_CUSTOMER, 2, 10, false }, { WORDING_READER, 1, 10, true },
 };
 
 static const Shrink BODY_SHRINKS[] = {
+        { WORDING_DETAILS, 1, 20, true },
         { WORDING_COMMENT, 1, 20, true },   { WORDING_FLAGGED_FOR, 1, 30, true }, { WORDING_IN_FULL, 1, 20, true },
         { WORDING_ANSWER, 1, 20, true },    { WORDING_RATING, 1, 30, true },      { WORDING_LINKED, 1, 40, true },
         { WORDING_NOTE, 1, 20, false },     { WORDING_CUSTOMER, 2, 10, false },   { WORDING_OWNER, 2, 10, false },
@@ -137,7 +141,7 @@ static Wording page_make(WordingPage page, const Facts *facts)
                 page.values[WORDING_COMMENT] = outside_words_bare(page.values[WORDING_COMMENT]);
         WordingPage shortened = page;
         const Text name = page.values[WORDING_CUSTOMER];
-        const size_t room = TITLE_CHARACTERS - marks.title.len;
+        const size_t room = (facts->has_full_layout ? FULL_TITLE_CHARACTERS : TITLE_CHARACTERS) - marks.title.len;
         Text title = page_fit(&shortened, true, room, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
         if (facts->is_mail && !text_equal(name, shortened.values[WORDING_CUSTOMER])) {
                 shortened = page;
@@ -145,15 +149,18 @@ static Wording page_make(WordingPage page, const Facts *facts)
                                  COUNT_OF(TITLE_SHRINKS));
         }
         page.values[WORDING_IN_FULL] = in_full(&page, &shortened);
-        const size_t body_characters = facts->message == MESSAGE_OPERATOR ? OPERATOR_BODY_CHARACTERS : BODY_CHARACTERS;
+        const size_t body_characters = facts->has_full_layout               ? RENDERED_BYTES_MAX
+                                       : facts->message == MESSAGE_OPERATOR ? OPERATOR_BODY_CHARACTERS
+                                                                            : BODY_CHARACTERS;
         Text body = page_fit(&page, false, body_characters - marks.body.len, BODY_SHRINKS, COUNT_OF(BODY_SHRINKS));
         if (marks.title.data) {
                 title = arena_join(page.arena, marks.title, title);
                 body = arena_join(page.arena, marks.body, body);
         }
+        const Text words = if_contained(body, page.values[WORDING_WORDS]);
         return (Wording){ .title = title,
                           .body = body,
-                          .comment = if_contained(body, page.values[WORDING_COMMENT]),
+                          .comment = words.data ? words : if_contained(body, page.values[WORDING_COMMENT]),
                           .severe = if_contained(title, page.values[WORDING_SEVERE]),
                           .value = if_contained(body, page.values[WORDING_VALUE]) };
 }
@@ -164,10 +171,9 @@ static void reach_put(Wording *wording, const Facts *facts, const Text *values)
         const Case *c = facts->c;
         if (!c || c->state == CASE_CLOSED || c->is_drill)
                 return;
-        const Text failed = text_is(c->last_attempt_result, "bounced") && !c->is_corrected ? c->last_attempt_channel : TEXT_NONE;
-        if (!text_is(failed, "phone"))
+        if (!contact_has_bounced(c, "phone"))
                 wording->phone = if_contained(wording->body, values[WORDING_PHONE]);
-        if (!text_is(failed, "email") && !wording->phone.data)
+        if (!contact_has_bounced(c, "email") && !wording->phone.data)
                 wording->email = if_contained(wording->body, values[WORDING_EMAIL]);
 }
 
@@ -175,6 +181,7 @@ static void reach_put(Wording *wording, const Facts *facts, const Text *values)
 static void button_put(Wording *wording, const Facts *facts, const Text *values)
 {
         unsigned asks = values[WORDING_TO_OWNER].data ? message_kind(facts->message)->properties & (KIND_ASKS_FOR_CALL | KIND_ASKS_FOR_RESULT) : 0;
+        wording->is_asked = values[WORDING_TO_ACT].data;
         wording->asks_for_call = asks == KIND_ASKS_FOR_CALL && facts->takes_replies;
         if (!facts->link.data)
                 return;
@@ -240,27 +247,48 @@ static void foot_put(Wording *wording, const Facts *facts, const Text *values, A
         wording->body = buffer_text(&b);
 }
 
-Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
+/* The result has no title if the template's title or body is empty, which receivers would refuse. */
+static Wording template_apply(const Facts *facts, const Mustache *template, bool is_custom, Arena *arena)
 {
-        WordingPage page = { .arena = arena, .first = facts->cover };
-        if (facts->next_steps.data)
+        WordingPage page = { template, arena, .first = facts->cover };
+        const bool customer_speaks_first = facts->has_full_layout && facts->occasion.is_from_customer;
+        if (facts->next_steps.data && !customer_speaks_first)
                 page.first = arena_join(arena, page.first, page.first.data ? TEXT("\n") : TEXT(""), facts->next_steps);
-        Wording wording = { 0 };
         wording_values(facts, arena, page.values);
-        if (template && (!facts->is_shared || message_has(facts->message, KIND_FOR_ROOMS))) {
-                if (!facts->is_shared && page.values[WORDING_TO_ACT].data)
-                        details_template_values(facts->response, facts->language, arena, page.values + WORDING_MAX);
-                page.template = template;
-                wording = page_make(page, facts);
-        }
-        if (wording.title.len == 0 || wording.body.len == 0) { /* receivers refuse a message with an empty part */
-                page.template = default_compile(facts, arena);
-                wording = page_make(page, facts);
-        }
+        const FactTable table = layout_values(facts, arena, page.values);
+        if (is_custom && page.values[WORDING_TO_ACT].data)
+                details_template_values(facts->response, facts->language, arena, page.values + WORDING_MAX);
+        Wording wording = page_make(page, facts);
+        if (is_custom && wording.body.len == 0)
+                return (Wording){ 0 };
+        if (facts->next_steps.data && customer_speaks_first)
+                wording.body = arena_join(arena, wording.body, TEXT("\n"), facts->next_steps);
+        if (if_contained(wording.body, table.text).data)
+                wording.table = table;
+        if (facts->has_full_layout)
+                layout_quote_message(facts, arena, &wording);
         reach_put(&wording, facts, page.values);
         button_put(&wording, facts, page.values);
         foot_put(&wording, facts, page.values, arena);
         return wording;
+}
+
+/* A customised template keeps the short limits, unless it asks for a part of the full layout. */
+static bool uses_full_layout(const Facts *facts, const Mustache *template)
+{
+        return mustache_use(template, WORDING_WORDS) != MUSTACHE_UNUSED || mustache_use(template, WORDING_FACTS) != MUSTACHE_UNUSED ||
+               text_equal(mustache_source(template), wording_default(facts->message, facts->is_shared, facts->language));
+}
+
+Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
+{
+        Wording wording = { 0 };
+        if (template && (!facts->is_shared || message_has(facts->message, KIND_FOR_ROOMS))) {
+                Facts custom = *facts;
+                custom.has_full_layout &= uses_full_layout(facts, template);
+                wording = template_apply(&custom, template, true, arena);
+        }
+        return wording.title.len > 0 ? wording : template_apply(facts, default_compile(facts, arena), false, arena);
 }
 
 Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
@@ -275,7 +303,14 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
                                values[WORDING_PHONE].data ? values[WORDING_PHONE] : values[WORDING_EMAIL],
                                is_above && !facts->is_shared ? values[WORDING_OWNER] : TEXT_NONE,
                                is_changed ? values[WORDING_NOTE] : TEXT_NONE,
-                               is_changed ? values[WORDING_OUTCOME] : TEXT_NONE,
+                               is_changed || facts->message == MESSAGE_CLOSED ? values[WORDING_OUTCOME] : TEXT_NONE,
+                               values[WORDING_KEEPER],
+                               facts->message == MESSAGE_REMINDER && values[WORDING_LEFT].data
+                                       ? phrase_with(arena, facts->language, PHRASE("%left% left"), { "left", values[WORDING_LEFT] })
+                                       : TEXT_NONE,
+                               facts->message == MESSAGE_HELP_TOLD
+                                       ? phrase_with(arena, facts->language, PHRASE("%who% is asked to help"), { "who", values[WORDING_MANAGER] })
+                                       : TEXT_NONE,
                                values[WORDING_LINKED],
                                facts->next_steps,
                                facts->cover };

@@ -1,5 +1,6 @@
 #include "message/wording_names.h"
 
+#include "message/layout.h"
 #include "roster/people.h"
 #include "text/grapheme.h"
 #include "text/localize.h"
@@ -41,6 +42,11 @@ static Text say(const Values *v, const char *english)
 }
 
 #define say_with(v, english, ...) phrase_with((v)->arena, (v)->language, (english), __VA_ARGS__)
+
+static void flag_put(Values *v, int name, bool is_set)
+{
+        v->texts[name] = is_set ? TEXT("yes") : TEXT_NONE;
+}
 
 /* What somebody in the company wrote; for customers there is outside.h. */
 static Text inside_text(const Values *v, Text text, size_t characters)
@@ -130,7 +136,9 @@ static Text time_text(const Values *v, WallTime t, bool says_tomorrow)
 {
         /* These two messages have no tense that tells last Tuesday from the next. */
         const bool is_tenseless = v->facts->message == MESSAGE_COMMITMENT || v->facts->message == MESSAGE_APPOINTMENT;
-        const Reader reader = { v->facts->reader_zone, v->language, v->facts->dates_past || is_tenseless };
+        /* Nor should a contact last Friday stand beside a deadline next Friday. */
+        const bool has_both = v->facts->has_full_layout && wall_before(v->facts->now, v->c->resolve_by);
+        const Reader reader = { v->facts->reader_zone, v->language, v->facts->dates_past || is_tenseless || has_both };
         return wording_time(v->arena, &reader, v->facts->now, t, says_tomorrow ? DAY_TOMORROW : DAY_NAMED);
 }
 
@@ -251,18 +259,29 @@ static Text score_of(const Values *v, FieldId field)
         return say_with(v, PHRASE("%n% of %to%"), { "n", number_text(v, value->number) }, { "to", number_text(v, to) });
 }
 
+/* "0 of 1" is our coding of a choice such as good or bad; the customer saw its label. */
+static Text choice_text(const Values *v, FieldId field, Text score)
+{
+        const FieldPlace *place = v->facts->response->source ? v->facts->response->source->place_of[field] : NULL;
+        Text labels = TEXT_NONE;
+        for (size_t i = 0; place && place->scale_max - place->scale_min == 1 && !place->is_reversed && i < place->label_count; i++)
+                if (place->labels[i].number == response_value(v->facts->response, field)->number)
+                        labels = arena_join(v->arena, labels, labels.data ? TEXT(" / ") : TEXT(""), place->labels[i].label);
+        return labels.data ? inside_text(v, labels, NAME_CHARACTERS) : score;
+}
+
 static Text score_text(const Values *v, bool with_question)
 {
         static const struct {
                 FieldId field;
                 const char *words;
-        } SCORES[] = { { FIELD_NPS, PHRASE("Would recommend us: %score%") },
+        } SCORES[] = { { FIELD_NPS, PHRASE("Likelihood to recommend: %score%") },
                        { FIELD_CSAT, PHRASE("Satisfaction: %score%") },
                        { FIELD_CES, PHRASE("Customer effort: %score%") } };
         for (size_t i = 0; i < COUNT_OF(SCORES) && v->facts->response; i++) {
                 Text score = score_of(v, SCORES[i].field);
                 if (score.data)
-                        return with_question ? say_with(v, SCORES[i].words, { "score", score }) : score;
+                        return with_question ? say_with(v, SCORES[i].words, { "score", choice_text(v, SCORES[i].field, score) }) : score;
         }
         return TEXT_NONE;
 }
@@ -436,6 +455,11 @@ static void history_put(Values *v)
         Text attempt = attempt_text(v), owner = v->texts[WORDING_OWNER_FIRST];
         v->texts[WORDING_TOLD] = told;
         v->texts[WORDING_ATTEMPT] = attempt;
+        if (v->c->state != CASE_OPEN && v->texts[WORDING_REACHED].data) {
+                v->texts[WORDING_HISTORY] = say_with(v, PHRASE("%owner% has the case; the customer was contacted %time%"),
+                                                     { "owner", owner }, { "time", v->texts[WORDING_REACHED] });
+                return;
+        }
         /* The ladder waits for the owner's alert: who was not told has not had it. */
         const bool is_request = v->facts->message == MESSAGE_HELP_NEEDED && v->facts->note.len > 0;
         const char *words = told.data      ? PHRASE("%owner% was notified %time%")
@@ -504,6 +528,8 @@ static void outcome_put(Values *v)
         if (!given.data || !outcome_parse(given, &outcome))
                 return;
         v->texts[WORDING_OUTCOME] = say(v, outcome_words(outcome));
+        flag_put(v, WORDING_LOST, outcome == OUTCOME_LOST);
+        flag_put(v, WORDING_QUESTIONED, case_outcome_is_questioned(v->c));
         if (outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY)
                 win_put(v);
         v->texts[WORDING_CAUSE] = inside_text(v, v->c->cause, SHORT_CHARACTERS);
@@ -517,7 +543,7 @@ static void follow_up_put(Values *v)
         bool is_theirs = v->facts->why == RECIPIENT_OWNER || v->facts->why == RECIPIENT_PERSON;
         if (!f)
                 return;
-        v->texts[WORDING_PROMISED] = inside_text(v, f->what, NOTE_CHARACTERS);
+        v->texts[WORDING_PROMISED] = inside_text(v, f->what, v->facts->has_full_layout ? QUOTE_CHARACTERS : NOTE_CHARACTERS);
         v->texts[WORDING_DUE] = time_text(v, f->due_at, false);
         if (f->is_appointment)
                 v->texts[WORDING_APPOINTMENT] = TEXT("yes");
@@ -540,6 +566,27 @@ static Text command(const Values *v, const char *act, Text by, const char *rest)
 {
         return arena_textf(v->arena, "closedloopctl %s %lld --by " TEXT_F "%s", act, (long long)v->c->number,
                            TEXT_ARG(by), rest);
+}
+
+/* Replies and buttons cannot do everything that the case page can. */
+static void instructions_put(Values *v)
+{
+        const Text by = v->c->number > 0 && !v->facts->link.data ? command_reader(v) : TEXT_NONE;
+        flag_put(v, WORDING_BY_REPLY, v->facts->takes_mail);
+        if (!v->is_asked && !v->texts[WORDING_ASKS_BACK].data)
+                return;
+        if (v->facts->takes_mail)
+                v->texts[WORDING_HOW_TO_ASSIGN] = say_with(v, PHRASE("To assign it to a colleague, reply \"%reply%\"."),
+                        { "reply", say_with(v, PHRASE("%name% should call"), { "name", say(v, PHRASE("NAME")) }) });
+        else if (v->facts->link.data)
+                v->texts[WORDING_HOW_TO_ASSIGN] = say(v, PHRASE("Open the case to assign it to a colleague, or to record your own call."));
+        else if (by.data)
+                v->texts[WORDING_HOW_TO_ASSIGN] = arena_join(v->arena, say(v, PHRASE("To assign it to a colleague:")), TEXT("\n"),
+                                                             command(v, "assign", by, " --to PERSON"));
+        if (!by.data)
+                return;
+        v->texts[WORDING_AMEND_COMMAND] = command(v, "amend", by, " --outcome OUTCOME");
+        v->texts[WORDING_REOPEN_COMMAND] = command(v, "reopen", by, " --note REASON");
 }
 
 static void commands_put(Values *v)
@@ -593,6 +640,7 @@ static void case_put(Values *v)
         outcome_put(v);
         follow_up_put(v);
         commands_put(v);
+        instructions_put(v);
         urgency_put(v);
         v->texts[WORDING_RULE] = inside_text(v, v->c->rule, NAME_CHARACTERS);
         history_put(v);
@@ -612,6 +660,18 @@ static const bool IS_FOR_ROOMS[WORDING_MAX] = {
         [WORDING_FIXERS] = true,
 };
 
+static void occasion_put(Values *v)
+{
+        const Occasion *occasion = &v->facts->occasion;
+        const Text note = v->facts->note;
+        v->texts[WORDING_AUTHOR] = inside_text(v, occasion->author, NAME_CHARACTERS);
+        flag_put(v, WORDING_FROM_CUSTOMER, occasion->is_from_customer);
+        flag_put(v, WORDING_CUSTOMER_YES, occasion->is_from_customer && occasion->kind == EVENT_CONFIRM);
+        flag_put(v, WORDING_CUSTOMER_NO, occasion->is_from_customer && occasion->kind == EVENT_REJECT);
+        flag_put(v, WORDING_ASKS_BACK,
+                 v->facts->message == MESSAGE_ANSWER && (text_ends(note, TEXT("?")) || text_ends(note, TEXT("\u061f"))));
+}
+
 static void message_put(Values *v)
 {
         const Facts *facts = v->facts;
@@ -622,7 +682,7 @@ static void message_put(Values *v)
                 v->texts[WORDING_HEADLINE] = inside_text(v, headline, NOTE_CHARACTERS);
         if (is_ours)
                 v->texts[WORDING_NOTE] = inside_text(
-                        v, note, facts->message == MESSAGE_OPERATOR ? OPERATOR_NOTE_CHARACTERS : NOTE_CHARACTERS);
+                        v, note, facts->has_full_layout ? QUOTE_CHARACTERS : facts->message == MESSAGE_OPERATOR ? OPERATOR_NOTE_CHARACTERS : NOTE_CHARACTERS);
         if (facts->message == MESSAGE_REOPENED && !v->texts[WORDING_NOTE].data && is_manual(v))
                 v->texts[WORDING_NOTE] = say(v, PHRASE("They have complained again, so the case is open again."));
         _Static_assert(WORDING_OF_COMMITMENTS - WORDING_OF_ALERTS == LIST_KIND_MAX - 1, "a name for each kind");
@@ -655,6 +715,7 @@ void wording_values(const Facts *facts, Arena *arena, Text *ret_values)
         who_put(&v);
         answer_put(&v);
         message_put(&v);
+        occasion_put(&v);
         if (facts->c)
                 case_put(&v);
         if (ret_values[WORDING_ENDED].data && facts->is_shared)

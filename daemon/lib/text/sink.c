@@ -145,6 +145,28 @@ static void plain_put(Buffer *b, Character c, uint32_t before UNUSED)
 
 DEFINE_SINK(plain)
 
+static void inert_put(Buffer *b, Character c, uint32_t before)
+{
+        static const char SIGNS[] = "*_~`[]{\\|";
+        static const char *const LOOKALIKES[] = { "\u2217", "\uff3f", "\u223c", "\u02cb", "\uff3b", "\uff3d", "\uff5b", "\u2216", "\u2223" };
+        const bool follows_word = before < 0x80 && (char_is_letter((char)before) || char_is_digit((char)before));
+        const char *sign = c.code > 0 && c.code < 0x80 ? strchr(SIGNS, (int)c.code) : NULL;
+        if (sign && !(c.code == '_' && follows_word))
+                buffer_put(b, text_from(LOOKALIKES[sign - SIGNS]));
+        else
+                plain_put(b, c, before);
+}
+
+/* A word joiner keeps "- ", "1. " or "#" at the start from being a list or a heading. */
+Text sink_inert(Arena *arena, Text text)
+{
+        const Text inert = characters_put(arena, text, inert_put);
+        if (inert.len == 0)
+                return inert;
+        const size_t digits = strspn(inert.data, "0123456789"), marks = strspn(inert.data + digits, digits > 0 ? ".)" : "-+#");
+        return marks > 0 && strchr(" ", inert.data[digits + marks]) ? arena_join(arena, APART, inert) : inert;
+}
+
 static void url_put(Buffer *b, Character c, uint32_t before UNUSED)
 {
         Text bytes = is_of_text(c) ? c.bytes : REPLACEMENT;

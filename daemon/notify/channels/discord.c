@@ -3,12 +3,19 @@
 
 static const Receiver RECEIVER = {
         .name = "Discord",
-        .shows = "an embed that pings nobody",
-        .body = "{\"allowed_mentions\":{\"parse\":[]},\"embeds\":[{\"title\":\"{{title}}\""
+        .shows = "an embed with fields",
+        .body = "{ {{#mention}}\"content\":\"<@{{mention}}>\",{{/mention}}"
+                "\"allowed_mentions\":{\"parse\":[]{{#mention}},\"users\":[\"{{mention}}\"]{{/mention}}},"
+                "\"embeds\":[{\"title\":\"{{title}}\""
                 "{{#link}},\"url\":\"{{link}}\",\"description\":\"{{text}}\\n\\n**[{{label}}]({{link}})**\"{{/link}}"
                 "{{^link}}{{#text}},\"description\":\"{{text}}\"{{/text}}{{/link}}"
+                "{{#facts}},\"fields\":[{{facts}}]{{/facts}}"
                 "{{#foot}},\"footer\":{\"text\":\"{{foot}}\"}{{/foot}}}]}",
         .quote = "> {{line}}",
+        .table = { "{\"inline\":true,\"name\":\"{{label}}\","
+                   "\"value\":\"{{#link}}[{{line}}]({{link}}){{/link}}{{^link}}{{line}}{{/link}}\"}",
+                   .is_apart = true },
+        .is_user = chat_name_is_number,
         .query = "wait=true",
         .escape = sink_discord,
         .limits = { UNIT_UTF16, .title = 256, .text = 3600, .small = 2000, .bytes = 65536 },
@@ -18,5 +25,5 @@ static const Receiver RECEIVER = {
 };
 
 const ChannelDriver DISCORD_DRIVER = {
-        .type = "discord", .options = "url", .check = channel_url_read, SENT_AS(RECEIVER)
+        .type = "discord", .options = "url", .check = channel_url_read, SENT_AS(RECEIVER), .has_full_layout = true
 };

@@ -11,6 +11,7 @@
 #include "deliver/calendar_entry.h"
 #include "deliver/transport.h"
 #include "message/body.h"
+#include "message/layout.h"
 #include "reply/reply.h"
 #include "store/id.h"
 #include "text/sink.h"
@@ -19,7 +20,6 @@
 
 enum {
         LINE_MAX_BYTES = 76,
-        PART_BYTES_MAX = 64 * 1024,
         SHORT_ID = 19 /* where the last 62 bits of an id begin: there are programs that break longer names */
 };
 
@@ -56,27 +56,6 @@ static void put_mailbox(Buffer *b, const char *header, Text name, Text address, 
                 buffer_putf(b, "%s: <" TEXT_F ">" CRLF, header, TEXT_ARG(address));
         else
                 buffer_putf(b, "%s: " TEXT_F CRLF " <" TEXT_F ">" CRLF, header, TEXT_ARG(shown), TEXT_ARG(address));
-}
-
-/* Does this mail ask its reader for the call that the alert asked for, by a time that is still to come? */
-static bool asks_the_same(const Delivery *d, WallTime now)
-{
-        return d->about->c && d->why == RECIPIENT_OWNER && d->about->c->state == CASE_OPEN &&
-               d->message != MESSAGE_CLAIMED && wall_before(now, d->about->c->window_ends_at);
-}
-
-/* Who and by when, as the alert said it when the case was opened: the same for every mail that asks for this call,
- * since some programs group by subject. What is new stands first in the body. Any other mail has its own title. */
-static Text subject_of(const Delivery *d, const Wording *wording, WallTime now, Arena *arena)
-{
-        if (!asks_the_same(d, now))
-                return sink_mail_header(arena, wording->title);
-        Delivery alert = *d;
-        alert.message = MESSAGE_ALERT;
-        alert.late = SPAN_ZERO;
-        Text title = delivery_wording(&alert, d->about->c->opened_at, arena).title;
-        const char *reply = d->message == MESSAGE_ALERT ? "" : "Re: ";
-        return sink_mail_header(arena, arena_textf(arena, "%s" TEXT_F, reply, TEXT_ARG(title)));
 }
 
 static void put_thread(Buffer *b, const Delivery *d)
@@ -124,7 +103,7 @@ static void put_headers(Buffer *b, const Delivery *d, const Wording *wording, Wa
         if (d->about->reply_to.data && !d->about->list)
                 buffer_putf(b, "%s: <" TEXT_F ">" CRLF, wants_receipt ? "Disposition-Notification-To" : "Reply-To",
                             TEXT_ARG(d->about->reply_to));
-        buffer_putf(b, "Subject: " TEXT_F CRLF, TEXT_ARG(subject_of(d, wording, now, b->arena)));
+        buffer_putf(b, "Subject: " TEXT_F CRLF, TEXT_ARG(sink_mail_header(b->arena, wording->title)));
         put_thread(b, d);
         buffer_putf(b,
                     "Auto-Submitted: auto-generated" CRLF "X-Auto-Response-Suppress: %s" CRLF "MIME-Version: 1.0" CRLF,
@@ -176,13 +155,23 @@ static void put_quoted(Buffer *b, Text text)
 
 /* --- parts --- */
 
+static const char *replies_heading(const Wording *wording)
+{
+        return wording->link.data       ? PHRASE("Or answer this mail, with one tap:")
+               : wording->asks_for_call ? PHRASE("After the call, answer this mail, with one tap:")
+                                        : PHRASE("Answer this mail, with one tap:");
+}
+
 static Text part_text(const Delivery *d, const Wording *wording, Text small_print, Arena *arena)
 {
         const Language *language = delivery_language(d);
         Buffer b = buffer_in(arena);
         buffer_put(&b, wording->title);
-        if (wording->body.len > 0)
-                buffer_putf(&b, "\n\n" TEXT_F, TEXT_ARG(wording->body));
+        Text rest = wording->body.len > 0 ? wording->body : TEXT_NONE;
+        for (TextBlock block, last = { 0 }; layout_next(wording, &rest, &block); last = block) {
+                const bool is_apart = wording->table.count > 0 && block.kind != last.kind;
+                buffer_putf(&b, "%s" TEXT_F, is_apart || !last.text.data ? "\n\n" : "\n", TEXT_ARG(block.text));
+        }
         if (wording->link.data)
                 buffer_putf(&b, "\n\n" TEXT_F "%s\n" TEXT_F,
                             TEXT_ARG(wording->lead.data ? wording->lead : wording->label),
@@ -197,7 +186,7 @@ static Text part_text(const Delivery *d, const Wording *wording, Text small_prin
         ReadyReply replies[READY_REPLIES_MAX];
         size_t count = wording->asks_for_call ? 0 : delivery_ready_replies(d, wording, arena, replies);
         if (count > 0)
-                buffer_putf(&b, "\n\n%s", phrase(language, PHRASE("Or answer this mail, with one tap:")));
+                buffer_putf(&b, "\n\n%s", phrase(language, replies_heading(wording)));
         for (size_t i = 0; i < count; i++)
                 buffer_putf(&b, "\n" TEXT_F ": " TEXT_F, TEXT_ARG(replies[i].words), TEXT_ARG(replies[i].url));
         if (d->about->customer)
@@ -215,9 +204,9 @@ static void put_row(Buffer *b, const char *style, Text text)
 }
 
 /* A command stays in one line, so that nobody copies half of it; the comment looks like the customer's. */
-static const char *line_style(const Wording *wording, Text line)
+static const char *line_style(BlockKind kind, Text line)
 {
-        if (wording->comment.len > 0 && text_equal(line, wording->comment))
+        if (kind == BLOCK_QUOTE)
                 return "padding:12px 16px;border:1px solid #a9b4b1;border-radius:10px;font-size:18px;line-height:26px";
         if (text_starts(line, TEXT("closedloopctl ")))
                 return "padding:0 0 12px 0;font-family:monospace;font-size:12px;white-space:nowrap";
@@ -280,16 +269,32 @@ static bool line_is(Text line, Text value, Arena *arena)
         return value.data && (text_equal(line, value) || text_equal(line, arena_join(arena, TEXT("\u2068"), value, TEXT("\u2069"))));
 }
 
+static void put_table(Buffer *b, const FactTable *table)
+{
+        buffer_put_literal(b, "<tr><td style=\"padding:8px 0\"><table width=\"100%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\">" CRLF);
+        for (const TableRow *row = table->rows; row < table->rows + table->count; row++) {
+                Text value = sink_html(b->arena, row->value);
+                if (row->url.data)
+                        value = arena_join(b->arena, TEXT("<a href=\""), sink_html(b->arena, row->url), TEXT("\">"), value, TEXT("</a>"));
+                buffer_putf(b, "<tr><td width=\"36%%\" style=\"padding:4px;vertical-align:top;font-size:14px;opacity:0.75\">" TEXT_F
+                               "</td>" CRLF "<td style=\"padding:4px;vertical-align:top\"><span dir=\"auto\">" TEXT_F "</span></td></tr>" CRLF,
+                            TEXT_ARG(sink_html(b->arena, row->label)), TEXT_ARG(value));
+        }
+        buffer_put_literal(b, "</table></td></tr>" CRLF);
+}
+
 static void put_text(Buffer *b, const Wording *wording, Text body)
 {
         Buffer rows = buffer_in(b->arena);
         bool has_value = false;
-        for (Text line; text_split(&body, '\n', &line);) {
-                line = text_trim(line);
-                if (line_is(line, wording->value, b->arena))
+        for (TextBlock block; layout_next(wording, &body, &block);) {
+                const Text line = text_trim(block.text);
+                if (block.kind == BLOCK_TABLE)
+                        put_table(&rows, &wording->table);
+                else if (line_is(line, wording->value, b->arena))
                         has_value = true;
                 else if (line.len > 0 && !line_is(line, wording->phone, b->arena) && !line_is(line, wording->email, b->arena))
-                        put_row(&rows, line_style(wording, line), line);
+                        put_row(&rows, line_style(block.kind, line), line);
         }
         put_heading(b, wording, has_value);
         buffer_put(b, buffer_text(&rows));
@@ -301,11 +306,7 @@ static void put_ready_replies(Buffer *b, const Delivery *d, const Wording *wordi
         size_t count = delivery_ready_replies(d, wording, b->arena, replies);
         if (count == 0)
                 return;
-        put_row(b, "padding:16px 0 0 0",
-                text_from(phrase(delivery_language(d),
-                                 wording->link.data || !wording->asks_for_call
-                                         ? PHRASE("Or answer this mail, with one tap:")
-                                         : PHRASE("After the call, answer this mail, with one tap:"))));
+        put_row(b, "padding:16px 0 0 0", text_from(phrase(delivery_language(d), replies_heading(wording))));
         for (size_t i = 0; i < count; i++)
                 put_button(b, replies[i].url, replies[i].words, color, false);
 }
@@ -352,7 +353,6 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
 /* "=_" cannot stand in quoted-printable text. */
 static void put_part(Buffer *b, const char *boundary, const char *type, Text text)
 {
-        must(text.len <= PART_BYTES_MAX);
         buffer_putf(b,
                     "--=_%s" CRLF "Content-Type: %s; charset=utf-8" CRLF
                     "Content-Transfer-Encoding: quoted-printable" CRLF CRLF,
@@ -526,5 +526,6 @@ const ChannelDriver EMAIL_DRIVER = {
         .blocking_statuses = { 403, 404 }, /* Graph does not look at the recipient yet */
         .replies = REPLIES_BY_MAIL,
         .is_mail = true,
+        .has_full_layout = true,
         .takes_digests = true,
 };

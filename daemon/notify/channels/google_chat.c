@@ -3,20 +3,29 @@
 
 static const Receiver RECEIVER = {
         .name = "Google Chat",
-        .shows = "a card, in one thread for each case",
-        .body = "{\"fallbackText\":\"{{plain}}\",\"thread\":{\"threadKey\":\"{{key}}\"},\"cardsV2\":[{"
+        .shows = "a line and a card, in one thread for each case",
+        .body = "{\"text\":\"{{#mention}}<users/{{mention}}> {{/mention}}{{inert}}\","
+                "\"fallbackText\":\"{{plain}}\",\"thread\":{\"threadKey\":\"{{key}}\"},\"cardsV2\":[{"
                 "\"cardId\":\"{{id}}\",\"card\":{\"header\":{\"title\":\"{{plain}}\"},\"sections\":[{\"widgets\":["
-                "{\"textParagraph\":{\"text\":\"{{text}}{{^text}}{{title}}{{/text}}\"}}"
+                "{{text}}{{^text}}{\"textParagraph\":{\"text\":\"{{title}}\"}}{{/text}}"
                 "{{#link}},{\"buttonList\":{\"buttons\":["
                 "{\"text\":\"{{label}}\",\"onClick\":{\"openLink\":{\"url\":\"{{link}}\"}}}]}}{{/link}}"
                 "{{#small}},{\"textParagraph\":{\"text\":\"{{small}}\"}}{{/small}}]}]}}]}",
-        .quote = "<i>{{line}}</i>",
+        .line = "{\"textParagraph\":{\"text\":\"{{line}}\"}}",
+        .quote = "{\"textParagraph\":{\"text\":\"<i>{{line}}</i>\"}}",
+        .table = { "{\"decoratedText\":{\"topLabel\":\"{{plain}}\",\"wrapText\":true,"
+                   "\"text\":\"{{#link}}<a href=\\\"{{href}}\\\">{{line}}</a>{{/link}}{{^link}}{{line}}{{/link}}\"}}",
+                   "{{facts}}" },
+        .is_user = chat_name_is_number,
         .query = "messageReplyOption=REPLY_MESSAGE_FALLBACK_TO_NEW_THREAD&requestId={{id}}",
         .escape = sink_slack,
         .limits = { UNIT_BYTE, .title = 1000, .text = 20000, .small = 1000, .bytes = 32000 },
         .yes = "{",
 };
 
-const ChannelDriver GOOGLE_CHAT_DRIVER = {
-        .type = "google-chat", .options = "url", .check = channel_url_read, SENT_AS(RECEIVER), .pace_ms = 1000
-};
+const ChannelDriver GOOGLE_CHAT_DRIVER = { .type = "google-chat",
+                                           .options = "url",
+                                           .check = channel_url_read,
+                                           SENT_AS(RECEIVER),
+                                           .has_full_layout = true,
+                                           .pace_ms = 1000 };

@@ -3,12 +3,17 @@
 
 static const Receiver RECEIVER = {
         .name = "Mattermost",
-        .shows = "a line, and an attachment",
-        .body = "{\"text\":\"{{title}}\",{{#to}}\"channel\":\"{{to}}\",{{/to}}"
+        .shows = "a line, and an attachment with fields",
+        .body = "{\"text\":\"{{#mention}}@{{mention}} {{/mention}}{{title}}\",{{#to}}\"channel\":\"{{to}}\",{{/to}}"
                 "\"attachments\":[{\"fallback\":\"{{plain}}\",\"text\":\"{{text}}"
                 "{{#link}}\\n\\n**[{{label}}]({{link}})**{{/link}}{{#replies}}\\n\\n{{replies}}{{/replies}}\""
+                "{{#facts}},\"fields\":[{{facts}}]{{/facts}}"
                 "{{#buttons}},\"actions\":[{{buttons}}]{{/buttons}}{{#foot}},\"footer\":\"{{foot}}\"{{/foot}}}]}",
         .quote = "> {{line}}\\n",
+        .table = { "{\"short\":true,\"title\":\"{{plain}}\","
+                   "\"value\":\"{{#link}}[{{line}}]({{link}}){{/link}}{{^link}}{{line}}{{/link}}\"}",
+                   .is_apart = true },
+        .is_user = chat_name_is_word,
         .reply = "**[{{label}}]({{link}})**",
         .button = "{\"id\":\"{{id}}\",\"type\":\"button\",\"name\":\"{{label}}\",\"integration\":{"
                   "\"url\":\"{{to}}/chat/mattermost\",\"context\":{\"answer\":\"{{link}}\"}}}",
@@ -42,6 +47,7 @@ const ChannelDriver MATTERMOST_DRIVER = {
         .check = mattermost_check,
         .warn = mattermost_warn,
         SENT_AS(RECEIVER),
+        .has_full_layout = true,
         .replies = REPLIES_BY_CALLBACK,
         .has_mailto_links = true,
 };

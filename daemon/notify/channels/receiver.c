@@ -1,6 +1,7 @@
 #include "channels/receiver.h"
 
 #include "deliver/answer.h"
+#include "message/layout.h"
 #include "store/id.h"
 #include "text/grapheme.h"
 
@@ -26,6 +27,11 @@ enum {
         HOLE_BUTTONS, /* each made by `button`, in a chat that has them */
         HOLE_CHANGES, /* the receipt of the message that it takes the place of */
         HOLE_THREAD,  /* that of the message that it stands below */
+        HOLE_FACTS,
+        HOLE_INERT,   /* the title, or a fact's value, for markup that has no escape */
+        HOLE_NAME,    /* a fact's label, likewise */
+        HOLE_HREF,    /* a fact's link, for HTML and for Slack */
+        HOLE_MENTION, /* the recipient's chat_name, in a team channel */
         HOLE_MAX,
 };
 
@@ -35,6 +41,8 @@ static const char *const HOLES[HOLE_MAX] = {
         [HOLE_TO] = "to",           [HOLE_TOKEN] = "token",     [HOLE_ID] = "id",           [HOLE_KEY] = "key",
         [HOLE_LEVEL] = "level",     [HOLE_ACTION] = "action",   [HOLE_LINK] = "link",       [HOLE_LABEL] = "label",
         [HOLE_REPLIES] = "replies", [HOLE_CHANGES] = "changes", [HOLE_BUTTONS] = "buttons", [HOLE_THREAD] = "thread",
+        [HOLE_FACTS] = "facts",     [HOLE_INERT] = "inert",     [HOLE_NAME] = "name",       [HOLE_HREF] = "href",
+        [HOLE_MENTION] = "mention",
 };
 
 /* --- making it fit --- */
@@ -100,6 +108,12 @@ static Text template_fill(const char *source, const Text *values, Arena *arena)
         return mustache_render(template, values, arena, SIZE_MAX);
 }
 
+static void separator_put(Buffer *b, bool is_json)
+{
+        if (b->len > 0)
+                buffer_put(b, is_json ? TEXT(",") : TEXT("\\n"));
+}
+
 /* One line or several as this receiver takes them: JSON, or what stands inside a text of it. */
 static void lines_put(const Receiver *r, Buffer *b, Text lines, const char *template)
 {
@@ -107,28 +121,72 @@ static void lines_put(const Receiver *r, Buffer *b, Text lines, const char *temp
                                   [HOLE_QUOTE] = json_inside(b->arena, sink_plain(b->arena, lines)) };
         if (values[HOLE_LINE].len == 0 || (template && !template[0]))
                 return;
-        if (b->len > 0)
-                buffer_put(b, r->line ? TEXT(",") : TEXT("\\n"));
+        separator_put(b, r->line);
         if (template)
                 buffer_put(b, template_fill(template, values, b->arena));
         else
                 buffer_put(b, values[HOLE_LINE]);
 }
 
-/* The customer's comment, which fills a line, looks different from what we say. */
-static Text text_make(const Receiver *r, Text text, Text comment, Arena *arena)
+static Text row_make(const Receiver *r, const Delivery *d, const TableRow *row, Arena *arena)
+{
+        enum {
+                LABEL_UNITS = 200, /* Discord's limits are the lowest: 256, and 1024 with the link */
+                VALUE_UNITS = 510
+        };
+        Receiver cell = *r;
+        cell.escape = r->table.escape ?: r->escape;
+        cell.limits.unit = UNIT_UTF16;
+        const Text label = part_cut(&cell, row->label, LABEL_UNITS, arena), value = part_cut(&cell, row->value, VALUE_UNITS, arena);
+        const Text url = text_starts(row->url, TEXT("http")) || d->about->channel->driver->has_mailto_links ? row->url : TEXT_NONE;
+        const Text values[HOLE_MAX] = {
+                [HOLE_LABEL] = json_inside(arena, escaped(&cell, label, arena)),
+                [HOLE_LINE] = json_inside(arena, escaped(&cell, value, arena)),
+                [HOLE_PLAIN] = json_inside(arena, sink_plain(arena, label)),
+                [HOLE_NAME] = json_inside(arena, sink_slack(arena, sink_inert(arena, label))),
+                [HOLE_INERT] = json_inside(arena, sink_slack(arena, sink_inert(arena, value))),
+                [HOLE_LINK] = json_inside(arena, url),
+                [HOLE_HREF] = json_inside(arena, sink_slack(arena, url)),
+        };
+        return template_fill(r->table.row, values, arena);
+}
+
+static Text rows_make(const Receiver *r, const Delivery *d, const TableRow *rows, size_t count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        Text rest = text.len > 0 ? text : TEXT_NONE, line, ours = { rest.data, 0 };
-        while (text_split(&rest, '\n', &line)) {
-                bool is_comment = r->quote && comment.len > 0 && text_equal(line, comment);
-                if (!is_comment)
-                        ours.len = (size_t)(line.data + line.len - ours.data);
-                if (!is_comment && !r->is_by_line && rest.data)
+        for (size_t i = 0; i < count; i++) {
+                separator_put(&b, r->line || r->table.is_apart);
+                buffer_put(&b, row_make(r, d, &rows[i], arena));
+        }
+        return buffer_text(&b);
+}
+
+static void table_put(const Receiver *r, const Delivery *d, const FactTable *table, Buffer *b)
+{
+        const size_t step = r->table.rows_max ?: table->count;
+        for (size_t i = 0; i < table->count; i += step) {
+                const Text values[HOLE_MAX] = { [HOLE_FACTS] = rows_make(r, d, table->rows + i, MIN_OF(step, table->count - i), b->arena) };
+                separator_put(b, r->line);
+                buffer_put(b, template_fill(r->table.around, values, b->arena));
+        }
+}
+
+/* The customer's words and the table look different from what we say. */
+static Text text_make(const Receiver *r, const Delivery *d, const Wording *wording, Text text, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        Text rest = text.len > 0 ? text : TEXT_NONE, ours = { rest.data, 0 };
+        for (TextBlock block; layout_next(wording, &rest, &block);) {
+                const bool is_ours = block.kind == BLOCK_LINE || (block.kind == BLOCK_QUOTE && !r->quote);
+                if (is_ours)
+                        ours.len = (size_t)(block.text.data + block.text.len - ours.data);
+                if (is_ours && !r->is_by_line && rest.data)
                         continue;
                 lines_put(r, &b, ours, r->line);
-                if (is_comment)
-                        lines_put(r, &b, line, r->quote);
+                if (block.kind == BLOCK_TABLE && !r->table.is_apart)
+                        table_put(r, d, &wording->table, &b);
+                else if (block.kind == BLOCK_QUOTE && r->quote)
+                        lines_put(r, &b, block.text, r->quote);
                 ours = (Text){ rest.data, 0 };
         }
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
@@ -200,6 +258,28 @@ static void place_put(const Delivery *d, Text *values, Arena *arena)
         values[d->changes.data ? HOLE_CHANGES : HOLE_THREAD] = json_inside(arena, rest);
 }
 
+bool chat_name_is_number(Text chat_name)
+{
+        size_t digits = 0;
+        while (digits < chat_name.len && char_is_digit(chat_name.data[digits]))
+                digits++;
+        return digits == chat_name.len;
+}
+
+bool chat_name_is_word(Text chat_name)
+{
+        return text_is_word(chat_name, "._-");
+}
+
+static Text mention_of(const Receiver *r, const Delivery *d)
+{
+        enum {
+                CHAT_NAME_BYTES_MAX = 80
+        };
+        const Text name = d->about->channel->is_team && d->about->reader ? d->about->reader->chat_name : TEXT_NONE;
+        return name.len > 0 && name.len <= CHAT_NAME_BYTES_MAX && r->is_user && r->is_user(name) ? name : TEXT_NONE;
+}
+
 static Text render(const Receiver *r, const Delivery *d, const Wording *wording, Text small_print, size_t text_max,
                    Arena *arena)
 {
@@ -209,7 +289,10 @@ static Text render(const Receiver *r, const Delivery *d, const Wording *wording,
         Text values[HOLE_MAX] = {
                 [HOLE_TITLE] = json_inside(arena, part_make(r, title, r->limits.title, arena)),
                 [HOLE_PLAIN] = json_inside(arena, sink_plain(arena, grapheme_cut(arena, title, 150))),
-                [HOLE_TEXT] = text_make(r, text, wording->comment, arena),
+                [HOLE_TEXT] = text_make(r, d, wording, text, arena),
+                [HOLE_FACTS] = r->table.is_apart ? rows_make(r, d, wording->table.rows, wording->table.count, arena) : TEXT_NONE,
+                [HOLE_INERT] = json_inside(arena, sink_inert(arena, grapheme_cut(arena, title, 150))),
+                [HOLE_MENTION] = json_inside(arena, mention_of(r, d)),
                 [HOLE_COMMENT] = json_inside(arena, escaped(r, wording->comment, arena)),
                 [HOLE_SMALL] = json_inside(arena, part_make(r, small_print, r->limits.small, arena)),
                 [HOLE_FOOT] = json_inside(arena, foot_make(r, small_print, arena)),
@@ -229,9 +312,30 @@ static Text render(const Receiver *r, const Delivery *d, const Wording *wording,
         return template_fill(r->body, values, arena);
 }
 
+/* The customer's words and the table give way first, so that the lines on how to answer stay. */
+static Wording wording_fit(const Receiver *r, const Delivery *d, const Wording *wording, Text small_print, Arena *arena)
+{
+        enum {
+                QUOTE_CHARACTERS_MIN = 100
+        };
+        if (!r->table.row || !(wording->comment.data || wording->message.data || wording->table.count > 0))
+                return *wording;
+        for (size_t characters = QUOTE_CHARACTERS;; characters -= characters / 10) {
+                const ArenaMark mark = arena_mark(arena);
+                const Wording shorter = layout_shorten(wording, characters, delivery_language(d), arena);
+                if (characters < QUOTE_CHARACTERS_MIN ||
+                    (escaped_cost(&(Yardstick){ r, arena }, shorter.body) <= r->limits.text &&
+                     render(r, d, &shorter, small_print, r->limits.text, arena).len <= r->limits.bytes))
+                        return shorter;
+                arena_rewind(arena, mark);
+        }
+}
+
 Text receiver_render(const Receiver *r, const Delivery *d, const Wording *wording, Text small_print, Arena *arena)
 {
         _Static_assert(COUNT_OF(r->levels) == SEVERITY_MAX, "a level for each severity");
+        const Wording fitted = wording_fit(r, d, wording, small_print, arena);
+        wording = &fitted;
         size_t text_max = r->limits.text;
         Text body = render(r, d, wording, small_print, text_max, arena);
         while (body.len > r->limits.bytes && text_max > 0) {

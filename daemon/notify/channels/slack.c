@@ -8,6 +8,7 @@ static const char BODY[] =
         "{{#changes}}\"ts\":\"{{changes}}\",{{/changes}}{{#thread}}\"thread_ts\":\"{{thread}}\",{{/thread}}"
         "\"mrkdwn\":false,\"link_names\":false,\"unfurl_links\":false,\"unfurl_media\":false,\"blocks\":["
         "{\"type\":\"header\",\"text\":{\"type\":\"plain_text\",\"text\":\"{{title}}\",\"emoji\":false}}"
+        "{{#mention}},{\"type\":\"section\",\"text\":{\"type\":\"mrkdwn\",\"text\":\"<@{{mention}}>\"}}{{/mention}}"
         "{{#text}},{{text}}{{/text}}"
         "{{#link}},{\"type\":\"section\",\"text\":{\"type\":\"mrkdwn\",\"text\":\"*<{{link}}|{{label}}>*\"}}{{/link}}"
         "{{#buttons}},{\"type\":\"actions\",\"elements\":[{{buttons}}]}{{/buttons}}"
@@ -20,13 +21,28 @@ static const char LINE[] =
 static const char QUOTE[] = "{\"type\":\"rich_text\",\"elements\":[{\"type\":\"rich_text_quote\","
                             "\"elements\":[{\"type\":\"text\",\"text\":\"{{quote}}\"}]}]}";
 
+static const char FIELD[] =
+        "{{#link}}{\"type\":\"mrkdwn\",\"verbatim\":true,\"text\":\"{{name}}\\n<{{href}}|{{inert}}>\"}{{/link}}"
+        "{{^link}}{\"type\":\"plain_text\",\"text\":\"{{label}}\\n{{line}}\",\"emoji\":false}{{/link}}";
+static const char FIELDS[] = "{\"type\":\"section\",\"fields\":[{{facts}}]}";
+
+/* Slack mentions by member ID only, such as U012AB3CD. */
+static bool is_member_id(Text name)
+{
+        bool is_id = name.len >= 9 && strchr("UW", name.data[0]);
+        for (size_t i = 0; i < name.len; i++)
+                is_id &= char_is_digit(name.data[i]) || (name.data[i] >= 'A' && name.data[i] <= 'Z');
+        return is_id;
+}
+
 #define BLOCK_KIT                                                                                            \
         .body = BODY, .line = LINE, .quote = QUOTE, .reply = "*<{{link}}|{{label}}>*", .escape = sink_slack, \
+        .table = { FIELD, FIELDS, .rows_max = 10 }, .is_user = is_member_id,                                 \
         .limits = { UNIT_UTF16, .title = 150, .text = 3000, .small = 2000, .bytes = 65536 }
 
 static const Receiver INCOMING_WEBHOOK = {
         .name = "Slack",
-        .shows = "blocks of plain text, the comment as a quote",
+        .shows = "blocks of plain text, the comment as a quote, the facts as fields",
         BLOCK_KIT,
         .yes = "ok",
         .gone = "channel_is_archived|channel_not_found|invalid_token|no_active_hooks|no_service|no_service_id|no_team|"
@@ -40,6 +56,7 @@ const ChannelDriver SLACK_DRIVER = {
         .options = "url",
         .check = channel_url_read,
         SENT_AS(INCOMING_WEBHOOK),
+        .has_full_layout = true,
         .has_mailto_links = true,
         .pace_ms = 1000,
 };
@@ -113,6 +130,7 @@ const ChannelDriver SLACK_APP_DRIVER = {
         .options = "url|token|room|app_token|signing_secret",
         .check = app_check,
         SENT_AS(APP),
+        .has_full_layout = true,
         .lookup = user_lookup,
         .read_lookup = user_read,
         .probe = app_probe,

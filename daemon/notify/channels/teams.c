@@ -3,13 +3,17 @@
 
 static const Receiver RECEIVER = {
         .name = "Microsoft Teams",
-        .shows = "an Adaptive Card 1.4, for a workflow that posts cards",
-        .body = "{\"type\":\"message\",{{#to}}\"recipient\":\"{{to}}\",{{/to}}\"attachments\":[{"
+        .shows = "an Adaptive Card 1.4 with a FactSet, for a workflow that posts cards",
+        .body = "{\"type\":\"message\",\"summary\":\"{{plain}}\",{{#to}}\"recipient\":\"{{to}}\",{{/"
+                "to}}\"attachments\":[{"
                 "\"contentType\":\"application/vnd.microsoft.card.adaptive\",\"contentUrl\":null,\"content\":{"
                 "\"$schema\":\"http://adaptivecards.io/schemas/adaptive-card.json\",\"type\":\"AdaptiveCard\","
-                "\"version\":\"1.4\",\"fallbackText\":\"{{plain}}\",\"body\":["
+                "\"version\":\"1.4\",\"fallbackText\":\"{{plain}}\","
+                "{{#mention}}\"msteams\":{\"entities\":[{\"type\":\"mention\",\"text\":\"<at>{{mention}}</at>\","
+                "\"mentioned\":{\"id\":\"{{mention}}\",\"name\":\"{{mention}}\"}}]},{{/mention}}\"body\":["
                 "{\"type\":\"RichTextBlock\",\"inlines\":["
                 "{\"type\":\"TextRun\",\"text\":\"{{title}}\",\"size\":\"Medium\",\"weight\":\"Bolder\"}]}"
+                "{{#mention}},{\"type\":\"TextBlock\",\"text\":\"<at>{{mention}}</at>\"}{{/mention}}"
                 "{{#text}},{{text}}{{/text}}{{#replies}},{{replies}}{{/replies}}"
                 "{{#small}},{\"type\":\"RichTextBlock\",\"inlines\":["
                 "{\"type\":\"TextRun\",\"text\":\"{{small}}\",\"size\":\"Small\",\"isSubtle\":true}]}{{/small}}]"
@@ -19,6 +23,10 @@ static const Receiver RECEIVER = {
         .is_by_line = true,
         .quote = "{\"type\":\"RichTextBlock\",\"inlines\":[{\"type\":\"TextRun\",\"text\":\"{{line}}\","
                  "\"italic\":true}]}",
+        .table = { "{\"title\":\"{{label}}\",\"value\":\"{{#link}}[{{line}}]({{link}}){{/link}}{{^link}}{{line}}{{/"
+                   "link}}\"}",
+                   "{\"type\":\"FactSet\",\"facts\":[{{facts}}]}", .escape = sink_inert },
+        .is_user = sink_mail_address_is_valid, /* the user principal name */
         /* Action.OpenUrl may refuse mailto: */
         .reply = "{\"type\":\"TextBlock\",\"wrap\":true,\"text\":\"[{{label}}]({{link}})\"}",
         .is_to_email = true,
@@ -45,6 +53,7 @@ const ChannelDriver TEAMS_DRIVER = {
         .check = channel_url_read,
         .warn = teams_warn,
         SENT_AS(RECEIVER),
+        .has_full_layout = true,
         .blocking_statuses = { 403 },
         .oauth_scope = "service.flow.",
         .scope_advice = "A Teams workflow needs a token with the scope https://service.flow.microsoft.com//.default.",

@@ -5,7 +5,8 @@ static const Receiver RECEIVER = {
         .name = "Telegram",
         .shows = "a message in HTML style, without link previews",
         .body = "{\"chat_id\":\"{{to}}\",\"parse_mode\":\"HTML\","
-                "\"text\":\"<b>{{title}}</b>{{#text}}\\n\\n{{text}}{{/text}}{{#small}}\\n\\n<i>{{small}}</i>{{/"
+                "\"text\":\"{{#mention}}@{{mention}} "
+                "{{/mention}}<b>{{title}}</b>{{#text}}\\n\\n{{text}}{{/text}}{{#small}}\\n\\n<i>{{small}}</i>{{/"
                 "small}}\","
                 "{{#changes}}\"message_id\":{{changes}},{{/changes}}"
                 "{{#buttons}}\"reply_markup\":{\"inline_keyboard\":[{{buttons}}"
@@ -14,6 +15,10 @@ static const Receiver RECEIVER = {
                 "[{\"text\":\"{{label}}\",\"url\":\"{{link}}\"}]]},{{/link}}{{/buttons}}"
                 "\"link_preview_options\":{\"is_disabled\":true}}",
         .quote = "<blockquote>{{line}}</blockquote>",
+        .table = { "<b>{{label}}:</b> {{#link}}<a "
+                   "href=\\\"{{href}}\\\">{{line}}</a>{{/link}}{{^link}}{{line}}{{/link}}",
+                   "{{facts}}" },
+        .is_user = chat_name_is_word,
         .button = "[{\"text\":\"{{label}}\",\"callback_data\":\"{{link}}\"}]",
         .change = "editMessageText",
         .receipt = "\"message_id\":",
@@ -54,6 +59,7 @@ const ChannelDriver TELEGRAM_DRIVER = {
         .options = "url|to|buttons",
         .check = telegram_check,
         SENT_AS(RECEIVER),
+        .has_full_layout = true,
         .probe = telegram_probe,
         .replies = REPLIES_BY_POLLING,
         .edits_messages = true,

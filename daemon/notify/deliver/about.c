@@ -1,7 +1,10 @@
 #include "deliver/about.h"
 
+#include "message/layout.h"
 #include "message/wording_customer.h"
 #include "reply/reply.h"
+#include "reply/reply_pattern.h"
+#include "text/grapheme.h"
 #include "text/sink.h"
 
 Delivery *delivery_free(Delivery *d)
@@ -64,8 +67,10 @@ const Language *delivery_language(const Delivery *d)
 }
 
 /* RFC 6068 */
-static Text mailto(const Delivery *d, Text words, Arena *arena)
+static Text mailto(const Delivery *d, ReplyKind kind, Text words, Arena *arena)
 {
+        if (kind == REPLY_KEPT)
+                words = phrase_with(arena, delivery_language(d), REPLY_KEPT_PATTERN, { "n", arena_textf(arena, "%d", (int)d->occurrence) });
         return arena_textf(arena, "mailto:" TEXT_F "?subject=%%23%lld&body=" TEXT_F, TEXT_ARG(d->about->reply_to),
                            (long long)d->about->c->number, TEXT_ARG(sink_url(arena, words)));
 }
@@ -121,17 +126,20 @@ static const ReplyKind *mails_of(const Delivery *d, const Wording *wording)
         const Case *c = about->c;
         if (wording->asks_for_call)
                 return BY_MAIL[c->owner_is_group];
-        bool is_question = d->message == MESSAGE_ANSWER || d->message == MESSAGE_HOW_IT_ENDED ||
-                           d->message == MESSAGE_DID_YOU_MEET || d->message == MESSAGE_RESOLUTION_DUE ||
-                           d->message == MESSAGE_UNRESOLVED;
+        const bool is_question = d->message == MESSAGE_ANSWER || message_has(d->message, KIND_ASKS_FOR_RESULT) ||
+                                 (wording->is_asked && !message_has(d->message, KIND_IS_NEWS) && d->message != MESSAGE_COMMITMENT_SETTLED);
         if (!is_question || (wording->link.data && !about->channel->driver->is_mail))
                 return DONE[false];
+        if (is_of_commitment(d->message))
+                return PROMISED;
+        if (c->state != CASE_OPEN && (d->message == MESSAGE_DID_YOU_MEET || d->message == MESSAGE_UNANSWERED))
+                return HELPS;
         bool is_owner = text_equal(c->owner, about->reader->id);
         if (c->state != CASE_OPEN)
                 return c->state == CASE_CONTACTED && is_owner ? REACHED[false] : DONE[false];
-        if (is_owner || c->owner_is_group)
+        if (is_owner || (c->owner_is_group && (d->why == RECIPIENT_OWNER || d->message == MESSAGE_ANSWER)))
                 return BY_MAIL[c->owner_is_group];
-        return is_superior(about, d->due_at) ? HELPS : DONE[false];
+        return wording->is_asked || is_superior(about, d->due_at) ? HELPS : DONE[false];
 }
 
 size_t delivery_ready_replies(const Delivery *d, const Wording *wording, Arena *arena,
@@ -145,7 +153,7 @@ size_t delivery_ready_replies(const Delivery *d, const Wording *wording, Arena *
         for (; *kind != REPLY_NOTE; kind++) {
                 Text words = text_from(phrase(delivery_language(d), reply_ready(*kind)));
                 ret[count++] =
-                        (ReadyReply){ words, has_buttons ? pressed_text(d, *kind, arena) : mailto(d, words, arena) };
+                        (ReadyReply){ words, has_buttons ? pressed_text(d, *kind, arena) : mailto(d, *kind, words, arena) };
         }
         return count;
 }
@@ -256,14 +264,29 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .told_at = d->about->told_at,
                 .next_at = d->about->next_at,
                 .link = link,
+                .occasion = d->about->occasion,
+                .has_full_layout = d->about->channel->driver->has_full_layout,
                 .is_mail = d->about->channel->driver->is_mail,
                 .takes_replies = takes_replies(d, link),
+                .takes_mail = takes_replies(d, link) && !d->about->channel->has_buttons,
                 .reader_id = d->about->reader ? d->about->reader->id : TEXT_NONE,
         };
 }
 
-static void lines_put(const Delivery *d, Facts *facts, Arena *arena)
+/* A list in a team channel has no page of its own, so each entry links to its case. */
+static TableRow team_row(const Delivery *d, Delivery entry, Text line, Arena *arena)
 {
+        About about = *entry.about;
+        about.channel = d->about->channel; /* the entry may have been decided for a private channel */
+        entry.about = &about;
+        return (TableRow){ arena_textf(arena, "#%lld", (long long)entry.case_number), line, delivery_link(&entry, arena) };
+}
+
+/* Returns the table that the lines are, if they are one. */
+static FactTable lines_put(const Delivery *d, Facts *facts, Arena *arena)
+{
+        TableRow *rows = arena_array(arena, TableRow, d->about->list->shown_count);
+        size_t row_count = 0;
         const AboutList *list = d->about->list;
         Buffer b = buffer_in(arena);
         Facts *entries = arena_array(arena, Facts, list->shown_count);
@@ -278,10 +301,14 @@ static void lines_put(const Delivery *d, Facts *facts, Arena *arena)
                         entries[i].cover = TEXT_NONE;
                 Text line = wording_line(&entries[i], template_of(list->shown[i]), arena);
                 buffer_putf(&b, "%s\u2022 " TEXT_F, i > 0 ? "\n" : "", TEXT_ARG(line));
+                if (d->about->channel->is_team && list->shown[i]->case_number > 0)
+                        rows[row_count++] = team_row(d, *list->shown[i], line, arena);
         }
+        const FactTable table = layout_table(rows, row_count, facts->language, arena);
         facts->list_number = d->occurrence;
-        facts->lines = buffer_text(&b);
+        facts->lines = row_count > 0 ? table.text : buffer_text(&b);
         facts->more = list->counts.pending - (int64_t)list->shown_count;
+        return table;
 }
 
 static Facts customer_facts(const Delivery *d, WallTime now)
@@ -304,6 +331,17 @@ static Facts customer_facts(const Delivery *d, WallTime now)
         };
 }
 
+/* Everybody in a team channel reads it, so it says who is meant. */
+static Text team_title(const Delivery *d, Text title, Arena *arena)
+{
+        enum {
+                NAME_CHARACTERS = 36
+        };
+        const Text name = grapheme_excerpt(arena, party_name((Party){ d->about->reader }), NAME_CHARACTERS);
+        return arena_join(arena, phrase_with(arena, delivery_language(d), PHRASE("For %name%"), { "name", grapheme_isolate(arena, name) }),
+                          TEXT(" \u00b7 "), title);
+}
+
 Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 {
         if (d->about->customer) {
@@ -314,13 +352,16 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
                 return wording;
         }
         Facts facts = facts_of(d, now, arena);
-        if (d->about->list)
-                lines_put(d, &facts, arena);
+        const FactTable entries = d->about->list ? lines_put(d, &facts, arena) : (FactTable){ 0 };
         if (d->about->digest) {
                 facts.note = d->about->digest->head;
                 facts.lines = d->about->digest->text;
         }
         Wording wording = wording_make(&facts, template_of(d), arena);
+        if (entries.count > 0 && facts.has_full_layout)
+                wording.table = entries;
+        if (d->about->channel->is_team && d->about->reader)
+                wording.title = team_title(d, wording.title, arena);
         if (shows_reply_address(d, &wording))
                 wording.body =
                         arena_join(arena, wording.body, TEXT("\n"),
@@ -333,6 +374,7 @@ void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_va
 {
         const Facts facts = d->about->customer ? customer_facts(d, now) : facts_of(d, now, arena);
         (d->about->customer ? wording_customer_values : wording_values)(&facts, arena, ret_values);
+        (void)layout_values(&facts, arena, ret_values);
 }
 
 Severity delivery_severity(const Delivery *d)

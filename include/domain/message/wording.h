@@ -1,6 +1,7 @@
 /* wording.h - what a message says: the facts of a case as named texts for the templates, and the templates' defaults.
  * Limits:  title <= 60 characters (in a mail, beside a long name), body <= 400 beside the lines of a list and why it has waited,
- *          comment <= 140 cut at a word (characters are grapheme clusters).
+ *          comment <= 140 cut at a word (characters are grapheme clusters). In the full layout of mail and chat, the title has
+ *          100, and the body no limit but those of its parts: see layout.h.
  *          What customers wrote has a form of its own (see outside.h); it is never escaped here (see sink.h).
  * Pure.    Times are written in the reader's zone: "16:40" today, "Fri 16:40" within six days, else "Fri 4 Dec 16:40".
  *          No zone: in UTC, and they say so. */
@@ -17,6 +18,15 @@
 typedef struct Credit {
         Text callers, helpers, departments;
 } Credit;
+
+/* What the event behind a message adds to it. */
+typedef struct Occasion {
+        EventKind kind; /* only if it is from the customer */
+        bool is_from_customer;
+        Text author;  /* of a colleague's note */
+        Text message; /* the customer's, as written */
+        Text excerpt; /* of that message, as the note or the next steps quote it */
+} Occasion;
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
 typedef struct Facts {
@@ -53,8 +63,11 @@ typedef struct Facts {
         WallTime told_at;   /* when the owner's alert was accepted */
         WallTime next_at;   /* when the ladder goes on by itself; reminder: if an attempt is told now */
         Text link;          /* to the reader's page of the case; absent: none, and there are command lines in its place */
+        Occasion occasion;
+        bool has_full_layout; /* mail and chat; texts for systems, SMS, ntfy and pagers stay short */
         bool is_mail;
-        bool takes_replies; /* by mail: no command lines either */
+        bool takes_replies; /* by mail or button: no command lines either */
+        bool takes_mail;    /* they come by mail, so they can be in the reader's own words */
         Text reader_id; /* for the command lines; absent: the owner's id where the owner is the reader, else no commands
                          */
         const Linked *linked; /* the nearest; NULL: none */
@@ -69,10 +82,24 @@ extern const size_t WORDING_NAME_COUNT;
  * English: a room has many readers. */
 Text wording_default(Message message, bool is_shared, const Language *language);
 
+typedef struct TableRow {
+        Text label, value;
+        Text url; /* http, https, tel or mailto; absent: none */
+} TableRow;
+
+typedef struct FactTable {
+        TableRow *rows;
+        size_t count;
+        Text text; /* a line for each row, as it stands in the body */
+} FactTable;
+
 typedef struct Wording {
         Text title;
         Text body;
         Text comment; /* as it stands in the body, for who can show that it is not ours; absent: none */
+        Text message; /* likewise, what the customer has written since */
+        FactTable table;
+        bool is_asked; /* the reader is asked to act */
         Text link;    /* that of the facts, in no text: each receiver has a button for it, and it is never cut */
         Text label;   /* of the button */
         bool asks_for_call; /* and takes replies: ready ones can be offered */

@@ -17,7 +17,7 @@
         X(SCORE, "score", "\"2 of 10\"")                                                                \
         X(TOUCHPOINT, "touchpoint", "what the survey was about: \"installation\"")                      \
         X(ANSWER, "answer", "score and touchpoint: \"2 of 10, after installation\"")                    \
-        X(RATING, "rating", "the same with the question: \"Would recommend us: 2 of 10, after installation\"") \
+        X(RATING, "rating", "the same with the question: \"Likelihood to recommend: 2 of 10, after installation\"") \
         X(VALUE, "value", "\"Account value: 240 000 USD\", for recipients who are asked to act")        \
         X(COMMENT, "comment", "the customer's own words, at most 140 characters; quoted unless the template quotes them")    \
         X(FLAGGED_FOR, "flagged_for", "\"Flagged for: “rude”, “waited”\", if the comment's words opened the case") \
@@ -79,7 +79,21 @@
         X(CLOSE_COMMAND, "close_command", "command to run when it is settled")                          \
         X(KEPT_COMMAND, "kept_command", "command to run when what was promised is done")                \
         X(ASSIGN_COMMAND, "assign_command", "command to run to give the case to somebody")              \
-        X(CASE_COMMAND, "case_command", "command to run to see the case")
+        X(CASE_COMMAND, "case_command", "command to run to see the case") \
+        X(WORDS, "words", "the whole comment, quoted, up to 4,000 characters; only in mail and chat") \
+        X(FACTS, "facts", "a table of score, value, phone, email and labelled fields; only in mail and chat") \
+        X(DETAILS, "details", "where there is no table: the email address beside a phone number, and the labelled fields") \
+        X(LOST, "lost", "set if the outcome is that the customer is lost") \
+        X(QUESTIONED, "questioned", "set if the outcome has to be confirmed or corrected") \
+        X(AUTHOR, "author", "the colleague whose note this is") \
+        X(FROM_CUSTOMER, "from_customer", "set if the message passes on something that the customer has sent") \
+        X(CUSTOMER_YES, "customer_yes", "set if that confirms the resolution") \
+        X(CUSTOMER_NO, "customer_no", "set if that denies it") \
+        X(ASKS_BACK, "asks_back", "set if the receipt for a reply asks what has happened") \
+        X(HOW_TO_ASSIGN, "how_to_assign", "how this recipient can assign the case to a colleague: by reply, link or command") \
+        X(BY_REPLY, "by_reply", "set if a reply by mail is recorded") \
+        X(AMEND_COMMAND, "amend_command", "command to run to correct the outcome; set whenever there is no link") \
+        X(REOPEN_COMMAND, "reopen_command", "command to run to reopen the case; likewise")
 
 #define WORDING_CONSTANT(constant, name, meaning) WORDING_##constant,
 enum {

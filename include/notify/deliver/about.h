@@ -44,6 +44,7 @@ struct About {
         Text manager_name;
         Text handover;    /* who reassigned the case to the reader and why, as a sentence; absent: nobody */
         Text next_steps;  /* the appointment and commitments that come with a hand-over; absent: none */
+        Occasion occasion;
         Text keeper_name; /* whose the follow-up is that the message asks about */
         const AboutCustomer *customer; /* NULL: the message is for staff */
         const AboutList *list; /* NULL: it is none */

@@ -53,6 +53,7 @@ typedef struct ChannelDriver {
         ReplyRoute replies;
         bool is_mail;                    /* needs the reader's address, can bounce, and is the default channel */
         bool is_system;                  /* read by a program: a list names all its cases, and it has its own way to respond */
+        bool has_full_layout;            /* shows the customer's whole text and a table: see message/layout.h */
         bool takes_digests;
         bool has_incidents;              /* a pager: takes no lists of open cases, and pages until it is told to resolve */
         bool edits_messages;

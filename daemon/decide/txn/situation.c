@@ -1,0 +1,104 @@
+#include "txn/situation.h"
+
+#include "text/outside.h"
+
+enum {
+        EXCERPT_CHARACTERS = 80
+};
+
+void situation_add(Subject *s, Text sentence)
+{
+        s->next_steps = arena_join(s->memory, s->next_steps, s->next_steps.data ? TEXT(" ") : TEXT(""), sentence);
+}
+
+static void sentence_add(const Txn *tx, Subject *s, const Reader *reader, const char *words, WallTime when)
+{
+        situation_add(s, phrase_with(tx->arena, reader->language, words, { "what", s->occasion.excerpt },
+                                     { "when", wording_time(tx->arena, reader, tx->now, when, DAY_NAMED) }));
+}
+
+static void message_quote(Subject *s, const CaseEvent *e, size_t characters)
+{
+        s->occasion.message = arena_text(s->memory, text_trim(e->note));
+        s->occasion.excerpt = outside_words(s->memory, s->occasion.message, characters);
+}
+
+static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row)
+{
+        EventRow *found = NULL;
+        const bool is_of_event =
+                row->rung < 0 && -row->rung <= c->sequence && message_has(row->message, KIND_SHOWS_NOTE);
+        const int count =
+                is_of_event ? store_events_after(tx->store, c->number, -row->rung - 1, 1, tx->arena, &found) : 0;
+        if (count <= 0)
+                return count;
+        const CaseEvent *e = &found->event;
+        const Person *author = roster_person_last(&tx->config->roster, e->by, tx->now);
+        if (case_event_is_customers(e)) {
+                s->occasion = (Occasion){ e->kind, .is_from_customer = true };
+                message_quote(s, e, NOTE_QUOTE_CHARACTERS);
+        } else if (author && e->kind == EVENT_NOTE) {
+                s->occasion.author = author->name;
+        }
+        return 0;
+}
+
+static bool asks_about_customer(const Case *c, const Delivery *row)
+{
+        const Message m = row->message;
+        if (row->why == RECIPIENT_INFORM || row->changes.data)
+                return false;
+        return m == MESSAGE_UNANSWERED || (m == MESSAGE_NOTE && row->occurrence > 0) ||
+               (c->state == CASE_OPEN && (m <= MESSAGE_JOINED || m == MESSAGE_REOPENED));
+}
+
+static const char *wish_phrase(const CaseEvent *e, bool has_words)
+{
+        if (wall_is_set(e->due_at))
+                return has_words ? PHRASE("The customer asks for a call %when%: %what%")
+                                 : PHRASE("The customer asks for a call %when%.");
+        return has_words ? PHRASE("The customer writes: %what%") : PHRASE("The customer says that it is not resolved.");
+}
+
+/* The last thing that the customer has written since the case was opened, or that awaits an answer, and any wish for no
+ * contact after that. */
+static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
+{
+        EventRow *newest = NULL;
+        const bool awaits_answer = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        for (int i = 0; i < count && (awaits_answer || !wall_before(newest[i].event.at, c->submitted_at)); i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (text_is(e->by, "survey") && text_is(e->note, NO_CONTACT_NOTE) && !s->next_steps.data)
+                        sentence_add(tx, s, reader, NO_CONTACT_NOTE, WALL_NONE);
+                if (!e->wants_answer)
+                        continue;
+                message_quote(s, e, EXCERPT_CHARACTERS);
+                sentence_add(tx, s, reader, wish_phrase(e, s->occasion.excerpt.data), e->due_at);
+                break;
+        }
+        return MIN_OF(count, 0);
+}
+
+int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
+{
+        s->occasion = (Occasion){ 0 };
+        s->next_steps = TEXT_NONE;
+        const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
+        int r = person ? occasion_read(tx, s, c, row) : 0;
+        if (r < 0 || !person || !asks_about_customer(c, row))
+                return r;
+
+        const Reader reader = { person->zone, language_find(person->language) };
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
+                       *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
+        if (row->message == MESSAGE_NOTE && reply)
+                sentence_add(tx, s, &reader, PHRASE("Please answer by %when%."), reply->due_at);
+        if (!s->occasion.is_from_customer) /* else the note has their words */
+                r = wish_describe(tx, s, c, &reader);
+        if (with_planned_call && call && wall_before(tx->now, call->due_at))
+                sentence_add(tx, s, &reader,
+                             call->is_appointment ? PHRASE("Appointment %when%.") : PHRASE("Call planned %when%."),
+                             call->due_at);
+        return r;
+}

@@ -1,0 +1,213 @@
+#include "message/layout.h"
+
+#include "message/body.h"
+#include "message/details.h"
+#include "message/wording_names.h"
+#include "text/grapheme.h"
+#include "text/outside.h"
+#include "text/sink.h"
+
+enum {
+        BUILT_IN_ROWS = 4,  /* score, value, phone, email */
+        CHAT_ROWS_MAX = 24, /* Discord takes 25 fields */
+        LABEL_CHARACTERS = 60,
+        VALUE_CHARACTERS_MIN = 70, /* a phone number or an address is never cut */
+        QUOTE_PER_VALUE = 8,       /* characters of a quote for each character of a value ... */
+        QUOTE_PER_ROW = 50,        /* ... and for each further row */
+};
+
+typedef struct TableDraft {
+        const Facts *facts;
+        Arena *arena;
+        TableRow *rows;
+        size_t count;
+} TableDraft;
+
+static void row_add(TableDraft *t, const char *label, Text value, Text url)
+{
+        if (value.len > 0)
+                t->rows[t->count++] = (TableRow){ text_from(phrase(t->facts->language, label)), value, url };
+}
+
+/* The score and the value are translated as "Label: value". French has a no-break space before the colon. */
+static void labelled_add(TableDraft *t, Text value)
+{
+        Text label;
+        if (text_split(&value, ':', &label) && value.data)
+                t->rows[t->count++] =
+                        (TableRow){ grapheme_excerpt(t->arena, label, LABEL_CHARACTERS), text_trim(value) };
+}
+
+bool contact_has_bounced(const Case *c, const char *channel)
+{
+        return c && text_is(c->last_attempt_result, "bounced") && !c->is_corrected &&
+               text_is(c->last_attempt_channel, channel);
+}
+
+static size_t digits_count(Text text)
+{
+        size_t count = 0;
+        for (size_t i = 0; i < text.len; i++)
+                count += char_is_digit(text.data[i]);
+        return count;
+}
+
+static Text contact_url(const TableDraft *t, const char *channel, Text scheme, Text address)
+{
+        const Case *c = t->facts->c;
+        return !address.data || contact_has_bounced(c, channel) || (c && c->is_drill)
+                       ? TEXT_NONE
+                       : arena_join(t->arena, scheme, address);
+}
+
+/* A field with a second number, or with a time to call, is shown as the customer wrote it. */
+static void phone_add(TableDraft *t, const Text *values)
+{
+        const Text written = response_text(t->facts->response, FIELD_PHONE), phone = values[WORDING_PHONE];
+        if (!phone.data) {
+                row_add(t, PHRASE("Phone"), values[WORDING_EMAIL].data ? TEXT_NONE : values[WORDING_REACH], TEXT_NONE);
+                return;
+        }
+        Text shown = phone;
+        if (digits_count(written) > digits_count(phone))
+                shown = outside_words(t->arena, written, VALUE_CHARACTERS_MIN);
+        if (language_is_from_right(t->facts->language)) /* the groups of digits would change places */
+                shown = arena_join(t->arena, TEXT("\u2068"), shown, TEXT("\u2069"));
+        row_add(t, PHRASE("Phone"), shown, contact_url(t, "phone", TEXT("tel:"), phone_dialled(t->arena, phone)));
+}
+
+/* Whether the message has this field without its label too. */
+static bool is_built_in(const Facts *facts, FieldId field, const Text *values)
+{
+        return field == FIELD_COMMENT || (field == FIELD_PHONE && values[WORDING_PHONE].data) ||
+               (field == FIELD_EMAIL && values[WORDING_EMAIL].data) ||
+               (values[WORDING_VALUE].data && text_is(facts->response->fields->fields[field].name, "value"));
+}
+
+static void fields_add(TableDraft *t, Details details, const Text *values)
+{
+        for (size_t i = 0; i < details.count; i++) {
+                const Detail *d = &details.items[i];
+                if (d->value.len > 0 && t->facts->response->source->place_of[d->field]->in_alerts &&
+                    (d->url.data || !is_built_in(t->facts, d->field, values)))
+                        t->rows[t->count++] = (TableRow){ grapheme_excerpt(t->arena, d->label, LABEL_CHARACTERS),
+                                                          grapheme_isolate(t->arena, d->value),
+                                                          t->facts->has_full_layout ? d->url : TEXT_NONE };
+        }
+}
+
+FactTable layout_table(TableRow *rows, size_t count, const Language *language, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < count; i++) {
+                if (i > 0)
+                        buffer_put_char(&b, '\n');
+                buffer_put(&b, phrase_with(arena, language, PHRASE("%label%: %value%"), { "label", rows[i].label },
+                                           { "value", rows[i].value }));
+                if (text_starts(rows[i].url, TEXT("http")))
+                        buffer_putf(&b, " " TEXT_F, TEXT_ARG(rows[i].url));
+        }
+        return (FactTable){ rows, count, count > 0 ? buffer_text(&b) : TEXT_NONE };
+}
+
+FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
+{
+        const bool is_asked = values[WORDING_TO_ACT].data && facts->response;
+        const Details details = details_of(is_asked ? facts->response : NULL, facts->language, arena);
+        const Text email = values[WORDING_EMAIL];
+        TableDraft t = { facts, arena, arena_array(arena, TableRow, BUILT_IN_ROWS + details.count) };
+        if (!facts->has_full_layout) {
+                row_add(&t, PHRASE("Email"), values[WORDING_PHONE].data ? email : TEXT_NONE, TEXT_NONE);
+                fields_add(&t, details, values);
+                values[WORDING_DETAILS] = layout_table(t.rows, t.count, facts->language, arena).text;
+                return (FactTable){ 0 };
+        }
+        if (text_equal(values[WORDING_RATING], values[WORDING_ANSWER])) /* there is no score */
+                row_add(&t, PHRASE("Feedback"), values[WORDING_RATING], TEXT_NONE);
+        else
+                labelled_add(&t, values[WORDING_RATING]);
+        if (is_asked) {
+                values[WORDING_WORDS] =
+                        outside_words(arena, response_text(facts->response, FIELD_COMMENT), QUOTE_CHARACTERS + 2);
+                labelled_add(&t, values[WORDING_VALUE]);
+                phone_add(&t, values);
+                row_add(&t, PHRASE("Email"), email,
+                        email.data ? contact_url(&t, "email", TEXT("mailto:"), sink_mailto(arena, email)) : TEXT_NONE);
+                fields_add(&t, details, values);
+        }
+        const FactTable table = layout_table(t.rows, t.count, facts->language, arena);
+        values[WORDING_FACTS] = table.text;
+        return table;
+}
+
+void layout_quote_message(const Facts *facts, Arena *arena, Wording *wording)
+{
+        const Occasion *occasion = &facts->occasion;
+        const Text body = wording->body, excerpt = occasion->excerpt;
+        const char *at = excerpt.len > 0 ? memmem(body.data, body.len, excerpt.data, excerpt.len) : NULL;
+        if (!at)
+                return;
+        Text before = { body.data, (size_t)(at - body.data) }, after = text_from_offset(body, before.len + excerpt.len);
+        if (text_starts(after, TEXT("\u2069"))) { /* a right-to-left note is isolated as a whole */
+                before = arena_join(arena, text_trim(before), TEXT("\u2069"));
+                after = text_from_offset(after, strlen("\u2069"));
+        }
+        if (wording->comment.data && text_starts(text_trim(after), wording->comment))
+                after = arena_join(arena, text_from(phrase(facts->language, PHRASE("Their earlier feedback:"))), after);
+        wording->message = outside_words(arena, occasion->message, QUOTE_CHARACTERS + 2);
+        wording->body = text_trim(
+                arena_join(arena, text_trim(before), TEXT("\n"), wording->message, TEXT("\n"), text_trim(after)));
+}
+
+bool layout_next(const Wording *wording, Text *rest, TextBlock *ret)
+{
+        const Text table = wording->table.text;
+        Text line;
+        if (table.len > 0 && text_starts(*rest, table) && (rest->len == table.len || rest->data[table.len] == '\n')) {
+                *rest = rest->len > table.len ? text_from_offset(*rest, table.len + 1) : TEXT_NONE;
+                *ret = (TextBlock){ BLOCK_TABLE, table };
+                return true;
+        }
+        if (!text_split(rest, '\n', &line))
+                return false;
+        const bool is_quote =
+                line.len > 0 && (text_equal(line, wording->comment) || text_equal(line, wording->message));
+        *ret = (TextBlock){ is_quote ? BLOCK_QUOTE : BLOCK_LINE, line };
+        return true;
+}
+
+static FactTable table_shorten(FactTable table, size_t characters, const Language *language, Arena *arena)
+{
+        const size_t rows_max = MIN_OF(BUILT_IN_ROWS + characters / QUOTE_PER_ROW, (size_t)CHAT_ROWS_MAX);
+        const size_t value_characters = MAX_OF(characters / QUOTE_PER_VALUE, (size_t)VALUE_CHARACTERS_MIN);
+        TableRow *rows = arena_array(arena, TableRow, rows_max + 1);
+        size_t count = 0;
+        for (; count < MIN_OF(table.count, rows_max); count++) {
+                rows[count] = table.rows[count];
+                rows[count].value = grapheme_cut(arena, rows[count].value, value_characters);
+        }
+        if (table.count > rows_max)
+                rows[count++] = (TableRow){ TEXT("\u2026"),
+                                            phrase_with(arena, language, PHRASE("And %n% more."),
+                                                        { "n", arena_textf(arena, "%zu", table.count - rows_max) }) };
+        return layout_table(rows, count, language, arena);
+}
+
+Wording layout_shorten(const Wording *wording, size_t characters, const Language *language, Arena *arena)
+{
+        Wording shorter = *wording;
+        Buffer b = buffer_in(arena);
+        Text rest = wording->body;
+        shorter.comment = grapheme_cut(arena, wording->comment, characters + 2);
+        shorter.message = grapheme_cut(arena, wording->message, characters + 2);
+        shorter.table = table_shorten(wording->table, characters, language, arena);
+        for (TextBlock block; layout_next(wording, &rest, &block);) {
+                if (block.kind == BLOCK_QUOTE)
+                        block.text = text_equal(block.text, wording->comment) ? shorter.comment : shorter.message;
+                buffer_put(&b, block.kind == BLOCK_TABLE ? shorter.table.text : block.text);
+                if (rest.data)
+                        buffer_put_char(&b, '\n');
+        }
+        shorter.body = buffer_text(&b);
+        return shorter;
+}

@@ -1,0 +1,13 @@
+/* situation.h - what a notification says about the present: what the customer has written or wished for, and the planned
+ * call. Read from the case's events when the notification is sent. */
+#pragma once
+
+#include "txn/subject.h"
+
+enum { NOTE_QUOTE_CHARACTERS = 200 }; /* of a customer's message, in the stored note of its notification */
+
+#define NO_CONTACT_NOTE PHRASE("In a later response, the customer asked not to be contacted.")
+
+/* Sets s->occasion and s->next_steps. c may be NULL. */
+int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call) MUST_CHECK;
+void situation_add(Subject *s, Text sentence); /* to s->next_steps */

@@ -1,0 +1,35 @@
+/* layout.h - the parts of a notification that each receiver shows in its own way: the customer's words and the table of
+ * facts. A Wording's body has them as plain text, which is what a receiver without a layout shows.
+ * Pure; results are in the arena. */
+#pragma once
+
+#include "message/wording.h"
+
+enum { QUOTE_CHARACTERS = 4000 };
+
+/* Adds words and facts, or details, to the result of wording_values(), and returns the table behind the facts. */
+FactTable layout_values(const Facts *facts, Arena *arena, Text *values);
+FactTable layout_table(TableRow *rows, size_t count, const Language *language, Arena *arena);
+/* Replaces the excerpt of the customer's message with the whole message, on a line of its own. */
+void layout_quote_message(const Facts *facts, Arena *arena, Wording *wording);
+
+/* Has the last attempt shown that the customer's "phone" or "email" does not work? c may be NULL. */
+bool contact_has_bounced(const Case *c, const char *channel);
+
+typedef enum BlockKind {
+        BLOCK_LINE,
+        BLOCK_QUOTE,
+        BLOCK_TABLE,
+} BlockKind;
+
+typedef struct TextBlock {
+        BlockKind kind;
+        Text text;
+} TextBlock;
+
+/* Takes the next block from the rest of the body. False at its end. */
+bool layout_next(const Wording *wording, Text *rest, TextBlock *ret);
+
+/* The message for a chat: quotes of at most so many characters, and a table in proportion. Every cut is marked. The other
+ * lines, which say how to answer, stay. */
+Wording layout_shorten(const Wording *wording, size_t characters, const Language *language, Arena *arena);
