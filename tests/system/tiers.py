@@ -2,6 +2,7 @@
 
 # make check: the main paths, chosen by measured duration. They need only the "check" set of tests/packages.txt.
 MAIN = {"test_init",
+        "test_alerts",
         "test_assess:test_figures_agree_with_python_however_a_spreadsheet_saves_the_file",
         "test_inputs:test_records_are_read_like_their_clean_twins", "test_inputs:test_files_are_read_like_their_clean_twins",
         "test_api", "test_bodies", "test_chat_buttons", "test_check", "test_confirm", "test_journey", "test_mapping",

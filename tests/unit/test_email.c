@@ -202,7 +202,7 @@ static void text_and_html_say_the_same(void **state UNUSED)
                 assert_non_null(strstr(mail.html, said[i]));
         }
         assert_non_null(strstr(mail.html, "<a href=\"tel:+555155500199\""));
-        assert_int_equal(occurrences(mail.html, "+55 51 5550 0199"), 1);
+        assert_int_equal(occurrences(mail.html, "+55 51 5550 0199"), 2); /* in the table and on the button */
         assert_null(strstr(mail.text, "<"));
         assert_null(strstr(mail.html, "<img"));
         assert_null(strstr(mail.html, "http"));
@@ -242,7 +242,7 @@ static void later_messages_of_a_case_join_its_thread(void **state UNUSED)
         s->delivery.message = MESSAGE_REMINDER;
         s->delivery.id.bytes[15] = 99;
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Re: [High] Call Maria Silva by Sat 07:43 (#12)");
+        assert_string_equal(header(&mail, "Subject"), "Reminder: call Maria Silva by Sat 07:43 (#12)");
         assert_string_equal(header(&mail, "In-Reply-To"), "<01a2b3c4-d5e6-8007-8109-0a0b0c0d0e0f@example.com>");
         assert_string_equal(header(&mail, "References"), "<01a2b3c4-d5e6-8007-8109-0a0b0c0d0e0f@example.com>");
         assert_string_equal(header(&mail, "Message-ID"), "<01a2b3c4-d5e6-8f01-9f02-030405060763@example.com>");
@@ -263,7 +263,7 @@ static void a_customer_who_was_reached_and_answered_again_is_called_again(void *
         s->delivery.message = MESSAGE_CONTACTED;
         s->delivery.note = TEXT("Joe Marsh");
         mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Maria Silva: contacted by Joe Marsh (#12)");
+        assert_string_equal(header(&mail, "Subject"), "Contacted by Joe Marsh: Maria Silva (#12)");
 }
 
 static void no_subject_asks_for_what_is_over(void **state UNUSED)
@@ -272,7 +272,7 @@ static void no_subject_asks_for_what_is_over(void **state UNUSED)
         s->delivery.message = MESSAGE_WINDOW_MISSED;
         s->c.window_ends_at = wall_sub(SAMPLE_NOW, SPAN_SECOND);
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Maria Silva: a call is still wanted (#12)");
+        assert_string_equal(header(&mail, "Subject"), "Overdue: call Maria Silva (#12)");
         s->delivery.message = MESSAGE_ALERT; /* that could not be sent before */
         mail = mail_read(s);
         assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva as soon as you can (#12)");
@@ -280,7 +280,7 @@ static void no_subject_asks_for_what_is_over(void **state UNUSED)
         s->delivery.message = MESSAGE_CLAIMED;
         s->delivery.note = TEXT("Joe Marsh");
         mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Maria Silva: Joe Marsh has it (#12)");
+        assert_string_equal(header(&mail, "Subject"), "Joe Marsh has taken over: Maria Silva (#12)");
 }
 
 static void a_group_reads_that_one_of_them_should_take_it(void **state UNUSED)

@@ -135,9 +135,10 @@ static void the_alert_says_who_by_when_what_and_how(void **state)
 {
         Scene *s = *state;
         assert_wording(s, "Call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "+55 51 5550 0199\nListen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "+55 51 5550 0199\n"
+                       "Listen first; you need no solution yet.\n" AFTER_THE_CALL);
 }
 
 static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
@@ -145,8 +146,10 @@ static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
         Scene *s = *state;
         s->facts.why = RECIPIENT_INFORM;
         s->facts.reader_id = TEXT("ines");
-        assert_wording(s, "Maria Silva, Hotel Sol: Ana Lima calls by Fri 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\nOnly so that you know: the call is with Ana Lima.");
+        assert_wording(s, "FYI: Ana Lima calls Maria Silva by Fri 16:40 (#12)",
+                       "Maria Silva, Hotel Sol\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "Ana Lima has the case. Nothing for you to do.");
 }
 
 static void a_group_is_asked_who_takes_it(void **state)
@@ -156,11 +159,14 @@ static void a_group_is_asked_who_takes_it(void **state)
         s->c.owner_is_group = true;
         s->facts.reader_id = TEXT("joe");
         assert_wording(s, "One of you: call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "+55 51 5550 0199\nListen first; you need no solution yet.\n"
-                       "If you take it, say so before you call:\nclosedloopctl claim 12 --by joe\n"
-                       "After the call:\nclosedloopctl contact 12 --by joe");
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "+55 51 5550 0199\n"
+                       "Listen first; you need no solution yet.\n"
+                       "If you take it, say so before you call:\n"
+                       "closedloopctl claim 12 --by joe\n"
+                       "After the call:\n"
+                       "closedloopctl contact 12 --by joe");
 }
 
 static void a_reminder_to_a_group_says_that_nobody_has_taken_it(void **state)
@@ -181,22 +187,24 @@ static void a_late_alert_says_how_late_and_asks_for_no_lost_time(void **state)
         s->facts.late = SPAN_HOUR;
         s->facts.late.us *= 3;
         assert_wording(s, "Call Maria Silva, Hotel Sol, as soon as you can (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "+55 51 5550 0199\nListen first; you need no solution yet.\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "+55 51 5550 0199\n"
+                       "Listen first; you need no solution yet.\n"
                        "This message is 3 h late.\n"
                        "The deadline was 16:40.\n" AFTER_THE_CALL);
 }
 
-static void a_reminder_repeats_no_comment(void **state)
+static void a_short_reminder_repeats_no_comment(void **state)
 {
         Scene *s = *state;
         s->facts.message = MESSAGE_REMINDER;
         s->facts.now = wall("2026-11-20T17:40:02Z");
         s->facts.next_at = wall("2026-11-21T13:00:00Z");
-        assert_wording(s, "Maria Silva, Hotel Sol: 2 h left, until 16:40 (#12)",
+        assert_wording(s, "Reminder: call Maria Silva, Hotel Sol, by 16:40 (#12)",
                        "+55 51 5550 0199\n"
-                       "Tried already? Tell us, and this waits until tomorrow 10:00.\n"
+                       "2 h left.\n"
+                       "If you cannot reach them, record the attempt; reminders then pause until tomorrow 10:00.\n"
                        "closedloopctl attempt 12 --by ana\n" AFTER_THE_CALL);
 }
 
@@ -211,10 +219,12 @@ static void help_is_asked_for_as_a_question(void **state)
         s->c.last_attempt_result = TEXT("voicemail");
         to_manager(s);
         assert_wording(s, "Can you help Ana Lima contact Maria Silva, Hotel Sol? (#12)",
-                       "Ana Lima was notified 09:02, voicemail 11:10. The deadline is 16:40.\n"
-                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
+                       "Ana Lima was notified 09:02, voicemail 11:10. The deadline is 16:40.\n"
+                       "To assign it to a colleague:\n"
+                       "closedloopctl assign 12 --by joe --to PERSON\n"
                        "If you contact them yourself:\n"
                        "closedloopctl contact 12 --by joe");
 }
@@ -244,7 +254,7 @@ static void the_owner_hears_that_help_was_asked_for(void **state)
         Scene *s = *state;
         s->facts.message = MESSAGE_HELP_TOLD;
         s->facts.now = wall("2026-11-20T16:00:00Z");
-        assert_wording(s, "Maria Silva, Hotel Sol, by 16:40: Joe Marsh may help (#12)",
+        assert_wording(s, "Still to call: Maria Silva, Hotel Sol, by 16:40 (#12)",
                        "We are asking Joe Marsh to help. Maria Silva is still yours.\n" AFTER_THE_CALL);
 }
 
@@ -254,10 +264,10 @@ static void after_the_window_the_owner_is_encouraged(void **state)
         s->facts.message = MESSAGE_WINDOW_MISSED;
         s->facts.now = wall("2026-11-20T19:40:10Z");
         s->facts.next_at = wall("2026-11-23T13:00:00Z");
-        assert_wording(s, "Maria Silva, Hotel Sol: a call is still wanted (#12)",
-                       "The deadline was 16:40. A call still helps.\n"
+        assert_wording(s, "Overdue: call Maria Silva, Hotel Sol (#12)",
                        "+55 51 5550 0199\n"
-                       "Tried already? Tell us, and this waits until Mon 10:00.\n"
+                       "The deadline was 16:40. A call still helps.\n"
+                       "If you cannot reach them, record the attempt; reminders then pause until Mon 10:00.\n"
                        "closedloopctl attempt 12 --by ana\n" AFTER_THE_CALL);
 }
 
@@ -268,12 +278,12 @@ static void after_the_window_the_manager_is_asked_to_decide(void **state)
         s->facts.now = wall("2026-11-20T19:40:10Z");
         s->facts.told_at = wall("2026-11-19T19:41:00Z");
         to_manager(s);
-        assert_wording(s, "Maria Silva, Hotel Sol: can you decide who calls? (#12)",
-                       "The deadline was 16:40. Ana Lima was notified Thu 16:41.\n"
-                       "Would recommend us: 2 of 10, after installation\n"
+        assert_wording(s, "Escalation: nobody has reached Maria Silva, Hotel Sol (#12)",
                        "\u201cNobody called back after the installer left.\u201d\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "To give it to somebody:\n"
+                       "The deadline was 16:40. Ana Lima was notified Thu 16:41.\n"
+                       "To assign it to a colleague:\n"
                        "closedloopctl assign 12 --by joe --to PERSON\n"
                        "If you contact them yourself:\n"
                        "closedloopctl contact 12 --by joe");
@@ -287,14 +297,16 @@ static void the_director_sees_who_waits_and_who_has_it(void **state)
         s->facts.told_at = wall("2026-11-19T19:41:00Z");
         s->facts.why = RECIPIENT_DIRECTOR;
         s->facts.reader_id = TEXT("ines");
-        assert_wording(s, "Maria Silva, Hotel Sol: waiting since Thu 16:40 (#12)",
+        assert_wording(s, "Waiting since Thu 16:40: Maria Silva, Hotel Sol (#12)",
                        "Ana Lima has it, notified Thu 16:41. The deadline was Fri 16:40.\n"
-                       "More:\nclosedloopctl case 12");
+                       "More:\n"
+                       "closedloopctl case 12");
         s->c.owner = s->facts.owner_name = TEXT("desk");
         s->c.owner_is_group = true;
-        assert_wording(s, "Maria Silva, Hotel Sol: waiting since Thu 16:40 (#12)",
+        assert_wording(s, "Waiting since Thu 16:40: Maria Silva, Hotel Sol (#12)",
                        "Nobody has taken it yet. The group desk was notified Thu 16:41. The deadline was Fri 16:40.\n"
-                       "More:\nclosedloopctl case 12");
+                       "More:\n"
+                       "closedloopctl case 12");
 }
 
 static void an_answer_that_joins_says_that_it_is_the_same_case(void **state)
@@ -302,11 +314,11 @@ static void an_answer_that_joins_says_that_it_is_the_same_case(void **state)
         Scene *s = *state;
         s->facts.message = MESSAGE_JOINED;
         s->facts.now = wall("2026-11-20T13:00:00Z");
-        assert_wording(s, "Maria Silva, Hotel Sol: new complaint, call by 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
+        assert_wording(s, "New complaint: Maria Silva, Hotel Sol, call by 16:40 (#12)",
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "Same case as before, same deadline: 16:40.\n"
-                       "+55 51 5550 0199\n" AFTER_THE_CALL);
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "+55 51 5550 0199\n"
+                       "Same case as before, same deadline: 16:40.\n" AFTER_THE_CALL);
 }
 
 static void many_answers_that_join_are_said_as_their_number(void **state)
@@ -316,7 +328,7 @@ static void many_answers_that_join_are_said_as_their_number(void **state)
         s->facts.now = wall("2026-11-20T13:00:00Z");
         s->facts.count = 498;
         Wording w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(says(w.title, "498 more complaints, call by 16:40 (#12)"));
+        assert_true(says(w.title, "498 more complaints: Maria Silva, call by 16:40 (#12)"));
 }
 
 static void a_reopened_case_asks_for_another_call(void **state)
@@ -324,10 +336,11 @@ static void a_reopened_case_asks_for_another_call(void **state)
         Scene *s = *state;
         s->facts.message = MESSAGE_REOPENED;
         assert_wording(s, "Call Maria Silva, Hotel Sol, again by Fri 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "+55 51 5550 0199\n"
                        "They responded again, so the case is open again.\n"
-                       "+55 51 5550 0199\nListen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "Listen first; you need no solution yet.\n" AFTER_THE_CALL);
 }
 
 /* It was told of another customer's case, and taken back. */
@@ -337,13 +350,15 @@ static void a_case_that_a_person_opens_again_says_why(void **state)
         s->facts.message = MESSAGE_REOPENED;
         s->facts.note = TEXT("Joe Marsh has undone the contact with the customer.");
         assert_wording(s, "Call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
-                       "\u201cNobody called back after the installer left.\u201d\n"
                        "Joe Marsh has undone the contact with the customer.\n"
-                       "+55 51 5550 0199\nListen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "\u201cNobody called back after the installer left.\u201d\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
+                       "+55 51 5550 0199\n"
+                       "Listen first; you need no solution yet.\n" AFTER_THE_CALL);
         to_manager(s);
-        assert_wording(s, "Maria Silva, Hotel Sol: open again (#12)",
-                       "Would recommend us: 2 of 10, after installation\nJoe Marsh has undone the contact with the customer.");
+        assert_wording(s, "Reopened: Maria Silva, Hotel Sol (#12)",
+                       "Joe Marsh has undone the contact with the customer.\n"
+                       "Likelihood to recommend: 2 of 10, after installation");
 }
 
 static void claimed_contacted_and_closed_say_who_and_how(void **state)
@@ -352,20 +367,20 @@ static void claimed_contacted_and_closed_say_who_and_how(void **state)
         to_manager(s);
         s->facts.message = MESSAGE_CLAIMED;
         s->facts.note = TEXT("Ben Okoye");
-        assert_wording(s, "Maria Silva, Hotel Sol: Ben Okoye has it (#12)",
+        assert_wording(s, "Ben Okoye has taken over: Maria Silva, Hotel Sol (#12)",
                        "Ben Okoye has taken it and calls by Fri 16:40. Nothing for you to do.");
         s->facts.message = MESSAGE_CONTACTED;
         s->c.contacted_at = wall("2026-11-19T19:41:00Z");
-        assert_wording(s, "Maria Silva, Hotel Sol: contacted by Ben Okoye (#12)",
+        assert_wording(s, "Contacted by Ben Okoye: Maria Silva, Hotel Sol (#12)",
                        "Ben Okoye contacted them (16:41). The reminders have stopped.");
         s->facts.message = MESSAGE_CLOSED;
         s->facts.note = TEXT("recovered");
         s->c.cause = TEXT("implementation");
-        assert_wording(s, "Maria Silva, Hotel Sol: closed, recovered (#12)",
+        assert_wording(s, "Closed as recovered: Maria Silva, Hotel Sol (#12)",
                        "Outcome: recovered. Cause: implementation. Thanks to Ana Lima.");
         s->facts.note = TEXT("declined");
         s->c.cause = TEXT_NONE;
-        assert_wording(s, "Maria Silva, Hotel Sol: closed, no call wanted (#12)",
+        assert_wording(s, "Closed: Maria Silva, Hotel Sol (#12)",
                        "Outcome: no call wanted. The case was with Ana Lima.");
 }
 
@@ -386,10 +401,13 @@ static void who_planned_a_call_is_asked_whether_they_spoke(void **state)
         Scene *s = *state;
         FollowUp f;
         planned(s, &f, MESSAGE_DID_YOU_MEET);
-        assert_wording(s, "Maria Silva, Hotel Sol: did you speak? (#12)",
-                       "You had planned it for 16:00. We ask only once.\n+55 51 5550 0199\n"
-                       "If you spoke to them:\nclosedloopctl contact 12 --by ana\n"
-                       "If it did not work out:\nclosedloopctl attempt 12 --by ana");
+        assert_wording(s, "Did you reach Maria Silva, Hotel Sol? (#12)",
+                       "You had planned it for 16:00. We ask only once.\n"
+                       "+55 51 5550 0199\n"
+                       "If you spoke to them:\n"
+                       "closedloopctl contact 12 --by ana\n"
+                       "If it did not work out:\n"
+                       "closedloopctl attempt 12 --by ana");
 }
 
 static void who_reached_a_customer_is_asked_how_it_ended(void **state)
@@ -397,9 +415,10 @@ static void who_reached_a_customer_is_asked_how_it_ended(void **state)
         Scene *s = *state;
         FollowUp f;
         planned(s, &f, MESSAGE_HOW_IT_ENDED);
-        assert_wording(s, "Maria Silva, Hotel Sol: how did it end? (#12)",
-                       "Contacted Thu 17:10. If it is settled, please record the outcome. "
-                       "We ask only once.\nclosedloopctl close 12 --by ana --outcome recovered\n(or partly, or lost)");
+        assert_wording(s, "How did it end with Maria Silva, Hotel Sol? (#12)",
+                       "Contacted Thu 17:10. If it is settled, please record the outcome. We ask only once.\n"
+                       "closedloopctl close 12 --by ana --outcome recovered\n"
+                       "(or partly, or lost)");
 }
 
 static void what_was_promised_is_said_with_its_day(void **state)
@@ -408,17 +427,25 @@ static void what_was_promised_is_said_with_its_day(void **state)
         FollowUp f;
         planned(s, &f, MESSAGE_COMMITMENT);
         f.what = TEXT("A technician comes");
-        assert_wording(s, "Maria Silva, Hotel Sol: commitment due 16:00 (#12)",
-                       "A technician comes\nWe remind you of it until it is done.\n+55 51 5550 0199\n"
-                       "When it is done:\nclosedloopctl kept 12 --by ana --event 3");
+        assert_wording(s, "Your commitment, due 16:00: Maria Silva, Hotel Sol (#12)",
+                       "A technician comes\n"
+                       "We remind you of it until it is done.\n"
+                       "+55 51 5550 0199\n"
+                       "When it is done:\n"
+                       "closedloopctl kept 12 --by ana --event 3");
         s->facts.message = MESSAGE_COMMITMENT_DUE;
-        assert_wording(s, "Maria Silva, Hotel Sol: is it done? (#12)",
-                       "A technician comes\nThe commitment was due 16:00.\n"
-                       "When it is done:\nclosedloopctl kept 12 --by ana --event 3");
+        assert_wording(s, "Commitment due: Maria Silva, Hotel Sol (#12)",
+                       "A technician comes\n"
+                       "The commitment was due 16:00.\n"
+                       "When it is done:\n"
+                       "closedloopctl kept 12 --by ana --event 3");
         to_manager(s);
-        assert_wording(s, "Maria Silva, Hotel Sol: can you help Ana Lima? (#12)",
-                       "A technician comes\nThe commitment was due 16:00. Nobody has said yet that it is done.\n"
-                       "If it is done:\nclosedloopctl kept 12 --by joe --event 3");
+        assert_wording(s, "Escalation: commitment to Maria Silva is overdue (#12)",
+                       "Maria Silva, Hotel Sol\n"
+                       "A technician comes\n"
+                       "The commitment was due 16:00. Nobody has said yet that it is done. It is with Ana Lima.\n"
+                       "If it is done:\n"
+                       "closedloopctl kept 12 --by joe --event 3");
 }
 
 static void who_is_asked_for_help_hears_why(void **state)
@@ -440,13 +467,14 @@ static void an_answer_too_old_for_a_promise_asks_for_a_decision(void **state)
         s->facts.why = RECIPIENT_CATCH_ALL;
         s->facts.reader_id = TEXT("joe");
         s->c.window_ends_at = WALL_NONE;
-        assert_wording(s, "Maria Silva, Hotel Sol: responded Thu 19 Nov 16:40 (#12)",
-                       "Would recommend us: 2 of 10, after installation\n"
+        assert_wording(s, "Late complaint from Thu 19 Nov 16:40: Maria Silva (#12)",
+                       "Maria Silva, Hotel Sol\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "The response arrived too late to set a deadline, so no reminders follow. "
-                       "Please decide whether a call still helps.\n"
+                       "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "After the call:\nclosedloopctl contact 12 --by joe");
+                       "The response arrived too late to set a deadline, so no reminders follow. Please decide whether a call still helps.\n"
+                       "After the call:\n"
+                       "closedloopctl contact 12 --by joe");
 }
 
 static void several_answers_too_old_for_a_promise_are_one_list(void **state)
@@ -463,12 +491,11 @@ static void several_answers_too_old_for_a_promise_are_one_list(void **state)
         s->facts.count = 5;
         s->facts.more = 4;
         s->facts.list_number = 31;
-        assert_wording(
-                s, "Dissatisfied customers, too late for an alert: 5",
-                "Their responses arrived too late to set a deadline, so no reminders follow. "
-                "Please decide whom a call still helps.\n"
-                "Maria Silva, Hotel Sol: responded 16:40 (#12) \u00b7 2 of 10 \u00b7 +55 51 5550 0199 \u00b7 Ana Lima\n"
-                "And 4 more.\nclosedloopctl deliveries --list 31");
+        assert_wording(s, "Dissatisfied customers, too late for an alert: 5",
+                       "Their responses arrived too late to set a deadline, so no reminders follow. Please decide whom a call still helps.\n"
+                       "Late complaint from 16:40: Maria Silva, Hotel Sol (#12) · 2 of 10 · +55 51 5550 0199 · Ana Lima\n"
+                       "And 4 more.\n"
+                       "closedloopctl deliveries --list 31");
 }
 
 static void operators_and_tests_need_no_case(void **state)
@@ -712,7 +739,7 @@ static void a_customer_without_a_name_is_called_by_id_or_is_a_customer(void **st
         assert_true(text_is(wording_make(&s->facts, NULL, s->arena).title, "Call a customer by Fri 16:40 (#12)"));
         s->facts.message = MESSAGE_HELP_TOLD;
         s->facts.manager_name = TEXT_NONE;
-        assert_wording(s, "A customer, by Fri 16:40: your manager may help (#12)",
+        assert_wording(s, "Still to call: a customer, by Fri 16:40 (#12)",
                        "We are asking your manager to help. A customer is still yours.\n" AFTER_THE_CALL);
 }
 
@@ -848,7 +875,7 @@ static void a_shortened_title_is_followed_by_the_name_in_full(void **state)
         set_text(s, FIELD_ACCOUNT, TEXT("Cooperativa Agr\u00edcola do Vale do Sul"));
         Wording w = wording_make(&s->facts, NULL, s->arena);
         assert_true(text_is(w.title, "Call Maria Silva, Cooperativa Agr\u00edcola\u2026, by Fri 16:40 (#12)"));
-        assert_true(text_starts(w.body, TEXT("Maria Silva, Cooperativa Agr\u00edcola do Vale do Sul\nWould recommend us: 2 of 10")));
+        assert_true(text_starts(w.body, TEXT("Maria Silva, Cooperativa Agr\u00edcola do Vale do Sul\n\u201cNobody")));
 }
 
 static void an_alert_leads_with_a_high_severity_and_shows_the_value(void **state)
@@ -884,9 +911,9 @@ static void a_planned_call_is_no_meeting(void **state)
         FollowUp call = { .kind = FOLLOW_UP_CALL };
         s->facts.message = MESSAGE_DID_YOU_MEET;
         s->facts.follow_up = &call;
-        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "did you speak?"));
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "Did you reach"));
         call.is_appointment = true;
-        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "did you meet?"));
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "Did you meet"));
 }
 
 static void a_long_comment_is_cut_at_a_word(void **state)
@@ -1112,7 +1139,7 @@ static void outside_text_cannot_add_lines_or_turn_the_sentence_around(void **sta
         assert_true(text_is(w.title,
                             "Call Maria Boss Silva 31m, \u2068\u0645\u062d\u0645\u062f\u2069, by Fri 16:40 (#12)"));
         assert_true(text_starts(
-                w.body, TEXT("Would recommend us: 2 of 10, after installation\n\u201ca bc {{customer}} {{#x}}\u201d\n123 456\nListen")));
+                w.body, TEXT("\u201ca bc {{customer}} {{#x}}\u201d\nLikelihood to recommend: 2 of 10, after installation\n123 456\nListen")));
 }
 
 /* Without what stands in quotation marks. */
@@ -1225,12 +1252,12 @@ static void the_readme_shows_messages_as_they_are(void **state)
 {
         Scene *s = *state;
         assert_shown(s, "docs/images/alert.svg");
-        s->facts.message = MESSAGE_REMINDER;
-        s->facts.now = wall("2026-11-20T17:40:02Z");
-        s->facts.next_at = wall("2026-11-21T13:00:00Z");
-        assert_shown(s, "docs/notifications.md");
-        s->facts.message = MESSAGE_HELP_NEEDED;
-        s->facts.told_at = wall("2026-11-20T12:02:00Z");
+        s->facts.has_full_layout = true;
+        s->facts.link = TEXT("https://loop.example.com/c/x");
+        set_text(s, FIELD_EMAIL, TEXT("maria@hotel-sol.example"));
+        s->facts.message = MESSAGE_WINDOW_MISSED;
+        s->facts.now = wall("2026-11-20T19:40:10Z");
+        s->facts.told_at = wall("2026-11-19T19:41:00Z");
         s->c.attempts = 1;
         s->c.last_attempt_at = wall("2026-11-20T14:10:00Z");
         s->c.last_attempt_result = TEXT("voicemail");
@@ -1321,7 +1348,7 @@ int main(void)
                 CLAIM(a_group_is_asked_who_takes_it),
                 CLAIM(a_reminder_to_a_group_says_that_nobody_has_taken_it),
                 CLAIM(a_late_alert_says_how_late_and_asks_for_no_lost_time),
-                CLAIM(a_reminder_repeats_no_comment),
+                CLAIM(a_short_reminder_repeats_no_comment),
                 CLAIM(help_is_asked_for_as_a_question),
                 CLAIM(the_history_says_what_is_known_and_no_more),
                 CLAIM(the_owner_hears_that_help_was_asked_for),

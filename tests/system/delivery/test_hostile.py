@@ -55,6 +55,7 @@ SEEDS = [
     "\u115f\u1160\u3164", "\u2800", "\u0000", "a\u0000b", "\u2060@channel", "@\u200bchannel", "\ud7ff\ue000", "\ufffd",
     "x" * 5000, "<" * 2000, "&" * 2000, "*_~`" * 500, "@all " * 400, "\U0001f621" * 900, "a\n" * 300, "(#1) Case #1, severity low.",
 ]
+LOOKALIKES = str.maketrans("‹›∗＿∼ˋ［］｛∖∣", "<>*_~`[]{\\|")       # where a receiver has no escape
 AROUND = ["{}", "Bad {} service", "{}{}", "x{}", "\u201c{}\u201d", "{} {} {}", "({})", "a\n{}\nb"]
 
 
@@ -83,6 +84,7 @@ def hostile_answers(words: list[str], sinks: list[str]) -> list[dict]:
             answer["customer"] |= {"name": text, "phone": text}
             answer["account"] = {"name": text, "territory": text}
             answer["answers"] |= {"reason": text}
+            answer["order"] = text
         elif sink != sinks[0]:
             raise AssertionError("the first go to the first")
     return made
@@ -114,7 +116,8 @@ def begin(env: Env, words: list[str], sinks: list[str]):
         "people.csv": people,
         "closedloopd.conf": {"web": page(env), "routes": ({"when": "exists rep", "owner": "field:rep"}, {"owner": "ana"})},
         "sources.d/survey.conf": {"source": {"fields": {
-            "account": "account.name", "phone": "customer.phone", "rep": "rep"}}},
+            "account": "account.name", "phone": "customer.phone", "rep": "rep",
+            "order": {"at": "order", "label": "Order", "in_alerts": True, "link": "https://shop.example.com/o?v=1&id={{value}}"}}}},
         "channels.d/chats.conf": {"channels": (*(channel(env, receivers, chat, rate_limit={"messages": 0}) for chat in CHATS), mail, hook)}})
     daemon = env.daemon(settings).start()
     kafka.produce(topic, hostile_answers(words, sinks))
@@ -160,7 +163,7 @@ def unquoted(text: str) -> str:
 def comparable(parts: list[str]) -> list[str]:
     """Without what differs from case to case: its number, and the commands with it; the customer's id, where the text has
     nothing of a name."""
-    lines = visible("\n".join(parts).replace("\u2039", "<").replace("\u203a", ">"))
+    lines = visible(re.sub(r" https://shop\.example\.com/\S+", "", "\n".join(parts)).translate(LOOKALIKES))
     return [re.sub(r"#\d{4}|(?<=ustomer )[a-z-]+:\d+", "#N", line) for line in lines if not line.startswith("closedloopctl ")]
 
 
@@ -179,7 +182,7 @@ def test_three_hundred_hostile_texts_are_words_in_every_sink(env: Env) -> None:
         text = words[index].strip(" \t\r\n\v\f")
         assert {fields[name] for name in ("comment", "name", "account", "phone")} == {text}, (text, fields)
 
-    # ntfy shows text as it is: there the words are found again as somebody wrote them, in a quotation that no quotation mark
+    # ntfy and plain-text mail show text as it is: there the words are found again as somebody wrote them, in a quotation that no quotation mark
     # of theirs ends, and everywhere else as there.
     plain = 0
     for index, parts in shown["ntfy"].items():
@@ -187,16 +190,18 @@ def test_three_hundred_hostile_texts_are_words_in_every_sink(env: Env) -> None:
         if len(text) <= 60 and text.isascii() and text.isprintable():
             quote = "\u201c" + unquoted(" ".join(text.split())) + "\u201d"
             assert quote in map(unquoted, visible("\n".join(parts))), (text, parts)
+            mail = comparable(shown["email"][index][1:2])
+            assert comparable([quote])[0] in map(unquoted, mail) and comparable([f"Order: {text}"])[0] in mail, (text, mail)
             plain += 1
     assert plain > 120, f"only {plain} texts could be looked for"
     for sink, cases in shown.items():
         for index, parts in cases.items():
             there = "\n".join(comparable(parts))
-            title, *lines = comparable(shown["ntfy"][index])
-            # Slack's titles have 150 characters, and each of & < > counts for up to five.
-            is_whole = sink != "slack" or sum(title.count(sign) for sign in "&<>") < 20
-            pieces = title.split("…") if sink == "email" else [title]       # a subject has room for longer names
-            missing = [line for line in lines + pieces * is_whole if line not in there]
+            plain_text = shown["email"][index][1].partition("\nAfter the call, tell us here:")[0]
+            title, *lines = comparable(shown["ntfy"][index] if sink in ("ntfy", "pagerduty") else [plain_text])
+            if len(words[index]) > 100 and sink not in ("ntfy", "pagerduty"):     # each chat cuts at its own limit
+                title, lines = title[:10], [line[:50] for line in lines]
+            missing = [line for line in lines + [title] if line not in there]
             assert not missing, f"{sink}, {words[index]!r}: {missing} is not in {there!r}"
 
     log = daemon.log.read_text(encoding="utf-8", errors="replace")

@@ -1,0 +1,125 @@
+"""A rep can make the call from the alert alone, on every receiver, and whoever is asked something can answer."""
+
+import json
+import re
+import subprocess
+
+from harness.chats import CHATS, channel, checked, page, types_hold
+from harness.core import DAEMON, PEOPLE, Env, eventually, person
+from harness.mailserver import ADDRESS
+from harness.reply_team import Team, complaint, reply_to, tap
+
+COMMENT = "We were charged twice, and nobody has answered. " * 12 + "Please call only after five."
+LINK = "https://shop.example.com/o?v=1&id={{value}}"
+FIELDS = {"phone": "customer.phone", "email": "customer.email", "rep": "rep", "order": {"at": "order", "label": "Order", "link": LINK},
+          "margin": {"at": "margin", "label": "Margin", "in_alerts": False}}
+SHORT = {"ntfy", "pagerduty"}
+TYPES = ["email", *(chat.type for chat in CHATS)]
+
+
+class Company:
+    """One rep for each type of channel, named after it."""
+
+    def __init__(self, env: Env, level="0.6", fields=None, files=None, chat_names=None):
+        self.env, self.receivers, self.count = env, env.receivers(http=0, smtp=0), 0
+        self.topic = env.topic(env.kafka())
+        for chat in CHATS:
+            self.receivers.http(chat.path, chat.yes)
+        names = chat_names or {}
+        chats = [channel(env, self.receivers, chat, rate_limit={"messages": 0}) | ({"team": True} if chat.type in names else {}) for chat in CHATS]
+        mail = {"name": "email", "type": "email", "smtp": f"smtp://127.0.0.1:{self.receivers.ports['smtp']}", "tls": "none", "from": ADDRESS}
+        people = PEOPLE + [person(kind, "Vera Lund", channels=kind, manager="joe") for kind in TYPES]
+        self.daemon = env.daemon(env.config(env.kafka(), self.topic, self.receivers, {
+            "people.csv": [row | {"chat_name": names.get(row["id"], "")} for row in people],
+            "closedloopd.conf": {"web": page(env), "routes": ({"when": "exists rep", "owner": "field:rep"}, {"owner": "ana"})}
+            | ({"compatibility": level} if level else {}),
+            "sources.d/survey.conf": {"source": {"fields": FIELDS | (fields or {})}},
+            "channels.d/chats.conf": {"channels": (*chats, mail)}} | (files or {}))).start()
+
+    def records(self, kind):
+        if kind == "email":
+            return [record | {"type": kind, "to": "email@example.com"} for record in self.receivers.records("mail")]
+        path = next(chat.path for chat in CHATS if chat.type == kind)
+        return [record | {"type": kind} for record in self.receivers.records("http") if record["path"] == path]
+
+    def alert(self, comment=COMMENT, **more):
+        """What each receiver is sent."""
+        self.count += 1
+        responses = [complaint(100 * self.count + i) | {"rep": kind, "order": "A/7731 (b)", "margin": "secret"} | more for i, kind in enumerate(TYPES)]
+        for response in responses:
+            response["answers"]["reason"] = comment
+            response["customer"] |= {"phone": "+44 20 7946 0958", "email": "marta_r@hotel-sol.example"}
+        self.env.kafka().produce(self.topic, responses)
+        eventually(lambda: all(len(self.records(kind)) == self.count for kind in TYPES), "each receiver has the alert")
+        return {kind: self.records(kind)[-1] for kind in TYPES}
+
+
+def shown(sent):
+    """Also fails if a receiver would refuse its message, or take a customer's text for markup."""
+    return {kind: "\n".join(seen["texts"]) for kind, seen in zip(sent, checked(sent.values()), strict=True)}
+
+
+def test_the_alert_has_the_whole_comment_every_address_and_the_labelled_fields(env: Env):
+    sent = Company(env).alert()
+    for kind, text in shown(sent).items():
+        assert all(part in text for part in ("+44 20 7946 0958", "Email: marta_r@hotel-sol.example", "Order: A/7731 (b)")), text
+        assert (COMMENT in text) == (kind not in SHORT) and "secret" not in text, text
+        assert kind in SHORT or "id=A%2F7731%20%28b%29" in sent[kind].get("body", text)
+    assert json.loads(sent["teams"]["body"])["summary"].startswith("Call Maria Silva")
+    assert json.loads(sent["google-chat"]["body"])["text"].startswith("Call Maria Silva")
+    types_hold(env, [sent["slack"]["body"]], [sent["discord"]["body"]])
+
+
+def test_long_comments_and_many_fields_fit_every_receiver(env: Env):
+    fields = {f"f{i}": {"at": "extra", "label": f"Question {i} " + "<*long*> " * 20} | ({"link": LINK} if i % 2 else {}) for i in range(36)}
+    company = Company(env, fields=fields)
+    assert "x" * 4000 + "”" in shown(company.alert("x" * 4000))["email"]
+    for piece, length in (("word ", 900), ("<&>", 900), ("*_[a](b)", 20), ("\U0001f621", 35), ("\u0634\u0643\u0631\u0627 ", 900)):
+        for kind, text in shown(company.alert(piece * 5000, extra=piece * length)).items():
+            assert re.search("…\u2069?”", text) and "+44 20 7946 0958" in text and "Listen first" in text, (kind, text)
+            assert kind in SHORT or ("Question 35" in text if kind == "email" else re.search(r"And \d+ more", text)), (kind, text)
+
+
+def test_without_the_level_a_field_has_to_ask_to_be_shown(env: Env):
+    company = Company(env, level=None, fields={"shop": {"at": "shop", "label": "Shop", "in_alerts": True}})
+    assert all("Shop: Leeds" in text and "7731" not in text for text in shown(company.alert(shop="Leeds")).values())
+    notice = subprocess.run([DAEMON, "-t", "-c", company.daemon.config], capture_output=True, text=True, check=True).stderr
+    assert 'notice: with compatibility = "0.6", alerts would show the fields that have a label' in notice
+
+
+def test_a_customised_template_gets_nothing_appended(env: Env):
+    for text in shown(Company(env, files={"templates/alert.mustache": "Ring {{customer}}\nThey say:\n{{comment}}\n"}).alert()).values():
+        assert COMMENT[:120] in text and COMMENT[:140] not in text and "7731" not in text and "7946" not in text, text
+
+
+def test_a_team_channel_names_and_mentions_only_the_recipient(env: Env):
+    mentions = {"slack": ("U012AB3CD", "<@U012AB3CD>"), "mattermost": ("vera.l", "@vera.l "), "discord": ("4711", "<@4711>"),
+                "google-chat": ("4712", "<users/4712>"), "telegram": ("vera_l", "@vera_l "), "teams": ("v@example.com", "<at>v@example.com</at>"),
+                "slack-app": ("vera", ""), "ntfy": ("vera", "")}
+    sent = Company(env, chat_names={kind: name for kind, (name, _) in mentions.items()}).alert("Hello <!channel>")
+    for kind, (_, mention) in mentions.items():
+        body = json.dumps(json.loads(sent[kind]["body"]), ensure_ascii=False)
+        assert "For Vera Lund · Call Maria Silva" in body and mention in body, body
+    assert "<@" not in sent["slack-app"]["body"] and "<!" not in sent["slack"]["body"]
+    assert json.loads(sent["discord"]["body"])["allowed_mentions"] == {"parse": [], "users": ["4711"]}
+
+
+def test_with_only_an_inbox_every_question_can_be_answered_by_mail(env: Env):
+    team = Team(env, {"inbox": {"address": ADDRESS}})
+    team.pipe(reply_to(team.mail(team.open_case()), "She was in a hurry."))
+    assert team.mail(1, "saved as a note")["Subject"] == "Did you reach Maria Silva? (#1)"
+    team.daemon.ctl("escalate", 1, "--by", "ana", "--note", "I am on the road")
+    request = team.mail(1, 'reply "NAME should call"', "joe")
+    assert tap(request, "I spoke to them")
+    for text in ("Somebody should call", "Ben should call?", "I doubt that Ben should call", "Ben should call if Ana cannot"):
+        team.pipe(reply_to(request, text))
+        assert team.case(1)["owner"] == "ana" and text in team.notes(1)
+    team.mail(1, "not assigned", "joe")
+    team.pipe(reply_to(request, "Hi,\n\nben should call. Thanks"))
+    assert team.case(1)["owner"] == "ben" and team.mail(1, "assigned to Ben", "joe")
+
+    team.pipe(tap(team.mail(1, who="ben"), "I spoke to them"))
+    for task in ("Refund", "New invoice"):
+        team.daemon.ctl("refer", 1, "--by", "ben", "--to", "ana", "--what", task, "--due", "3d")
+    team.pipe(tap(team.mail(1, "New invoice"), "It is done"))
+    assert "Refund" not in team.mail(1, "Done, says Ana Lima: New invoice", "ben").get_body(("plain",)).get_content()
