@@ -1,6 +1,7 @@
 /* former_wording.c - recognises a quotation of text that has been reworded since an earlier release. */
 #include "former_wording_tbl.h"
 #include "rehearsal/outdated.h"
+#include "text/fold.h"
 
 typedef struct WordList {
         Text *items;
@@ -32,7 +33,7 @@ static WordList words_split(Text text, Arena *arena)
         return words;
 }
 
-/* How well the quote's word `at` fits a replaced word of the fragment: -1 if not, else its number of equal neighbours. */
+/* How well the quote's word `at` fits a word of the former text: -1 if not, else its number of equal neighbours. */
 static int word_fit(const WordList *quote, size_t at, const WordList *fragment)
 {
         int best = -1;
@@ -48,6 +49,25 @@ static int word_fit(const WordList *quote, size_t at, const WordList *fragment)
         return best;
 }
 
+/* Titles used to begin with the customer, so a quote may have the words of one in another order. */
+static bool is_in_a_title(Text quote, Text said, Arena *arena)
+{
+        Text start = quote;
+        (void)text_split(&quote, ')', &start);
+        const WordList wanted = words_split(start, arena);
+        for (Text line, title; text_split(&said, '\n', &line);) {
+                if (!memmem(line.data, line.len, "(#", 2) || !text_split(&line, ')', &title))
+                        continue;
+                const WordList present = words_split(title, arena);
+                size_t found = 0;
+                while (found < wanted.count && text_is_among(wanted.items[found], present.items, present.count))
+                        found++;
+                if (found == wanted.count)
+                        return true;
+        }
+        return false;
+}
+
 bool wording_is_former(Text quote, Text said, Arena *arena)
 {
         const WordList wanted = words_split(quote, arena), present = words_split(said, arena);
@@ -61,12 +81,14 @@ bool wording_is_former(Text quote, Text said, Arena *arena)
                         fits[i] = MAX_OF(fits[i], fit);
                 }
         }
+        const WordList folded = words_split(text_fold(arena, said), arena);
         bool has_former = false;
         for (size_t i = 0; i < wanted.count; i++) {
                 const bool is_present = text_is_among(wanted.items[i], present.items, present.count);
-                if (!is_present && fits[i] < 0)
+                if (!is_present && fits[i] < 0 &&
+                    !text_is_among(text_fold(arena, wanted.items[i]), folded.items, folded.count))
                         return false;
-                has_former |= !is_present || fits[i] > 0;
+                has_former |= is_present ? fits[i] > 0 : fits[i] >= 0;
         }
-        return has_former;
+        return has_former || is_in_a_title(text_fold(arena, quote), text_fold(arena, said), arena);
 }

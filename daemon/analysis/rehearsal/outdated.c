@@ -62,6 +62,11 @@ static bool is_reassigned(const Situation *s)
         return events_count(s, EVENT_ASSIGN) > 0;
 }
 
+static bool has_contact(const Situation *s)
+{
+        return events_count(s, EVENT_CONTACT) > 0;
+}
+
 static bool has_undo(const Situation *s)
 {
         return events_count(s, EVENT_UNDO) > 0;
@@ -238,6 +243,8 @@ static const BehaviourChange CHANGES[] = {
         { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", is_live_beyond_max_age, "a response does not grow too old while it waits for the daemon" },
         { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
         { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, waits_behind_new_message, "the limits of quiet also count newer kinds of message" },
+        { "0.5.0", REWORDED, "signal|operator", NULL, "signals and messages to operators have clearer wording" },
+        { "0.5.0", REWORDED, "help-needed", has_contact, "a request for help describes the contact, not the deadline before it" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
@@ -467,6 +474,34 @@ const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
                 if (contains(w->records[i].value, quote)) /* the customer's words are not ours */
                         return w->divergence;
         return is_older(w, &WORDING) && said.data && wording_is_former(quote, said, arena) ? &WORDING : w->divergence;
+}
+
+Text outdated_short_words(World *w, const Delivery *d)
+{
+        if (!is_older(w, &WORDING) || !d->about->response)
+                return TEXT_NONE;
+        Delivery delivery = *d;
+        About about = *d->about;
+        Channel channel = *about.channel;
+        ChannelDriver driver = *channel.driver;
+        const bool has_both =
+                response_text(about.response, FIELD_PHONE).data && response_text(about.response, FIELD_EMAIL).data;
+        Response response = *about.response;
+        if (has_both)
+                response.values[FIELD_EMAIL] = (Value){ VALUE_UNKNOWN };
+        driver.has_full_layout = false;
+        channel.driver = &driver;
+        about.channel = &channel;
+        about.response = &response;
+        delivery.about = &about;
+        const Wording wording = delivery_wording(&delivery, w->stage.now, w->arena);
+        return arena_join(w->arena, wording.title, TEXT("\n"), wording.body);
+}
+
+const BehaviourChange *outdated_layout(World *w, Text quote, bool is_wanted)
+{
+        const Text words = w->told[w->last_expected].short_words;
+        return words.data && contains(words, quote) == is_wanted ? &WORDING : NULL;
 }
 
 void mismatch(World *w, const BehaviourChange *change, Text details, const char *format, ...)

@@ -857,7 +857,7 @@ static void do_expect_says(World *w, StoryLine *line)
         const Text bare = labels_remove(&w->stage.config->roster, w->words, w->arena);
         if (!memmem(bare.data, bare.len, wanted.data, wanted.len) != is_wanted)
                 return;
-        const BehaviourChange *change = w->outdated ? outdated_content(w) : NULL;
+        const BehaviourChange *change = w->outdated ? outdated_content(w) ?: outdated_layout(w, wanted, is_wanted) : NULL;
         mismatch(w, change || !is_wanted ? change : outdated_quote(w, wanted, w->words),
                  arena_join(w->arena, TEXT(", but it says:"), words_quoted(w)), "expected it %sto say \"" TEXT_F "\"",
                  is_wanted ? "" : "not ", TEXT_ARG(wanted));

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "rehearsal/outdated.h"
 #include "store/case_scan.h"
 #include "store/dead_letters.h"
 #include "store/id.h"
@@ -106,6 +107,7 @@ static void told_add(World *w, const Delivery *d)
                                            .count = d->about->count,
                                            .cases = cases_text(w, d->about->list),
                                            .words = arena_join(w->arena, wording.title, TEXT("\n"), wording.body),
+                                           .short_words = outdated_short_words(w, d),
                                            /* a story about a policy need not know on which day it is played */
                                            .is_expected = d->about->digest && !d->about->digest->head.data,
                                            .instance = w->stage.instance,

@@ -13,6 +13,10 @@ const BehaviourChange *outdated_queue(World *w, Text wanted, Text is);
 const BehaviourChange *outdated_refusal(World *w, Text wanted); /* of the last action, which was done */
 const BehaviourChange *outdated_content(World *w);              /* of the message that was expected last */
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said);
+/* Up to 0.5.0, mail and chat had the short text of the other channels, with one way to reach the customer. */
+Text outdated_short_words(World *w, const Delivery *d);
+/* Would the message that was expected last have met the expectation in that form? */
+const BehaviourChange *outdated_layout(World *w, Text quote, bool is_wanted);
 
 /* With a change, it warns and returns. Without, it fails with these words, followed by the details. */
 void mismatch(World *w, const BehaviourChange *change, Text details, const char *format, ...) PRINTF_LIKE(4, 5);

@@ -37,6 +37,7 @@ typedef struct Told {
         Text cases;    /* that a list shows, in its order: "4 2 3" */
         Text key;
         Text words; /* title and body */
+        Text short_words; /* see outdated_short_words() */
         size_t instance; /* that has sent it */
         bool is_expected;
         ToldEntry *entries;

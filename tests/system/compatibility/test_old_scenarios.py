@@ -53,6 +53,8 @@ CONTACTED = START + "ana contacts by phone: spoke\n"
 FAR = CONTACTED + 'ana promises note="a refund" due="2027-03-01 12:00"\n'
 REOPENED = CONTACTED + "ana reopens note=again\nexpect ana gets reopened\n"
 NO = CONTACTED + 'ana closes as recovered\nat Sat 09:00\ncustomer rejects note="Still broken"\n'
+IN_ENGLISH = 'at Tue 2026-11-17 09:00 Europe/London\nanswer r-1 customer=c-1 territory=UKI nps=2 comment="charged twice"\nexpect ben gets alert\n'
+REMINDED = IN_ENGLISH + "at 13:00\nexpect ben gets reminder\n"
 UNSETTLED = "at Mon 2026-11-16 10:00 Europe/Berlin\nanswer r-1 customer=c-1 territory=DE-N nps=2\n"
 AWAY = "at Tue 2026-11-17 09:00 Europe/London\neva is away until Mon 00:00 delegate=ben\nanswer r-1 customer=c-1 territory=DE-N nps=2\n" \
        "expect ben gets alert\n"
@@ -76,8 +78,11 @@ AWAY = "at Tue 2026-11-17 09:00 Europe/London\neva is away until Mon 00:00 deleg
     ("customers", START + 'ana appoints due="Wed 14:00"\nana contacts by phone: spoke\nat Wed 15:00', [
         START + 'ana appoints due="Wed 14:00"\nat Wed 15:00']),
     ("example", ESCALATED + 'expect it says "Joe Marsh já sabe e pode ajudar"', [ESCALATED + 'expect it says "Ben Okoye já sabe e pode ajudar"']),
+    ("example", IN_ENGLISH + 'expect it says "Would recommend us: 2 of 10"', [IN_ENGLISH + 'expect it says "Would recommend us: 7 of 10"']),
+    ("example", REMINDED + 'expect it says "Customer c-1: 20 h left, until Wed 09:00 (#1)"', [REMINDED + 'expect it says "until Thu 09:00"']),
+    ("example", REMINDED + 'expect it does not say "charged twice"', [IN_ENGLISH + 'expect it does not say "charged twice"']),
 ], ids=["hand-over", "stricter policy", "wording", "queue", "customer's no", "resolution limit", "late appointment", "outage",
-        "early contact", "manager asked"])
+        "early contact", "manager asked", "score", "title", "full layout"])
 def test_a_change_excuses_only_what_it_explains(configuration: str, outdated: str, mistakes: list[str]) -> None:
     version = subprocess.run([DAEMON, "--version"], capture_output=True, text=True, check=True).stdout.split()[1]
     stories = [outdated, f"release 0.2.0\n{outdated}", f"release {version}\n{outdated}", *mistakes]
