@@ -62,6 +62,8 @@ static void message_send(World *w, const Delivery *d)
         promise_message(w, d);
         if (d->about->digest)
                 digest_fill(d, w->stage.session, w->stage.now);
+        if (getenv("PRINT_MESSAGES"))
+                message_print(w, d);
 }
 
 static void do_rate(World *w, StoryLine *line)
@@ -170,6 +172,7 @@ static const StoryStatement STATEMENTS[] = {
         { "expect figure * is * of *", do_expect_figure },
         { "expect closedloopctl * says *", do_expect_verb },
         { "print closedloopctl *", do_print_reply },
+        { "print * to *", do_print_sample },
         { "* works for * minutes", do_work },
         { "there are * instances", do_instances },
         { "there is one machine", do_one_machine },

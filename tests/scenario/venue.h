@@ -15,6 +15,10 @@ void do_instance(World *w, StoryLine *line);
 void do_expect_sender(World *w, StoryLine *line);
 void do_expect_duty(World *w, StoryLine *line);
 
+/* print.c */
+void message_print(World *w, const Delivery *d);
+void do_print_sample(World *w, StoryLine *line);
+
 /* figure.c */
 void do_expect_figure(World *w, StoryLine *line);
 void do_expect_verb(World *w, StoryLine *line);
