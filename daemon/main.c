@@ -16,6 +16,7 @@
 #include "base/memory.h"
 #include "base/notice.h"
 #include "config/compatibility.h"
+#include "config/team_channel.h"
 #include "deliver/oauth.h"
 #include "engine/change.h"
 #include "engine/engine.h"
@@ -172,6 +173,7 @@ static int config_check(const Config *config)
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Buffer warnings = buffer_in(arena);
         channel_warnings_write(config, &warnings);
+        team_warnings_write(config, clock_wall(), &warnings);
         config_write_unused(config, NULL, &warnings);
         compatibility_notice_write(config, &warnings);
         fputs(buffer_text(&warnings).data, stderr);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "change_details.h"
+#include "config/team_channel.h"
 #include "engine/in_force.h"
 #include "store/people.h"
 
@@ -319,6 +320,7 @@ static void roster_rescue(Config *config, const Config *before, WallTime now)
         roster_index_people(&config->roster, now, config->arena);
         config->known_people = arena_text(config->arena, before->known_people);
         config_operators_resolve(config); /* the new file may lack them too, and they must hear of it */
+        team_channels_detect(config);
 }
 
 /* A reload would refuse it, and what is in force would go on. So it does. */

@@ -83,6 +83,9 @@ static void channel_compare(const Channel *was, const Channel *is, Arena *arena,
                 { !text_equal(was->from_address, is->from_address), "sender address changed" },
                 { was->driver != is->driver, "type changed" },
                 { was->is_shared != is->is_shared, is->is_shared ? "now shared" : "no longer shared" },
+                { !was->is_team && is->is_team, "now a team channel" },
+                { was->is_team && !is->is_team && !is->is_shared,
+                  "no longer a team channel, so it gets personal links (team = true prevents that)" },
         };
         if (has_moved)
                 buffer_putf(detail_add(change, "channel", arena), TEXT_F ": address changed from " TEXT_F " to " TEXT_F,

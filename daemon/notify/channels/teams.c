@@ -54,6 +54,7 @@ const ChannelDriver TEAMS_DRIVER = {
         .warn = teams_warn,
         SENT_AS(RECEIVER),
         .has_full_layout = true,
+        .routes_by_recipient = true,
         .blocking_statuses = { 403 },
         .oauth_scope = "service.flow.",
         .scope_advice = "A Teams workflow needs a token with the scope https://service.flow.microsoft.com//.default.",

@@ -36,7 +36,7 @@ void load_channel_usage(Loader *l)
 /* A webhook that is not a text message leads to a system, which has its own way to record a call. */
 static bool offers_response(const Config *config, const Channel *channel)
 {
-        return config->web.listen.data || config->inbox.address.data || channel->has_buttons ||
+        return config->web.listen.data || (config->inbox.address.data && !channel->is_team) || channel->has_buttons ||
                (channel->driver->is_system && !channel->needs_phone);
 }
 
@@ -58,13 +58,16 @@ void channel_warnings_write(const Config *config, Buffer *b)
                         continue;
                 Text place = arena_textf(b->arena, TEXT_F ":%u: warning: in channel \"" TEXT_F "\"",
                                          TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name));
-                if (!offers_response(config, channel))
+                if (!offers_response(config, channel) && channel->is_team)
+                        buffer_putf(b, "%s: people cannot respond from a team channel; add web (the case page)\n",
+                                    place.data);
+                else if (!offers_response(config, channel))
                         buffer_putf(b,
                                     "%s: people cannot respond from a phone; add %sinbox (replies by e-mail) or web "
                                     "(the case page)\n",
                                     place.data,
                                     driver_takes(channel->driver, TEXT("app_token")) ? "app_token (buttons), " : "");
-                if (channel->driver->warn && channel->person_count > 1)
+                if (channel->driver->warn && channel->person_count > 1 && !channel->is_team)
                         channel->driver->warn(config, group, place.data, b);
         }
 }

@@ -439,11 +439,12 @@ static void person_check(const CrossCheck *c, size_t index)
         if (!c->reasons[index] || has_own_channel(c->l->config, person))
                 return;
         const RosterRow *row = &c->l->person_rows[index];
+        const char *advice = person->channel_count > 0 ? "; to notify them in the room, replace shared with team = true" : "";
         if (c->has_fallback)
-                row_fault(row, "no usable channel%s, so their notifications go to the next person in line; %s",
-                          person->channel_count > 0 ? " that is not shared" : "", c->reasons[index]);
+                row_fault(row, "no usable channel%s, so their notifications go to the next person in line; %s%s",
+                          person->channel_count > 0 ? " that is not shared" : "", c->reasons[index], advice);
         else
-                row_error(row, "channels must name one that is not shared; %s", c->reasons[index]);
+                row_error(row, "channels must name one that is not shared; %s%s", c->reasons[index], advice);
 }
 
 /* Can the owner of the last route be notified? */

@@ -1,5 +1,7 @@
 #include "config/compatibility.h"
 
+#include "config/team_channel.h"
+
 #define NEWEST_LEVEL "0.6"
 
 void load_compatibility(Loader *l)
@@ -24,6 +26,7 @@ static const struct {
         const char *effect;
 } CHANGES[] = {
         { has_hidden_field, "alerts would show the fields that have a label" },
+        { team_channel_is_undetected, "a chat channel that several people list would be a team channel" },
 };
 
 void compatibility_notice_write(const Config *config, Buffer *b)

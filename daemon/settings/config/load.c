@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "config/team_channel.h"
 #include "files/file.h"
 
 enum {
@@ -273,6 +274,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         load_drill(&l);
         load_customer_messages(&l);
         load_templates(&l);
+        load_team_channels(&l);
         check_people(&l);
         load_channel_usage(&l);
         edition_end(&l);

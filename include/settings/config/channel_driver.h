@@ -56,6 +56,7 @@ typedef struct ChannelDriver {
         bool has_full_layout;            /* shows the customer's whole text and a table: see message/layout.h */
         bool takes_digests;
         bool has_incidents;              /* a pager: takes no lists of open cases, and pages until it is told to resolve */
+        bool routes_by_recipient;        /* the receiver may choose the destination, so no team channel is detected */
         bool edits_messages;
         bool has_threads;
         bool has_mailto_links;           /* they are known to work */

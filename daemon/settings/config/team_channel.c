@@ -1,0 +1,167 @@
+#include "config/team_channel.h"
+
+#include "config/loader.h"
+
+enum {
+        NAMES_MAX = 10 /* in one line of -t */
+};
+
+bool channel_has_person(const Channel *channel, const Person *person)
+{
+        return person && text_is_among(channel->name, person->channels, person->channel_count);
+}
+
+bool person_is_team_only(const Config *config, const Person *person)
+{
+        bool has_team = false;
+        for (size_t i = 0; person && i < person->channel_count; i++) {
+                const Channel *channel = config_channel(config, person->channels[i]);
+                if (channel && !channel->is_shared && !channel->is_team)
+                        return false;
+                has_team |= channel && channel->is_team;
+        }
+        return has_team;
+}
+
+/* ---- detection --------------------------------------------------------------------------------------------------- */
+
+static const Setting *first_group(const Config *config)
+{
+        return config->tree->sections[SECTION_CHANNEL]->first;
+}
+
+static const Channel *channel_of(const Config *config, const Setting *group)
+{
+        return config_channel(config, setting_text(group, "name"));
+}
+
+/* Why the channel cannot be a team channel; NULL: it can. */
+static const char *obstacle_of(const Config *config, const Channel *channel)
+{
+        if (channel->is_shared)
+                return "shared; keep team if people get their own notifications there, or shared for anonymous news";
+        if (channel->is_direct)
+                return "direct; use one channel for direct messages and another for the team";
+        if (channel->is_sync)
+                return "sync, which sends no messages";
+        if (channel->driver->is_mail)
+                return "email, which goes to each person's own address";
+        if (channel->driver->lookup && !channel->to.data)
+                return "direct messages; add room, such as room = \"C012AB3CD\"";
+        if (config->customers.channel && config->customers.channel->original == channel)
+                return "customer_messages.channel; give the customers a channel of their own";
+        return NULL;
+}
+
+/* How many people share a fixed destination for which `team` is not set: 0, 1, or 2 for several. Past and future rows
+ * count, so that the result does not change with the date. */
+static int undeclared_readers(const Config *config, const Setting *group)
+{
+        const Channel *channel = channel_of(config, group);
+        const ChannelDriver *driver = channel->driver;
+        if (setting_child(group, "team") || obstacle_of(config, channel) || driver->is_system ||
+            driver->has_incidents || driver->routes_by_recipient)
+                return 0;
+        const Person *first = NULL;
+        for (size_t i = 0; i < config->roster.person_count; i++) {
+                const Person *person = &config->roster.persons[i];
+                if (!channel_has_person(channel, person))
+                        continue;
+                if (first && !text_equal(first->id, person->id))
+                        return 2;
+                first = person;
+        }
+        return first != NULL;
+}
+
+void team_channels_detect(Config *config)
+{
+        for (const Setting *group = first_group(config); group; group = group->next) {
+                Channel *channel = (Channel *)(uintptr_t)channel_of(config, group);
+                channel->is_team |= config->defaults.detects_team_channels && undeclared_readers(config, group) > 1;
+                channel->has_buttons &= !channel->is_team;
+        }
+}
+
+bool team_channel_is_undetected(const Config *config)
+{
+        for (const Setting *group = first_group(config); group; group = group->next)
+                if (!channel_of(config, group)->is_team && undeclared_readers(config, group) > 1)
+                        return true;
+        return false;
+}
+
+void load_team_channels(Loader *l)
+{
+        if (l->report->errors > 0)
+                return;
+        team_channels_detect(l->config);
+        for (const Setting *group = first_group(l->config); group; group = group->next) {
+                const Channel *channel = channel_of(l->config, group);
+                const char *obstacle = obstacle_of(l->config, channel);
+                if (channel->is_team && obstacle)
+                        setting_error(l, setting_child(group, "team"), "team cannot be combined with %s", obstacle);
+                else if (channel->is_team && setting_child(group, "buttons") && setting_flag(group, "buttons"))
+                        setting_warning(l, setting_child(group, "buttons"),
+                                        "buttons has no effect in a team channel, because a button acts for one "
+                                        "person; remove it");
+        }
+}
+
+/* ---- what -t says ------------------------------------------------------------------------------------------------ */
+
+typedef struct NameList {
+        Text shown[NAMES_MAX];
+        Text last;
+        size_t count;
+} NameList;
+
+/* The rows of one person follow each other. */
+static void name_add(NameList *list, Text name)
+{
+        if (text_equal(list->last, name))
+                return;
+        if (list->count < NAMES_MAX)
+                list->shown[list->count] = name;
+        list->last = name;
+        list->count++;
+}
+
+static void names_write(const char *lead, const NameList *list, Buffer *b)
+{
+        for (size_t i = 0; i < MIN_OF(list->count, (size_t)NAMES_MAX); i++)
+                buffer_putf(b, "%s" TEXT_F, i > 0 ? ", " : lead, TEXT_ARG(list->shown[i]));
+        if (list->count > NAMES_MAX)
+                buffer_putf(b, " and %zu more", list->count - NAMES_MAX);
+        if (list->count > 0)
+                buffer_put_char(b, '\n');
+}
+
+void team_warnings_write(const Config *config, WallTime now, Buffer *b)
+{
+        const bool has_credentials = config->web.url.data || config->inbox.address.data;
+        NameList single = { 0 }, people = { 0 };
+        for (const Setting *group = first_group(config); group; group = group->next) {
+                const Channel *channel = channel_of(config, group);
+                const int readers = undeclared_readers(config, group);
+                if (readers > 1 && !channel->is_team)
+                        buffer_putf(b,
+                                    TEXT_F ":%u: warning: in channel \"" TEXT_F "\": several people read it, but its "
+                                           "messages name no recipient%s; add team = true\n",
+                                    TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name),
+                                    has_credentials ? " and let any reader act as that person" : "");
+                if (readers == 1 && config->defaults.detects_team_channels && has_credentials)
+                        name_add(&single, channel->name);
+        }
+        for (size_t i = 0; i < config->roster.person_count; i++) {
+                const Person *person = &config->roster.persons[i];
+                if (wall_before(now, person->until) && person_is_team_only(config, person))
+                        name_add(&people, person->id);
+        }
+        names_write("notice: channels that only one person lists get that person's links; set team = true if others "
+                    "read them, or else team = false: ",
+                    &single, b);
+        names_write("notice: people who have only a team channel get no sign-in links, digests, signals or "
+                    "improvements: ",
+                    &people, b);
+}
