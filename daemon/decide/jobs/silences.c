@@ -3,6 +3,7 @@
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "cluster/cluster.h"
+#include "config/team_channel.h"
 #include "jobs/commands.h"
 #include "outbox/outbox.h"
 #include "store/silences.h"
@@ -65,7 +66,8 @@ static int silence_move(Txn *tx, Silence *s, SilenceState state)
                               ? hours_next_open(&author->hours, author->zone, tx->now)
                               : tx->now;
         Text words = news_words(tx, s, author ? author->zone : NULL, at, held);
-        return author ? outbox_notify_person(tx, author, at, words) : outbox_notify_operators(tx, words);
+        return author && !person_is_team_only(tx->config, author) ? outbox_notify_person(tx, author, at, words)
+                                                                  : outbox_notify_operators(tx, words);
 }
 
 /* One that was ended early has cases that are not due yet. *room: how many more this turn takes. */

@@ -4,6 +4,7 @@
 
 #include "case/retry.h"
 #include "cluster/cluster.h"
+#include "config/team_channel.h"
 #include "deliver/link.h"
 #include "outbox/commands.h"
 #include "outbox/channel_problem.h"
@@ -13,6 +14,7 @@
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "outbox/sync.h"
+#include "outbox/team.h"
 #include "roster/person_label.h"
 #include "store/cases.h"
 #include "store/channels.h"
@@ -52,6 +54,7 @@ static const Channel *channel_next(const Txn *tx, const Person *reader, Message 
                 Text name = reader->channels[i];
                 const Channel *channel = config_channel(tx->config, name);
                 if (channel && !channel->is_shared && !session_address_is_disabled(tx->session, name, reader->id) &&
+                    !(channel->is_team && message_has(message, KIND_IS_PRIVATE)) &&
                     (message != MESSAGE_DIGEST || channel->driver->takes_digests))
                         return channel;
         }
@@ -136,7 +139,8 @@ static CaseId id_of_row(const Delivery *row, const About *about)
 static Text reply_address(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
 {
         bool has_buttons = about->channel->has_buttons;
-        if (!(has_buttons || tx->config->inbox.address.data) || !about->reader || !about->c || tx->batch->is_played)
+        if (!(has_buttons || tx->config->inbox.address.data) || !about->reader || !about->c || tx->batch->is_played ||
+            about->channel->is_team)
                 return TEXT_NONE;
         const Link link = { .case_number = about->c->number,
                             .sequence = row->sequence,
@@ -225,6 +229,8 @@ int outbox_enqueue_plain(Txn *tx, Delivery *row)
         }
         row->next_at = row->due_at;
         row->first_tried_at = row->ended_at = WALL_NONE;
+        if (message_has(row->message, KIND_IS_PRIVATE) && person_is_team_only(tx->config, txn_recipient(tx, row)))
+                return team_message_withhold(tx, row);
         if (!channel)
                 return row->message == MESSAGE_OPERATOR ? 0 : tell_nowhere(tx, row);
         row->channel = channel->name;
@@ -437,6 +443,9 @@ int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
         if (channel->is_sync) /* a step's message could arrive after a newer state */
                 return 0;
         row.channel = channel->name;
+        r = channel->is_team && (c->owner_is_group || s->c.owner_is_group) ? team_message_is_duplicate(tx, &row) : 0;
+        if (r != 0)
+                return MIN_OF(r, 0);
         if (is_of_a_crowd(&row))
                 row.next_at = channels_late_at(tx->channels, channel, tx->now);
         r = store_delivery_add(tx->store, &row);
@@ -902,7 +911,7 @@ static const Channel *channel_of_route(const Txn *tx, const Person *reader, Repl
 {
         for (size_t i = 0; i < reader->channel_count; i++) {
                 const Channel *channel = config_channel(tx->config, reader->channels[i]);
-                if (channel && channel->driver->replies == route &&
+                if (channel && !channel->is_team && channel->driver->replies == route &&
                     !session_address_is_disabled(tx->session, channel->name, reader->id))
                         return channel;
         }

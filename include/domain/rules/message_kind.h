@@ -29,6 +29,7 @@ typedef enum MessageProperty {
         KIND_OF_COMMITMENT = 1 << 10,
         KIND_IS_POSTSCRIPT = 1 << 11,     /* a later response that needs no call of its own; sent in any state of the case */
         KIND_OUTLASTS_CONTACT = 1 << 12,  /* a contact, a closing or a reassignment does not withdraw it */
+        KIND_IS_PRIVATE = 1 << 13,        /* never goes to a team channel */
 } MessageProperty;
 
 typedef struct MessageKind {
@@ -80,13 +81,13 @@ typedef struct MessageKind {
         X(COMMITMENT_SETTLED, "commitment-settled", "update on a commitment", "case.updated", LIST_KIND_MAX, \
           KIND_SHOWS_NOTE | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
         X(LINK, "link", "sign-in link", "link", LIST_KIND_MAX, \
-          KIND_NO_CASE) \
+          KIND_NO_CASE | KIND_IS_PRIVATE) \
         X(ANSWER, "answer", "receipt for a reply", "case.updated", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE) \
         X(CHANGED, "changed", "changed response", NULL, LIST_OF_UPDATES, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_IS_POSTSCRIPT | KIND_OUTLASTS_CONTACT) \
         X(SIGNAL, "signal", "signal", "signal", LIST_KIND_MAX, \
-          KIND_NO_CASE | KIND_HAS_HEADLINE) \
+          KIND_NO_CASE | KIND_HAS_HEADLINE | KIND_IS_PRIVATE) \
         X(NO_SECOND_CALL, "no-second-call", "complaint during the contact cooldown", NULL, LIST_OF_UPDATES, \
           KIND_IS_NEWS | KIND_IS_POSTSCRIPT | KIND_OUTLASTS_CONTACT) \
         X(HANDED_ON, "handed-on", "notice to somebody who has left", "cases.handed-on", LIST_KIND_MAX, \
@@ -98,13 +99,13 @@ typedef struct MessageKind {
         X(SHIFT, "shift", "rise in a unit's negative responses", "unit.shifted", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE) \
         X(DIGEST, "digest", "digest", "digest", LIST_KIND_MAX, \
-          KIND_NO_CASE | KIND_HAS_HEADLINE) \
+          KIND_NO_CASE | KIND_HAS_HEADLINE | KIND_IS_PRIVATE) \
         X(WIN_UNDONE, "win-undone", "correction of an announced recovery", "case.updated", LIST_KIND_MAX, \
           KIND_FOR_ROOMS) \
         X(APPOINTMENT, "appointment", "appointment taken over", "case.reminded", LIST_KIND_MAX, \
           KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP) \
         X(IMPROVEMENT, "improvement", "improvement", "improvement", LIST_KIND_MAX, \
-          KIND_NO_CASE | KIND_HAS_HEADLINE) \
+          KIND_NO_CASE | KIND_HAS_HEADLINE | KIND_IS_PRIVATE) \
         X(RESOLUTION_DUE, "resolution-due", "reminder of the resolution deadline", "case.reminded", LIST_OF_UPDATES, \
           KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP) \
         X(UNRESOLVED, "unresolved", "missed resolution deadline", NULL, LIST_OF_UPDATES, \
