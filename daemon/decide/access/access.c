@@ -83,6 +83,12 @@ bool principal_may_act_as(const Principal *p, Text by)
         return p->scope >= (text_is(by, "administrator") ? API_ADMIN : API_ACT);
 }
 
+bool principal_may_record(const Principal *p, EventKind kind)
+{
+        return p->kind != PRINCIPAL_TEAM || kind == EVENT_CLAIM || kind == EVENT_ASSIGN || kind == EVENT_ATTEMPT ||
+               kind == EVENT_CONTACT || kind == EVENT_NOTE || kind == EVENT_CLOSE || kind == EVENT_UNDO;
+}
+
 static AccessLevel owner_level(const Principal *p, Text owner)
 {
         if (principal_owns(p, owner))
@@ -170,12 +176,23 @@ static AccessLevel improvement_level(const Principal *p, const Case *c)
         return level == ACCESS_NONE && is_owner ? ACCESS_PARTIAL : level;
 }
 
+static AccessLevel team_level(const Principal *p, Operation operation, const Case *c)
+{
+        if (operation != OPERATION_READ_CASES && !(operation == OPERATION_ACT && p->person.data))
+                return ACCESS_NONE;
+        if (c && (c->number != p->linked_case || case_mode_tells_nobody(c->mode)))
+                return ACCESS_NONE;
+        return c && !p->is_summary ? ACCESS_FULL : ACCESS_PARTIAL;
+}
+
 AccessLevel access_decide(const Principal *p, Operation operation, const Case *c)
 {
         if (p->kind == PRINCIPAL_NOBODY || operation == OPERATION_UNSET)
                 return ACCESS_NONE;
         if (p->kind == PRINCIPAL_ADMINISTRATOR)
                 return ACCESS_FULL;
+        if (p->kind == PRINCIPAL_TEAM)
+                return team_level(p, operation, c);
         switch (operation) {
         case OPERATION_READ_CASES:
                 return reading_level(p, c);

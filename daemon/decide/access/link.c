@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-#include "deliver/link.h"
+#include "config/team_channel.h"
 #include "store/outbox.h"
 
 enum {
@@ -195,4 +195,51 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
                         *ret = INT32_MAX;
         }
         return MIN_OF(count, 0);
+}
+
+Principal principal_of_team(const Config *config, const Link *link, Text actor, WallTime now)
+{
+        const Channel *channel = config_channel(config, link->team);
+        const Person *person = roster_person(&config->roster, actor, now);
+        if (!channel || !channel->is_team)
+                return (Principal){ 0 };
+        return (Principal){ .kind = PRINCIPAL_TEAM,
+                            .config = config,
+                            .now = now,
+                            .person = channel_has_person(channel, person) ? person->id : TEXT_NONE,
+                            .scope = API_ACT,
+                            .linked_case = link->case_number,
+                            .is_summary = link->is_summary };
+}
+
+static bool channel_has_owner(const Channel *channel, const Roster *roster, Text owner, WallTime now)
+{
+        const Party party = roster_party(roster, owner, now);
+        for (size_t i = 0; party.group && i < party.group->member_count; i++)
+                if (channel_has_person(channel, roster_person(roster, party.group->members[i], now)))
+                        return true;
+        return channel_has_person(channel, party.person);
+}
+
+int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p)
+{
+        Txn tx = txn_new(session, arena, p->now);
+        const Roster *roster = &tx.config->roster;
+        const Channel *channel = config_channel(tx.config, link->team);
+        Subject s;
+        int r = p->kind == PRINCIPAL_TEAM ? subject_load(&tx, link->case_number, false, &s) : -ENOENT;
+        if (r < 0 || channel_has_owner(channel, roster, s.c.owner, p->now))
+                return r;
+        const Principal recipient = principal_at_work(session, link->person, p->now);
+        const CaseLink own = { &recipient, &s.c, access_role(&s, link->person), link->sequence };
+        bool opens = false;
+        int32_t history_end = 0;
+        if (channel_has_person(channel, roster_person(roster, link->person, p->now)))
+                r = access_link_opens(tx.store, &own, arena, &opens);
+        if (r >= 0 && opens)
+                r = access_history_end(tx.store, &own, arena, &history_end);
+        p->is_summary |= own.role == RECIPIENT_INFORM;
+        if (history_end != INT32_MAX)
+                p->linked_case = 0;
+        return r;
 }

@@ -177,7 +177,7 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_reject(act, "text", PHRASE("write a message"));
         if (!customer_uses_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)
                 return act_reject(act, "text", PHRASE("Please shorten your text."));
-        if (link_is_in_text(&tx->config->web, act->note, tx->arena))
+        if (link_is_in_text(tx->config, act->note, tx->arena))
                 return act_reject(
                         act, "text",
                         PHRASE("remove the link to the staff pages: the customer could act in your name with it"));

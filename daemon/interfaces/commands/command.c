@@ -155,8 +155,11 @@ void command_run(const Principal *principal, Request *q)
         const int64_t *number = arguments_find(q, PARAMETER_CASE);
         const bool names_case = number && *number > 0;
         q->principal = *principal;
-        if (!(command->interfaces & q->interface & ~(unsigned)INTERFACE_LOCAL) || level == ACCESS_NONE ||
-            (level == ACCESS_PARTIAL && !names_case && !command->is_filtered)) {
+        if (command->is_action && !principal_may_record(principal, command->event)) {
+                (void)request_fail(q, ERROR_FORBIDDEN, "%s", PHRASE("this is not possible from a team channel"));
+                request_end(q);
+        } else if (!(command->interfaces & q->interface & ~(unsigned)INTERFACE_LOCAL) || level == ACCESS_NONE ||
+                   (level == ACCESS_PARTIAL && !names_case && !command->is_filtered)) {
                 (void)request_fail(q, ERROR_FORBIDDEN, "%s", denial(command->operation));
                 request_end(q);
         } else if (names_case && (level == ACCESS_PARTIAL || q->interface == INTERFACE_API)) {

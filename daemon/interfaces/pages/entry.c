@@ -78,7 +78,7 @@ static void resolve_run(Request *q, Session *session, WallTime now)
                 r = -ESTALE;
         if (r >= 0)
                 r = store_improvements_owned(session_store(session), v->link.person, &v->improvements_owned);
-        if (r >= 0)
+        if (r >= 0 && v->is_signed_in)
                 r = lists_probe(v, session);
         if (r >= 0 && v->kind->resolve && !v->link.is_stable)
                 r = v->kind->resolve(session_store(session), &v->link, q->arena);
@@ -119,8 +119,8 @@ static Text stable_address(const Visit *v)
         const Text query = v->request->query;
         Link link = v->link;
         link.is_stable = true;
-        return arena_join(arena, text_from(v->kind->path + 1), link_token(TEXT_NONE, &link, arena),
-                          query.len > 0 ? TEXT("?") : TEXT(""), query);
+        return arena_join(arena, text_from(v->kind->is_of_team ? "c/" : v->kind->path + 1),
+                          link_token(TEXT_NONE, &link, arena), query.len > 0 ? TEXT("?") : TEXT(""), query);
 }
 
 /* A form that was not saved comes back: every field, to send it again, and what was typed, to copy it. */
@@ -209,6 +209,20 @@ static void link_enter(Visit *v, const Person *holder, LinkState state)
                 serve(v);
 }
 
+/* A team link signs nobody in, and cannot be renewed. */
+static void team_enter(Visit *v, LinkState state)
+{
+        if (state == LINK_EXPIRED) {
+                lapse_answer(v, 410, "is_expired");
+        } else if (state == LINK_BAD) {
+                visit_notice(v, 404, "is_wrong");
+        } else {
+                const Principal p = visit_principal(v);
+                language_take(v, team_reader(&p, &v->link));
+                serve(v);
+        }
+}
+
 /* "/c/12", "/digest/7" or "/cases/". */
 static bool stable_read(Visit *v)
 {
@@ -239,20 +253,25 @@ static void stable_enter(Visit *v, const Person *reader)
 void staff_page_serve(Visit *v)
 {
         const WebAccess *web = &v->config->web;
-        const LinkState state = link_read(web, v->request->path, clock_wall(), v->request->arena, &v->link);
+        const WebRequest *r = v->request;
+        const bool is_team = v->kind->is_of_team;
+        const LinkState state = is_team ? link_read_team(v->config, r->path, clock_wall(), r->arena, &v->link)
+                                        : link_read(web, r->path, clock_wall(), r->arena, &v->link);
         if (state != LINK_BAD)
                 link_identify(&v->link, &v->config->roster);
         const Person *holder =
-                state == LINK_BAD ? NULL : roster_person(&v->config->roster, v->link.person, clock_wall());
+                state == LINK_BAD || is_team ? NULL : roster_person(&v->config->roster, v->link.person, clock_wall());
         const bool has_login = web->user_header.data != NULL;
         const Login login = has_login ? login_read(v, holder) : (Login){ 0 };
         language_take(v, login.person);
-        if (has_login && stable_read(v)) {
+        if (has_login && !is_team && stable_read(v)) {
                 stable_enter(v, login.person);
         } else if (state != LINK_BAD && (login.person || login.is_other || web->requires_login)) {
                 v->is_signed_in = login.person != NULL;
                 visit_request_init(v, &v->q, on_located);
                 request_query(&v->q, locate_run);
+        } else if (is_team) {
+                team_enter(v, state);
         } else {
                 link_enter(v, holder, state);
         }

@@ -3,6 +3,7 @@
 #include "commands/digest.h"
 #include "store/promoters.h"
 #include "text/fold.h"
+#include "text/sink.h"
 #include "values/number.h"
 #include "visit.h"
 
@@ -312,8 +313,9 @@ static Text action_key(const Visit *v, const Request *q, const ActionArgs *a)
         uint32_t content = 0;
         for (size_t i = 0; i < COUNT_OF(texts); i++)
                 content = 31 * content + (uint32_t)text_hash(texts[i]);
-        return arena_textf(q->arena, "page %lld " TEXT_F " " TEXT_F " %08x", (long long)a->number,
-                           TEXT_ARG(v->link.person), TEXT_ARG(web_field(v->request, "sequence")), content);
+        const Text actor = v->link.team.data ? visit_parameter(v, "as") : v->link.person;
+        return arena_textf(q->arena, "page %lld " TEXT_F " " TEXT_F " %08x", (long long)a->number, TEXT_ARG(actor),
+                           TEXT_ARG(web_field(v->request, "sequence")), content);
 }
 
 /* The query holds the place in the work queue. */
@@ -325,6 +327,8 @@ static void redirect_back(Visit *v)
         if (v->link.is_stable && v->kind->is_of_case) /* see page_saved_write() */
                 query = text_is_word(seen, ".-") && seen.len > 0 ? arena_join(r->arena, TEXT("saved&seen="), seen)
                                                                  : TEXT("saved");
+        if (v->link.team.data)
+                query = arena_join(r->arena, TEXT("as="), sink_url(r->arena, visit_parameter(v, "as")));
         visit_redirect(v, query.data ? arena_join(r->arena, r->path, TEXT("?"), query) : r->path);
 }
 
@@ -395,8 +399,35 @@ static void closing_check(Visit *v, const JsonValue *page)
             outcome <= OUTCOME_LOST)
                 (void)form_field(v, "cause", PHRASE("Say what the cause was"));
         if (text_is(result, "partly") && web_field(v->request, "form-name").data && !promise_is_typed(v) &&
-            json_count(json_get(page, TEXT("commitments"))) == 0)
+            json_count(json_get(page, TEXT("commitments"))) == 0 && !v->link.team.data)
                 promise_take(v);
+}
+
+/* A team link undoes only what its page offers: the person's other actions were not recorded through the channel. */
+static bool undo_is_offered(const Visit *v, const JsonValue *page)
+{
+        int64_t last = 0, earlier = 0;
+        (void)json_integer(json_get(page, TEXT("undo")), &last);
+        (void)json_integer(json_get(page, TEXT("undo_earlier")), &earlier);
+        for (size_t i = 0; i < v->action_count; i++) {
+                const int64_t event = ((const ActionArgs *)v->actions[i].arguments)->event;
+                if (event == 0 || (event != last && event != earlier))
+                        return false;
+        }
+        return true;
+}
+
+static void on_team_undo(Request *q)
+{
+        Visit *v = q->userdata;
+        const JsonValue *page = NULL;
+        if (!q->error && json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE &&
+            undo_is_offered(v, page)) {
+                act_next(v);
+                return;
+        }
+        v->refused = text_from(PHRASE("this can no longer be undone here"));
+        visit_render(q);
 }
 
 /* The case may have changed hands since the form was opened: then the page says who has it. */
@@ -431,10 +462,15 @@ static void on_looked(Request *q)
 
 void case_form_post(Visit *v)
 {
+        const bool is_undo = text_is(web_field(v->request, "result"), "undo");
         choice_take(v);
+        if (v->link.team.data && !visit_principal(v).person.data)
+                visit_error(v, "as", PHRASE("Choose your name"));
         if (v->errors.len > 0)
                 visit_show(v);
-        else if (text_is(web_field(v->request, "result"), "undo")) /* their own act, also a hand-over */
+        else if (v->link.team.data)
+                visit_run(v, request_query, team_case_page, is_undo ? on_team_undo : on_looked);
+        else if (is_undo) /* their own act, also a hand-over */
                 act_next(v);
         else
                 visit_run(v, request_query, case_form_context, on_looked);

@@ -23,7 +23,7 @@ static Text say(const PageView *p, const char *english)
         return text_from(phrase(p->eyes.language, english));
 }
 
-static Text how_it_ended(const PageView *p, const Case *c)
+Text page_outcome(const PageView *p, const Case *c)
 {
         Outcome outcome;
         if (case_is_forgotten(c))
@@ -71,7 +71,7 @@ static int earlier_write(const PageView *p, const Case *c)
                 if (other->number != c->number)
                         json_object(&p->q->json, J_TEXT("at", page_time(p, other->submitted_at)),
                                     J_INTEGER("number", other->number), J_TEXT("token", token_if_theirs(p, other->number)),
-                                    J_TEXT("ended", how_it_ended(p, other)), J_TEXT("owner", page_name(p, other->owner)),
+                                    J_TEXT("ended", page_outcome(p, other)), J_TEXT("owner", page_name(p, other->owner)),
                                     J_TEXT("cause", has_cause ? cause_label(p->config, other->cause, p->eyes.language)
                                                               : TEXT_NONE));
         }
@@ -156,12 +156,16 @@ static void identity_write(const PageView *p, Response *response)
                      J_TEXT("customer_language", grapheme_excerpt(arena, language, FACT_CHARACTERS)));
 }
 
-static void details_write(const PageView *p, const Case *c, Response *response)
+static void cause_write(const PageView *p, const Case *c, Response *response)
 {
-        const Details details = details_of(response, p->eyes.language, p->q->arena);
         const Text cause = c->state == CASE_CLOSED ? TEXT_NONE : cause_suggest(p->config, response, p->q->arena);
         if (cause.data)
                 json_field_text(&p->q->json, "suggested_cause", cause_label(p->config, cause, p->eyes.language));
+}
+
+void page_details_write(const PageView *p, Response *response)
+{
+        const Details details = details_of(response, p->eyes.language, p->q->arena);
         json_field_open(&p->q->json, "details", '[');
         for (size_t i = 0; i < details.count; i++)
                 json_object(&p->q->json, J_TEXT("label", details.items[i].label),
@@ -183,7 +187,8 @@ static int response_write(const CasePage *page)
         page_facts_write(p, page->s);
         if (page->has_words) {
                 identity_write(p, &response);
-                details_write(p, c, &response);
+                cause_write(p, c, &response);
+                page_details_write(p, &response);
                 page_correctable_write(p, &response);
         }
         return 0;
@@ -199,7 +204,7 @@ static int body_write(CasePage *page)
         if (r < 0)
                 return r;
         customer_write(w, s);
-        json_members(w, J_TEXT("ended", how_it_ended(p, c)), J_BOOL("is_group", c->owner_is_group),
+        json_members(w, J_TEXT("ended", page_outcome(p, c)), J_BOOL("is_group", c->owner_is_group),
                      J_BOOL("is_owner", text_equal(c->owner, p->reader->id)), J_WORD("reason", reason_of(p, s)),
                      J_BOOL("is_history_cut", case_page_is_cut(page)), J_BOOL("is_summary", !page->has_words),
                      J_BOOL("is_forgotten", case_is_forgotten(c)),
@@ -322,7 +327,7 @@ static int entry_write(const PageView *p, const Delivery *entry)
         }
         json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
                      J_TEXT("ends", page_time(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
-                     J_TEXT("ended", how_it_ended(p, c)),
+                     J_TEXT("ended", page_outcome(p, c)),
                      J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : page_name(p, c->owner)));
         json_close(w, '}');
         return 0;

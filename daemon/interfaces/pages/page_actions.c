@@ -3,6 +3,7 @@
 
 #include "case/ladder.h"
 #include "config/taxonomy.h"
+#include "config/team_channel.h"
 #include "page_parts.h"
 #include "store/case_scan.h"
 
@@ -42,11 +43,13 @@ static Parties parties_current(const PageView *p, Text except, bool with_groups)
 static Parties colleagues_find(const PageView *p, Text except, bool with_groups)
 {
         Parties all = parties_current(p, except, with_groups);
+        const Channel *channel = p->link.team.data ? config_channel(p->config, p->link.team) : NULL;
         Party peers[PEERS_MAX];
         size_t team_count = 0, peer_count = 0;
         for (size_t i = 0; i < all.count; i++) {
                 const Party party = all.items[i];
-                if (p->principal.is_catch_all || principal_supervises(&p->principal, party_id(party)))
+                if (p->principal.is_catch_all || principal_supervises(&p->principal, party_id(party)) ||
+                    (channel && channel_has_person(channel, party.person)))
                         all.items[team_count++] = party;
                 else if (peer_count < PEERS_MAX &&
                          (text_equal(party_manager(party), p->reader->manager) ||
@@ -105,6 +108,25 @@ static bool parties_have(Parties parties, Text id)
         return false;
 }
 
+static bool has_namesake(Parties sorted, size_t i)
+{
+        const Party *party = &sorted.items[i];
+        return (i > 0 && party_order_by_name(party - 1, party) == 0) ||
+               (i + 1 < sorted.count && party_order_by_name(party, party + 1) == 0);
+}
+
+void page_members_write(const PageView *p, const Channel *channel)
+{
+        const Parties all = parties_current(p, TEXT_NONE, false);
+        qsort(all.items, all.count, sizeof(Party), party_order_by_name);
+        json_field_open(&p->q->json, "members", '[');
+        for (size_t i = 0; i < all.count; i++)
+                if (channel_has_person(channel, all.items[i].person))
+                        json_object(&p->q->json, J_TEXT("id", party_id(all.items[i])),
+                                    J_TEXT("name", party_name(all.items[i])), J_BOOL("needs_id", has_namesake(all, i)));
+        json_close(&p->q->json, ']');
+}
+
 /* Everybody, for referrals and hand-overs to other teams. Returns how many the menu of colleagues leaves out. */
 static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
 {
@@ -120,10 +142,8 @@ static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
                 const Party *party = &all.items[i];
                 const Text id = party_id(*party);
                 const bool is_other = !text_equal(id, owner) && !parties_have(near, id);
-                const bool has_namesake = (i > 0 && party_order_by_name(party - 1, party) == 0) ||
-                                          (i + 1 < all.count && party_order_by_name(party, party + 1) == 0);
                 json_object(w, J_TEXT("id", id), J_TEXT("name", party_name(*party)), J_BOOL("is_other", is_other),
-                            J_BOOL("needs_id", has_namesake || party->group),
+                            J_BOOL("needs_id", has_namesake(all, i) || party->group),
                             J_BOOL("is_away", staff_is_away(staff, *party)));
                 other_count += is_other;
         }
@@ -148,7 +168,7 @@ static bool can_ask_for_help(const PageView *p, const Staff *staff, const Case *
         Text helper = helper_of(p, staff, party_is_somebody(owner) ? owner : staff->catch_all);
         if (text_equal(helper, p->reader->id))
                 helper = helper_of(p, staff, (Party){ .person = p->reader });
-        return helper.data && !case_mode_tells_nobody(c->mode);
+        return helper.data && !case_mode_tells_nobody(c->mode) && principal_may_record(&p->principal, EVENT_ESCALATE);
 }
 
 static void closing_write(const PageView *p, const Case *c)

@@ -34,6 +34,12 @@ bool page_event_is_by_person(const PageView *p, const CaseEvent *e)
         return text_is(e->by, "administrator") || roster_named(&p->config->roster, e->by);
 }
 
+/* The team channel whose link recorded the event; absent: none. */
+static Text event_team(const CaseEvent *e)
+{
+        return text_is(e->door, DOOR_TEAM) ? e->caller : TEXT_NONE;
+}
+
 /* Notes may quote the customer, so they count as words. commitment: the one that the event settles. Leaves the object open. */
 static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
 {
@@ -51,7 +57,7 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
                 J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
                 J_BOOL("is_customers", case_event_is_customers(e) ||
                                                (e->kind == EVENT_FLAGGED && e->note.data && e->response_id.data)));
-        json_members(w, J_BOOL("is_manual", source_is_manual(e->source)));
+        json_members(w, J_BOOL("is_manual", source_is_manual(e->source)), J_TEXT("via_team", event_team(e)));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
                      J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
@@ -92,6 +98,8 @@ static int saved_find(const CasePage *page)
                 i++;
         if (i == page->count || wall_since(page->p->now, newest[i].event.at).us >= UNDO_MINUTES * SPAN_MINUTE.us)
                 return -1;
+        if (page->p->link.team.data && !text_equal(event_team(&newest[i].event), page->p->link.team))
+                return -1;
         return newest[i].event.kind == EVENT_FLAGGED || events_is_undone(newest, i) || case_is_forgotten(page->c) ? -1
                                                                                                                   : i;
 }
@@ -99,7 +107,8 @@ static int saved_find(const CasePage *page)
 /* One Save records up to two events, in one transaction. */
 static bool is_same_save(const CaseEvent *a, const CaseEvent *b)
 {
-        return a->at.us == b->at.us && text_equal(a->by, b->by) && text_is(a->door, "page") && text_is(b->door, "page");
+        return a->at.us == b->at.us && text_equal(a->by, b->by) && text_equal(a->door, b->door) &&
+               (text_is(a->door, "page") || text_is(a->door, DOOR_TEAM));
 }
 
 void page_saved_write(const CasePage *page)

@@ -55,6 +55,16 @@ static inline bool case_page_is_cut(const CasePage *page)
         return page->history_end != INT32_MAX;
 }
 
+/* page.c */
+Text page_outcome(const PageView *p, const Case *c); /* or its state, if it has none */
+void page_details_write(const PageView *p, Response *response); /* the labelled fields */
+
+/* team_case_page.c */
+#define DOOR_TEAM "team-channel" /* of an action by a team link; its caller is the channel */
+int team_case_page(const PageView *view) MUST_CHECK;
+/* Whose language and time zone the page has. NULL: the channel has no people. */
+const Person *team_reader(const Principal *p, const Link *link);
+
 /* page_history.c */
 const CaseEvent *page_event(const CasePage *page, int32_t sequence);     /* an empty event if there is none */
 const CaseEvent *page_last_event(const CasePage *page, EventKind kind); /* that was not undone; likewise */
@@ -65,6 +75,7 @@ int page_history_write(const CasePage *page) MUST_CHECK;
 
 /* page_status.c: where the case stands and what waits for the reader. It chooses the focus. */
 void page_status_write(CasePage *page);
+void page_progress_write(const CasePage *page); /* only the deadlines and the planned calls */
 
 /* page_conversation.c */
 int page_conversation_load(CasePage *page) MUST_CHECK;
@@ -78,6 +89,7 @@ void page_address_write(const CasePage *page, Response *response, bool is_report
 Text page_mail_subject(const CasePage *page); /* for a mailto: link */
 
 /* page_actions.c */
+void page_members_write(const PageView *p, const Channel *channel); /* the people who list it */
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
 /* Whom the reader may pick as an owner or stand-in. Returns how many of them are present. */
 int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;

@@ -224,16 +224,22 @@ static bool has_postscript(const CasePage *page)
         return false;
 }
 
+void page_progress_write(const CasePage *page)
+{
+        progress_write(page);
+        if (!case_page_is_cut(page) && !case_is_forgotten(page->c))
+                planned_write(page);
+}
+
 void page_status_write(CasePage *page)
 {
         const Case *c = page->c;
         const bool is_shown = !case_page_is_cut(page) && !case_is_forgotten(c);
-        progress_write(page);
+        page_progress_write(page);
         if (is_shown) {
                 help_write(page);
                 messages_write(page);
                 page_conversation_write(page);
-                planned_write(page);
         }
         if (is_shown && c->state == CASE_CLOSED)
                 closing_write(page);

@@ -84,6 +84,8 @@ static void frame_write(const Visit *v, JsonWriter *w)
 
 Principal visit_principal(const Visit *v)
 {
+        if (v->link.team.data)
+                return principal_of_team(v->config, &v->link, visit_parameter(v, "as"), clock_wall());
         Principal p = principal_of_person(v->config, v->link.person, clock_wall());
         principal_cover(&p, &v->teams);
         return p;
@@ -92,6 +94,8 @@ Principal visit_principal(const Visit *v)
 /* The navigation bar shows what the reader may open. Its links expire with the one that led here. */
 static void navigation_write(const Visit *v, JsonWriter *w)
 {
+        if (!v->is_signed_in)
+                return;
         const Principal reader = visit_principal(v);
         const Person *person = roster_person(&v->config->roster, v->link.person, reader.now);
         const Link link = { .key = roster_key(&v->config->roster, v->link.person),
@@ -115,6 +119,14 @@ static Text own_path(const Visit *v)
         return v->request->path.len > 0 ? v->request->path : TEXT("./");
 }
 
+static bool has_team_channel(const Config *config)
+{
+        for (size_t i = 0; i < config->channel_count; i++)
+                if (config->channels[i].is_team)
+                        return true;
+        return false;
+}
+
 /* what: the section of link.html. */
 static void notice_answer(Visit *v, unsigned status, const char *what, Text bad_filter, Text page)
 {
@@ -122,11 +134,11 @@ static void notice_answer(Visit *v, unsigned status, const char *what, Text bad_
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
         frame_write(v, &w);
-        if (v->is_signed_in)
-                navigation_write(v, &w);
+        navigation_write(v, &w);
         json_members(&w, J_BOOL(what, true), J_TEXT("bad_filter", bad_filter), J_TEXT("own_token", own_path(v)),
                      J_RAW("page", page), J_BOOL("is_incomplete", v->request->is_post),
-                     J_TEXT("email", web_field(v->request, "email")));
+                     J_TEXT("email", web_field(v->request, "email")), J_BOOL("is_team", v->kind && v->kind->is_of_team),
+                     J_BOOL("has_team_channel", has_team_channel(v->config)));
         json_close(&w, '}');
         page_answer(v, status, PAGE_LINK_HTML, buffer_text(&b));
 }
@@ -271,8 +283,8 @@ void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q))
         q->interface = INTERFACE_PAGE;
         q->has_left = web_has_left;
         q->client = v->request;
-        q->door = TEXT("page");
-        q->caller = v->link.person;
+        q->door = v->link.team.data ? TEXT(DOOR_TEAM) : TEXT("page");
+        q->caller = v->link.team.data ? v->link.team : v->link.person;
 }
 
 void visit_command_run(const Visit *v, Request *q)
@@ -285,11 +297,13 @@ void visit_command_run(const Visit *v, Request *q)
 static void page_run(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
-        q->principal = principal_at_work(session, v->link.person, now);
+        q->principal = v->link.team.data
+                               ? principal_of_team(session_config(session), &v->link, visit_parameter(v, "as"), now)
+                               : principal_at_work(session, v->link.person, now);
         PageView p = page_view(q, session, now);
         p.link = v->link;
         p.query = v->request->query;
-        const int r = p.reader ? v->work(&p) : -ENOENT;
+        const int r = q->principal.kind != PRINCIPAL_NOBODY ? v->work(&p) : -ENOENT;
         if (!q->error)
                 (void)store_answered(q, session, r);
 }

@@ -15,6 +15,7 @@ typedef struct PageKind {
         const char *view;    /* ... for this template */
         const char *section; /* its entry in the navigation bar; NULL: none */
         bool is_of_case;
+        bool is_of_team; /* it takes team links, and no others */
         bool is_long; /* see Request; a search or an export always is */
         int (*resolve)(Store *store, Link *link, Arena *arena); /* of query/links.h; NULL: the link names nothing */
         const char *name, *rows; /* for ?export and ?csv: the page's name and its main table; NULL: it has none */
@@ -29,7 +30,7 @@ struct Visit {
         const Backend *backend;
         Config *config;
         Link link;
-        bool is_signed_in;    /* the link or the login is valid */
+        bool is_signed_in;    /* a personal link or the login is valid */
         WallTime restored_at; /* of the last restore. Forms that contain numbers send it back. */
         int64_t improvements_owned; /* by the reader, for the navigation bar */
         bool has_own_cases, has_cases; /* likewise: their lists are not empty */

@@ -2,6 +2,19 @@
 #include "deliver/about.h"
 #include "deliver/link.h"
 
+/* Whether the message may show the comment and the contact details. The wording decides that. */
+static bool asks_to_act(const Delivery *d, Arena *arena)
+{
+        const Facts facts = { .now = d->due_at,
+                              .message = d->message,
+                              .c = d->about->c,
+                              .why = d->why,
+                              .reader_id = d->about->reader->id };
+        Text values[WORDING_MAX];
+        wording_values(&facts, arena, values);
+        return values[WORDING_TO_ACT].data != NULL;
+}
+
 Text delivery_link(const Delivery *d, Arena *arena)
 {
         const About *about = d->about;
@@ -10,6 +23,9 @@ Text delivery_link(const Delivery *d, Arena *arena)
                 return about->customer->url;
         if (!(about->c || about->list || d->message == MESSAGE_LINK || is_improvement) || !about->reader ||
             about->channel->is_shared || !about->config)
+                return TEXT_NONE;
+        const bool is_team = about->channel->is_team;
+        if (is_team && !about->c)
                 return TEXT_NONE;
         const Link link = {
                 .case_number = about->c ? about->c->number : 0,
@@ -21,6 +37,8 @@ Text delivery_link(const Delivery *d, Arena *arena)
                 .id = about->c      ? about->c->id
                       : about->list ? link_id(d->due_at, person_key(about->reader))
                                     : (CaseId){ { 0 } },
+                .team = is_team ? about->channel->name : TEXT_NONE,
+                .is_summary = is_team && !asks_to_act(d, arena),
         };
         if (is_improvement)
                 return link_page_url(&about->config->web, &link, "improvements",

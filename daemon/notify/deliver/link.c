@@ -65,6 +65,14 @@ static void mac_put(Buffer *b, Text key, const char *purpose, Text implied, size
         buffer_put(b, (Text){ (const char *)mac, bytes });
 }
 
+/* A team link's channel and scope are only signed, so that it is no longer than a personal link. */
+static const char *purpose_of(const Link *link, Arena *arena)
+{
+        if (!link->team.data)
+                return LINK;
+        return arena_textf(arena, "closedloop team %s " TEXT_F, link->is_summary ? "summary" : "alert", TEXT_ARG(link->team)).data;
+}
+
 Text link_token(Text key, const Link *link, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -79,7 +87,7 @@ Text link_token(Text key, const Link *link, Arena *arena)
         if (id_is_set(link->id))
                 buffer_put(&b, id_bytes(link, sizeof(link->id.bytes)));
         buffer_put(&b, link_holder(link));
-        mac_put(&b, key, LINK, TEXT_NONE, MAC_BYTES);
+        mac_put(&b, key, purpose_of(link, arena), TEXT_NONE, MAC_BYTES);
         return base64url_write(buffer_text(&b), arena);
 }
 
@@ -99,7 +107,8 @@ Text link_page_url(const WebAccess *web, const Link *link, const char *page, Tex
 
 Text link_url(const WebAccess *web, const Link *link, Arena *arena)
 {
-        return link_page_url(web, link, link->case_number > 0 ? "c" : link->sequence > 0 ? "list" : "me", TEXT(""), arena);
+        const char *page = link->team.data ? "t" : link->case_number > 0 ? "c" : link->sequence > 0 ? "list" : "me";
+        return link_page_url(web, link, page, TEXT(""), arena);
 }
 
 /* What it says, whoever wrote it. */
@@ -127,7 +136,7 @@ static bool is_ours(Text key, const Link *link, Text token, Arena *arena)
         return ours.len == token.len && CRYPTO_memcmp(ours.data, token.data, token.len) == 0;
 }
 
-LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena, Link *ret)
+static LinkState token_read(const WebAccess *web, Text token, Text team, bool is_summary, WallTime now, Arena *arena, Link *ret)
 {
         if (!has_page(web))
                 return LINK_BAD;
@@ -136,11 +145,27 @@ LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena
         /* The last character may hold bits that count for nothing, so is_ours() compares the whole token. */
         bool is_token = token.len <= TOKEN_BYTES && text_is_word(token, "-_");
         bool is_read = fields_read(is_token ? base64url_read(token, arena) : TEXT(""), &link);
+        link.team = team;
+        link.is_summary = is_summary;
         bool is_of_key = is_ours(key, &link, token, arena), is_of_old_key = is_ours(old_key, &link, token, arena);
         if (!is_read || !(is_of_key || is_of_old_key))
                 return LINK_BAD;
         *ret = link;
         return wall_before(now, link.until) ? LINK_GOOD : LINK_EXPIRED;
+}
+
+LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena, Link *ret)
+{
+        return token_read(web, token, TEXT_NONE, false, now, arena, ret);
+}
+
+LinkState link_read_team(const Config *config, Text token, WallTime now, Arena *arena, Link *ret)
+{
+        LinkState state = LINK_BAD;
+        for (const Channel *channel = config->channels; channel < config->channels + config->channel_count; channel++)
+                for (int is_summary = 0; is_summary < 2 && channel->is_team && state == LINK_BAD; is_summary++)
+                        state = token_read(&config->web, token, channel->name, is_summary, now, arena, ret);
+        return state;
 }
 
 static bool starts_with_staff_address(const WebAccess *web, Text text)
@@ -150,7 +175,7 @@ static bool starts_with_staff_address(const WebAccess *web, Text text)
 }
 
 /* In base64, the version makes every token begin with "A". */
-static bool starts_with_token(const WebAccess *web, Text text, Arena *scratch)
+static bool starts_with_token(const Config *config, Text text, Arena *scratch)
 {
         size_t len = 0;
         if (text.data[0] != 'A')
@@ -158,13 +183,14 @@ static bool starts_with_token(const WebAccess *web, Text text, Arena *scratch)
         while (len < text.len && len <= TOKEN_BYTES && text_is_word((Text){ text.data + len, 1 }, "-_"))
                 len++;
         return len > MAC_BYTES && len <= TOKEN_BYTES &&
-               link_read(web, (Text){ text.data, len }, WALL_NEVER, scratch, &(Link){ 0 }) != LINK_BAD;
+               (link_read(&config->web, (Text){ text.data, len }, WALL_NEVER, scratch, &(Link){ 0 }) != LINK_BAD ||
+                link_read_team(config, (Text){ text.data, len }, WALL_NEVER, scratch, &(Link){ 0 }) != LINK_BAD);
 }
 
-bool link_is_in_text(const WebAccess *web, Text text, Arena *scratch)
+bool link_is_in_text(const Config *config, Text text, Arena *scratch)
 {
-        for (; web->url.data && text.len > 0; text = text_from_offset(text, 1))
-                if (starts_with_staff_address(web, text) || starts_with_token(web, text, scratch))
+        for (; config->web.url.data && text.len > 0; text = text_from_offset(text, 1))
+                if (starts_with_staff_address(&config->web, text) || starts_with_token(config, text, scratch))
                         return true;
         return false;
 }

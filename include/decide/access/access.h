@@ -9,6 +9,7 @@
  *     reports.feedback_readers                                   all comments, masked
  *     reports.readers, operators; managers                       all reports; those of their teams
  *     the same; an improvement's owner                           all improvements, editable as far as reports go; that one
+ *     the holder of a team link                                  that case as its message showed it; a few actions
  *
  * Drills, shadow and control cases are hidden from people and personal tokens, since nobody is meant to act on them.
  * Owns:    nothing. Pure. A principal points into its Config, which the caller keeps alive. */
@@ -22,6 +23,7 @@ typedef enum PrincipalKind {
         PRINCIPAL_ADMINISTRATOR,
         PRINCIPAL_PERSON,
         PRINCIPAL_TOKEN,
+        PRINCIPAL_TEAM, /* a reader of a team channel; `person` is who they say they are, and confers no rights */
 } PrincipalKind;
 
 typedef struct Principal {
@@ -31,6 +33,7 @@ typedef struct Principal {
         Text person, territory; /* absent: not restricted by it */
         ApiScope scope;
         int64_t linked_case; /* a case that a signed link or reply address has opened to the person; 0: none */
+        bool is_summary;     /* PRINCIPAL_TEAM: without the comment and contact details of that case */
         bool is_operator, is_catch_all, is_manager, is_report_reader, is_feedback_reader, is_case_reader; /* never of a token */
         /* Set for one query whose cases are those behind a figure or improvement of the person: their comments are shown, masked. */
         bool has_counted_cases;
@@ -48,6 +51,7 @@ bool principal_owns(const Principal *p, Text owner);       /* the person, or one
 bool principal_supervises(const Principal *p, Text owner); /* the owner is below them, or they are an operator */
 bool principal_has_team(const Principal *p);
 bool principal_may_act_as(const Principal *p, Text by); /* by: a person's id, or "administrator" */
+bool principal_may_record(const Principal *p, EventKind kind); /* on a case where access_decide() lets it act */
 
 typedef enum Operation {
         OPERATION_UNSET,      /* always refused */

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "access/access.h"
+#include "deliver/link.h"
 #include "txn/subject.h"
 
 /* principal_of_person(), with the teams of the absent managers whose delegate the person is now. */
@@ -29,3 +30,9 @@ int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *re
 int access_own_sequence(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret) MUST_CHECK;
 /* The last event that the holder may see; INT32_MAX: all of them. */
 int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t *ret) MUST_CHECK;
+
+/* The holder of a team link, who says that they are `actor`. Unless that is one of the channel's people, they can only read. */
+Principal principal_of_team(const Config *config, const Link *link, Text actor, WallTime now);
+/* Narrows that principal if the case's owner is outside the channel: the link then opens no more than its recipient's own
+ * link would, and nothing once the recipient has left the channel. */
+int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p) MUST_CHECK;

@@ -77,7 +77,7 @@ Cover delivery_cover(const Delivery *d);       /* for whom its reader gets it */
 bool delivery_opens_incident(const Delivery *d);
 
 /* The reader's page of the case, for fourteen days from when the message was due, so that each try says the same. Absent in
- * a room, where somebody else would answer in their name, and without a page. */
+ * a shared room, and without a page. A team channel gets a team link for a case, and no other link. */
 Text delivery_link(const Delivery *d, Arena *arena);
 
 /* What its reader can send without a word of their own: a mail that is written already, or a button of the chat. */

@@ -1,5 +1,6 @@
 /* link.h - the signed links in messages: who has one may answer for the person it was made for, about that case.
  * Format:  URL/c/TOKEN for a case, URL/me/TOKEN for the person's cases, URL/list/TOKEN for a list that they got.
+ *          URL/t/TOKEN is a team link, which opens one case to the readers of a team channel.
  *          The token holds all of this, so nothing is
  *          stored; it is one of A-Z a-z 0-9 - _ and has one spelling only.
  * Errors:  whatever is not exactly what we have made is LINK_BAD, with no word of why, and after the same work. */
@@ -18,6 +19,8 @@ typedef struct Link {
         WallTime issued_at;  /* of a button, rounded up to a millisecond */
         bool is_stable;      /* for a person who is signed in: the token is only the number, if any, and no credential */
         Text key;            /* person_key(), which is signed in place of the id; absent: it is the id */
+        Text team;           /* the channel of a team link, whose person is only the message's recipient; absent: personal */
+        bool is_summary;     /* of a team link: its message had no comment or contact details */
 } Link;
 
 static inline Text link_holder(const Link *link)
@@ -53,8 +56,11 @@ Text link_page_url(const WebAccess *web, const Link *link, const char *page, Tex
 /* Signed with the key or the one before it. ret: written unless it is bad; its texts are in the arena. */
 LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena, Link *ret);
 
+/* The same for a team link; link_read() accepts none. It is bad once its channel is no team channel. */
+LinkState link_read_team(const Config *config, Text token, WallTime now, Arena *arena, Link *ret);
+
 /* Whether the text has the address of a staff page, or a signed token behind any host name or inside another URL. */
-bool link_is_in_text(const WebAccess *web, Text text, Arena *scratch);
+bool link_is_in_text(const Config *config, Text text, Arena *scratch);
 
 /* For a link of staff that was read: its person gets today's ID, which is empty if they are not in the roster. */
 void link_identify(Link *link, const Roster *roster);

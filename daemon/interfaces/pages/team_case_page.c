@@ -1,0 +1,112 @@
+/* team_case_page.c - the page of a team link. It is not the case page with parts left out, so that nothing added there
+ * reaches a whole team by accident. */
+#include <errno.h>
+
+#include "access/link.h"
+#include "config/team_channel.h"
+#include "page_parts.h"
+
+const Person *team_reader(const Principal *p, const Link *link)
+{
+        const Roster *roster = &p->config->roster;
+        const Channel *channel = config_channel(p->config, link->team);
+        const Person *reader = roster_person(roster, p->person.data ? p->person : link->person, p->now);
+        for (size_t i = 0; !reader && i < roster->person_count; i++)
+                if (channel_has_person(channel, &roster->persons[i]))
+                        reader = roster_person(roster, roster->persons[i].id, p->now);
+        return reader;
+}
+
+/* What an alert shows only to somebody who is asked to call. */
+static int response_write(const CasePage *page)
+{
+        const PageView *p = page->p;
+        const Text *values = page->s->values;
+        Response response;
+        const int r = page_response_load(p, page->c, 0, p->q->arena, &response);
+        if (r < 0)
+                return r;
+        json_members(&p->q->json, J_TEXT("comment", page->s->comment), J_TEXT("phone", values[WORDING_PHONE]),
+                     J_TEXT("email", values[WORDING_EMAIL]), J_TEXT("flagged_for", values[WORDING_FLAGGED_FOR]));
+        page_contact_write(page, &response);
+        page_details_write(p, &response);
+        return 0;
+}
+
+static int body_write(CasePage *page)
+{
+        const PageView *p = page->p;
+        const Case *c = page->c;
+        const Text *values = page->s->values;
+        JsonWriter *w = &p->q->json;
+        int r = page_conversation_load(page);
+        if (r < 0)
+                return r;
+        page->has_messages = false;
+        json_members(w, J_TEXT("customer", values[WORDING_CUSTOMER_FIRST]), J_TEXT("account", values[WORDING_ACCOUNT]),
+                     J_TEXT("rating", values[WORDING_RATING]), J_TEXT("left", values[WORDING_LEFT]),
+                     J_TEXT("unit", c->unit), J_BOOL("is_drill", c->is_drill), J_BOOL("is_group", c->owner_is_group),
+                     J_BOOL("is_summary", !page->has_words), J_WORD("state", case_state_text(c->state)));
+        json_members(w, J_BOOL("is_owner", text_equal(c->owner, p->principal.person)),
+                     J_BOOL("takes_calls", c->state != CASE_CLOSED || follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)),
+                     J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0),
+                     J_BOOL("confirms_appointment", page->confirms_appointment),
+                     J_TEXT("recipient", c->owner_is_group ? TEXT_NONE : p->link.person));
+        page_progress_write(page);
+        page_facts_write(p, page->s);
+        if (page->has_words && c->mode != MODE_UNIT)
+                r = response_write(page);
+        if (r < 0 || !p->principal.person.data) {
+                page_members_write(p, config_channel(p->config, p->link.team));
+                return r;
+        }
+        page_forms_write(page);
+        return page_actions_write(p, page->s, false);
+}
+
+/* The link decides what is shown, whatever the reader's own part in the case is. */
+static int sight_load(const PageView *p, CaseSight *s, AccessLevel *ret)
+{
+        const int r = query_case(p->session, p->link.case_number, p->reader->id, p->now, p->q->arena, s);
+        if (r < 0)
+                return r;
+        *ret = access_decide(&p->principal, OPERATION_READ_CASES, &s->outlook.c);
+        if (*ret == ACCESS_FULL)
+                return query_case_widen(p->session, p->now, p->q->arena, s);
+        s->role = RECIPIENT_INFORM;
+        return 0;
+}
+
+int team_case_page(const PageView *view)
+{
+        PageView p = *view;
+        p.reader = team_reader(&p.principal, &p.link);
+        if (!p.reader)
+                return -ENOENT;
+        p.eyes = (Reader){ p.reader->zone, language_find(p.reader->language), true };
+        CaseSight s;
+        AccessLevel level = ACCESS_NONE;
+        EventRow *events;
+        int r = access_team_narrow(p.session, &p.link, p.q->arena, &p.principal);
+        if (r >= 0)
+                r = sight_load(&p, &s, &level);
+        const int count =
+                r < 0 ? r : store_events(session_store(p.session), p.link.case_number, PAGE_ALL, p.q->arena, &events);
+        if (count < 0)
+                return count;
+        const Case *c = &s.outlook.c;
+        const bool is_shown = level != ACCESS_NONE && !case_is_forgotten(c);
+        CasePage page = { &p, &s, c, events, count, INT32_MAX, .has_words = level == ACCESS_FULL };
+        JsonWriter *w = &p.q->json;
+        json_open(w, '{');
+        json_members(w, J_BOOL("is_team", true), J_INTEGER("number", c->number), J_INTEGER("sequence", c->sequence),
+                     J_BOOL("is_theirs", is_shown), J_BOOL("is_forgotten", case_is_forgotten(c)),
+                     J_TEXT("has_it", page_name(&p, c->owner)), J_TEXT("ended", page_outcome(&p, c)));
+        if (p.principal.person.data) {
+                json_field_text(w, "actor", page_name(&p, p.reader->id));
+                page_saved_write(&page);
+        }
+        r = is_shown ? body_write(&page) : 0;
+        json_close(w, '}');
+        return r;
+}
