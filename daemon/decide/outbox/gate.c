@@ -158,6 +158,16 @@ static WallTime morning_next(const Txn *tx, const GateRow *gate, const ListSight
                             wall_later(wall_earlier(row->due_at, tx->now), (WallTime){ had.us + 1 }));
 }
 
+/* A team channel gets no link to a list's page, so alerts and updates that do not fit into the message need another list. */
+static int list_is_full(Txn *tx, const GateRow *gate)
+{
+        ListCounts counts;
+        if (list_is_of_morning(gate->kind) || !config_channel(tx->config, gate->channel)->is_team)
+                return 0;
+        const int r = store_list_counts(tx->store, gate->list, &counts);
+        return r < 0 ? r : counts.pending >= LIST_SHOWN_MAX;
+}
+
 static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery *row, bool is_bulk, Span together)
 {
         ListSight last;
@@ -177,6 +187,13 @@ static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery 
         bool gathers = last.state == DELIVERY_PENDING && !last.is_out;
         if (!gathers && !is_bulk && hold != HOLD_MORNING && at.us <= tx->now.us)
                 return gate_pass(tx, gate, row);
+        r = gathers ? list_is_full(tx, gate) : 0;
+        if (r < 0)
+                return r;
+        if (r > 0) { /* the due time is part of a list's ID, so it must differ */
+                at = wall_later(at, (WallTime){ last.first->due_at.us + 1000 });
+                gathers = false;
+        }
         WallTime there = recipient_available_at(tx, row, s->policy, at);
         r = gathers ? list_hurry(tx, last.first, there) : list_begin(tx, gate, row, at, there);
         if (gathers && last.is_given_up && is_owner_alert(row->message, row->why))

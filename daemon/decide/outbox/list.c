@@ -11,16 +11,12 @@
 #include "store/grouping.h"
 #include "store/outbox.h"
 
-enum {
-        SHOWN_MAX = 10, /* entries in a message; the page has all */
-};
-
 /* ---- it leaves -------------------------------------------------------------------------------------------------- */
 
 /* The head of a list as it is now. */
 typedef struct ListHead {
         Delivery *rows;
-        Subject subjects[SHOWN_MAX];
+        Subject subjects[LIST_SHOWN_MAX];
         int count;
         bool has_shrunk;   /* there was nothing more to say of some: it has to be read again */
         bool is_diverted;  /* its reader is away, and some have another way to go */
@@ -31,7 +27,7 @@ static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret
 {
         *ret = (ListHead){ .there_at = WALL_NEVER };
         ret->count =
-                store_entries(tx->store, list->occurrence, true, (Page){ .limit = SHOWN_MAX }, tx->arena, &ret->rows);
+                store_entries(tx->store, list->occurrence, true, (Page){ .limit = LIST_SHOWN_MAX }, tx->arena, &ret->rows);
         int r = MIN_OF(ret->count, 0);
         for (int i = 0; i < ret->count && r >= 0; i++) {
                 Subject *s = &ret->subjects[i];

@@ -3,6 +3,10 @@
 
 #include "txn/subject.h"
 
+enum {
+        LIST_SHOWN_MAX = 10 /* entries in a message; the page has all */
+};
+
 /* gate.c */
 /* A stored message that is due: row->list says afterwards whether it waits on one. */
 int outbox_rate_limit(Txn *tx, Subject *s, const Case *c, Delivery *row) MUST_CHECK;
