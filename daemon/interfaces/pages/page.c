@@ -168,8 +168,9 @@ void page_details_write(const PageView *p, Response *response)
         const Details details = details_of(response, p->eyes.language, p->q->arena);
         json_field_open(&p->q->json, "details", '[');
         for (size_t i = 0; i < details.count; i++)
-                json_object(&p->q->json, J_TEXT("label", details.items[i].label),
-                            J_TEXT("value", details.items[i].value));
+                if (!p->link.team.data || response->source->place_of[details.items[i].field]->in_alerts)
+                        json_object(&p->q->json, J_TEXT("label", details.items[i].label),
+                                    J_TEXT("value", details.items[i].value), J_TEXT("url", details.items[i].url));
         json_close(&p->q->json, ']');
 }
 

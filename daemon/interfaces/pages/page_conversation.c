@@ -119,6 +119,22 @@ static void requests_write(const CasePage *page)
                              J_TEXT("wanted", page_time(page->p, timed->event.due_at)));
 }
 
+/* The customer's latest words, if they are a message that no longer awaits an answer. Others have their own place. */
+static void last_message_write(const CasePage *page)
+{
+        for (const EventRow *row = page->newest; page->has_words && row < page->newest + page->count; row++) {
+                const CaseEvent *e = &row->event;
+                if (e->kind != EVENT_FLAGGED && (!case_event_is_customers(e) || text_is(e->channel, CHANNEL_AUTOMATIC)))
+                        continue;
+                const ConversationEntry *entry = page_conversation_entry(page, row->sequence);
+                const bool is_message =
+                        e->kind == EVENT_NOTE || (e->kind == EVENT_PREFER && page->c->state != CASE_OPEN);
+                if (is_message && e->note.len > 0 && entry && !entry->awaits_answer)
+                        page_event_write(page, "last_message", e);
+                return;
+        }
+}
+
 /* "Is it resolved?", as it was last sent for this closing. */
 static void question_write(const CasePage *page)
 {
@@ -144,6 +160,7 @@ void page_conversation_write(const CasePage *page)
 {
         const Conversation *all = &page->conversation;
         requests_write(page);
+        last_message_write(page);
         if (page->c->state == CASE_CLOSED)
                 question_write(page);
         json_members(&page->p->q->json, J_BOOL("can_converse", page->has_words),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from urllib.parse import quote
 
 import pytest
@@ -61,6 +62,7 @@ def test_each_reader_sees_accounts_through_their_own_cases(env: Env) -> None:
     account = case.open(next(link for link in case.links if "/account/" in link.attributes["href"]))
     assert account.text == company.page("ana").follow("Accounts").follow(SOL).text == company.page("ana", "account", f"name={quote(SOL)}").text
     assert all(text in account.text for text in ("240 EUR", "Refund 2", "Maria")) and not any(text in account.text for text in ("777", "Quinn"))
+    assert re.search(f"{re.escape(SOL)} At risk.*Kept Ltd Kept", company.page("ana", "accounts").text)
     partial = company.page("otto", "account", f"name={quote(SOL)}").text + company.page("otto", "accounts").text
     assert "Quinn" in partial and not any(text in partial for text in ("EUR", "Secret words", "Refund"))
     assert [company.page("joe", *asked).status for asked in (("account", "name=Secret+Ltd"), ("account", "key=0"), ("account", ""),

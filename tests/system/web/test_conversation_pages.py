@@ -55,6 +55,21 @@ def kinds(shop: Shop, number: int = 1) -> list[str]:
     return [event["kind"] for event in shop.ctl("case", number)["events"] if event["kind"] not in ("flagged", "due")]
 
 
+def test_the_customers_latest_words_come_first(env: Env) -> None:
+    shop, url = started(env)
+
+    def first_words(who: str = "ana") -> str:
+        return case_page(shop, who).text.partition("Responded")[0]
+
+    Page(url).submit(comment="Where is my refund?")
+    assert first_words().count("my refund") == 1
+    shop.ctl("contact", 1, "--by", "ana")
+    assert first_words().count("my refund") == 1 and "refund" not in first_words("otto")
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    Page(url).submit(resolved="no", comment="Still nothing")
+    assert first_words().count("Still nothing") == 1 and "refund" not in first_words()
+
+
 def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
     shop, url = started(env)
     shop.ctl("contact", 1, "--by", "ana", "--note", "A secret note")
