@@ -59,7 +59,7 @@ class Form:
                             and (c.kind not in ("radio", "checkbox") or "checked" in c.attributes)]
         if self.is_post:
             return Page(self.url, fields, self.browser)
-        return Page(f"{self.url.partition('?')[0]}?{urlencode(fields)}", browser=self.browser)
+        return Page(f"{self.url.partition('#')[0].partition('?')[0]}?{urlencode(fields)}", browser=self.browser)
 
 
 def request(url: str, fields: Fields | None = None) -> tuple[int, dict[str, str], str]:

@@ -5,6 +5,7 @@ the cases only if it may act. A new route, command or role fails the test until 
 
 from __future__ import annotations
 
+import base64
 import html
 import json
 import random
@@ -15,7 +16,7 @@ from urllib.parse import urljoin, urlsplit
 
 import pytest
 from delivery.test_customer_messages import Shop, link
-from harness.chats import secret_file
+from harness.chats import CHATS, channel, secret_file
 from harness.company import Company, complaint, day
 from harness.core import ROOT, Env, eventually, person
 from harness.forms import Browser, Fields, Page, spreadsheet
@@ -31,6 +32,7 @@ MARKS = {"name": "Zelda", "account": "Quarry", "phone": r"7946\W{0,3}0958", "ema
          "value": r"(?<![\w.])46[,\s]?170\b", "field": "hidden-order", "comment": "gurgles", "note": "hidden-note", "task": "hidden-task",
          "conversation": "hidden-message"}
 SHOWN = {"Full": set(MARKS), "Read-only": set(MARKS), "Summary": {"name", "account", "task"}, "None": set()}
+ALERT = {"name", "account", "phone", "email", "value", "field", "comment"}      # by a team link
 ACTING = ("Full", "Summary")
 
 # The manual's roles, and who has them in cases 1 (contacted) and 2 (recovered). Ben had the second before Ana.
@@ -52,7 +54,7 @@ PAGES = {"/c/": "1 2 1?all", "/me/": "?", "/list/": "1 2", "/digest/": "1 2 3", 
          "/feedback/": "? ?export ?figure=cases", "/improvements/": "? ?number=1 ?cause=billing", "/report/": "? ?by=rep&csv"}
 # These show no mark to anybody who lacks the route's own credential.
 OTHER_ROUTES = {"/", "/customer/", "/page.css", "/logo", "/readyz", "/healthz", "/metrics", "/chat/slack", "/chat/mattermost", "/v1/",
-                "/intake/", "/sign-out"}
+                "/intake/", "/sign-out", "/t/"}
 # Commands that staff or tokens can read, with the arguments to try. An operand's name is in capitals.
 CASES = [{"NUMBER": 1}, {"NUMBER": 2}]
 QUERIES = {"cases": [{}, {"sort": "value"}], "queue": [{"PERSON": "ana"}, {"PERSON": "finn"}], "accounts": [{}], "account": [{"NAME": "quarry"}],
@@ -96,11 +98,16 @@ def marks_in(output: Output) -> dict[str, list[str]]:
 
 
 class MarkedCompany(Shop):
-    def __init__(self, env: Env):
+    def __init__(self, env: Env, in_room: tuple[str, ...] = ()):
         super().__init__(env)
         self.commands = commands()
         self.people |= {who: person(who, f"{who.title()} Lund", channels="mail", time_zone="UTC") for who in ("vera", "ivo", "carl", "fay", "ian")}
         self.people["ines"]["manager"] = "vera"
+        self.people |= {who: self.people[who] | {"channels": "room mail"} for who in in_room}
+        self.files["channels.d/room.conf"] = {"channels": (channel(env, self.receivers, CHATS[0], name="room", team=True, rate_limit={"messages": 0}),)}
+        self.main["customer_messages"]["per_address"] = 20
+        self.files["sources.d/survey.conf"]["source.fields"]["order"]["in_alerts"] = bool(in_room)
+        self.receivers.http(CHATS[0].path, CHATS[0].yes)
         self.main["web"]["user_header"] = HEADER
         self.main["reports"] |= {"case_readers": ["carl"], "second_score": "90 days"}
         self.main |= {"pilot": {}, "signals": {"tell": ["ines"]},
@@ -280,6 +287,45 @@ def test_each_role_changes_what_the_manual_says(env: Env) -> None:
         answer = company.ask(name, "cases", EDITS["open"] | {"by": limits.get("person", "ana"), "email": f"{name}@example.net"})
         assert not differences(name, [("open", json.dumps(answer.said))], SHOWN[access], set())
         assert has_address(f"{name}@example.net") == (access in ACTING), name
+
+
+def test_a_team_link_shows_its_alert_and_leads_nowhere_else(env: Env) -> None:
+    company, rng = MarkedCompany(env, in_room=("ana", "ben", "joe", "ivo", "otto", "cara")), random.Random(1)
+    links = {url: int(re.search(r"\(#(\d)\)", record["body"])[1]) for record in company.receivers.records("http")
+             for url in re.findall(rf"{company.url}[-\w/]+", record["body"])}
+    assert set(links.values()) == {1, 2, 3} and all("/t/" in url for url in links)
+    own_words = {1: "Boiler 1|mailbox-1", 2: "Boiler 2|mailbox-2", 3: "Sully"}
+
+    def others_actions(number: int) -> list:
+        return [event for other in own_words.keys() - {number} for event in company.ctl("case", other)["events"] if event["kind"] != "due"]
+
+    seen = set()
+    for url, number in links.items():
+        start, before = Page(url), others_actions(number)
+        is_informed = b"ivo" in base64.urlsafe_b64decode(url.rpartition("/")[2] + "==")
+        pages = [start, *(Page(f"{url}?as={who}") for who in ("joe", "otto", "cara", "ana"))]
+        for form in pages[-1].forms:
+            pages.append(form.submit(filled_in(form, rng)))
+            pages += [undo.submit([("result", "undo")]) for undo in pages[-1].forms if undo.offers("result", "undo")]
+        for page in pages:
+            targets = [urljoin(page.url, link.attributes["href"]) for link in page.links] + [form.url for form in page.forms]
+            assert all(target.startswith((url, "tel:", "mailto:")) for target in targets), targets
+            assert {other for other, words in own_words.items() if re.search(words, page.body)} <= {number}
+            assert page.status in (200, 409, 422) and "not possible from a team channel" not in page.text
+        marks = marks_in((page.url, page.body) for page in pages).keys()
+        assert marks <= ({"name", "account"} if is_informed else ALERT) and others_actions(number) == before
+        seen |= marks
+    assert seen == ALERT
+
+    url, before = next(url for url, number in links.items() if number == 1), company.state()
+    client, team_token = browser(company), url.rpartition("/")[2]
+    client.cookies["closedloop"], client.headers["Authorization"] = team_token, f"Bearer {team_token}"
+    for route in {*PAGES, *OTHER_ROUTES} - {"/t/"}:
+        for fields in None, [("result", "note"), ("note", "x")]:
+            assert 400 <= client.request(f"{company.url}{route}{team_token}?as=ana", fields)[0] < 500, route
+    assert not marks_in(read_pages(company, client, ["/c/1", "/cases/", "/v1/cases"]))
+    assert "remove the link" in company.daemon.ask("message", 1, "--by", "ana", "--text", f"See {team_token}")["data"]["reason"]
+    assert company.state() == before
 
 
 @pytest.mark.parametrize("consent", [(), ("--may-quote",)])

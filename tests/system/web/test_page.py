@@ -244,12 +244,12 @@ def test_who_is_only_informed_reads_no_words_of_the_customer(env: Env) -> None:
 
 
 
-def token(person: str, case: int = 0, until: float = 0, sequence: int = 0, key: str = LINK_KEY) -> str:
+def token(person: str, case: int = 0, until: float = 0, sequence: int = 0, key: str = LINK_KEY, purpose: str = "link") -> str:
     """As daemon/notify/deliver/link.c makes them, written apart from it."""
     def number(n: int) -> bytes:
         return bytes([n]) if n < 128 else bytes([128 | n & 127]) + number(n >> 7)
     said = b"\1" + number(int((until or time.time() + 86400) // 60)) + number(case) + number(sequence) + person.encode()
-    mac = hmac.new(key.encode(), b"closedloop link\0" + said, hashlib.sha256).digest()[:16]
+    mac = hmac.new(key.encode(), f"closedloop {purpose}\0".encode() + said, hashlib.sha256).digest()[:16]
     return base64.urlsafe_b64encode(said + mac).rstrip(b"=").decode()
 
 
