@@ -110,14 +110,14 @@ void load_team_channels(Loader *l)
 
 /* ---- what -t says ------------------------------------------------------------------------------------------------ */
 
-typedef struct NameList {
+typedef struct NoticeNames {
         Text shown[NAMES_MAX];
         Text last;
         size_t count;
-} NameList;
+} NoticeNames;
 
 /* The rows of one person follow each other. */
-static void name_add(NameList *list, Text name)
+static void name_add(NoticeNames *list, Text name)
 {
         if (text_equal(list->last, name))
                 return;
@@ -127,7 +127,7 @@ static void name_add(NameList *list, Text name)
         list->count++;
 }
 
-static void names_write(const char *lead, const NameList *list, Buffer *b)
+static void names_write(const char *lead, const NoticeNames *list, Buffer *b)
 {
         for (size_t i = 0; i < MIN_OF(list->count, (size_t)NAMES_MAX); i++)
                 buffer_putf(b, "%s" TEXT_F, i > 0 ? ", " : lead, TEXT_ARG(list->shown[i]));
@@ -140,7 +140,7 @@ static void names_write(const char *lead, const NameList *list, Buffer *b)
 void team_warnings_write(const Config *config, WallTime now, Buffer *b)
 {
         const bool has_credentials = config->web.url.data || config->inbox.address.data;
-        NameList single = { 0 }, people = { 0 };
+        NoticeNames single = { 0 }, people = { 0 };
         for (const Setting *group = first_group(config); group; group = group->next) {
                 const Channel *channel = channel_of(config, group);
                 const int readers = undeclared_readers(config, group);
