@@ -113,6 +113,8 @@ def test_grouped_alerts_name_every_customer(env: Env) -> None:
     team.start(*(complaint(f"Client {n}", "ana") for n in range(24)))
     eventually(lambda: all(row["state"] != "pending" for row in team.ctl("deliveries", "--limit", 200)), "the lists are sent")
     assert len(set(re.findall(r"Client \d+", "".join(team.messages())))) == 24 > len(team.messages())
+    links = set(re.findall(rf"{team.url}[-\w/]+", "".join(team.messages())))
+    assert {frozenset(re.findall(r"Client \d+", Page(link).text)) for link in links} == {frozenset([f"Client {n}"]) for n in range(24)}
 
 
 def test_no_driver_sends_a_credential(env: Env) -> None:
