@@ -98,7 +98,7 @@ def test_a_slack_app_writes_to_people_by_their_mail_address_and_takes_their_answ
 
     assert office.press(spoke) == 200 and office.case()["state"] == "contacted"
     changed = eventually(lambda: next(iter(office.got(UPDATE)), None), "the alert is changed")
-    assert (changed["channel"], changed["ts"]) == ("D024BE91L", "1503435956.000247") and "contacted by" in changed["text"]
+    assert (changed["channel"], changed["ts"]) == ("D024BE91L", "1503435956.000247") and "Contacted by" in changed["text"]
     assert "They are satisfied now" in buttons(changed)
     assert len([record for record in office.receivers.records("http") if record["path"] == LOOKUP]) == 1
     types_hold(env, [json.dumps(message) for message in (office.alert, below, changed)], [])

@@ -64,7 +64,7 @@ def test_an_unclear_reply_is_asked_back_and_taps_close_the_case(env: Env) -> Non
         number = team.open_case(territory)
         team.pipe(reply_to(team.mail(number, who=who), "Called her"))
         assert team.case(number)["state"] == "open" and team.notes(number) == ["Called her"]
-        team.pipe(tap(team.mail(number, "did you contact them?", who), "I spoke to them"))
+        team.pipe(tap(team.mail(number, "Did you reach", who), "I spoke to them"))
         team.pipe(tap(team.mail(number, "you spoke to them", who), label))
         assert team.case(number)["outcome"] == outcome
 

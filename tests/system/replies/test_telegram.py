@@ -53,7 +53,7 @@ def test_a_rep_answers_with_a_thumb_and_the_message_says_how_it_is_now(env: Env)
 
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
     assert chat.case()["state"] == "contacted"
-    eventually(lambda: "contacted by" in chat.bot.messages[chat.alert]["text"], "the alert says that they were reached")
+    eventually(lambda: "Contacted by" in chat.bot.messages[chat.alert]["text"], "the alert says that they were reached")
     assert chat.labels(chat.alert) == ["They are satisfied now", "Partly, something is still open", "We have lost them",
                                        "That was a mistake: take it back"]
 
@@ -76,7 +76,7 @@ def test_who_was_overtaken_reads_it_and_a_late_thumb_changes_nothing(env: Env) -
     plea = eventually(lambda: next(iter(chat.bot.of(JOE)), None), "Joe is asked to help")[0]
     assert "I spoke to them" in chat.labels(plea)
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
-    eventually(lambda: "contacted by" in chat.bot.messages[plea]["text"], "Joe's message says that Ana has reached them")
+    eventually(lambda: "Contacted by" in chat.bot.messages[plea]["text"], "Joe's message says that Ana has reached them")
     assert chat.labels(plea) == []
     chat.bot.write(JOE, "Thank you!", answers=plea)
     eventually(lambda: any("Nobody knows" in message["text"] for _, message in chat.bot.of(JOE)), "his words are with no case")
@@ -84,7 +84,7 @@ def test_who_was_overtaken_reads_it_and_a_late_thumb_changes_nothing(env: Env) -
     chat.daemon.ctl("undo", 1, "--by", "ana")
     chat.daemon.ctl("assign", 1, "--to", "joe")
     chat.daemon.ctl("contact", 1, "--by", "joe")
-    eventually(lambda: "contacted by Joe" in chat.bot.messages[chat.alert]["text"], "Ana's message says that Joe has reached them")
+    eventually(lambda: "Contacted by Joe" in chat.bot.messages[chat.alert]["text"], "Ana's message says that Joe has reached them")
     assert chat.labels(chat.alert) == [], "how it ended is no question to her"
     assert chat.daemon.stop() == 0
 
@@ -97,13 +97,13 @@ def test_a_message_that_arrives_late_or_is_changed_late_says_how_it_is_now(env: 
     chat.bot.changes_refused = 1
     chat.daemon.ctl("contact", 1, "--by", "ana", "--result", "spoke")     # Telegram has not said yet that Joe was told
     chat.bot.answers.set()
-    eventually(lambda: "contacted by Ana" in chat.bot.messages[plea]["text"], "Joe's message says that Ana has reached them")
+    eventually(lambda: "Contacted by Ana" in chat.bot.messages[plea]["text"], "Joe's message says that Ana has reached them")
 
     eventually(lambda: chat.bot.changes_refused == 0, "the change of Ana's message has failed")
     chat.daemon.ctl("undo", 1, "--by", "ana")
     eventually(lambda: not [row for row in chat.daemon.ctl("deliveries", "--case", 1) if row["state"] == "pending"],
                "nothing is tried any more")
-    assert "contacted by" not in chat.bot.messages[chat.alert]["text"] and "I spoke to them" in chat.labels(chat.alert)
+    assert "Contacted by" not in chat.bot.messages[chat.alert]["text"] and "I spoke to them" in chat.labels(chat.alert)
     assert chat.daemon.stop() == 0
 
 
@@ -161,7 +161,7 @@ def test_words_in_reply_count_and_other_peoples_thumbs_do_not(env: Env) -> None:
     chat.bot.write(STRANGER, "/start")
     eventually(lambda: any(str(STRANGER) in message["text"] for _, message in chat.bot.of(STRANGER)), "a number for `to`")
     chat.bot.write(ANA, "Called her", answers=chat.alert)
-    question = eventually(lambda: next((n for n, message in chat.bot.of(ANA) if "did you contact them?" in message["text"]), None),
+    question = eventually(lambda: next((n for n, message in chat.bot.of(ANA) if "Did you reach" in message["text"]), None),
                           "she is asked back")
     chat.bot.press(question, "I left a message")
     eventually(lambda: chat.case()["attempts"] == 1, "her choice is recorded")

@@ -198,7 +198,7 @@ def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
     company.files["sources.d/survey.conf"]["source.fields"] |= {"language": "customer.language", "department": "customer.department"}
     company.start(complaint(name, "ana", id="C-17", language="es-MX", department="Boilers"), complaint("Tom", "ana", language="Klingon"))
     page = company.page("ana").follow(name)
-    assert all(words in page.text for words in ("Language: Spanish", "Customer IDC-17", "DepartmentBoilers", "Would recommend us: 2 of 10"))
+    assert all(words in page.text for words in ("Language: Spanish", "Customer IDC-17", "DepartmentBoilers", "Likelihood to recommend: 2 of 10"))
     assert "Language: Klingon" in company.page("ana").follow("Tom").text and "Confirm" not in page.text and open_form(page) == []
     assert "That is after the deadline." in page.submit(result="later", when=f"{day(5)}T10:00").text
     page = page.submit(result="appointment", appointment_at=f"{day(6)}T10:00")
