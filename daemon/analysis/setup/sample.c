@@ -547,6 +547,12 @@ static const char *leaf_summary(Arena *arena, const SampleLeaf *leaf)
                 .data;
 }
 
+const char *leaf_text(Arena *arena, const SampleLeaf *leaf)
+{
+        const Text text = arena_textf(arena, "%s (in the sample: %s)", leaf->path.data, leaf_summary(arena, leaf));
+        return arena_text(arena, sink_terminal(arena, text)).data;
+}
+
 const char *leaves_text(Arena *arena, LeafList list)
 {
         Buffer b = buffer_in(arena);

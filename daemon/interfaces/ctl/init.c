@@ -5,23 +5,20 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/base64.h"
 #include "base/clock.h"
 #include "calendar/zones.h"
 #include "config/syntax.h"
-#include "files/file.h"
+#include "init_channel.h"
 #include "init_files.h"
 #include "init_input.h"
 #include "init_mapping.h"
 #include "init_platform.h"
+#include "init_secret.h"
+#include "init_web.h"
 #include "rules/threat.h"
 #include "setup/preview.h"
 #include "text/sink.h"
 #include "values/spelling.h"
-
-enum {
-        PASSWORD_BYTES_MAX = 4096
-};
 
 typedef struct InitRun {
         Request *q;
@@ -37,34 +34,11 @@ typedef struct InitRun {
 
 /* ---- Questions ---- */
 
-static bool is_mailbox(Text text)
-{
-        Text name, address;
-        return mailbox_parse(text, &name, &address);
-}
-
-static bool is_smtp_url(Text text)
-{
-        CLEANUP(arena_freep) Arena *scratch = arena_new(256);
-        return !url_fault(text, "smtp|smtps", false, scratch);
-}
-
-static bool is_page_url(Text text)
-{
-        CLEANUP(arena_freep) Arena *scratch = arena_new(256);
-        return text.len == 0 || !url_fault(text, "https|http", true, scratch);
-}
-
 static bool is_zone(Text text)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         const Zone *zone;
         return zone_find(zone_cache_new(scratch, NULL), text, &zone) >= 0;
-}
-
-static bool is_flag(Text text)
-{
-        return flag_parse(text, &(bool){ false });
 }
 
 static bool is_hours(Text text)
@@ -78,45 +52,15 @@ static bool is_signature(Text text)
         return choices_have(WEBHOOK_SIGNATURES "|none", text);
 }
 
-static const char AN_ADDRESS[] = "an address such as \"Ana Lima <ana@example.com>\"";
 static const InitQuestion BROKERS = { "brokers", "Kafka brokers", brokers_are_good,
                                       "HOST:PORT, or several with commas" };
 static const InitQuestion TOPIC = { "topic", "Topic with the survey responses", topic_is_good, "a Kafka topic name" };
-static const InitQuestion REP = { "rep", "E-mail address of the rep who calls customers", is_mailbox, AN_ADDRESS };
-static const InitQuestion MANAGER = { "manager", "E-mail address of their manager", is_mailbox, AN_ADDRESS };
-static const InitQuestion SMTP = { "smtp", "Mail server", is_smtp_url, "smtp://HOST:PORT or smtps://HOST:PORT" };
-static const InitQuestion SMTP_USER = { "smtp-user", "User name for the mail server, if it needs one" };
-static const InitQuestion SENDER = { "from", "Sender address", is_mailbox, AN_ADDRESS };
 static const InitQuestion TIME_ZONE = { "time-zone", "Time zone", is_zone, "a time zone such as Europe/Berlin" };
-static const InitQuestion PAGE_URL = { "url", "Public URL of the web pages, if you have one", is_page_url,
-                                       "an https:// URL" };
-static const InitQuestion HOURS = { "hours", "Working hours, in which reminders are sent", is_hours,
+static const InitQuestion HOURS = { "hours", "Working hours, in which reminders and escalations are sent", is_hours,
                                     "hours such as \"Mo-Fr 09:00-17:00\", or always" };
-static const InitQuestion WEBHOOK = { "webhook", "Webhook of the survey platform (" WEBHOOK_SIGNATURES "|none)",
+static const InitQuestion WEBHOOK = { "webhook",
+                                      "Receive responses by webhook, with this signature (" WEBHOOK_SIGNATURES "|none)",
                                       is_signature, "one of " WEBHOOK_SIGNATURES "|none" };
-static const InitQuestion RECENT = { "alert-recent",
-                                     "Also alert for the recent responses that are already in the topic?", is_flag,
-                                     "yes or no" };
-static const InitQuestion CONFIRM = { "yes", "Write the configuration?", is_flag, "yes or no" };
-
-static Text secret_make(Arena *arena, bool is_base64)
-{
-        unsigned char bytes[24];
-        Buffer b = buffer_in(arena);
-        must(getentropy(bytes, sizeof(bytes)) == 0);
-        if (is_base64)
-                base64_put(&b, (Text){ (const char *)bytes, sizeof(bytes) });
-        for (size_t i = 0; i < sizeof(bytes) && !is_base64; i++)
-                buffer_putf(&b, "%02x", bytes[i]);
-        return buffer_text(&b);
-}
-
-static bool password_read(InitRun *x, Text path, Text *ret)
-{
-        int r = path.data ? file_read(x->q->arena, path.data, PASSWORD_BYTES_MAX, ret) : 0;
-        return r >= 0 || request_fail(x->q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data,
-                                      file_error_text(x->q->arena, r, PASSWORD_BYTES_MAX));
-}
 
 /* For every score but the top fifth of the scale: up to 8 of 0-10, 4 of 1-5. */
 static Text threat_rule(const Config *config, Text score_rule, Arena *arena)
@@ -148,7 +92,7 @@ static bool registry_options_read(InitRun *x)
         InitAnswers *a = &x->answers;
         a->registry = x->args->registry;
         a->registry_user = x->args->registry_user;
-        if (!password_read(x, x->args->registry_password_file, &a->registry_password))
+        if (!init_secret_read(x->q, x->args->registry_password_file, &a->registry_password))
                 return false;
         if (!a->registry_user.data && !a->registry_password.data)
                 return true;
@@ -173,7 +117,7 @@ static bool kafka_ask(InitRun *x)
         x->answers.window = window.data ? window : TEXT("24 hours");
         return registry_options_read(x) && prompt_ask(&x->prompt, &BROKERS, x->args->brokers, &x->answers.brokers) &&
                prompt_ask(&x->prompt, &TOPIC, x->args->topic, &x->source.topic) &&
-               password_read(x, x->args->kafka_password_file, &x->answers.kafka_password) && config_refresh(x);
+               init_secret_read(x->q, x->args->kafka_password_file, &x->answers.kafka_password) && config_refresh(x);
 }
 
 static bool source_ask(InitRun *x)
@@ -196,32 +140,14 @@ static Text system_zone(Arena *arena)
         return is_zone(name) ? name : TEXT("UTC");
 }
 
-static bool notifications_ask(InitRun *x)
+static bool hours_ask(InitRun *x)
 {
         InitAnswers *a = &x->answers;
-        Text name, domain, local;
         a->hours = x->prompt.is_interactive ? TEXT("Mo-Fr 09:00-17:00") : TEXT("always");
-        if (!prompt_ask(&x->prompt, &REP, x->args->rep, &a->rep) ||
-            !prompt_ask(&x->prompt, &MANAGER, x->args->manager, &a->manager) ||
-            !prompt_ask(&x->prompt, &SMTP, x->args->smtp, &a->smtp))
-                return false;
-        must(mailbox_parse(a->rep, &name, &domain));
-        (void)text_split(&domain, '@', &local);
-        a->from = arena_join(x->q->arena, TEXT("closedloop@"), domain);
-        if (!prompt_ask(&x->prompt, &SMTP_USER, x->args->smtp_user, &a->smtp_user) ||
-            !password_read(x, x->args->smtp_password_file, &a->smtp_password))
-                return false;
-        if (a->smtp_user.len > 0 && !a->smtp_password.data && x->prompt.is_interactive)
-                a->smtp_password = arena_text(x->q->arena, text_from(getpass("Password for the mail server: ")));
-        if ((a->smtp_user.len > 0) != (a->smtp_password.len > 0))
-                return request_fail(x->q, ERROR_USAGE, "--smtp-user and --smtp-password-file go together");
-        if (!prompt_ask(&x->prompt, &SENDER, x->args->from, &a->from) ||
-            !prompt_ask(&x->prompt, &TIME_ZONE, x->args->time_zone, &a->time_zone) ||
-            !prompt_ask(&x->prompt, &HOURS, x->args->hours, &a->hours) ||
-            !prompt_ask(&x->prompt, &PAGE_URL, x->args->url, &a->url))
+        if (!prompt_ask(&x->prompt, &TIME_ZONE, x->args->time_zone, &a->time_zone) ||
+            !prompt_ask(&x->prompt, &HOURS, x->args->hours, &a->hours))
                 return false;
         a->hours = x->args->hours.data || x->prompt.is_interactive ? a->hours : TEXT_NONE;
-        a->link_key = a->url.len > 0 ? secret_make(x->q->arena, true) : TEXT_NONE;
         return true;
 }
 
@@ -237,9 +163,7 @@ static bool webhook_ask(InitRun *x)
         if (text_is(signature, "none"))
                 return true;
         x->webhook_has_token = text_is(signature, "token");
-        x->answers.webhook_secret = text_is(signature, "standard")
-                                            ? arena_join(arena, TEXT("whsec_"), secret_make(arena, true))
-                                            : secret_make(arena, false);
+        x->answers.webhook_secret = init_secret_make(arena, text_is(signature, "standard") ? "whsec_" : NULL);
         x->source.webhook = arena_textf(arena, "signature = \"%s\"; secret = %s;", signature.data,
                                         init_secret_text(arena, &x->answers, "webhook"));
         return true;
@@ -300,13 +224,10 @@ static void notes_print(InitRun *x)
                         sample_example_text(x->q->arena, x->source.detected.other_time->path));
         if (!x->config->sources->place_of[FIELD_COMMENT])
                 fprintf(x->prompt.out, "No comment was found (--comment), so alerts do not quote the customer.\n");
-        if (x->answers.is_container && strstr(x->answers.smtp.data, "//localhost"))
+        if (x->answers.is_container && x->answers.has_mail && strstr(x->answers.smtp.data, "//localhost"))
                 fprintf(x->prompt.out, "Warning: in a container, localhost is not your mail server; use --smtp.\n");
         if (x->answers.hours.len == 0)
                 fprintf(x->prompt.out, "Without working hours (--hours), reminders are also sent at night.\n");
-        if (x->answers.url.len == 0)
-                fprintf(x->prompt.out,
-                        "Without --url, alerts have no link; record calls with closedloopctl contact.\n");
         if (x->prompt.defaults.len > 0 && !x->args->yes)
                 fprintf(x->prompt.out,
                         "Standard input is not a terminal, so no answers were read; pass them as flags.\n");
@@ -322,14 +243,13 @@ static bool recent_ask(InitRun *x)
 {
         const size_t count = x->args->sample.data ? 0 : x->preview.alerted;
         bool alerts = x->args->alert_recent;
-        Text answer = TEXT("no");
         char iso[ISO8601_BYTES];
         if (x->source.polling.data) {
                 fputs(RECENT_WILL_ALERT, x->prompt.out); /* the first poll reads them */
                 return true;
         }
-        if (!alerts && count > 0 && x->prompt.is_interactive &&
-            !(prompt_ask(&x->prompt, &RECENT, TEXT_NONE, &answer) && flag_parse(answer, &alerts)))
+        if (!alerts && count > 0 &&
+            !prompt_confirm(&x->prompt, "Also alert for the recent responses that are already in the topic?", &alerts))
                 return false;
         if (alerts) {
                 x->source.start =
@@ -342,25 +262,37 @@ static bool recent_ask(InitRun *x)
         return !alerts || config_refresh(x);
 }
 
-static bool preview_confirm(InitRun *x)
+static void loop_print(const InitRun *x)
 {
         const InitAnswers *a = &x->answers;
-        Text answer = TEXT("yes");
+        FILE *out = x->prompt.out;
+        fprintf(out, "\nAlerts go to %s by %s.\nAfter %s without contact, a case escalates to %s.\n", a->rep.data,
+                init_channel_name(a), a->window.data, a->manager.data);
+        if (a->http.driver && !a->http.driver->is_system)
+                fprintf(out, "Everybody in the chat channel can read the alerts and record calls.\n");
+        if (a->http.driver && init_url_split(a->http.url).is_plain_http)
+                fprintf(out, "The URL for alerts is http://, so they are sent without encryption.\n");
+        fputc('\n', out);
+        init_web_explain(&x->prompt, a);
+        fputc('\n', out);
+}
+
+static bool preview_confirm(InitRun *x)
+{
         bool is_confirmed = true;
         if (!config_refresh(x) || (x->input.sample.count > 0 && !sample_preview(x)) || !recent_ask(x))
                 return false;
-        fprintf(x->prompt.out, "Alerts go to %s.\nAfter %s without contact, a case escalates to %s.\n\n", a->rep.data,
-                a->window.data, a->manager.data);
+        loop_print(x);
         notes_print(x);
-        if (x->prompt.is_interactive &&
-            !(prompt_ask(&x->prompt, &CONFIRM, TEXT_NONE, &answer) && flag_parse(answer, &is_confirmed)))
+        if (!prompt_confirm(&x->prompt, "Write the configuration?", &is_confirmed))
                 return false;
         return is_confirmed || request_fail(x->q, ERROR_NOT_FOUND, "cancelled; nothing was written");
 }
 
 static Text webhook_url(const InitRun *x)
 {
-        Text base = x->answers.url.len > 0 ? x->answers.url : TEXT("https://YOUR_HOST");
+        Text base =
+                x->answers.url.len > 0 && !init_web_is_direct(&x->answers) ? x->answers.url : TEXT("https://YOUR_HOST");
         base.len -= text_ends(base, TEXT("/"));
         return x->answers.webhook_secret.data ? arena_join(x->q->arena, base, TEXT("/intake/"), x->answers.source_name)
                                               : TEXT_NONE;
@@ -377,20 +309,29 @@ static void next_steps_print(const InitRun *x)
                         "Webhooks are written to the Kafka topic " TEXT_F ", which must exist.\n\n",
                         webhook_url(x).data, directory.data,
                         x->webhook_has_token ? ",\n          as a bearer token or as ?token=SECRET in the URL" : "",
-                        strrchr(init_webhook_listen(x->q->arena, &x->answers), ':') + 1, TEXT_ARG(x->source.topic));
+                        strrchr(init_webhook_listen(&x->answers), ':') + 1, TEXT_ARG(x->source.topic));
         if (x->source.polling.data)
                 fprintf(x->prompt.out,
                         "\nPolled responses are written to the Kafka topic " TEXT_F ", which must exist.\n"
                         "The platform has not been contacted yet; closedloopctl doctor tries the poll.\n"
                         "To add this source to an existing installation, see \"Presets\" in polling.md.\n\n",
                         TEXT_ARG(x->source.topic));
+        if (x->answers.http.signing_secret.data)
+                fprintf(x->prompt.out,
+                        "\nAlerts are signed (Standard Webhooks) with the secret in %s/credentials/notify-secret.\n"
+                        "Have the receiver show data.case.url to the rep; see \"Webhooks\" in api.md.\n\n",
+                        directory.data);
         if (x->answers.is_container)
-                fprintf(x->prompt.out, "Next: start the container with this directory at /etc/closedloop, as by docker "
-                                       "compose up -d\n");
+                fprintf(x->prompt.out,
+                        "Next: start the container with this directory at /etc/closedloop, for example with docker "
+                        "compose up -d\n");
         else if (text_is(directory, "/etc/closedloop") || text_is(directory, "/etc/closedloop/"))
                 fprintf(x->prompt.out, "Next: systemctl enable --now closedloopd\n");
         else
-                fprintf(x->prompt.out, "Next: copy them to /etc/closedloop, then systemctl enable --now closedloopd\n");
+                fprintf(x->prompt.out,
+                        "Next: copy these files to /etc/closedloop, then systemctl enable --now closedloopd\n");
+        fprintf(x->prompt.out, "Then, to test the delivery: closedloopctl notify test %s " TEXT_F "\n",
+                init_channel_name(&x->answers), TEXT_ARG(init_rep_id(x->q->arena, &x->answers)));
 }
 
 static void result_print(InitRun *x, Text files)
@@ -432,6 +373,8 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                         .brokers = is_container ? TEXT("kafka:9092") : TEXT("localhost:9092"),
                         .rep = TEXT("rep@localhost"),
                         .manager = TEXT("manager@localhost"),
+                        .listen = is_container ? TEXT("0.0.0.0:8080") : TEXT("127.0.0.1:8080"),
+                        .has_mail = true,
                         .smtp = TEXT("smtp://localhost:25"),
                         .from = TEXT("closedloop@localhost"),
                         .time_zone = system_zone(arena),
@@ -441,7 +384,8 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                 .preview.warnings = buffer_in(arena),
         };
         Text files;
-        if (init_directory_is_free(q, a->directory) && kafka_ask(&x) && source_ask(&x) && notifications_ask(&x) &&
+        if (init_directory_is_free(q, a->directory) && kafka_ask(&x) && source_ask(&x) &&
+            init_channel_ask(&x.prompt, &x.answers) && hours_ask(&x) && init_web_ask(&x.prompt, &x.answers) &&
             webhook_ask(&x) && preview_confirm(&x) && init_files_write(q, &x.answers, a->directory, &files))
                 result_print(&x, files);
         (void)fflush(x.prompt.out);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "commands/command.h"
 #include "config/syntax.h"
 #include "ctl/peer.h"
 #include "setup/source_plan.h"
@@ -19,17 +20,15 @@ enum {
 
 /* ---- Contents ---- */
 
-static Text url_authority(Text url)
+InitUrl init_url_split(Text url)
 {
         const char *start = strstr(url.data, "://");
-        return start ? (Text){ start + 3, strcspn(start + 3, "/") } : url;
-}
-
-static bool is_loopback(Text url)
-{
-        Text rest = url_authority(url), host;
-        return text_starts(rest, TEXT("[::1]")) ||
-               (text_split(&rest, ':', &host) && (text_is(host, "localhost") || text_is(host, "127.0.0.1")));
+        InitUrl parts = { .authority = start ? (Text){ start + 3, strcspn(start + 3, "/?") } : url,
+                          .is_plain_http = text_starts(url, TEXT("http:")) };
+        (void)host_split(parts.authority, &parts.host, &parts.port, &(bool){ false });
+        parts.is_loopback =
+                text_is(parts.host, "localhost") || text_is(parts.host, "127.0.0.1") || text_is(parts.host, "::1");
+        return parts;
 }
 
 /* Without systemd nobody copies credentials for the service, so it reads the files itself. */
@@ -39,20 +38,14 @@ const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *nam
                 .data;
 }
 
-static Text web_listen(const InitAnswers *a)
+const char *init_webhook_listen(const InitAnswers *a)
 {
-        if (a->is_container)
-                return TEXT("0.0.0.0:8080");
-        const bool is_direct =
-                text_starts(a->url, TEXT("http:")) && is_loopback(a->url) && listen_is_good(url_authority(a->url));
-        return is_direct ? url_authority(a->url) : TEXT("127.0.0.1:8080");
+        return a->url.len > 0 ? a->listen.data : a->is_container ? "0.0.0.0:8081" : "127.0.0.1:8081";
 }
 
-const char *init_webhook_listen(Arena *arena, const InitAnswers *a)
+const char *init_channel_name(const InitAnswers *a)
 {
-        return a->url.len > 0    ? arena_text(arena, web_listen(a)).data
-               : a->is_container ? "0.0.0.0:8081"
-                                 : "127.0.0.1:8081";
+        return a->http.driver ? a->http.driver->type : "mail";
 }
 
 /* The local part of the address, unless it cannot serve as an id. */
@@ -67,7 +60,7 @@ static Text person_id(Arena *arena, Text mailbox, Text otherwise)
         return text_is_word(local, "._-") && !text_is_one_of(local, reserved) ? local : otherwise;
 }
 
-static Text rep_id(Arena *arena, const InitAnswers *a)
+Text init_rep_id(Arena *arena, const InitAnswers *a)
 {
         return person_id(arena, a->rep, TEXT("rep"));
 }
@@ -75,29 +68,31 @@ static Text rep_id(Arena *arena, const InitAnswers *a)
 static Text manager_id(Arena *arena, const InitAnswers *a)
 {
         Text id = person_id(arena, a->manager, TEXT("team-lead"));
-        return text_equal(id, rep_id(arena, a)) ? TEXT("team-lead") : id;
+        return text_equal(id, init_rep_id(arena, a)) ? TEXT("team-lead") : id;
 }
 
-static void person_put(Buffer *b, Text id, Text mailbox, Text manager)
+static void person_put(Buffer *b, Text id, Text mailbox, Text channels, Text manager)
 {
         Text name, address, part;
         must(mailbox_parse(mailbox, &name, &address));
         buffer_putf(b, TEXT_F ",", TEXT_ARG(id));
         while (text_split(&name, '"', &part))
                 buffer_putf(b, "\"" TEXT_F "\"", TEXT_ARG(part));
-        buffer_putf(b, "," TEXT_F ",mail," TEXT_F ",,\n", TEXT_ARG(address), TEXT_ARG(manager));
+        buffer_putf(b, "," TEXT_F ",%s," TEXT_F ",,\n", TEXT_ARG(address), channels.data, TEXT_ARG(manager));
 }
 
 static Text people_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
+        const Text channels =
+                arena_textf(arena, a->http.driver && a->has_mail ? "\"%s, mail\"" : "%s", init_channel_name(a));
         buffer_put_literal(&b, "id,name,email,channels,manager,time_zone,hours\n");
-        person_put(&b, rep_id(arena, a), a->rep, manager_id(arena, a));
-        person_put(&b, manager_id(arena, a), a->manager, TEXT_NONE);
+        person_put(&b, init_rep_id(arena, a), a->rep, channels, manager_id(arena, a));
+        person_put(&b, manager_id(arena, a), a->manager, channels, TEXT_NONE);
         return buffer_text(&b);
 }
 
-static void connections_put(Buffer *b, const InitAnswers *a)
+static void kafka_put(Buffer *b, const InitAnswers *a)
 {
         Arena *arena = b->arena;
         buffer_putf(b, "kafka = {\n  brokers = %s;\n", conf_quote(arena, a->brokers));
@@ -111,20 +106,59 @@ static void connections_put(Buffer *b, const InitAnswers *a)
                             init_secret_text(arena, a, "registry"));
         else if (a->registry.data)
                 buffer_putf(b, "  schema_registry = { url = %s; };\n", conf_quote(arena, a->registry));
-        buffer_putf(b,
-                    "};\n\n# How notifications are sent. people.csv lists each person's channels.\n"
-                    "channels = ( {\n  name = \"mail\";\n  type = \"email\";\n  smtp = %s;\n  from = %s;\n",
+        buffer_put_literal(b, "};\n\n");
+}
+
+static void http_channel_put(Buffer *b, const InitAnswers *a)
+{
+        const InitChannel *c = &a->http;
+        buffer_putf(b, "  name = \"%s\";\n  type = \"%s\";\n  url = %s;\n", init_channel_name(a), c->driver->type,
+                    init_secret_text(b->arena, a, "notify-url"));
+        if (c->signing_secret.data)
+                buffer_putf(b, "  secret = %s;    # signs each request\n",
+                            init_secret_text(b->arena, a, "notify-secret"));
+        if (!c->driver->is_system)
+                buffer_put_literal(
+                        b, "  team = true;    # one chat channel for everybody; each message names its recipient\n");
+        if (c->is_private)
+                buffer_put_literal(b, "  private_network = true;    # the URL's host may have a private address\n");
+        if (init_url_split(c->url).is_plain_http)
+                buffer_put_literal(b, "  plain_http = true;    # the URL is not encrypted\n");
+}
+
+static void mail_channel_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_putf(b, "  name = \"mail\";\n  type = \"%s\";\n  smtp = %s;\n  from = %s;\n", INIT_CHANNEL_DEFAULT,
                     conf_quote(arena, a->smtp), conf_quote(arena, a->from));
         if (a->smtp_user.len > 0)
                 buffer_putf(b, "  user = %s;\n  password = %s;\n", conf_quote(arena, a->smtp_user),
                             init_secret_text(arena, a, "smtp"));
-        else if (is_loopback(a->smtp) && text_starts(a->smtp, TEXT("smtp:")))
+        else if (init_url_split(a->smtp).is_loopback && text_starts(a->smtp, TEXT("smtp:")))
                 buffer_put_literal(b, "  tls = \"none\";    # only for a mail server on this host\n");
-        buffer_put_literal(b, "} );\n\n# The pages on which reps record their calls. Point an HTTPS reverse proxy at "
-                              "the listen address.\n");
+}
+
+static void channels_put(Buffer *b, const InitAnswers *a)
+{
+        buffer_put_literal(b,
+                           "# How notifications are sent. people.csv lists each person's channels.\nchannels = ( {\n");
+        if (a->http.driver)
+                http_channel_put(b, a);
+        if (a->http.driver && a->has_mail)
+                buffer_put_literal(b, "}, {\n");
+        if (a->has_mail)
+                mail_channel_put(b, a);
+        buffer_put_literal(b, "} );\n\n");
+}
+
+static void web_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_put_literal(b, "# The pages on which reps record their calls. The listen address serves plain HTTP.\n"
+                              "# For HTTPS, set url to a reverse proxy that forwards to it; see getting-started.md.\n");
         buffer_putf(b, "%sweb = { url = %s; listen = %s; key = %s; };\n\n", a->url.len > 0 ? "" : "# ",
                     conf_quote(arena, a->url.len > 0 ? a->url : TEXT("https://followup.example.com")),
-                    conf_quote(arena, web_listen(a)), init_secret_text(arena, a, "link-key"));
+                    conf_quote(arena, a->listen), init_secret_text(arena, a, "link-key"));
 }
 
 static void service_put(Buffer *b, const InitAnswers *a)
@@ -133,13 +167,13 @@ static void service_put(Buffer *b, const InitAnswers *a)
                 buffer_putf(b, "# The login for polling the survey platform.\n%s\n", a->oauth.data);
         if (a->webhook_secret.data && a->url.len == 0)
                 buffer_putf(b, "# Receives the survey webhook.\nintake = { listen = \"%s\"; };\n\n",
-                            init_webhook_listen(b->arena, a));
+                            init_webhook_listen(a));
         if (a->is_container)
                 buffer_put_literal(b,
                                    "backup = { every = \"1 day\"; };\nmetrics = { listen = \"0.0.0.0:9464\"; };\n\n");
         else if (getgrnam(PEER_GROUP))
-                buffer_put_literal(b, "# Its members may use closedloopctl.\ncontrol = { group = \"" PEER_GROUP
-                                      "\"; };\n\n");
+                buffer_put_literal(b, "# Members of this Unix group may run closedloopctl without sudo.\ncontrol = { "
+                                      "group = \"" PEER_GROUP "\"; };\n\n");
 }
 
 static void policy_put(Buffer *b, Text window)
@@ -147,7 +181,8 @@ static void policy_put(Buffer *b, Text window)
         Delay delay;
         bool is_short = delay_parse(window, false, false, &delay) && delay.span.us <= span_times(SPAN_HOUR, 4).us;
         buffer_putf(b,
-                    "# The response deadline and the escalation steps. Raise the version with every change.\n"
+                    "# The response deadline and the escalation steps. Increase the version whenever you change this "
+                    "policy.\n"
                     "policy = {\n  name = \"default\";\n  version = 1;\n  window = %s;\n"
                     "  resolution = { within = \"5 working days\"; };\n%s  ladder = (\n"
                     "    { after = \"0 minutes\"; tell = [ \"owner\" ]; message = \"alert\"; at = \"any time\"; },\n%s"
@@ -162,29 +197,37 @@ static void policy_put(Buffer *b, Text window)
 static Text main_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
-        buffer_putf(&b,
-                    "# Written by closedloopctl init; see closedloopd.conf(5). The field mapping is in sources.d.\n"
-                    "# After a change, run closedloopd -t and closedloopctl reload.\n\ntime_zone = %s;\n",
-                    conf_quote(arena, a->time_zone));
+        buffer_putf(
+                &b,
+                "# Written by closedloopctl init; see closedloopd.conf(5). The field mapping is in sources.d.\n"
+                "# After a change, run closedloopd -t and closedloopctl reload.\n\n"
+                "compatibility = \"0.6\";    # use the defaults of this version; see upgrading.md\ntime_zone = %s;\n",
+                conf_quote(arena, a->time_zone));
         if (a->hours.len > 0)
-                buffer_putf(&b, "hours = %s;    # of everybody who has none in people.csv\n",
+                buffer_putf(&b, "hours = %s;    # default working hours; people.csv overrides them\n",
                             conf_quote(arena, a->hours));
-        buffer_putf(&b, "operators = [ %s ];    # notified of problems with the service\n\n",
+        buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
                     conf_quote(arena, manager_id(arena, a)));
-        connections_put(&b, a);
+        kafka_put(&b, a);
+        channels_put(&b, a);
+        web_put(&b, a);
         service_put(&b, a);
-        buffer_putf(&b, "# Which responses open a case.\nrules = (\n  { name = \"dissatisfied\"; when = %s; }",
+        buffer_putf(&b,
+                    "# Which responses open a case.\nrules = (\n  { name = \"dissatisfied\"; when = %s; policy = "
+                    "\"default\"; }",
                     conf_quote(arena, a->rule));
         if (a->threat_rule.data)
-                buffer_putf(&b, ",\n  { name = \"says-is-leaving\"; when = %s; severity = \"high\"; }",
-                            conf_quote(arena, a->threat_rule));
+                buffer_putf(
+                        &b,
+                        ",\n  { name = \"says-is-leaving\"; when = %s; severity = \"high\"; policy = \"default\"; }",
+                        conf_quote(arena, a->threat_rule));
         buffer_putf(&b,
                     "\n);\n\n"
                     "# Who owns a case; the first match wins.\nroutes = (\n"
                     "  # { when = \"exists territory\"; owner = \"territory\"; },    # needs territories.csv: "
                     "territory,owner\n"
                     "  { owner = %s; }\n);\n\n",
-                    conf_quote(arena, rep_id(arena, a)));
+                    conf_quote(arena, init_rep_id(arena, a)));
         policy_put(&b, a->window);
         return buffer_text(&b);
 }
@@ -272,6 +315,8 @@ static Config *write_and_load(FileWriter *w, const InitAnswers *a)
             !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0400) ||
             !file_put(w, TEXT("credentials/registry"), a->registry_password, 0400) ||
             !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0400) ||
+            !file_put(w, TEXT("credentials/notify-url"), a->http.url, 0400) ||
+            !file_put(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0400) ||
             !file_put(w, TEXT("credentials/link-key"), a->link_key, 0400) ||
             !file_put(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0400) ||
             !file_put(w, TEXT("credentials/webhook"), a->webhook_secret, 0400) || !files_hand_over(w, a))

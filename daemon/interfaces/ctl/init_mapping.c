@@ -203,7 +203,7 @@ static bool mapping_ask(MappingDialog *x)
         if (!score && !score_choose(x, &score))
                 return false;
         if (x->prompt->is_interactive && score && score->filled > 0)
-                fprintf(stderr, "The score is read from:%s\n", leaves_text(x->q->arena, (LeafList){ &score, 1 }));
+                fprintf(stderr, "The score is read from the field %s.\n", leaf_text(x->q->arena, score));
         fields_find(x, score);
         if (!question_ask(x, score))
                 return false;

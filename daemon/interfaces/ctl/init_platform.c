@@ -1,12 +1,6 @@
 #include "init_platform.h"
 
-#include <unistd.h>
-
-#include "files/file.h"
-
-enum {
-        SECRET_FILE_BYTES_MAX = 16384
-};
+#include "init_secret.h"
 
 static Text replaced(Arena *arena, Text text, Text placeholder, Text value)
 {
@@ -125,20 +119,6 @@ static bool placeholder_fill(InitPrompt *p, PresetInput input, Text given, Text 
         return true;
 }
 
-/* path: "-" is standard input, since a container does not see the host's files. */
-static bool secret_file_read(Request *q, Text path, Text *ret)
-{
-        if (text_is(path, "-")) {
-                char *data = arena_alloc(q->arena, SECRET_FILE_BYTES_MAX + 1);
-                *ret = (Text){ data, fread(data, 1, SECRET_FILE_BYTES_MAX, stdin) };
-                return feof(stdin) || request_fail(q, ERROR_REFUSED, "could not read a secret of less than %d bytes",
-                                                   SECRET_FILE_BYTES_MAX);
-        }
-        int r = file_read(q->arena, path.data, SECRET_FILE_BYTES_MAX, ret);
-        return r >= 0 || request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data,
-                                      file_error_text(q->arena, r, SECRET_FILE_BYTES_MAX));
-}
-
 static bool secret_ask(InitPrompt *p, PresetInput input, Text *ret)
 {
         Arena *arena = p->q->arena;
@@ -146,10 +126,10 @@ static bool secret_ask(InitPrompt *p, PresetInput input, Text *ret)
         if (!path.data && p->is_interactive && text_is(input.placeholder, "FILE") &&
             !prompt_line(p, arena_textf(arena, "%s (file name)", input.prompt).data, TEXT_NONE, &path))
                 return false;
-        if (path.data && !secret_file_read(p->q, path, ret))
+        if (!init_secret_read(p->q, path, ret))
                 return false;
-        if (!path.data && p->is_interactive)
-                *ret = arena_text(arena, text_from(getpass(arena_textf(arena, "%s: ", input.prompt).data)));
+        if (!path.data && p->is_interactive && !prompt_secret(p, input.prompt, ret))
+                return false;
         return text_trim(*ret).len > 0 || input_missing(p, input);
 }
 

@@ -1,6 +1,9 @@
 #include "init_prompt.h"
 
 #include <limits.h>
+#include <unistd.h>
+
+#include "values/spelling.h"
 
 bool prompt_line(InitPrompt *p, const char *prompt, Text fallback, Text *ret)
 {
@@ -33,4 +36,26 @@ bool prompt_ask(InitPrompt *p, const InitQuestion *question, Text given, Text *a
                 fprintf(stderr, "Please enter %s.\n", question->expected);
         }
         return false;
+}
+
+static bool is_flag(Text text)
+{
+        return flag_parse(text, &(bool){ false });
+}
+
+bool prompt_confirm(InitPrompt *p, const char *prompt, bool *answer)
+{
+        const InitQuestion question = { "yes", prompt, is_flag, "yes or no" };
+        Text text = text_from(*answer ? "yes" : "no");
+        return !p->is_interactive || (prompt_ask(p, &question, TEXT_NONE, &text) && flag_parse(text, answer));
+}
+
+/* getpass() does not tell the end of input from an empty line, so both cancel. */
+bool prompt_secret(InitPrompt *p, const char *prompt, Text *ret)
+{
+        const char *line = getpass(arena_textf(p->q->arena, "%s: ", prompt).data);
+        if (!line || !line[0])
+                return request_fail(p->q, ERROR_USAGE, "no answer was given; nothing was written");
+        *ret = arena_text(p->q->arena, text_from(line));
+        return true;
 }

@@ -23,3 +23,7 @@ typedef struct InitQuestion {
 /* given: by its flag. *answer holds the default. */
 bool prompt_ask(InitPrompt *p, const InitQuestion *question, Text given, Text *answer);
 bool prompt_line(InitPrompt *p, const char *prompt, Text fallback, Text *ret);
+/* *answer holds the default, which stays without a terminal. */
+bool prompt_confirm(InitPrompt *p, const char *prompt, bool *answer);
+/* Reads a line without echo. */
+bool prompt_secret(InitPrompt *p, const char *prompt, Text *ret);

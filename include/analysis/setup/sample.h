@@ -79,4 +79,5 @@ Referent leaf_referent(const SampleLeaf *leaf);  /* by its name, else its owner 
 
 void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf);
 bool leaves_have(LeafList list, const SampleLeaf *leaf);
+const char *leaf_text(Arena *arena, const SampleLeaf *leaf); /* its path, with its range or an example */
 const char *leaves_text(Arena *arena, LeafList list); /* numbered lines, each with its range or an example */

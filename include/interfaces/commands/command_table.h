@@ -25,12 +25,14 @@
 #define ARG_NOTE ARG(TEXT, note, "TEXT", .about = "a note for the case's history")
 #define ARG_REASON ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: the reason", .about = "the reason")
 #define ARG_KEY ARG(TEXT, key, "KEY", .about = "idempotency key: a repeated action with the same key is applied once")
-#define ARG_EVENT ARG(NUMBER, event, "NUMBER", .about = "the sequence number of the event that is meant")
+#define ARG_EVENT ARG(NUMBER, event, "NUMBER", .about = "the event's number in the case's history")
 #define ARG_LIMIT ARG(LIMIT, limit, "N", .about = "the maximum number of rows")
-#define ARG_SKIP ARG(NUMBER, skip, "N", .about = "leave out the first rows")
+#define ARG_SKIP ARG(NUMBER, skip, "N", .about = "the number of rows to skip")
 #define ARG_FOR ARG(VIEWER, viewer, "PERSON", NO_PAGE, .name = "for", .about = "show what this person may see")
 #define ARG_CONFIG(...) ARG(CONFIG, config, __VA_ARGS__, .name = "c", .about = "the configuration's directory or main file")
 #define ARG_HTML ARG(HTML, html, NULL, NO_PAGE, .about = "print a self-contained HTML page")
+#define INIT_CHANNEL_DEFAULT "email"
+#define INIT_CHANNEL_TYPES "email, slack, teams, google-chat, mattermost, discord or webhook"
 #define ARG_SHEET ARG(TEXT, sheet, "NAME", .about = "the sheet of an .xlsx workbook, by name or number")
 #define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
 #define ARG_DAYS ARG(DAY, from, "DAY", .about = "first day") ARG(DAY, until, "DAY", .about = "last day")
@@ -208,7 +210,7 @@
           "list accounts by value at risk", .view = ACCOUNTS, .is_filtered = true, \
           .route = { "accounts", "listAccounts", "Account", .is_list = true }, .example = "--limit 10") \
         X(ACCOUNT, "account", FIND, CLI | API, READ_CASES, READ, command_account, AccountArgs, \
-          ARG(TEXT, name, "NAME", OPERAND, REQUIRED, .api_name = "name", .about = "case and spacing do not matter") ARG_LIMIT ARG_FOR, \
+          ARG(TEXT, name, "NAME", OPERAND, REQUIRED, .api_name = "name", .about = "letter case and spacing are ignored") ARG_LIMIT ARG_FOR, \
           "show an account's people, cases and commitments", .view = ACCOUNT, .is_filtered = true, \
           .route = { "account", "getAccount", "Account" }, .example = "\"Acme Ltd\"") \
         X(CASE, "case", FIND, CLI | API, READ_CASES, READ, command_case, CaseArgs, ARG_CASE ARG_LIMIT ARG_SKIP, \
@@ -218,7 +220,7 @@
           ARG(TEXT, who, "WHO", OPERAND, EXPECTED, .about = "a case number, name, email address, phone number, customer ID or response ID") \
           ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "only the survey response with this ID") \
           ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, also by an ID that looks like a case number") \
-          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "search Kafka from this time, or so long ago; default: 7d"), \
+          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "search Kafka from this time, or a duration ago; default: 7d"), \
           "explain why a customer has not been called. WHO is a case number, name, email address, phone number or ID. " \
           "A case is shown with every rule and route that was tried", .view = WHY, .example = "\"Marta Reis\" --since 30d") \
         X(WHEN, "when", FIND, CLI, READ_CASES, READ, command_when, WhenArgs, ARG_CASE, \
@@ -237,8 +239,8 @@
           "end a silence and release its held notifications", .view = SILENCES, .example = "3 --by joe") \
         X(SILENCE, "silence", TEAM, CLI, ADMINISTER, WRITE, command_silence, SilenceArgs, \
           ARG(TEXT, until, "TIME", EXPECTED, .about = "the end: a time such as \"Fri 15:00\", a day, or a span such as 2d") \
-          ARG(TEXT, reason, "WHY", EXPECTED, .about = "why, for those who wonder about the missing alerts") \
-          ARG(PERSON, by, "PERSON", EXPECTED, .about = "who is responsible for it, and is reminded before it ends") \
+          ARG(TEXT, reason, "WHY", EXPECTED, .about = "why the notifications are held") \
+          ARG(PERSON, by, "PERSON", EXPECTED, .about = "who is responsible for the silence, and is reminded before it ends") \
           ARG(TEXT, rule, "NAME", .about = "only cases of this rule") \
           ARG(TEXT, source, "NAME", .about = "only cases of this source") \
           ARG(TEXT, territory, "T", .about = "only this territory; a final * is a wildcard") \
@@ -280,7 +282,7 @@
           ARG(TEXT, cause, "NAME", .about = "the new root cause") \
           ARG(TEXT, topic, "NAME", OR, .about = "the new comment topic") ARG_IMPROVEMENT_DETAILS \
           ARG(FLAG, reopen, .about = "reopen a done or dropped improvement") \
-          ARG(NUMBER, if_version, "N", .about = "refuse if it has another version"), \
+          ARG(NUMBER, if_version, "N", .about = "update only if the improvement still has this version"), \
           "change or reopen an improvement. An empty value clears the unit, department or notes", .view = IMPROVEMENT, \
           .is_filtered = true, .route = { "improvements/{number}", "updateImprovement", "Improvement", .is_post = true }, \
           .example = "4 --owner ines") \
@@ -307,11 +309,11 @@
           "preview a person's digest. Covers the last full week or month, or the one that ends on --until", .view = DIGEST, \
           .html = PAGE_DIGEST_HTML, .example = "ines --html") \
         X(SIGNALS, "signals", REPORTS, CLI, ADMINISTER, READ, command_signals, SignalsArgs, , \
-          "list silent sources and accounts, and detected shifts", .view = SIGNALS) \
+          "list sources and accounts that have stopped sending responses, and unusual changes in dissatisfaction", .view = SIGNALS) \
         X(CHART, "chart", REPORTS, CLI | WEB, READ_REPORTS, READ, command_chart, ChartArgs, \
           ARG(UNIT, name, "UNIT", OPERAND, EXPECTED) ARG(UNIT, unit, "UNIT", OR, EXPECTED, .about = "the same as UNIT") \
           ARG_LIMIT ARG_FOR ARG_FORMATS, \
-          "show a unit's control charts", .view = CHART, .html = PAGE_CHART_HTML, .csv = "points", .is_filtered = true, \
+          "show a business unit's share of dissatisfied customers over time, with its normal range (control chart)", .view = CHART, .html = PAGE_CHART_HTML, .csv = "points", .is_filtered = true, \
           .example = "South") \
         X(BASELINE, "baseline", REPORTS, CLI | WEB, READ_REPORTS, READ, command_baseline, BaselineArgs, ARG_DAYS ARG_FOR \
           ARG_FORMATS, \
@@ -367,14 +369,14 @@
           ARG(FLAG, all, NULL, OR, EXPECTED, .about = "all dead letters") \
           ARG(TEXT, source, "NAME", OR, EXPECTED, .about = "read this source's topic again") \
           ARG(TEXT, topic, "TOPIC", OR, EXPECTED, .about = "read this topic again") \
-          ARG(SINCE, since, "TIME", KAFKA_ONLY, .about = "start at this time, or so long ago") \
+          ARG(SINCE, since, "TIME", KAFKA_ONLY, .about = "start at this time, or a duration ago") \
           ARG(OFFSET, partition, "NUMBER", KAFKA_ONLY, .max = INT32_MAX, .about = "only this partition") \
           ARG(OFFSET, from, "OFFSET", KAFKA_ONLY, .about = "the first offset") \
           ARG(OFFSET, to, "OFFSET", KAFKA_ONLY, .about = "stop before this offset"), \
           "process dead letters or Kafka records again", .view = REPLAY, .progress = "Replaying", \
           .example = "--source survey --since 2d") \
         X(AUDIT, "audit", OPERATIONS, CLI, ADMINISTER, TASK, command_audit, AuditArgs, \
-          ARG(SINCE, since, "TIME", .about = "start at this time, or so long ago; default: one day") \
+          ARG(SINCE, since, "TIME", .about = "start at this time, or a duration ago; default: one day") \
           ARG(TEXT, source, "NAME", .about = "only this source") \
           ARG(FLAG, repair, .about = "open cases and alert for the missing responses") \
           ARG(FLAG, dismiss, NULL, OR, .about = "accept the findings and warnings of earlier audits"), \
@@ -419,8 +421,8 @@
         X(ASSESS, "assess", SETUP, LOCAL, ADMINISTER, CLIENT, command_assess, AssessArgs, \
           ARG(TEXT, file, "FILE", OPERAND, REQUIRED) ARG_HTML ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, from worst to best") \
-          ARG(TEXT, threshold, "N", .about = "the best score that still needs a call") \
-          ARG(TEXT, question, "TEXT", .about = "with one row per answer: the question to use, a part of it, or all") \
+          ARG(TEXT, threshold, "N", .about = "responses with this score or a worse one need a call, such as 6 for NPS") \
+          ARG(TEXT, question, "TEXT", .about = "if each question has its own row: words from the question that has the score, or all to use every row") \
           ARG(TEXT, id, "COLUMN", .about = "the column with the response ID") \
           ARG(TEXT, time, "COLUMN", .about = "the column with the time of the response") \
           ARG(TEXT, customer, "COLUMN", .about = "the column with the customer ID") \
@@ -453,31 +455,36 @@
           ARG(TEXT, kafka_password_file, "FILE", .about = "a file with the SASL password") \
           ARG(TEXT, score, "PATH", .about = "the path of the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "from worst to best: 1-5, 5-1 or \"bad|okay|good\"") \
-          ARG(TEXT, threshold, "N", .about = "the best score that still needs a call") \
-          ARG(TEXT, question, "TEXT", .about = "with one row per answer: the question to use, a part of it, or all") \
+          ARG(TEXT, threshold, "N", .about = "responses with this score or a worse one need a call, such as 6 for NPS") \
+          ARG(TEXT, question, "TEXT", .about = "if each question has its own row: words from the question that has the score, or all to use every row") \
           ARG(TEXT, id, "PATH", .about = "the path of the response ID, or none") \
           ARG(TEXT, customer, "PATH", .about = "the path of the customer ID, or none") \
           ARG(TEXT, comment, "PATH", .about = "the path of the comment, or none") \
           ARG(TEXT, time, "PATH", .about = "the path of the response's time, or none") \
           ARG(TEXT, rep, "ADDRESS", .about = "who calls customers: \"Name <address>\"") \
           ARG(TEXT, manager, "ADDRESS", .about = "who receives escalations and operational problems") \
-          ARG(TEXT, from, "ADDRESS", .about = "the sender of notifications") \
+          ARG(TEXT, notify, "TYPE", .about = "where alerts go: " INIT_CHANNEL_TYPES "; default: " INIT_CHANNEL_DEFAULT) \
+          ARG(TEXT, notify_url_file, "FILE", \
+              .about = "a file with the URL of the chat channel or webhook that gets the alerts; - is standard input") \
+          ARG(TEXT, from, "ADDRESS", .about = "the sender address of emails") \
           ARG(TEXT, smtp, "URL", .about = "the mail server: smtp://HOST:PORT or smtps://HOST:PORT") \
           ARG(TEXT, smtp_user, "NAME", .about = "the user name for the mail server") \
           ARG(TEXT, smtp_password_file, "FILE", .about = "a file with the mail server's password") \
           ARG(TEXT, time_zone, "ZONE", .about = "such as Europe/Berlin; default: this machine's") \
           ARG(TEXT, window, "TIME", .about = "the response deadline; default: 24h") \
-          ARG(TEXT, hours, "HOURS", .about = "when reminders may be sent, such as \"Mo-Fr 09:00-17:00\"; default: always") \
+          ARG(TEXT, hours, "HOURS", .about = "when reminders and escalations are sent, such as \"Mo-Fr 09:00-17:00\"; default: always") \
           ARG(FLAG, alert_recent, .about = "also alert for the last three days' responses that are already in the topic") \
           ARG(CHOICE, webhook, "SIGNATURE", .choices = WEBHOOK_SIGNATURES, \
-              .about = "accept the survey platform's webhook, and print its URL") \
+              .about = "receive responses by the survey platform's webhook; for alerts, see --notify") \
           ARG(TEXT, poll, "ID", .about = "poll the preset's platform: the survey or form ID, or the Zendesk host") \
           ARG(TEXT, api_host, "HOST", .about = "with --poll: the Salesforce host, or a regional SurveyMonkey host") \
           ARG(TEXT, client_id, "ID", .about = "with --poll: the OAuth client in Zendesk or Salesforce") \
           ARG(TEXT, token_file, "FILE", \
               .about = "with --poll: a file with the token, client secret or Google key; - is standard input") \
           ARG(FLAG, container, .about = "write settings for a container; the default in our image") \
-          ARG(TEXT, url, "URL", .about = "the public URL of the web pages and the webhook"), \
+          ARG(TEXT, url, "URL", .about = "the URL of the web pages on which reps record calls, and of --webhook") \
+          ARG(TEXT, listen, "ADDRESS:PORT", \
+              .about = "where those pages are served; default: 127.0.0.1:8080, which other machines reach only through a proxy"), \
           "create a first configuration from sample responses. Asks for missing values on a terminal; otherwise, or " \
           "with --yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, google-forms, hubspot, " \
           "medallia, microsoft-forms, qualtrics, qualtrics-workflow, salesforce, surveymonkey, typeform, zendesk, " \
@@ -502,9 +509,9 @@
           ARG(CHOICE, from, NULL, OR, .choices = "scores|causes", .about = "take the labels from scores or from root causes") \
           ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of that column, from worst to best") \
-          ARG(TEXT, max_score, "N", .about = "the best score of a dissatisfied customer") ARG_CONFIG("DIR") \
+          ARG(TEXT, max_score, "N", .about = "this score and worse ones count as dissatisfied") ARG_CONFIG("DIR") \
           ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
-          ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or so long ago"), \
+          ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or a duration ago"), \
           "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from scores, " \
           "or from the causes of closed cases", .view = MODEL_TRAIN, \
           .example = "--file comments.csv --text comment --label topic --output topics.model") \

@@ -46,9 +46,10 @@ def assert_is_martas(result: dict) -> None:
 
 
 class Terminal:
-    def __init__(self, env: Env, *arguments, stdin=None):
+    def __init__(self, env: Env, *arguments, stdin=None, wrapper=()):
         self.fd, other = pty.openpty()
-        self.process = subprocess.Popen([CTL, *arguments], stdin=stdin or other, stdout=other, stderr=other)
+        self.process = subprocess.Popen([*wrapper, CTL, *arguments], stdin=stdin or other, stdout=other, stderr=other,
+                                        start_new_session=True)
         self.seen = b""
         for fd in (self.fd, other):
             env.cleanup.callback(os.close, fd)
@@ -61,6 +62,12 @@ class Terminal:
         self.seen = self.seen.partition(text.encode())[2]
         if answer is not None:
             os.write(self.fd, f"{answer}\n".encode())
+
+    def accept_mail_without_pages(self) -> None:
+        for prompt in "the rep", "manager", "Send alerts by", "Mail server", "User name", "Sender":
+            self.expect(prompt, "")
+        for prompt, answer in ("Send a test", "no"), ("Time zone", ""), ("Working hours", ""), ("URL of the web pages", "none"):
+            self.expect(prompt, answer)
 
 
 def test_each_preset_reads_its_platform_and_is_detected(env: Env) -> None:
@@ -127,9 +134,9 @@ def test_init_asks_when_two_fields_could_be_the_score(env: Env) -> None:
     assert done.returncode == 64 and all(word in done.stderr for word in ("--score", "nps", "csat")) and not etc.exists(), done
     terminal = Terminal(env, "init", etc, "--sample", file)
     for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which is", "7"), ("Which is", "2"), ("[1-5]", ""), ("[2]", ""),
-                           ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Mail server", ""),
-                           ("User name", ""), ("Sender", ""), ("Time zone", "europe/berlin"), ("Working hours", "9 to 5"),
-                           ("Working hours", ""), ("URL", ""), ("Write", "y")):
+                           ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Send alerts by", ""),
+                           ("Mail server", ""), ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Time zone", "europe/berlin"),
+                           ("Working hours", "9 to 5"), ("Working hours", ""), ("URL of the web pages", "none"), ("Write", "y")):
         terminal.expect(prompt, answer)
     assert terminal.process.wait(60) == 0
     assert ctl("map", "test", "-c", etc, "survey", file)["owner"] == "ana"
@@ -141,10 +148,10 @@ def test_init_shows_the_score_first_and_asks_whether_recent_responses_alert(env:
     topic = env.topic(kafka)
     kafka.produce_raw(topic, [raw_line(json.dumps(response).encode()) for response in responses()])
     terminal = Terminal(env, "init", env.folder / "etc", "--brokers", kafka.bootstrap, "--topic", topic)
-    terminal.expect("The score is read from")
-    terminal.expect("nps")
-    for prompt in "[0-10]", "[6]", "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "Working hours", "URL":
+    terminal.expect("The score is read from the field nps (in the sample: 2 to 9).")
+    for prompt in "[0-10]", "[6]":
         terminal.expect(prompt, "")
+    terminal.accept_mail_without_pages()
     terminal.expect("Also alert for the recent responses", "")
     terminal.expect("Only new responses will alert")
     terminal.expect("Write", "y")
@@ -281,8 +288,8 @@ def test_init_asks_for_ids_that_it_cannot_find(env: Env) -> None:
     terminal = Terminal(env, "init", etc, "--sample", file, "--brokers", "127.0.0.1:1", "--topic", "t", "--scale", "0-10", "--threshold", "6")
     terminal.expect("Which is the response id", "1")
     terminal.expect("Which is the customer id", "顧客")
-    for prompt in "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "Working hours", "URL", question:
-        terminal.expect(prompt, "")
+    terminal.accept_mail_without_pages()
+    terminal.expect(question, "")
     assert terminal.process.wait(60) == 0
     assert values(ctl("map", "test", "-c", etc, "survey", file)) == {"id": "r-1", "customer": "c-1", "nps": 2}
 

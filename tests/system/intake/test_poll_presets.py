@@ -154,8 +154,8 @@ def test_init_asks_for_ids_and_secrets_on_a_terminal(env: Env) -> None:
         terminal = Terminal(env, "init", etc, "--preset", name, "--brokers", "127.0.0.1:1", "--topic", "t")
         for prompt, answer in dialog:
             terminal.expect(prompt, answer)
-        for prompt in "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "Working hours", "URL", "Write":
-            terminal.expect(prompt, "")
+        terminal.accept_mail_without_pages()
+        terminal.expect("Write", "")
         terminal.expect("in polling.md")
         assert terminal.process.wait(60) == 0 and (etc / "credentials" / name).read_text() == secret
     assert re.search(r"csat .*'1f3a9c02'.*\[1, 5\]", source_text(etc)) and "QUESTION_ID" not in source_text(etc)
