@@ -108,7 +108,7 @@ class Server:
         eventually(advance, "the case is escalated to the manager", 300)
 
     def get_started(self, installation: str) -> None:
-        steps = commands("getting-started.md", installation) + commands("getting-started.md", "Configure and start")
+        steps = commands("getting-started.md", installation) + commands("getting-started.md", "Unattended setup")
         assert len(steps) <= 5 and not re.search("[;&|]", "".join(steps)), steps
         history = answers(30)
         for response in history:
@@ -116,7 +116,7 @@ class Server:
         self.kafka.produce(self.topic, history)
         script = "\n".join(steps)
         for example, ours in {"REPOSITORY_URL": "file:///srv/origin", "kafka.example.com:9092": self.kafka.bootstrap,
-                              "survey-responses": self.topic, "smtp://127.0.0.1:25": self.smtp}.items():
+                              "survey-responses": self.topic, "smtp://127.0.0.1:25": self.smtp, "0.0.0.0:8080": "127.0.0.1:0"}.items():
             script = script.replace(example, ours)
         self.sh(script)
         self.complain("Marta")
