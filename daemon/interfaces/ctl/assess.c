@@ -21,6 +21,8 @@ static Config *config_make(Request *q, Text source, Text rule)
                 .rule = rule,
                 .rep = TEXT("rep@localhost"),
                 .manager = TEXT("manager@localhost"),
+                .listen = TEXT("127.0.0.1:8080"),
+                .has_mail = true,
                 .smtp = TEXT("smtp://localhost:25"),
                 .from = TEXT("closedloop@localhost"),
                 .time_zone = TEXT("UTC"),

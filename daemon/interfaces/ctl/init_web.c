@@ -55,9 +55,9 @@ static int free_port(void)
         if (fd < 0)
                 return PORT_FIRST;
         (void)setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){ 1 }, sizeof(int));
-        uint16_t port = PORT_FIRST;
+        int port = PORT_FIRST;
         for (; port < PORT_LAST; port++) {
-                const struct sockaddr_in any = { .sin_family = AF_INET, .sin_port = htons(port) };
+                const struct sockaddr_in any = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port) };
                 if (bind(fd, (const struct sockaddr *)&any, sizeof(any)) == 0)
                         break;
         }
