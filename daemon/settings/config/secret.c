@@ -55,9 +55,9 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
                 return path;
         if (access(prefixed, F_OK) == 0)
                 return prefixed;
-        /* In a container nobody copies the configuration's credentials, so they are read in place. */
+        /* Only systemd copies the configuration's credentials; elsewhere they are read in place. */
         const char *original = credential_original(l, name).data;
-        return is_in_container() && !is_absent(original) ? original : path;
+        return access(original, R_OK) == 0 || (is_in_container() && !is_absent(original)) ? original : path;
 }
 
 static const char *read_hint(const Loader *l, const char *path, const Secret *secret, int error)

@@ -184,6 +184,12 @@ def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> N
     assert init(etc, "--sample", file).returncode == 73
 
 
+def test_inits_credentials_are_found_while_others_are_mounted_elsewhere(env: Env, monkeypatch) -> None:
+    monkeypatch.setenv("CREDENTIALS_DIRECTORY", str(env.folder))
+    (env.folder / "password").write_text("hunter2")
+    assert init(env.folder / "etc", "--preset", "typeform", "--smtp-user", "loop", "--smtp-password-file", env.folder / "password").returncode == 0
+
+
 def test_init_maps_the_new_row_of_a_change_event(env: Env) -> None:
     etc, (first, second) = env.folder / "etc", responses()
     done = init(etc, "--sample", sample(env, {"before": second, "after": second}, {"before": None, "after": first}))
