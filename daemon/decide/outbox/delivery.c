@@ -77,7 +77,10 @@ const Channel *outbox_first_channel(const Txn *tx, const Delivery *row)
                 return channel && !session_address_is_disabled(tx->session, name, recipient) ? channel : NULL;
         }
         const Person *reader = txn_recipient(tx, row);
-        return reader ? channel_next(tx, reader, row->message, TEXT_NONE) : NULL;
+        const Channel *first = reader ? channel_next(tx, reader, row->message, TEXT_NONE) : NULL;
+        if (first && first->is_team && message_has(row->message, KIND_PREFERS_PRIVATE))
+                return channel_next(tx, reader, row->message, first->name) ?: first;
+        return first;
 }
 
 /* ---- what leaves now ---------------------------------------------------------------------------------------------- */

@@ -276,7 +276,8 @@ static Text mention_of(const Receiver *r, const Delivery *d)
         enum {
                 CHAT_NAME_BYTES_MAX = 80
         };
-        const Text name = d->about->channel->is_team && d->about->reader ? d->about->reader->chat_name : TEXT_NONE;
+        const bool is_personal = d->about->channel->is_team && d->about->reader && !delivery_is_to_group(d);
+        const Text name = is_personal ? d->about->reader->chat_name : TEXT_NONE;
         return name.len > 0 && name.len <= CHAT_NAME_BYTES_MAX && r->is_user && r->is_user(name) ? name : TEXT_NONE;
 }
 

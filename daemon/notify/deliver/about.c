@@ -214,6 +214,11 @@ Cover delivery_cover(const Delivery *d)
         return is_theirs ? d->about->c->cover : (Cover){ 0 };
 }
 
+bool delivery_is_to_group(const Delivery *d)
+{
+        return d->about->c && d->why == RECIPIENT_OWNER && d->about->c->owner_is_group;
+}
+
 Hold delivery_hold(const Delivery *d)
 {
         return d->about->list ? d->about->list->shown[0]->hold : d->hold;
@@ -337,7 +342,8 @@ static Text team_title(const Delivery *d, Text title, Arena *arena)
         enum {
                 NAME_CHARACTERS = 36
         };
-        const Text name = grapheme_excerpt(arena, party_name((Party){ d->about->reader }), NAME_CHARACTERS);
+        const Text who = delivery_is_to_group(d) ? d->about->c->owner : party_name((Party){ d->about->reader });
+        const Text name = grapheme_excerpt(arena, who, NAME_CHARACTERS);
         return arena_join(arena, phrase_with(arena, delivery_language(d), PHRASE("For %name%"), { "name", grapheme_isolate(arena, name) }),
                           TEXT(" \u00b7 "), title);
 }
@@ -418,7 +424,7 @@ Text delivery_small_print(const Delivery *d, Arena *arena)
                 { NULL, TEXT_NONE },
         };
         const char *more = NULL;
-        if (d->about->reader && d->why == RECIPIENT_OWNER && d->about->c->owner_is_group)
+        if (d->about->reader && delivery_is_to_group(d))
                 more = PHRASE("Sent to everybody in the group %group%.");
         else if (d->about->reader && d->why == RECIPIENT_OWNER && !text_equal(d->recipient, d->about->c->owner))
                 more = d->instead_of.data ? ROLES[RECIPIENT_DELEGATE] : NULL;

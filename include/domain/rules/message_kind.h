@@ -30,6 +30,7 @@ typedef enum MessageProperty {
         KIND_IS_POSTSCRIPT = 1 << 11,     /* a later response that needs no call of its own; sent in any state of the case */
         KIND_OUTLASTS_CONTACT = 1 << 12,  /* a contact, a closing or a reassignment does not withdraw it */
         KIND_IS_PRIVATE = 1 << 13,        /* never goes to a team channel */
+        KIND_PREFERS_PRIVATE = 1 << 14,   /* a team link cannot answer it, so a private channel comes first */
 } MessageProperty;
 
 typedef struct MessageKind {
@@ -75,9 +76,9 @@ typedef struct MessageKind {
         X(HOW_IT_ENDED, "how-it-ended", "request for the outcome", "case.reminded", LIST_OF_UPDATES, \
           KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP) \
         X(COMMITMENT, "commitment", "assigned commitment", "case.reminded", LIST_KIND_MAX, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
+          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
         X(COMMITMENT_DUE, "commitment-due", "commitment due", NULL, LIST_OF_COMMITMENTS, \
-          KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
+          KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
         X(COMMITMENT_SETTLED, "commitment-settled", "update on a commitment", "case.updated", LIST_KIND_MAX, \
           KIND_SHOWS_NOTE | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
         X(LINK, "link", "sign-in link", "link", LIST_KIND_MAX, \
@@ -111,7 +112,7 @@ typedef struct MessageKind {
         X(UNRESOLVED, "unresolved", "missed resolution deadline", NULL, LIST_OF_UPDATES, \
           KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP) \
         X(OUTCOME_QUESTIONED, "outcome-questioned", "outcome to check", NULL, LIST_KIND_MAX, \
-          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
+          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
         X(NOTE, "note", "note or customer's message", "case.updated", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(HANDED_OVER, "handed-over", "assignment of a contacted case", "case.updated", LIST_OF_ALERTS, \
@@ -131,7 +132,7 @@ typedef struct MessageKind {
         X(CUSTOMER_MESSAGE, "customer-message", "message from staff", "customer.message", LIST_KIND_MAX, \
           KIND_FOR_CUSTOMER | KIND_OUTLASTS_CONTACT) \
         X(UNANSWERED, "unanswered", "unanswered customer message", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OUTLASTS_CONTACT) \
+          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
         X(SYNC, "sync", "the case's state, for a system", NULL, LIST_KIND_MAX, \
           KIND_OUTLASTS_CONTACT)
 

@@ -70,6 +70,8 @@ TextList delivery_words(const Delivery *d, Arena *arena); /* rules_words() of it
 /* What its template may name: see wording_values(). */
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values);
 
+/* It goes to every member of the owning group; a team channel gets it once. */
+bool delivery_is_to_group(const Delivery *d);
 Hold delivery_hold(const Delivery *d);         /* of a list: why its entries have waited */
 Severity delivery_severity(const Delivery *d); /* of its case, or of itself */
 Cover delivery_cover(const Delivery *d);       /* for whom its reader gets it */

@@ -61,7 +61,8 @@ def answer(terminal: Terminal, *dialogue: tuple[str, str | None]) -> None:
 
 
 def record_call(daemon: Daemon, alert: str, browser: Browser | None = None) -> None:
-    Page(LINK.search(alert)[0], browser=browser).submit(result="spoke")
+    link = LINK.search(alert)[0]
+    Page(link + "?as=ana" * ("/t/" in link), browser=browser).submit(result="spoke")
     assert [case["state"] for case in daemon.ctl("cases")] == ["contacted"]
 
 

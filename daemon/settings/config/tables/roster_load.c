@@ -50,7 +50,7 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_COUNTRY] = { "country", false,
                              "holiday calendar that replaces the unit's: de or Germany means holidays/de.ics" },
         [PERSON_HOLIDAYS] = { "holidays", false, "additional .ics files of days off" },
-        [PERSON_CHAT_NAME] = { "chat_name", false, "Mattermost user name, if it differs from id" },
+        [PERSON_CHAT_NAME] = { "chat_name", false, "user name or ID in the chat service, for mentions and for Mattermost's direct messages" },
         [PERSON_STATUS] = { "status", false, "a value such as Terminated causes a warning unless until is set",
                             "employment status|employee status|worker status|account status|active status|active|is "
                             "active|"
