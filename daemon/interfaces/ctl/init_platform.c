@@ -133,6 +133,20 @@ static bool secret_ask(InitPrompt *p, PresetInput input, Text *ret)
         return text_trim(*ret).len > 0 || input_missing(p, input);
 }
 
+#define FIELD_SETTINGS "# In the fields: "
+
+/* Adds settings that depend on an input, such as a link to the platform, to the field that has the first of them. */
+static void field_extend(Arena *arena, Text settings, SourcePlan *source)
+{
+        SourcePreset *preset = arena_new_of(arena, SourcePreset);
+        Text rest = settings, first;
+        must(text_split(&rest, ';', &first));
+        first.len++;
+        *preset = *source->preset;
+        preset->text = replaced(arena, text_from(preset->text), first, settings).data;
+        source->preset = preset;
+}
+
 /* The preset has its inputs, then any OAuth client, and then the group "source". */
 static void polling_divide(Arena *arena, Text text, SourcePlan *source, InitAnswers *a)
 {
@@ -140,6 +154,8 @@ static void polling_divide(Arena *arena, Text text, SourcePlan *source, InitAnsw
         for (Text line; text_split(&text, '\n', &line) && !text_is(line, "};");)
                 if (text_is(line, "source = {"))
                         part = &settings;
+                else if (text_starts(line, TEXT(FIELD_SETTINGS)))
+                        field_extend(arena, text_from_offset(line, strlen(FIELD_SETTINGS)), source);
                 else if (!text_starts(line, TEXT("# --")))
                         buffer_putf(part, TEXT_F "\n", TEXT_ARG(line));
         a->oauth = buffer_text(&oauth);

@@ -23,7 +23,7 @@ def source_text(etc: Path) -> str:
     return next((etc / "sources.d").iterdir()).read_text()
 
 
-def journey(env: Env, name: str, created: float | None = None) -> None:
+def journey(env: Env, name: str, created: float | None = None, facts: tuple[str, ...] = ()) -> None:
     """created: when the responses that later turn bad were begun or offered."""
     platform, kafka, receivers, etc = platform_start(env, name), env.kafka(), env.receivers(smtp=0), env.folder / "etc"
     at, platform.page_size = int(time.time()) - 120, 3
@@ -51,7 +51,8 @@ def journey(env: Env, name: str, created: float | None = None) -> None:
         eventually(lambda: any(words in mail.get_body(("plain",)).get_content() for _, mail in receivers.mails()), f"an alert says {words}")
 
     case = await_cases(11, 14)[platform.customer_id(11)]
-    await_alert("Nobody came")
+    for words in ("Nobody came", *facts):
+        await_alert(words)
     assert (case["mode"], case["window_ends_at"]) == ("live", iso(at - 7200 + DAY, ".000Z")), case
     eventually(lambda: platform.statuses == [200, 200], "one request per page")
 
@@ -79,11 +80,11 @@ def test_google_forms_is_polled(env: Env) -> None:
 
 
 def test_zendesk_ratings_are_polled(env: Env) -> None:
-    journey(env, "zendesk", created=time.time() - 6 * DAY)
+    journey(env, "zendesk", created=time.time() - 6 * DAY, facts=("Satisfaction: bad", "/agent/tickets/204"))
 
 
 def test_zendesk_survey_responses_are_polled(env: Env) -> None:
-    journey(env, "zendesk-csat", created=time.time() - 27 * DAY)
+    journey(env, "zendesk-csat", created=time.time() - 27 * DAY, facts=("Rating: 3", "Ticket: 204 http", "/agent/tickets/204"))
 
 
 def test_salesforce_is_polled(env: Env) -> None:
