@@ -15,7 +15,7 @@ from intake.test_kafka_managed import committed
 from files.test_init import Terminal, init, responses, sample
 from files.test_inputs import run
 
-LINK = re.compile(r"http://[\d.:]+/c/[\w-]+")
+LINK = re.compile(r"http://[\d.:]+/[ct]/[\w-]+")
 
 
 class Installation:
