@@ -5,7 +5,7 @@ import re
 import subprocess
 
 from harness.chats import CHATS, channel, checked, page, types_hold
-from harness.core import DAEMON, PEOPLE, Env, eventually, person
+from harness.core import DAEMON, PEOPLE, ROOT, Env, eventually, person
 from harness.mailserver import ADDRESS
 from harness.reply_team import Team, complaint, reply_to, tap
 
@@ -90,6 +90,11 @@ def test_without_the_level_a_field_has_to_ask_to_be_shown(env: Env):
 def test_a_customised_template_gets_nothing_appended(env: Env):
     for text in shown(Company(env, files={"templates/alert.mustache": "Ring {{customer}}\nThey say:\n{{comment}}\n"}).alert()).values():
         assert COMMENT[:120] in text and COMMENT[:140] not in text and "7731" not in text and "7946" not in text, text
+
+
+def test_an_unedited_template_of_an_earlier_release_follows_the_built_in_one(env: Env):
+    former = (ROOT / "tests/upgrade/e0de7c00/alert.mustache").read_text()
+    assert COMMENT in shown(Company(env, files={"templates/alert.mustache": former}).alert())["email"]
 
 
 def test_a_team_channel_names_and_mentions_only_the_recipient(env: Env):
