@@ -8,6 +8,7 @@
 #include "clock_watch.h"
 #include "ctl/control.h"
 #include "commands/tasks.h"
+#include "cases/case_log.h"
 #include "funnel.h"
 #include "mail/door.h"
 #include "audit/consistency.h"
@@ -116,6 +117,7 @@ struct Service {
         ClockWatch clock;
         AuditWatch audit;
         Funnel funnel;
+        CaseLog case_log;
         ProblemWatch problem_watch;
         struct {
                 Arena *arena; /* NULL: none is being stored */

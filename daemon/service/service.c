@@ -367,6 +367,7 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         (void)sd_event_source_set_time_relative(source, pause);
         (void)sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
         notice_flush(false);
+        case_log_flush(&s->case_log, clock_mono(), false);
         webhooks_tick(s->webhooks);
         if (!s->committer)
                 return 0;
@@ -462,6 +463,7 @@ static void on_committed(void *userdata, Batch *batch)
                 s->quiet_ticks = 0;
         funnel_count_batch(&s->funnel, batch);
         sender_take(s->sender, batch);
+        case_log_write(&s->case_log, batch);
         feed_letters_write(s->feed, batch->result.letters, batch->result.letter_count);
         feed_drill(s->feed, &batch->result.figures);
         service_figures_add(s, batch);
@@ -832,6 +834,7 @@ Service *service_free(Service *s)
 {
         if (!s)
                 return NULL;
+        case_log_flush(&s->case_log, clock_mono(), true);
         /* First: until they have ended, they may write to a request's memory and ask Kafka where a topic begins. */
         if (!job_thread_stop(s->worker, THREAD_PATIENCE) || !viewer_stop(s->viewer, THREAD_PATIENCE) ||
             !committer_stop(s->committer, THREAD_PATIENCE) || !subscriber_stop(s->subscriber, THREAD_PATIENCE) ||

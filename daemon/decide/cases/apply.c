@@ -1,6 +1,7 @@
 /* apply.c - what case_step() decided becomes rows; nothing else writes a case. */
 #include "cases/erasure.h"
 #include "case/resolution.h"
+#include "cases/case_log.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "deliver/cloud_event.h"
@@ -124,9 +125,11 @@ int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
                 r = sync_on_event(tx, &s->c, event, &ret->next);
         if (r < 0)
                 return r;
-        if (tx->batch)
+        if (tx->batch) {
                 tx->batch->result.figures.last_event =
                         (EventStamp){ ret->next.number, ret->next.sequence, ret->next.opened_at, event->at };
+                case_log_collect(tx->batch, &s->c, event, ret);
+        }
         if (ret->next.is_drill)
                 scheduler_hint(tx->writer->scheduler, JOB_DRILL, tx->now);
         if (wall_is_set(ret->next.due_at))

@@ -196,13 +196,16 @@ static uint64_t subject_hash(NoticeId id, const NoticeAbout *about)
         return text_hash((Text){ (const char *)parts, sizeof(parts) });
 }
 
-static void line_log(NoticeLine *line, const NoticeAbout *about)
+static void line_log(NoticeLine *line, const NoticeAbout *about, bool is_limited)
 {
         if (notice_row(line->id)->priority > level)
                 return;
         text_clean(line->message);
         fields_put(line, about);
-        notice_limit_put(&limit, subject_hash(line->id, about), line, clock_mono(), line_send, NULL);
+        if (is_limited)
+                notice_limit_put(&limit, subject_hash(line->id, about), line, clock_mono(), line_send, NULL);
+        else
+                line_send(NULL, line, 1);
 }
 
 void notice_log(NoticeId id, NoticeAbout about, const char *format, ...)
@@ -214,14 +217,21 @@ void notice_log(NoticeId id, NoticeAbout about, const char *format, ...)
         va_start(args, format);
         (void)vsnprintf(line.message + len, sizeof(line.message) - (size_t)len, format, args);
         va_end(args);
-        line_log(&line, &about);
+        line_log(&line, &about, true);
 }
 
 void notice_log_plain(NoticeId id, NoticeAbout about)
 {
         NoticeLine line = { .id = id };
         (void)snprintf(line.message, sizeof(line.message), "%s", notice_row(id)->subject);
-        line_log(&line, &about);
+        line_log(&line, &about, true);
+}
+
+void notice_log_unlimited(NoticeId id, NoticeAbout about, Text detail)
+{
+        NoticeLine line = { .id = id };
+        (void)snprintf(line.message, sizeof(line.message), "%s: " TEXT_F, notice_row(id)->subject, TEXT_ARG(detail));
+        line_log(&line, &about, false);
 }
 
 void notice_debug(const char *format, ...)

@@ -192,6 +192,7 @@ typedef struct BatchCounts {
         Text drill_key;   /* the answer of a drill has to be written to Kafka, with this key */
         Text drill_fault; /* one has failed */
         const Settled *settled;
+        struct CaseLogLine *first_line, *last_line; /* see cases/case_log.h */
         EventStamp last_event;
         Text taken_over;   /* the name of an instance that was taken for dead */
         bool has_rejoined; /* this one had been */

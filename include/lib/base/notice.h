@@ -40,6 +40,9 @@ void notice_log(NoticeId id, NoticeAbout about, const char *format, ...) PRINTF_
 /* The subject says it all. */
 void notice_log_plain(NoticeId id, NoticeAbout about);
 
+/* For a caller that has its own rate limit. */
+void notice_log_unlimited(NoticeId id, NoticeAbout about, Text detail);
+
 /* Suppresses messages that are less severe than this syslog priority; LOG_INFO until it is set. */
 void notice_set_level(int priority);
 

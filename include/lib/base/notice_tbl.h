@@ -483,6 +483,35 @@
           "the field mapping matches the responses again", \
           "The missing fields are present again.", \
           "Run closedloopctl replay --source SOURCE --since TIME to process the skipped responses.") \
+        /* ---- cases */ \
+        X(CASE_OPENED, INFO, "e66ebd89f81f480196cd4efb83603f74", \
+          "case opened", \
+          "A survey response, a complaint or a signal has opened a case.", \
+          "No action is needed. closedloopctl why NUMBER shows the rule and the route.") \
+        X(CASE_ESCALATED, INFO, "d353426f5cff49c08add05633b1800f3", \
+          "case escalated", \
+          "An escalation step was due, or a person asked for help.", \
+          "No action is needed. closedloopctl case NUMBER shows the history.") \
+        X(CASE_CONTACTED, INFO, "bd4ad2b106d947288a7a4b2b6b80ed8e", \
+          "customer contacted", \
+          "A contact with the customer was recorded.", \
+          "No action is needed. closedloopctl case NUMBER shows the history.") \
+        X(CASE_CLOSED, INFO, "cf37411fdacc4aa4b02fee0493c97386", \
+          "case closed", \
+          "The case was closed with the outcome in the log line.", \
+          "No action is needed. closedloopctl case NUMBER shows the history.") \
+        X(CASE_REOPENED, INFO, "d7c066cfc3704f48b0b6654c19dad434", \
+          "case reopened", \
+          "The customer needs a call again.", \
+          "No action is needed. closedloopctl case NUMBER shows the history.") \
+        X(CASE_UNDONE, INFO, "8da835792472436a838b2610b0e53c67", \
+          "action undone", \
+          "An action was undone, and the case has returned to its previous state.", \
+          "No action is needed. closedloopctl case NUMBER shows the history.") \
+        X(CASES_NOT_LOGGED, INFO, "21e382731d294177a026403746b59a67", \
+          "log rate limit reached", \
+          "Too many cases changed within a minute to log each of them. The database has every event.", \
+          "No action is needed. closedloopctl cases lists the cases.") \
         /* ---- messages to people */ \
         X(DELIVERY_FAILED, WARNING, "4ae85d6633484a9d894903b9beb0319a", \
           "a message could not be delivered", \

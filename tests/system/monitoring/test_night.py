@@ -117,6 +117,43 @@ def test_the_journal_gets_each_message_once_with_its_id_and_what_it_is_about(env
     assert len(journal.of("READY")) == 1 and len(journal.of("STOPPING")) == 1
 
 
+def test_the_journal_follows_a_case_without_customer_data(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    topic = env.topic(kafka)
+    policy = {"least_notice": "0 minutes", "ladder": (
+        {"after": "0 minutes", "tell": ["owner"], "message": "alert"},
+        {"after": "1 second", "tell": ["manager"], "message": "help-needed", "repeat": "1 day"})}
+    daemon, journal = journal_daemon(env, env.config(kafka, topic, receivers, {"policies.d/one-day.conf": {"policy": policy}}))
+    daemon.start()
+    kafka.produce(topic, unhappy(1))
+    eventually(lambda: journal.of("CASE_ESCALATED"), "the escalation is logged")
+    for command, *options in (["note", "--note", "Marta"], ["contact", "--key", "k"], ["contact", "--key", "k"],
+                              ["close", "--outcome", "recovered", "--note", "Marta"], ["undo"], ["reopen", "--note", "Marta"]):
+        daemon.ctl(command, 1, "--by", "ana", *options)
+        journal.read()
+    assert daemon.stop() == 0
+    assert [entry["MESSAGE"] for entry in journal.read() if entry.get("CL_CASE") == "1"] == [
+        "case opened: #1, owner ana, rule detractor",
+        "case escalated: #1, owner ana, to joe",
+        "customer contacted: #1, owner ana, by ana",
+        "case closed: #1, owner ana, outcome recovered, by ana",
+        "action undone: #1, owner ana, now contacted, by ana",
+        "case reopened: #1, owner ana, by ana"]
+
+
+def test_a_flood_of_cases_is_counted_in_the_log_and_hides_no_contact(env: Env):
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+    daemon = env.daemon(env.config(kafka, topic, None, {"closedloopd.conf": {"routes": ({"owner": "joe", "mode": "shadow"},)}})).start()
+    kafka.produce(topic, [made | {"customer": {"id": f"c-{i}"}} for i, made in enumerate(unhappy(250))])
+    eventually(lambda: daemon.metric("closedloop_cases_opened_total") == 250, "the cases are open")
+    daemon.ctl("contact", 250, "--by", "joe")
+    assert daemon.stop() == 0
+    suppressed = sum(map(int, re.findall(r'suppressed (\d+) of \d+ "case opened" lines', env.logs())))
+    assert suppressed > 0 and env.logs().count("case opened: #") == 250 - suppressed
+    assert "customer contacted: #250 (shadow)" in env.logs()
+
+
 def test_a_refused_configuration_is_in_the_journal_with_its_id_and_every_problem(env: Env):
     settings = env.config("127.0.0.1:1", "answers", None, {"people.csv": "nonsense\n"})
     daemon, journal = journal_daemon(env, settings)
