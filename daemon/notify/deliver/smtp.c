@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "config/outbound.h"
 #include "config/syntax.h"
 #include "deliver/dialogue.h"
 #include "easy.h"
@@ -238,6 +239,16 @@ static void on_connected(void *userdata, CURLcode code)
                 session_send(s);
 }
 
+/* A local relay's certificate is usually self-signed, and not issued for "localhost". Verifying it protects nothing if
+ * the channel would also send without TLS. */
+static bool accepts_any_certificate(const Channel *channel)
+{
+        Network address;
+        return channel->tls == MAIL_TLS_OPPORTUNISTIC && text_starts(channel->url, TEXT("smtp:")) &&
+               channel->ca_file.len == 0 && url_address(channel->proxy, channel->url, &address) &&
+               network_is_loopback(&address);
+}
+
 static void session_connect(SmtpSession *s)
 {
         static const long TLS[] = { [MAIL_TLS_REQUIRED] = CURLUSESSL_ALL,
@@ -258,6 +269,10 @@ static void session_connect(SmtpSession *s)
         EASY_SET(e, CURLOPT_CONNECT_ONLY, 1L);
         EASY_SET(e, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
         EASY_SET(e, CURLOPT_USE_SSL, TLS[channel->tls]);
+        if (accepts_any_certificate(channel)) {
+                EASY_SET(e, CURLOPT_SSL_VERIFYPEER, 0L);
+                EASY_SET(e, CURLOPT_SSL_VERIFYHOST, 0L);
+        }
         EASY_SET(e, CURLOPT_HEADERFUNCTION, on_line);
         EASY_SET(e, CURLOPT_HEADERDATA, s);
         EASY_SET(e, CURLOPT_USERNAME, channel->user.data);

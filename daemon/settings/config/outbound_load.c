@@ -67,6 +67,14 @@ const Proxy *proxy_for(const Proxy *proxy, Text url)
         return proxy;
 }
 
+/* libcurl resolves "localhost" itself, always to the loopback interface. */
+bool url_address(const Proxy *proxy, Text url, Network *ret)
+{
+        const Text host = url_host(url);
+        return !proxy_for(proxy, url) &&
+               network_read(text_is_in_any_case(host, "localhost") ? TEXT("127.0.0.1") : host, ret);
+}
+
 static void proxy_group_read(Loader *l, const Setting *group, Proxy *proxy)
 {
         *proxy = (Proxy){ .url = setting_text(group, "url"),

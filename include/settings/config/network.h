@@ -19,3 +19,5 @@ bool network_read(Text text, Network *ret);
 Network network_cut(const Network *network, unsigned bits); /* the larger one around it */
 bool network_equal(const Network *a, const Network *b);
 bool network_has(const Network *network, const Network *part);
+bool network_is_private(const Network *address); /* see deliver/address.h */
+bool network_is_loopback(const Network *address);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "config/network.h"
 
 struct Proxy {
         Text url;
@@ -16,6 +17,8 @@ struct Proxy {
 
 /* The proxy to use for this URL (http, https, smtp, imap, ...), or NULL to connect directly. Accepts NULL. */
 const Proxy *proxy_for(const Proxy *proxy, Text url);
+/* The address to which a request for the URL connects. False if that depends on DNS or on the proxy. */
+bool url_address(const Proxy *proxy, Text url, Network *ret);
 
 typedef enum OAuthGrant {
         OAUTH_CLIENT_CREDENTIALS,
