@@ -226,6 +226,15 @@ class Machine:
         checked(["journalctl", "--update-catalog", f"--root={self.root}"])
         (self.root / "etc/systemd/system/multi-user.target.wants").mkdir(parents=True, exist_ok=True)
 
+    def packages_install(self, *packages: str) -> None:
+        """Before the boot, with Debian's default answers. It uses this computer's network, but starts no service."""
+        apt_configure(self.root)
+        checked(self.group.wrap([
+            "systemd-nspawn", "--register=no", "--keep-unit", "--quiet", "--pipe", "--resolv-conf=copy-host", "--timezone=off",
+            f"--machine={self.group.name}", "--hostname=closedloop-test", f"--directory={self.root}", "--setenv=DEBIAN_FRONTEND=noninteractive",
+            "sh", "-ec", 'echo "exit 101" | install /dev/stdin /usr/sbin/policy-rc.d; apt-get -qq update; '
+                         'apt-get -qq -y --no-install-recommends install "$@"', "sh", *packages]))
+
     def boot(self) -> Machine:
         environment = dict(os.environ)
         if not Path("/sys/fs/cgroup/cgroup.controllers").exists():

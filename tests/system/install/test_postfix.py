@@ -1,0 +1,60 @@
+"""The sample configuration and the recipe of docs/email.md with Debian's stock Postfix, in a booted container."""
+
+import json
+import re
+from email import message_from_string, policy
+from email.message import EmailMessage
+
+from harness.core import DAEMON, ROOT, Env, Skipped, eventually
+from harness.machine import UNIT, Machine, Unavailable
+
+
+def postfix_machine(env: Env) -> Machine:
+    """Its network is only a loopback. All addresses are at localhost, where Ben has a mailbox and Joe has none."""
+    try:
+        machine = Machine(env.folder / "machine", DAEMON.parent)
+    except Unavailable as error:
+        raise Skipped(str(error)) from error
+    env.cleanup.callback(machine.close)
+    machine.packages_install("postfix")
+    machine.boot().ask("useradd", "ben.okoye")
+    people, main = (machine.file(f"/etc/closedloop/{name}") for name in ("people.csv", "closedloopd.conf"))
+    people.write_text(re.sub(r"Mo-Fr[^,]*", "24/7", people.read_text()).replace("@example.com", "@localhost"))
+    main.write_text(main.read_text().replace('mode = "shadow";', "") + 'inbox = { address = "loop@localhost"; };\n')
+    machine.ask("sh", "-ec", re.search(r"```sh\n(useradd.*?)```", (ROOT / "docs/email.md").read_text(), re.DOTALL)[1])
+    machine.ask("systemctl", "start", UNIT)
+    return machine
+
+
+def test_postfix_carries_the_alert_a_bounce_and_replies(env: Env) -> None:
+    machine = postfix_machine(env)
+    mailbox = machine.file("/var/mail/ben.okoye")
+
+    def state() -> str:
+        return json.loads(machine.ask("closedloopctl", "--json", "case", 1))["case"]["state"]
+
+    def reply(text: str) -> None:
+        mail = EmailMessage()
+        mail["From"], mail["To"], mail["Subject"] = "ben.okoye@localhost", alert["Reply-To"], f"Re: {alert['Subject']}"
+        mail.set_content(text)
+        machine.ask("sh", "-c", 'printf %s "$0" | sendmail -t -f ben.okoye@localhost', mail.as_string())
+
+    machine.ask("closedloopctl", "open", "--by", "ines", "--owner", "ben", "--name", "Marta Reis", "--phone", "+44 20 7946 0958", "--comment", "Charged twice")
+    eventually(lambda: mailbox.exists() and "Charged twice" in mailbox.read_text(), "Ben has the alert")
+    alert = message_from_string(mailbox.read_text(), policy=policy.default)
+    assert "with ESMTPS" in alert["Received"]
+
+    reply("I spoke to them")
+    eventually(lambda: state() == "contacted", "the reply is a contact")
+
+    machine.ask("systemctl", "stop", UNIT)
+    reply("They are satisfied now")
+    eventually(lambda: '"deferred"' in machine.ask("postqueue", "-j"), "Postfix keeps the reply while the daemon is down")
+    machine.ask("systemctl", "start", UNIT)
+    machine.ask("postqueue", "-f")
+    eventually(lambda: state() == "closed", "the reply closes the case")
+    assert re.findall(r"(.*): #1", machine.journal("-o", "cat", "CL_CASE=1")) == ["case opened", "customer contacted", "case closed"]
+    assert "Marta" not in machine.journal("-o", "json")
+
+    machine.ask("closedloopctl", "open", "--by", "ines", "--owner", "joe", "--name", "Earl Finch", "--phone", "+44 20 7946 0959", "--comment", "Late")
+    eventually(lambda: "5.1.1" in machine.ask("closedloopctl", "deliveries", "--failed"), "Joe's alert bounces")
