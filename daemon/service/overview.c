@@ -6,6 +6,7 @@
 #include "store/counts.h"
 #include "store/drills.h"
 #include "store/responses.h"
+#include "txn/subject.h"
 
 static DrillRow drill_find(Session *session, Arena *arena)
 {
@@ -52,6 +53,8 @@ static void overview_run(void *userdata, Session *session, WallTime now)
         if (session_config(session)->customers.channel)
                 (void)!customer_faults_load(session_store(session), now, o->arena, o->customer_faults);
         o->anonymous_count = store_anonymous(session_store(session), ANONYMOUS_MAX, o->arena, &o->anonymous);
+        Txn tx = txn_new(session, o->arena, now);
+        o->operators = txn_operators(&tx);
         o->silences = session_silences(session).count;
         o->company = company_find(session_store(session), now, o->arena);
         o->consistency = consistency_check(session, now, s->overview.consistency);

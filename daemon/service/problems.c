@@ -394,7 +394,9 @@ void service_problems_notify(Service *s)
         ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
         losses_follow(s, news);
         if (news && !state.can_store) {
-                sender_notify_operators(s->sender, s->config, problem_message(&news->row, false, arena));
+                const TextList configured = { (Text *)(uintptr_t)s->config->operators, s->config->operator_count };
+                sender_notify_operators(s->sender, s->config, s->overview.arena ? s->overview.operators : configured,
+                                        problem_message(&news->row, false, arena));
         } else if (news) {
                 s->problem_news.list = news;
                 s->problem_news.arena = steal(arena);

@@ -269,11 +269,11 @@ static void direct_sent(const Sender *s, Delivery *d)
         direct_send(s, d);
 }
 
-void sender_notify_operators(Sender *s, const Config *config, Text text)
+void sender_notify_operators(Sender *s, const Config *config, TextList operators, Text text)
 {
         const WallTime now = clock_wall();
-        for (size_t i = 0; i < config->operator_count; i++) {
-                const Person *reader = roster_person(&config->roster, config->operators[i], now);
+        for (size_t i = 0; i < operators.count; i++) {
+                const Person *reader = roster_person(&config->roster, operators.texts[i], now);
                 if (!reader)
                         continue;
                 Arena *memory = arena_new(4096);

@@ -26,6 +26,6 @@ bool sender_is_idle(const Sender *sender); /* nothing is with a receiver */
 const char *sender_test(Sender *sender, const Config *config, Text channel, Text person, bool of_customers,
                         TestDone done, void *userdata);
 /* For when the database cannot store it: each channel of an operator is tried once. */
-void sender_notify_operators(Sender *sender, const Config *config, Text text);
+void sender_notify_operators(Sender *sender, const Config *config, TextList operators, Text text);
 void sender_tick(Sender *sender); /* each second */
 void sender_stop(Sender *sender); /* nothing more goes out */

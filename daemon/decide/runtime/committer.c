@@ -341,9 +341,9 @@ static void urgent_done(Batch *batch)
         }
 }
 
-static void trouble_set(Committer *c, const char *words, Text why)
+static void trouble_set(Committer *c, Text words)
 {
-        (void)snprintf(c->trouble, sizeof(c->trouble), "%s%s" TEXT_F, words, why.len > 0 ? ": " : "", TEXT_ARG(why));
+        (void)snprintf(c->trouble, sizeof(c->trouble), TEXT_F, TEXT_ARG(words));
 }
 
 /* The turn has given up what was kept for a full disk, or could keep it again. */
@@ -353,7 +353,7 @@ static void low_follow(Committer *c, const Batch *batch)
                 return;
         c->is_low = batch->result.is_low;
         if (c->is_low) {
-                trouble_set(c, "the disk is full: no responses are consumed; actions are still recorded", TEXT_NONE);
+                trouble_set(c, TEXT("the disk is full: no responses are consumed; actions are still recorded"));
                 notice_log_plain(NOTICE_STORE_LOW, ABOUT_NOTHING);
         }
 }
@@ -461,7 +461,7 @@ static void batch_failed(Committer *c, Batch *batch, bool was_hanging)
         if (!c->trouble[0] || c->is_low || was_hanging)
                 notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.error_text));
         c->is_low = false; /* worse than that */
-        trouble_set(c, "cannot be written to", batch->result.error_text);
+        trouble_set(c, batch->result.error_text.len > 0 ? batch->result.error_text : TEXT("a write has failed"));
         urgent_answer(batch);
         if (batch->is_urgent)
                 (void)batch_free(batch);

@@ -20,6 +20,12 @@ Staff txn_staff(Txn *tx)
         return (Staff){ &tx->config->roster, session_absences(tx->session), txn_catch_all(tx), tx->now };
 }
 
+TextList txn_operators(Txn *tx)
+{
+        const Staff staff = txn_staff(tx);
+        return staff_with_delegates(&staff, tx->config->operators, tx->config->operator_count, tx->arena);
+}
+
 const Person *txn_recipient(const Txn *tx, const Delivery *row)
 {
         if (is_for_customer(row->message)) /* a person may have the id "customer" */

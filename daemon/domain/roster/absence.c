@@ -172,6 +172,26 @@ Party staff_delegate(const Staff *staff, Party away, Arena *arena)
         return chain_follow(staff, party_id(away), &(Asked){ .count = 1, .trail = buffer_in(arena) });
 }
 
+TextList staff_with_delegates(const Staff *staff, const Text *ids, size_t count, Arena *arena)
+{
+        TextList all = { arena_array(arena, Text, count + 1), count };
+        size_t capacity = count + 1;
+        for (size_t i = 0; i < count; i++)
+                all.texts[i] = arena_text(arena, ids[i]);
+        for (size_t i = 0; i < count; i++) {
+                const Party own = roster_party(staff->roster, ids[i], staff->now);
+                const Party delegate = staff_is_away(staff, own) ? staff_delegate(staff, own, arena) : (Party){ 0 };
+                for (size_t j = 0; j < (delegate.group ? delegate.group->member_count : delegate.person != NULL); j++) {
+                        const Text id = delegate.group ? delegate.group->members[j] : delegate.person->id;
+                        if (text_is_among(id, all.texts, all.count))
+                                continue;
+                        all.texts = arena_grow(arena, all.texts, all.count, &capacity, sizeof(Text));
+                        all.texts[all.count++] = arena_text(arena, id);
+                }
+        }
+        return all;
+}
+
 StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena)
 {
         static const char *const as[] = { "delegate", "manager", "director", "catch-all" };

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import time
+from datetime import datetime, timedelta, timezone
 
 from harness.chats import secret_file
-from harness.core import PEOPLE, Env, eventually
+from harness.core import PEOPLE, Env, eventually, instant_text
 from harness.mailserver import Dovecot
 from intake.test_kafka_health import MockCluster
 from mocks.fault_time import Faults
@@ -59,8 +60,12 @@ def test_a_refused_inbox_login_changes_the_metrics_and_reaches_the_operators(env
 def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
     site = Watched(env, postgres=env.postgres()).start()
     eventually(lambda: site.daemon.ctl("status")["instances"], "it has joined")
+    site.daemon.ctl("away", "ines", "--until", instant_text(datetime.now(timezone.utc) + timedelta(days=3)))
+    assert site.daemon.ctl("away")
     site.postgres.stop()
-    assert len(site.await_note("the database cannot be written to")) == 1
+    [note] = site.await_note("the database cannot be written to")
+    assert "written to: cannot be written to" not in note
+    eventually(lambda: "cannot be written to" in str(site.receivers.records("http", "/hook/joe")), "her delegate is notified too")
     site.postgres.start()
     eventually(lambda: site.notes("resolved: the database cannot be written to"), "the operator hears of the end")
     assert len(site.notes("the database cannot be written to")) == 2
