@@ -172,7 +172,7 @@ static WallTime audited_until(const SourceFindings *s)
 /* A removed source keeps its missing responses. */
 void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list)
 {
-        static const char FAULT[] = "see closedloopctl audit";
+        static const char FAULT[] = "unknown";
         if (s->open.count > 0)
                 problems_add_of_source(list, NOTICE_AUDIT_MISSING, FAULT, s->row.source,
                                        audit_missing_text(&s->open, list->arena), WALL_NONE);

@@ -85,7 +85,7 @@ void problems_add_stored(Problems *list)
                         is_new = !is_listed(&list->items[j], type, row);
                 if (!is_new)
                         continue;
-                HealthProblem *p = problems_add(list, type->notice, "see the detail", row->detail, row->since);
+                HealthProblem *p = problems_add(list, type->notice, "unknown", row->detail, row->since);
                 p->kind = row->kind.len > 0 ? row->kind.data : NULL;
                 p->subject = row->subject;
                 p->is_for_status = true;

@@ -52,8 +52,7 @@ static void a_customer_who_is_never_there_is_noticed_after_twenty_answers(void *
         look(s, 19, VERDICT_CALL, NO_CUSTOMER);
         assert_int_equal(fit.misfit_count, 0);
         look(s, 1, VERDICT_CALL, NO_CUSTOMER);
-        assert_string_equal(wrong(FIELD_CUSTOMER), "customer is not in the message at customer.id; the keys that are "
-                                                   "there: response_id, submitted_at, customer_id, account, answers");
+        assert_string_equal(wrong(FIELD_CUSTOMER), "customer is not in the message at customer.id; available keys: response_id, submitted_at, customer_id, account, answers");
         assert_int_equal(fit.misfit_count, 1);
         look(s, 1, VERDICT_CALL, GOOD);
         assert_null(wrong(FIELD_CUSTOMER));
@@ -108,7 +107,7 @@ static void a_phone_that_is_never_there_is_noticed_later(void **state UNUSED)
         assert_null(wrong(FIELD_PHONE));
         look(s, 1, VERDICT_CALL, GOOD);
         assert_string_equal(wrong(FIELD_PHONE),
-                            "phone is not in the message at customer.phone; the keys that are there: customer.id");
+                            "phone is not in the message at customer.phone; available keys: customer.id");
 }
 
 static void answers_that_cannot_be_judged_are_noticed_with_the_score(void **state UNUSED)
@@ -116,7 +115,7 @@ static void answers_that_cannot_be_judged_are_noticed_with_the_score(void **stat
         Survey *s = survey();
         look(s, 20, VERDICT_UNJUDGEABLE, NO_SCORE);
         assert_string_equal(wrong(MISFIT_JUDGED),
-                            "nps is not in the message at answers.nps; the keys that are there: answers.NPS");
+                            "nps is not in the message at answers.nps; available keys: answers.NPS");
         for (int i = 0; i < 500; i++) { /* a tenth is no recovery */
                 look(s, 1, i % 10 ? VERDICT_UNJUDGEABLE : VERDICT_CALL, i % 10 ? NO_SCORE : GOOD);
                 assert_true(wrong(MISFIT_JUDGED) && !fit_is_proven(&fit, NOTICE_NOTHING_JUDGED));

@@ -207,7 +207,7 @@ static void an_unknown_condition_is_no_match(void **state UNUSED)
                 routed.trail,
                 "[{\"route\":1,\"result\":\"unknown\",\"clause\":\"value >= 250000: value is not a number\","
                 "\"names\":\"field:key_account_manager\",\"decided\":false},"
-                "{\"route\":2,\"result\":\"no\",\"clause\":\"territory = 'DE-S' (it is something else)\","
+                "{\"route\":2,\"result\":\"no\",\"clause\":\"territory = 'DE-S' (the value differs)\","
                 "\"names\":\"territory\",\"decided\":false},"
                 "{\"route\":3,\"result\":\"yes\",\"clause\":\"exists territory (it is there)\",\"names\":\"territory\","
                 "\"decided\":true,\"why\":\"territory BR-S belongs to ana\",\"owner\":\"ana\"}]");

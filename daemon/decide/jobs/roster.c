@@ -93,7 +93,7 @@ static int retime_resolve(Txn *tx, RosterJob *job, const Subject *s, CaseEvent *
                 const Step *old = &was.items[i], *new = &ret->steps.items[i];
                 if (old->due_at.us != new->due_at.us)
                         ret->choice = arena_join(
-                                tx->arena, text_from(message_text(old->message)), TEXT(" to "), old->recipient,
+                                tx->arena, text_from(message_kind(old->message)->description), TEXT(" to "), old->recipient,
                                 TEXT(": "), wording_time(tx->arena, &owner, tx->now, new->due_at, DAY_NEAR),
                                 TEXT(", not "), wording_time(tx->arena, &owner, tx->now, old->due_at, DAY_NEAR));
         }

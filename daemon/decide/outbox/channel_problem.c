@@ -120,8 +120,8 @@ int channel_problem_unreachable(Txn *tx, const Delivery *row)
         const bool is_digest = row->message == MESSAGE_DIGEST;
         const ProblemRow key = problem_row(
                 is_digest ? NOTICE_DIGEST_UNDELIVERABLE : NOTICE_PERSON_UNREACHABLE, "person", row->recipient,
-                is_digest ? TEXT("they cannot get their digest: no mail channel of theirs works")
-                          : TEXT("they cannot be notified of a case: no channel of theirs works"));
+                is_digest ? TEXT("they cannot get their digest: none of their email channels works")
+                          : TEXT("they cannot be notified of a case: none of their channels works"));
         const int r = is_removed(tx->config, &key, tx->now) ? 0 : delivery_problem_begin(tx, &key);
         return r < 0 || !is_digest ? r : hints_summarise(tx);
 }

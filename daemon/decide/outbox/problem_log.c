@@ -141,10 +141,25 @@ int problem_close(Txn *tx, const ProblemRow *key, const char *why)
         return problem_finish(tx, key, TEXT("closed, not verified: "), text_from(why));
 }
 
+/* The first sentence of the hint's detail, which is more specific than its type. */
+static Text summary_title(const ProblemRow *first, int count, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        const char *end = first->detail.data ? memmem(first->detail.data, first->detail.len, ". ", 2) : NULL;
+        if (!text_is(first->kind, "entry")) /* that detail begins with a file and line */
+                buffer_putf(&b, "\"" TEXT_F "\": ", TEXT_ARG(first->subject));
+        buffer_put(&b, end ? (Text){ first->detail.data, (size_t)(end - first->detail.data) } : first->detail);
+        if (count > 1)
+                buffer_putf(&b, " (and %d more)", count - 1);
+        return buffer_text(&b);
+}
+
 int hints_summarise(Txn *tx)
 {
         WallTime last = WALL_NONE;
         ProblemRow *rows = NULL;
+        const ProblemRow *first = NULL;
+        int listed = 0;
         Buffer b = buffer_in(tx->arena);
         int r = txn_number_get(tx, SUMMARY_KEY, &last.us);
         if (r < 0 || (!wall_before(tx->now, last) && wall_since(tx->now, last).us < SUMMARY_EVERY.us))
@@ -154,18 +169,19 @@ int hints_summarise(Txn *tx)
                 if (!is_hint(&rows[i]) || wall_is_set(rows[i].notified_at))
                         continue;
                 buffer_putf(&b, "\n- " TEXT_F, TEXT_ARG(statement_text(&rows[i], tx->arena)));
+                if (listed++ == 0)
+                        first = &rows[i];
                 rows[i].notified_at = tx->now;
                 r = store_problem_save(tx->store, &rows[i]);
         }
-        if (r < 0 || b.len == 0)
+        if (r < 0 || !first)
                 return MIN_OF(r, 0);
         r = txn_number_set(tx, SUMMARY_KEY, tx->now.us);
         if (r >= 0)
                 r = store_problems_trim(tx->store, wall_sub(tx->now, REMEMBERED_FOR));
         if (r < 0)
                 return r;
-        return outbox_notify_operators(tx, arena_join(tx->arena,
-                                                      TEXT("hints, which need no action if you expect them; "
-                                                           "closedloopctl status explains each one:"),
+        return outbox_notify_operators(tx, arena_join(tx->arena, summary_title(first, listed, tx->arena),
+                                                      TEXT("\nNew hints, which closedloopctl status explains:"),
                                                       buffer_text(&b)));
 }

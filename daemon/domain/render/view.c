@@ -6,6 +6,7 @@
 #include "render/plot_html.h"
 #include "render/template.h"
 #include "roster/person_label.h"
+#include "rules/message_kind.h"
 #include "templates.h"
 #include "text/localize.h"
 #include "text/outside.h"
@@ -154,6 +155,12 @@ static void person_put(const Rendering *v, Text id, Text form)
         padded_put(v->out.b, label, is_column ? person_width(v, form) : 0, false);
 }
 
+static Text message_description(Text name)
+{
+        Message message;
+        return message_parse(name, &message) ? text_from(message_kind(message)->description) : name;
+}
+
 /* Behind "+" stands a noun, behind "name=" and ">" a number, else the form is one. */
 static void value_put(const Rendering *v, const JsonValue *value, Text form)
 {
@@ -179,6 +186,8 @@ static void value_put(const Rendering *v, const JsonValue *value, Text form)
                 person_put(v, text, form);
         else if (text_is(form, "prose"))
                 buffer_put(b, person_labels_insert(v->people, text, b->arena));
+        else if (text_is(form, "description"))
+                buffer_put(b, message_description(text));
         else if (text_is(form, "count"))
                 buffer_put_integer(b, number);
         else if (text_is(form, "clock"))

@@ -188,7 +188,7 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
                                   is_search ? TEXT("' is in it") : TEXT("'"));
         if (is_search)
                 return node->literal_count == 1 ? TEXT("not in it") : TEXT("none is in it");
-        return is_list ? TEXT("none of its items is") : TEXT("it is something else");
+        return is_list ? TEXT("no item matches") : TEXT("the value differs");
 }
 
 /* "nps <= 6 (nps is 2)", "csat <= 2: csat is not in the message" */

@@ -154,7 +154,7 @@ static Text unknown_words(Response *r, FieldId field, Arena *scratch)
                 near = arena_join(scratch, text_cut(near, MISFIT_BYTES / 2), TEXT("..."));
         return arena_textf(scratch, TEXT_F " is " TEXT_F "%s" TEXT_F, TEXT_ARG(r->fields->fields[field].name),
                            TEXT_ARG(response_explain_unknown(r, field, scratch)),
-                           near.len > 0 ? "; the keys that are there: " : "", TEXT_ARG(near));
+                           near.len > 0 ? "; available keys: " : "", TEXT_ARG(near));
 }
 
 /* It is a problem if its path has never matched, or if flagged responses open no case without it. A classified response
@@ -236,7 +236,7 @@ static Text unjudged_words(Response *r, Arena *scratch)
                 if (place->has_scale && response_value(r, place->field)->type == VALUE_UNKNOWN)
                         return unknown_words(r, place->field, scratch);
         }
-        return TEXT("its scores can be read, but every rule needs something else as well");
+        return TEXT("the scores are readable, but every rule also needs a field that is missing");
 }
 
 void fit_look_unreadable(Fit *fit, Response *r, const char *reason, WallTime at, Arena *scratch)

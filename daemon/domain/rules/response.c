@@ -39,7 +39,7 @@ static const char *const submitted_note_texts[SUBMITTED_NOTE_MAX] = {
         [SUBMITTED_UNREADABLE] = "unreadable, the record's time is used",
         [SUBMITTED_IN_FUTURE] = "later than the record, the record's time is used",
         [SUBMITTED_EDITED] = "edited later, the time of the edit is used",
-        [SUBMITTED_UNDATED] = "no time that can be, nor has the record one: when it arrived is used",
+        [SUBMITTED_UNDATED] = "neither it nor the record's time is valid, the time of arrival is used",
 };
 DEFINE_TEXT(SubmittedNote, submitted_note)
 

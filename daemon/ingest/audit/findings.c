@@ -89,11 +89,16 @@ Text replay_advice(const Audit *a)
                            TEXT_ARG(a->source->name), wall_format(a->rule_changed.oldest, since).data);
 }
 
+static void sentence_append(Text *text, Text sentence, Arena *arena)
+{
+        if (sentence.len > 0)
+                *text = text->data ? arena_join(arena, *text, TEXT(". "), sentence) : sentence;
+}
+
 static int hint_store(Audit *a, Txn *tx, const ProblemRow *hint, bool is_whole)
 {
-        if (hint->detail.len > 0)
-                a->mention =
-                        a->mention.data ? arena_join(a->arena, a->mention, TEXT(". "), hint->detail) : hint->detail;
+        sentence_append(&a->mention, hint->detail, a->arena);
+        sentence_append(&a->hints[problem_type_named(hint->name)->notice], hint->detail, a->arena);
         return !is_whole ? 0 : hint->detail.len > 0 ? problem_begin(tx, hint) : problem_end(tx, hint);
 }
 

@@ -62,7 +62,7 @@ static const struct {
         [SIGN_LOST] = { "dissatisfied customers reached nobody",
                         "correct the source's fields or the producer, reload, then run closedloopctl audit --repair",
                         5, { 5, 0.08 }, .base = OF_DISSATISFIED },
-        [SIGN_RULE_CHANGED] = { "dissatisfied customers were not flagged by the rules of their time",
+        [SIGN_RULE_CHANGED] = { "dissatisfied customers were not flagged by the rules that applied then",
                                 NULL, /* replay_advice() */
                                 0, { 5, 0.08 }, .base = OF_DISSATISFIED },
         [SIGN_UNCLASSIFIED] = { "records could not be classified", "check the source's fields",

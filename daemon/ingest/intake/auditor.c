@@ -143,9 +143,9 @@ static void source_log(const Auditor *x)
         if (a->has_new_warning)
                 notice_log(NOTICE_FUNNEL_IMPLAUSIBLE, about_topic(a->source->topic), "%s: " TEXT_F, name,
                            TEXT_ARG(a->warning));
-        if (a->mention.data)
-                notice_log(NOTICE_AUDIT_MENTION, about_topic(a->source->topic), "%s: " TEXT_F, name,
-                           TEXT_ARG(a->mention));
+        for (NoticeId hint = 0; hint < NOTICE_MAX; hint++)
+                if (a->hints[hint].data)
+                        notice_log(hint, about_topic(a->source->topic), "%s: " TEXT_F, name, TEXT_ARG(a->hints[hint]));
         if (x->error.data)
                 notice_log(NOTICE_AUDIT_INCOMPLETE, about_topic(a->source->topic), "%s: " TEXT_F, name,
                            TEXT_ARG(x->error));

@@ -268,7 +268,7 @@ static void on_mail_taken(void *userdata, MailFate fate)
         if (fate == MAIL_REFUSED)
                 (void)request_fail(q, ERROR_REFUSED, "your message was not accepted; please contact us in the usual way");
         if (fate == MAIL_PUT_OFF)
-                (void)request_fail(q, ERROR_TEMPORARY, "it could not be stored: hand it over again later");
+                (void)request_fail(q, ERROR_TEMPORARY, "the mail could not be stored; try again later");
         request_end(q);
 }
 

@@ -17,14 +17,19 @@
 #define LINKED_LINES \
         "{*linked}  linked       case {number}, same {same}: {owner:person}, {?reached_at}reached {reached_at:time}{;}still to call{/}\n{/}"
 
+/* No policy names "help-told", so administrators do not know the word. Its description is too long for a column. */
+#define MESSAGE_NAME "{?message=help-told}notice{;}{message}{/}"
+#define MESSAGE_FOOTNOTE "{?message=help-told}        ({message:description})\n{/}"
+
 /* "claimed" also announces a reassignment, and "window-missed" is brought forward if the owner cannot be alerted. */
 #define MESSAGE_LABEL(is_early) \
-        "{?message=claimed}owner-changed{;}{?message=window-missed}{?" is_early "}escalation{;}{message}{/}{;}{message}{/}{/}"
+        "{?message=claimed}owner-changed{;}{?message=window-missed}{?" is_early "}escalation{;}{message}{/}{;}" MESSAGE_NAME "{/}{/}"
 
 #define DELIVERY_LINE \
         "  {delivery:>5} {due_at:time} {<14}" MESSAGE_LABEL("early") "{/} {recipient:person=10} {channel:12} {state}{?case} #{case}{/}" \
         "{?list}, on list {list}{/}{?held!=no}, held ({held}){/}{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
-        "{?attempts>1}, {attempts} tries{/}{?state!=accepted}{?detail}, {detail:prose}{/}{/}{?next_at}, next {next_at:time}{/}\n"
+        "{?attempts>1}, {attempts} tries{/}{?state!=accepted}{?detail}, {detail:prose}{/}{/}{?next_at}, next {next_at:time}{/}\n" \
+        MESSAGE_FOOTNOTE
 
 #define CORRECTION(name) \
         "{?detail." name "}\n      " name " {detail." name ":log}{?detail.original_" name "}, originally {detail.original_" name ":log}{/}{/}"
@@ -36,7 +41,8 @@
         "{?kind=changed}response {detail.response:log}, {?detail.rule}rule {detail.rule}{;}needs no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
-                "{?said}{*said}" MESSAGE_LABEL("alert_given_up") " to {recipient:person}{,}{/}{;}rescheduled{?detail.reschedules} by the corrected clock{/}{/}{/}{/}" \
+                "{?said}{*said}{?message=help-told}{message:description} (to {recipient:person}){;}" \
+                MESSAGE_LABEL("alert_given_up") " to {recipient:person}{/}{,}{/}{;}rescheduled{?detail.reschedules} by the corrected clock{/}{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner:person}{/}{?detail.choice}\n      {~}{detail.choice:prose}{/}{/}" \
         "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}{/}" \
@@ -148,7 +154,7 @@ static const char WHEN[] =
         "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
         "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; what follows then is not shown\n{/}"
         "{?steps}  each step waits for the recipient's working hours, unless marked any time\n"
-        "{*steps}  {at:time} {message:13} {recipient:person=8} {why:8} {reason:prose}\n{/}"
+        "{*steps}  {at:time} {<13}" MESSAGE_NAME "{/} {recipient:person=8} {why:8} {reason:prose}\n" MESSAGE_FOOTNOTE "{/}"
         "{;}  nothing"
         "{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
         "{?state=open}{?mode=shadow}: a shadow case, nobody is notified{/}{?mode=unit}: a unit's case is not escalated{/}"
@@ -488,9 +494,8 @@ static const char REPLAY[] =
 static const char AUDIT[] =
         "{*data}{?outcomes}{records:+record} since {since:time}{?responses=$records}{;}, with {responses:+response}{/}\n"
         "{%outcomes}{?.}{.:>8} {@}\n{/}{/}"
-        "{?outcomes.rule_changed}{~}The rules of their time did not flag the rule_changed responses. closedloopctl replay "
-        "applies today's rules to them.{/}\n{/}"
-        "{?outcomes.before_start}With --since, responses before the source's start count as missing.\n{/}"
+        "{?outcomes.rule_changed}{~}rule_changed: today's rules flag these responses, but earlier rules did not. closedloopctl replay alerts for them.{/}\n{/}"
+        "{?outcomes.before_start}{~}before_start: these responses precede source.start, so they were never read. To alert for them, use --since TIME --repair.{/}\n{/}"
         "{*expired}{~2}Source \"{source}\", partition {partition}: Kafka {?held_from}holds nothing before {held_from:time} "
         "(offset {first_offset}); the period up to then was not checked{;}has deleted all records, so none was checked{/}.{/}\n{/}"
         "{?missing}\nsource       partition    offset reason         response\n"
@@ -577,14 +582,14 @@ static const char RELOAD[] =
 
 #define TROUBLE \
         "{~2}{?#=1}UNHEALTHY{;}ALSO{/}: {what}{?source}, source \"{source}\"{/}{?channel}, channel \"{channel}\"{/}" \
-        "{?person}, person \"{person:person}\"{/}{?host}{?channel} and {other_channels} more{/} at {host}{/}. At fault: {fault}{/}\n" \
+        "{?person}, person \"{person:person}\"{/}{?host}{?channel} and {other_channels} more{/} at {host}{/}.{?fault!=unknown} At fault: {fault}{/}{/}\n" \
         "{?words}  detail     {~}{words:prose}{/}\n{/}" \
         "{?reply}  reply      {~}{reply:log}{/}\n{/}" \
         "{?since}  since      {since}\n{/}" \
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} and more{/}, the oldest due since {since}" \
         "{?fell_over}; {fell_over} fell back to the next channel or escalation step, and are still retried here{/}{/}\n" \
-        "{?next_at}  next       {~}{next_at}: the first of them {?next_channel}also goes to {reader:person} over \"{next_channel}\"" \
-        "{;}has waited for the channel's patience: {reader:person} has no other channel, so an owner's alert moves to the next escalation step{/}{/}\n{/}{/}" \
+        "{?next_at}  next       {~}{next_at}: the oldest {?next_channel}also goes to {reader:person} over \"{next_channel}\"" \
+        "{;}times out (channel.patience). {reader:person} has no other channel, so if it is an owner's alert, the case escalates early{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
         "  what to do {~}{advice}{/}\n"
 

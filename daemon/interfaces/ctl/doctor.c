@@ -349,7 +349,7 @@ static void clock_look(Doctor *d)
                      "The unit only lets the service query systemd-timesyncd. With chrony or ntpd, run systemctl edit "
                      "closedloopd and add under [Service] the two lines ProtectClock=no and "
                      "SystemCallFilter=adjtimex clock_adjtime; then restart the service.",
-                     "it is synchronised, but the service cannot know that");
+                     "it is synchronised, but the sandbox hides that from the service");
         else
                 find(d, LEVEL_OK, "clock", NULL, "it is synchronised");
 }
@@ -376,7 +376,7 @@ static void unit_look(Doctor *d)
                      "closedloopd",
                      "sandboxing is weakened or disabled");
         else
-                find(d, LEVEL_OK, "unit", NULL, "it is loaded and confined");
+                find(d, LEVEL_OK, "unit", NULL, "loaded and sandboxed");
 }
 
 /* The unit's; where there is none, this command has the container's limit as well as the service. */

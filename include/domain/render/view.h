@@ -5,6 +5,7 @@
  *                         clock: seconds as 1:02:03; phrase: a word of ours, in the reader's language; plot: see plot.h;
  *                         in a terminal only: person: an ID as "Ana Lima (010403)", by the root's "names"; person=10: the
  *                         same in a column of at least 10; prose: a sentence of ours, with the people in it named;
+ *                         description: of the kind of message with that name;
  *                         on pages only: url: percent-encoded; capital; date: "20 Nov 2026"; number: "12 345";
  *                         money: rounded, with the value named "currency"
  *     {?a} .. {;} .. {/}  the first part if a is something: not null, no, 0 or empty; else the second, if there is one

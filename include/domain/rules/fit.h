@@ -36,7 +36,7 @@ typedef struct Misfit {
         bool is_told, is_dismissed; /* the caller's */
         bool is_hint;             /* no customer is lost by it */
         bool is_over;             /* was told, and fits again */
-        char words[MISFIT_BYTES]; /* "customer is not in the message at customer.id; the keys that are there: id, nps"
+        char words[MISFIT_BYTES]; /* "customer is not in the message at customer.id; available keys: id, nps"
                                    */
 } Misfit;
 

@@ -9,6 +9,7 @@
  * Called:  by one thread at a time. */
 #pragma once
 
+#include "base/notice.h"
 #include "classify/judge.h"
 #include "store/audit.h"
 
@@ -171,7 +172,8 @@ typedef struct Audit {
         } rule_changed;
 
         /* audit_finish() */
-        Text warning, mention;
+        Text warning;
+        Text mention, hints[NOTICE_MAX]; /* the details of all hints; those of each kind */
         Text unnotified; /* see audit/consistency.h; from audit_open() */
         int64_t open_findings; /* also of records that it did not see */
         bool has_new_findings, has_new_warning;

@@ -45,8 +45,8 @@
           "Fix the files, check with closedloopd -t, then run closedloopctl reload; --yes confirms a large change. A new credential needs " \
           "systemctl restart closedloopd instead.") \
         X(CATCH_ALL_LEFT, WARNING, "101bcad8697d438db0392f8185cd74a1", \
-          "the owner of the last route has left", \
-          "The catch-all owner, who gets the cases that match no other route, is no longer in people.csv. Their " \
+          "the owner of the last route is unknown or has left", \
+          "The catch-all owner, who gets the cases that match no other route, is not in people.csv today. Their " \
           "manager, or else an operator, gets these cases if there is one.", \
           "Name another owner in the last route of closedloopd.conf, then run closedloopctl reload.") \
         X(OPERATORS_LEFT, WARNING, "cf2de85e498d417dbc6fd7239c552cf5", \
@@ -54,10 +54,9 @@
           "None of the configured operators is in people.csv today, so nobody is notified of problems.", \
           "Name somebody else in operators in closedloopd.conf, then run closedloopctl reload.") \
         X(ROW_FAULTY, NOTICE, "cb81e3489f9a4765aad51767724fd044", \
-          "imported data has a fault", \
-          "A row of an imported file, such as people.csv, is invalid or disagrees with another file or the " \
-          "configuration. The other rows apply.", \
-          "Correct the row in the system that exports it; closedloopd -t lists every fault.") \
+          "a configuration entry is invalid", \
+          "The entry is skipped or has a fallback. The rest of the configuration applies.", \
+          "Correct that line, or its source if the file is generated, and reload. closedloopd -t lists every fault.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, reloads " \
@@ -65,10 +64,8 @@
           "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.") \
         X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
           "configuration partly rejected; keeping the previous values", \
-          "At startup, the people files were unreadable or lacked many known people, as in a truncated export, or a " \
-          "policy had changed without a new version. No case was reassigned.", \
-          "Fix the listed problems, then run closedloopctl reload. To confirm that many people have left, add " \
-          "--yes.") \
+          "The daemon started with the last accepted version of the rejected part. No case was reassigned.", \
+          "Fix the listed problems, then run closedloopctl reload.") \
         X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62", \
           "local configuration differs from the cluster's", \
           "A change becomes active only when every running instance has it. Files are not copied between machines. " \
@@ -413,7 +410,7 @@
           "to wait.", \
           "Inspect /proc/PID/fd; the unit sets LimitNOFILE=65536. The daemon recovers when descriptors are free.") \
         X(DESCRIPTORS_AGAIN, NOTICE, "72cfb141f940423e8909cf2f0cd96877", \
-          "there are file descriptors again", \
+          "file descriptors are available again", \
           "Descriptors were closed or the limit was raised.", \
           "No action is needed.") \
         X(DIES_OFTEN, ERR, "8432341b192040a9ac53bf42afbee128", \
@@ -475,7 +472,7 @@
           "Their cases go to the default owner.", \
           "Add the territories, or a * row, to territories.csv and reload.") \
         X(SHARE_CHANGED, WARNING, "34f84e1bd44046f3a28a506046965af6", \
-          "the share of dissatisfied responses changed suddenly", \
+          "the share of flagged responses is unusual", \
           "Customer sentiment has changed, or the survey's scale, labels or questions have.", \
           "Check some responses with closedloopctl map test SOURCE FILE. A restart, or a reload with changed rules " \
           "or paths, resets the baseline.") \
@@ -594,15 +591,14 @@
           "The topic in kafka.dead_letters is missing or not writable, or Kafka is unreachable.", \
           "Create the topic or grant WRITE on it. The records stay in the database and are retried every minute.") \
         X(AUDIT_MISSING, ERR, "db899a67a3ef42d48d662f15cb510811", \
-          "the audit found customers whom nobody was alerted to", \
+          "nobody was alerted to some flagged responses", \
           "Kafka has flagged responses about which no person was notified, and none is scheduled to be.", \
           "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts (first raise " \
           "source.max_age if they are older), or --dismiss to accept the loss, also if Kafka no longer holds the " \
           "records.") \
         X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", \
-          "the audit found an implausible funnel", \
-          "Unusually many responses are ignored, unflagged, anonymous or otherwise reach nobody. This suggests a " \
-          "changed survey, or a wrong field mapping, rule or route.", \
+          "unusually many responses cause no alert", \
+          "The survey may have changed, or a field mapping, rule or route may be wrong.", \
           "Check a record with closedloopctl map test, fix the cause, reload and run closedloopctl audit. If " \
           "this is intended, run closedloopctl audit --dismiss.") \
         X(AUDIT_MENTION, NOTICE, "363791beebda417cbb14646b727bc644", \
@@ -637,7 +633,7 @@
           "Audits run every six hours, after a restore or a change of settings, and while a finding is open.", \
           "No action is needed.") \
         X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", \
-          "the consistency check found stranded work", \
+          "some escalations or notifications are stuck", \
           "Open cases have no next escalation step or a mistimed one, or queued notifications have no next attempt.", \
           "Overdue steps clear by themselves after an outage. If a step is later than the policy allows, check the " \
           "clock and run closedloopctl clock trust. Otherwise reassign the cases with closedloopctl " \
@@ -648,11 +644,11 @@
           "closedloopctl drills shows the last stage reached. Check WRITE permission on the topic and test the " \
           "response with closedloopctl map test, then repeat closedloopctl drill.") \
         X(EVENTS_WAIT, WARNING, "f68798bec22d45cfad0af14aee5e7b2b", \
-          "events of cases cannot be written to their topic", \
+          "case events cannot be written to their topic", \
           "The topic in kafka.events is missing, not writable or rejects the record size, or Kafka is unreachable.", \
           "Create the topic or grant WRITE on it. Events are queued in the database until it accepts them.") \
         X(EVENTS_AGAIN, NOTICE, "b23704f7d11843fcade0a13acc5a08df", \
-          "events of cases are written to their topic again", \
+          "case events are written to their topic again", \
           "The topic accepts events again. All queued events are published in order.", \
           "No action is needed.") \
         /* ---- replies by mail */ \
@@ -682,7 +678,7 @@
           "mailbox.", \
           "Correct the credentials, then run closedloopctl reload.") \
         X(INBOX_REFUSED, WARNING, "b72805905e06402bbdc28a0e2bf31588", \
-          "the mail server refuses to work with the mailbox", \
+          "the inbox folder cannot be opened or updated", \
           "The login succeeded, but the folder is missing, read-only or unavailable. The log line has the server's " \
           "reply. Replies wait in the mailbox.", \
           "Correct the folder and reload, or allow the inbox user to mark messages as read.") \

@@ -89,7 +89,7 @@ def test_no_event_is_missing_after_a_crash_and_an_outage_of_kafka(env: Env):
     for case in range(1, 30):
         daemon.ctl("note", case, "--by", "joe", "--note", "while Kafka was away")
         daemon.ctl("attempt", case, "--by", "joe", "--channel", "phone", "--result", "no-answer")
-    eventually(lambda: "events of cases cannot be written" in daemon.log_tail(), "the log says that they wait", 60)
+    eventually(lambda: "case events cannot be written" in daemon.log_tail(), "the log says that they wait", 60)
     status = daemon.ctl("status")
     assert any("events of cases" in trouble["what"] for trouble in status["troubles"])
     assert status["events_waiting"] >= 58 and daemon.metric("closedloop_events_waiting") >= 58
@@ -99,5 +99,5 @@ def test_no_event_is_missing_after_a_crash_and_an_outage_of_kafka(env: Env):
     await_all(daemon, kafka, events_topic, "attempt")
     daemon.stop()
     compare(env, daemon, kafka, events_topic)
-    env.fault("Kafka: events of cases cannot be written", within=60, over=60, logged="events of cases cannot be written to their topic",
+    env.fault("Kafka: case events cannot be written", within=60, over=60, logged="case events cannot be written to their topic",
               noticed="status, the log and closedloop_events_waiting say so; they wait in the store, and none is missing")

@@ -23,6 +23,20 @@ def test_the_probe_ends_if_the_daemon_is_suspended(env: Env):
     assert daemon.stop() == 0
 
 
+def test_the_notice_of_a_request_for_help_is_described(env: Env):
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+    policy = {"least_notice": "0 minutes", "ladder": (
+        {"after": "0 minutes", "tell": ["owner"], "message": "alert"},
+        {"after": "1 second", "tell": ["manager"], "message": "help-needed"},
+        {"after": "2 hours", "tell": ["manager"], "message": "help-needed", "repeat": "1 day"})}
+    daemon = env.daemon(env.config(kafka, topic, env.receivers(), {"policies.d/one-day.conf": {"policy": policy}})).start()
+    kafka.produce(topic, [answers(1)[0] | {"answers": {"nps": 1}}])
+    eventually(lambda: "help-told" in {row["message"] for row in daemon.ctl("deliveries")}, "JSON keeps the name")
+    for shown in ctl(env, "deliveries"), ctl(env, "case", 1), ctl(env, "when", 1):
+        assert "the manager is asked to help" in shown and "help-told" not in shown, shown
+
+
 def test_notifications_and_backups_are_described_in_true_words(env: Env):
     kafka, receivers = env.kafka(), env.receivers()
     topic = env.topic(kafka)

@@ -486,6 +486,7 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     warnings = {source["source"]: source["warning"] for source in site.audit()["sources"]}
     assert warnings.pop("survey") is warnings["t5"] is None
     assert any(hint["source"] == "t5" and "30 of 30 responses are flagged" in hint["words"] for hint in site.daemon.ctl("status")["hints"])
+    assert 'flagged responses is unusual: source "t5"' in env.logs() and 'get no call: source "t5"' not in env.logs()
     for i, words in enumerate(kinds):
         assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("To do") == 1 if words else warnings[f"t{i}"] is None, warnings
 

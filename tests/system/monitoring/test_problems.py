@@ -132,7 +132,8 @@ def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):
     code, text = site.run("status", "--check")
     assert code == 0 and site.daemon.metric("closedloop_healthy") == 1 and site.daemon.metric("closedloop_problems") == 0, text
     assert site.daemon.metric("closedloop_hints", 'hint="field_absent"') == 1 and "HINT" in site.run("status")[1]
-    eventually(lambda: site.notes("territory is not in the message"), "the summary names it")
+    [note] = eventually(lambda: site.notes("territory is not in the message"), "the summary names it")
+    assert r'closedloopd: \"survey\": territory is not in the' in note
     site.produce([response("back")])
     eventually(lambda: not troubles(site, "hints"), "it no longer applies")
     site.pass_minutes(10)

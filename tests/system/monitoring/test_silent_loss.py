@@ -318,7 +318,7 @@ def test_records_with_event_time_are_audited_by_their_arrival(env: Env):
 
 def test_a_source_that_falls_silent(env: Env):
     site, today = Survey(env).start(), int(time.time()) // 86400
-    for counts, words in (([50] * 34 + [0] * 6, "no record has arrived for"), ([50] * 40, None), ([50] * 32 + [10] * 8, "in the last full week")):
+    for counts, words in (([50] * 34 + [0] * 6, "no responses for"), ([50] * 40, None), ([50] * 32 + [10] * 8, "in the last full week")):
         assert site.daemon.stop() == 0
         site.sql("DELETE FROM source_day")
         site.sql("INSERT INTO source_day VALUES " + ", ".join(f"('survey', {today - 40 + i}, {n})" for i, n in enumerate(counts) if n))
