@@ -229,8 +229,8 @@ static void a_pattern_that_cannot_name_a_moment_is_refused(void **state UNUSED)
                 size_t offset;
                 const char *message;
         } cases[] = {
-                { "%d.%m.%Y %Q", 9, "after % is allowed one of Y y m b d H I p M S f z %" },
-                { "%d.%m.%Y %H%", 11, "after % is allowed one of Y y m b d H I p M S f z %" },
+                { "%d.%m.%Y %Q", 9, "% must be followed by one of Y y m b d H I p M S f z %" },
+                { "%d.%m.%Y %H%", 11, "% must be followed by one of Y y m b d H I p M S f z %" },
                 { "%d.%m. %H:%M", 12, "a time needs its year: %Y or %y" },
                 { "%d.%Y %H:%M", 11, "a time needs its month: %m or %b" },
                 { "%m.%Y %H:%M", 11, "a time needs its day: %d" },

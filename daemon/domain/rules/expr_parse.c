@@ -113,11 +113,11 @@ static void check_text(Parser *p, const Node *node)
         if (p->token.kind != TOKEN_TEXT)
                 type_expected(p, node, "a text in quotes");
         else if (node->kind == NODE_CONTAINS && text.len == 0)
-                scan_fault(p, p->token.start, "every text contains the empty text");
+                scan_fault(p, p->token.start, "an empty search text would match everything");
         else if (text.len == 0)
-                scan_fault(p, p->token.start, "an empty text is never equal; write \"not exists\"");
+                scan_fault(p, p->token.start, "an empty text never matches; write \"not exists\"");
         else if (node->kind == NODE_COMPARED && text_trim(text).len != text.len)
-                scan_fault(p, p->token.start, "values have no white space at their ends: never equal");
+                scan_fault(p, p->token.start, "values are trimmed, so leading or trailing spaces never match");
 }
 
 static Value parse_literal(Parser *p, const Node *node)
@@ -168,7 +168,9 @@ static void parse_compared(Parser *p, Node *node)
         if (node->type == FIELD_TYPE_LIST)
                 type_fault(p, node, p->token.start, "use in or contains");
         else if (node->type != FIELD_TYPE_NUMBER && node->comparisons != COMPARE_EQUAL)
-                type_fault(p, node, p->token.start, "it is compared with = or !=, not with an order");
+                type_fault(p, node, p->token.start,
+                           node->type == FIELD_TYPE_TEXT ? "use = or !=, or give the field type = \"number\" in its source"
+                                                         : "use = or !=");
         scan_next(p);
         parse_literals(p, node, false);
 }

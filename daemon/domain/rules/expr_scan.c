@@ -69,7 +69,7 @@ static void scan_unexpected(Parser *p, size_t at)
                         scan_fault(p, at, "unexpected \"%s\"; write \"%s\"", signs[i][0], signs[i][1]);
         for (size_t i = 0; i < COUNT_OF(curved); i++)
                 if (text_is(character, curved[i]))
-                        scan_fault(p, at, "unexpected \"%s\"; texts stand in straight quotes: 'text'", curved[i]);
+                        scan_fault(p, at, "unexpected \"%s\"; put text in straight quotes: 'text'", curved[i]);
         if (c < ' ' || c == 0x7f)
                 scan_fault(p, at, "unexpected character 0x%02x", c);
         else
@@ -202,7 +202,7 @@ Text scan_regex(Parser *p, bool *ret_ignores_case)
         else if (end == start)
                 scan_fault(p, start, "an empty regular expression matches every text");
         else if (char_is_letter(char_at(p, after)) || char_is_digit(char_at(p, after)))
-                scan_fault(p, after, "unknown flag \"%c\"; the only one is i, once: upper and lower case are the same",
+                scan_fault(p, after, "unknown flag \"%c\"; the only flag is i (ignore case)",
                            char_at(p, after));
         p->token.end = MIN_OF(after, p->source.len);
         return (Text){ p->source.data + start, end - start };

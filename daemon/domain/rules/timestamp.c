@@ -94,7 +94,7 @@ int timestamp_pattern_check(Text pattern, TextFault *reterr)
                 if (pattern.data[i] != '%')
                         continue;
                 if (i + 1 == pattern.len || !memchr("YymbdHIpMSfz%", pattern.data[i + 1], 13)) {
-                        *reterr = (TextFault){ i, TEXT("after % is allowed one of Y y m b d H I p M S f z %") };
+                        *reterr = (TextFault){ i, TEXT("% must be followed by one of Y y m b d H I p M S f z %") };
                         return -EINVAL;
                 }
                 seen[count++] = pattern.data[++i];

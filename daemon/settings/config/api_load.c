@@ -22,7 +22,7 @@ static void token_check(Loader *l, const Setting *group, const ApiToken *token, 
                 if (token->name.data && text_equal(others[i].name, token->name))
                         setting_error(l, group, "another token has this name");
                 if (token->token.value.data && text_equal(others[i].token.value, token->token.value))
-                        setting_error(l, where, "token %s is the same; each system has its own",
+                        setting_error(l, where, "token %s has the same secret; give each system its own",
                                       quoted(l, others[i].name));
         }
 }
@@ -45,7 +45,7 @@ void load_api(Loader *l)
         if (!list)
                 return;
         if (!setting_child(l->tree->main, "web"))
-                setting_error(l, api, "the API is on the port of web, which is missing");
+                setting_error(l, api, "the API needs the section web, whose port it uses");
         ApiToken *tokens = arena_array(l->arena, ApiToken, setting_count(list) + 1);
         size_t count = 0;
         while ((group = setting_item(list, group))) {

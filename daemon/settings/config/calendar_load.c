@@ -76,7 +76,7 @@ static const char *holidays_read(Loader *l, DaysOff *file)
         if (fault)
                 report_error(l->report, name, 0, "%s", fault);
         else if (!has_more)
-                report_warning(l->report, name, 0, "it has run out: none of its holidays is still to come");
+                report_warning(l->report, name, 0, "the calendar has no future holidays; add the coming year");
         file->mark = text_hash(content);
         return NULL;
 }

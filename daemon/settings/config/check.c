@@ -77,9 +77,9 @@ static void collect_territories(CrossCheck *c)
                 if (!wall_before(l->now, t->until))
                         continue;
                 party_must_be_reached(c, t->owner,
-                                      arena_textf(l->scratch, "territory %s is theirs", quoted(l, t->pattern)).data);
+                                      arena_textf(l->scratch, "they own territory %s", quoted(l, t->pattern)).data);
                 if (in_force && !party_owns(c, t->owner) && roster_knows_person(l, t->owner))
-                        row_fault(&l->territory_rows[i], "owner %s is not there today" TO_CATCH_ALL, quoted(l, t->owner));
+                        row_fault(&l->territory_rows[i], "owner %s is not active today" TO_CATCH_ALL, quoted(l, t->owner));
         }
 }
 
@@ -147,15 +147,18 @@ static void catch_all_check(Loader *l, const Setting *setting, Route *route)
                 l->config->absent_catch_all = id;
                 route->owner = substitute;
         }
+        const char *fault = has_row                    ? "is not active today, by the dates in people.csv"
+                            : roster_group(roster, id) ? "has no active member"
+                                                       : "is not in people.csv or groups.csv";
         if (substitute.data)
-                setting_warning(l, setting, "owner %s of the last route is not there today (%s gets its cases)", quoted(l, id),
+                setting_warning(l, setting, "owner %s of the last route %s (%s gets its cases)", quoted(l, id), fault,
                                 quoted(l, substitute));
         /* A last day that has passed must not keep the daemon from starting with the tables that it has accepted. */
         else if (!l->purpose.is_provisional && !roster_group(roster, id) && !(has_row && (l->lists || l->purpose.own)))
                 setting_error(l, setting,
-                              "owner %s of the last route is not there today, nor is a manager of theirs or an operator; cases "
-                              "would be without an owner",
-                              quoted(l, id));
+                              "owner %s of the last route %s, and no manager or operator can take its cases; name "
+                              "another owner",
+                              quoted(l, id), fault);
 }
 
 static void collect_routes(CrossCheck *c)
@@ -261,7 +264,7 @@ static DigestReader digest_reader_read(Loader *l, const Setting *group)
                 setting_fault(l, setting_get(group, "unit"), reader.unit, "nobody in people.csv has the unit %s (its digest is empty)",
                               quoted(l, reader.unit));
         if (reader.unit.data && reader.department.data)
-                setting_error(l, group, "a digest is of a unit or of a department, not of both");
+                setting_error(l, group, "a digest can have a unit or a department, but not both");
         if (reader.department.data)
                 (void)loader_fields_are_mapped(l, setting_get(group, "department"), UINT64_C(1) << FIELD_DEPARTMENT);
         return reader;
@@ -286,7 +289,7 @@ static void collect_digests(CrossCheck *c)
                                 setting_fault(l, group, ids[i], "%s gets a digest already: each person has one role (the first applies)",
                                               quoted(l, ids[i]));
                         else if (!gets_mail(l, ids[i]))
-                                setting_fault(l, group, ids[i], "a digest is a mail, and %s has no channel of type email (they get none)",
+                                setting_fault(l, group, ids[i], "digests are sent by email, and %s has no channel of type email (they get none)",
                                               quoted(l, ids[i]));
                         else
                                 readers[plan->reader_count++] = reader;
@@ -294,7 +297,7 @@ static void collect_digests(CrossCheck *c)
         }
         plan->asks_receipts = setting_flag(digest, "receipts");
         if (plan->asks_receipts && !setting_child(l->tree->main, "inbox"))
-                setting_error(l, setting_get(digest, "receipts"), "receipts come by mail: they need an inbox");
+                setting_error(l, setting_get(digest, "receipts"), "read receipts need the section inbox");
         if (!setting_child(l->tree->main, "web"))
                 setting_warning(l, digest,
                                 "without web a digest has no links, and nobody can say whether it is useful");
@@ -378,7 +381,7 @@ static void channel_check(CrossCheck *c, const Setting *setting, const Rung *run
                         setting_error(l, setting, "tell: unknown channel %s%s", quoted(l, name),
                                       loader_nearest(l, SECTION_CHANNEL, name));
         } else if (channel->needs_email || channel->needs_phone) {
-                setting_error(l, setting, "tell: channel %s needs a person to write to", quoted(l, name));
+                setting_error(l, setting, "tell: channel %s has no fixed recipient; name a person who uses it", quoted(l, name));
         } else if (channel->is_shared && rung->message != MESSAGE_ALERT) {
                 setting_error(l, setting, "tell: channel %s is shared and gets the alert only, never \"%s\"",
                               quoted(l, name), message_text(rung->message));
@@ -444,7 +447,8 @@ static void person_check(const CrossCheck *c, size_t index)
                 row_fault(row, "no usable channel%s, so their notifications go to the next person in line; %s%s",
                           person->channel_count > 0 ? " that is not shared" : "", c->reasons[index], advice);
         else
-                row_error(row, "channels must name one that is not shared; %s%s", c->reasons[index], advice);
+                row_error(row, "column \"channels\" needs a channel without shared = true, because %s%s",
+                          c->reasons[index], advice);
 }
 
 /* Can the owner of the last route be notified? */

@@ -80,7 +80,7 @@ static void skip_comment(Grammar *g)
                 g->at += 2;
                 return;
         }
-        report_error(g->report, g->file, line_of(g, began), "the comment that begins here is not ended");
+        report_error(g->report, g->file, line_of(g, began), "the comment that begins here is not closed");
         g->is_over = true;
 }
 
@@ -248,7 +248,7 @@ static void slip_value(Grammar *g)
         else if (is_below)
                 slip(g, g->name.start, "%s has no value; put a string in quotes, a group in { }", shown(g, g->name));
         else if (is_yes || is_no)
-                slip(g, p.start, "a yes is written true, a no is written false; write %s", is_yes ? "true" : "false");
+                slip(g, p.start, "a boolean is true or false; write %s", is_yes ? "true" : "false");
         else
                 slip(g, p.start, "a string needs %s; write %s",
                      quote == 0   ? "quotes"
@@ -268,6 +268,13 @@ static size_t curved_end(const Grammar *g, Piece text)
         return 0;
 }
 
+/* In when = "nps < 7; owner = "hugo"; the first string ends at the opening quote of the next setting. */
+static bool swallows_setting(const Grammar *g, Piece string)
+{
+        const Text content = { g->text + string.start, string.end - string.start - 1 };
+        return memchr(content.data, ';', content.len) && text_ends(text_trim(content), TEXT("="));
+}
+
 /* Behind a value is something that cannot follow it: most often the value ended before it was meant to. */
 static void slip_after(Grammar *g)
 {
@@ -276,11 +283,13 @@ static void slip_after(Grammar *g)
         const char *meant = v.kind == PIECE_END ? "" : as_text(g, value_meant(g, v.start));
         bool has_lines = memchr(g->text + v.start, '\n', v.end - v.start) != NULL;
         if (curved > 0)
-                slip(g, curved, "a text ends with a straight quote; write \" here");
+                slip(g, curved, "a string must end with a straight quote; write \" here");
         else if (v.kind == PIECE_TEXT && has_lines)
                 slip(g, v.start, "the quote that opens here is not closed on its line");
+        else if (v.kind == PIECE_TEXT && swallows_setting(g, v))
+                slip(g, v.start, "the quote that opens here is not closed before the \";\"");
         else if (v.kind == PIECE_TEXT)
-                slip(g, v.end - 1, "a quote within a text ends it; write ' for those within: %s", meant);
+                slip(g, v.end - 1, "a double quote ends the string; use single quotes inside it: %s", meant);
         else if (v.kind == PIECE_WORD)
                 slip(g, v.start, "a string needs quotes; write %s", meant);
         else
@@ -298,7 +307,7 @@ static void close_bracket(Grammar *g)
         if (g->depth == 0 && g->piece.kind == PIECE_END)
                 g->is_over = true;
         else if (g->depth == 0)
-                slip(g, g->piece.start, "nothing is open that this %s closes; leave it out", shown(g, g->piece));
+                slip(g, g->piece.start, "unmatched %s; remove it", shown(g, g->piece));
         else if (g->piece.kind == PIECE_END)
                 slip(g, opened, "the \"%c\" that opens here is never closed; write \"%c\" where it ends", opener,
                      closer);

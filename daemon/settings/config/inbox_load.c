@@ -44,7 +44,7 @@ static void server_read(Loader *l, const Setting *imap, InboxAccess *inbox)
                               "inbox.imap names a folder with a non-ASCII character or an invalid %% escape; write "
                               "%%20 for a space, and other letters as the server does: Entw&APw-rfe");
         if (text_starts(imap->text, TEXT("imap://")) && text_ends(inbox->imap, TEXT(":993")))
-                setting_warning(l, imap, "port 993 speaks TLS from the start; write imaps:// with it");
+                setting_warning(l, imap, "port 993 uses implicit TLS; write imaps:// with it");
         if (text_starts(imap->text, TEXT("imaps://")) && text_ends(inbox->imap, TEXT(":143")))
                 setting_warning(l, imap, "port 143 uses STARTTLS; use imap:// with it");
 }

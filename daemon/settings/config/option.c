@@ -253,7 +253,7 @@ static void check_secret(Loader *l, Setting *s)
         static const char *const forms[] = { "credential", "file", "env" };
         const Setting *form = s->first;
         if (s->type != SETTING_GROUP)
-                bad(l, s, "is a secret and is not written here; say where it is: " SECRET_FORMS);
+                bad(l, s, "is a secret and must not be written in this file; use " SECRET_FORMS);
         else if (!form || !text_is_one_of(form->name, forms) || form->next || form->type != SETTING_TEXT ||
                  text_is_empty(form->text) || text_has_control(form->text))
                 bad(l, s, "must be one of " SECRET_FORMS);
@@ -369,7 +369,8 @@ static const char *section_hint(Arena *arena, Text name)
 {
         for (Section i = 0; i < SECTION_MAX; i++)
                 if (text_is(name, SECTIONS[i].one) || text_is(name, SECTIONS[i].many))
-                        return arena_textf(arena, "; %s belong in closedloopd.conf%s%s", SECTIONS[i].many,
+                        return arena_textf(arena, "; %s are defined at the top level of closedloopd.conf%s%s",
+                                           SECTIONS[i].many,
                                            SECTIONS[i].folder ? " or in " : "",
                                            SECTIONS[i].folder ? SECTIONS[i].folder : "")
                                 .data;
@@ -412,6 +413,8 @@ static void report_unknown(Loader *l, Setting *s, const char *path)
                         nearest = (Suggestion){ s->name, row_name(o, path) };
         if (!hint && (!nearest.nearest.data || nearest.distance > 1) && *elsewhere_hint(arena, s->name))
                 hint = elsewhere_hint(arena, s->name);
+        if (text_is(s->name, "policy") && strcmp(path, "route") == 0)
+                hint = "; a rule selects the policy, a route only the owner";
         s->is_bad = true;
         setting_error(l, s, "unknown key %s%s", report_quote(arena, setting_key(l, s)),
                       hint ? hint : suggestion_text(&nearest, arena));

@@ -105,9 +105,10 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                         continue;
                 if (i < end && delay_least_us(rung->after) >= policy->window.us)
                         setting_warning(l, group,
-                                        "%s is never before the end of the window (%s), but this step is listed before "
-                                        "it; use a shorter time",
-                                        after, window);
+                                        "this %sstep should come before the deadline, but is due after %s, and the "
+                                        "window is %s; %s",
+                                        ladder->is_default ? "default " : "", after, window,
+                                        ladder->is_default ? "add a ladder with shorter times" : "use a shorter time");
                 else if (rung->message == MESSAGE_ALERT && delay_least_us(rung->after) >= policy->window.us)
                         setting_warning(l, group,
                                         "this alert comes %s after the response, when the window (%s) has ended; use "
@@ -115,8 +116,8 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                                         after, window);
                 else if (i < end && rung_is_held(rung) && delay_least_us(policy->least_notice) >= policy->window.us)
                         setting_warning(l, group,
-                                        "least_notice delays this step past the end of the window (%s), but it is "
-                                        "listed before it; use a shorter notice",
+                                        "this step should come before the deadline, but least_notice delays it past "
+                                        "the window (%s); shorten least_notice",
                                         window);
                 else if (rung->message == MESSAGE_WINDOW_MISSED && rung->after.kind == DELAY_ELAPSED &&
                          rung->after.span.us < policy->window.us)

@@ -18,7 +18,7 @@ bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads)
                 return true;
         for (size_t i = 0; i < l->config->fields.count; i++)
                 if (missing & UINT64_C(1) << i)
-                        setting_error(l, where, TEXT_F " reads field %s, which no source gives%s", TEXT_ARG(where->name),
+                        setting_error(l, where, TEXT_F " reads field %s, which no source maps; add it to a source's fields%s", TEXT_ARG(where->name),
                                       quoted(l, l->config->fields.fields[i].name), loader_mapped_text(l));
         return missing == 0;
 }
@@ -158,7 +158,7 @@ void load_rules(Loader *l)
                         l->config->rules.scaled_fields |= UINT64_C(1) << i;
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_RULE, group));) {
                 if (l->config->rules.count == RULES_MAX)
-                        setting_error(l, group, "this rule is one too many; at most %d are allowed", RULES_MAX);
+                        setting_error(l, group, "too many rules; at most %d are allowed", RULES_MAX);
                 rule_read(l, group, &rules[l->config->rules.count++]);
         }
         check_promoters(l);

@@ -82,7 +82,7 @@ static void syntax_report(Text file, Text content, const config_t *parsed, Repor
         if (text_is(reason, "duplicate setting name"))
                 hint = "; a name may appear only once in its group";
         else if (text_is(reason, "mismatched element type in array"))
-                hint = "; in [ ] all are of one kind, in ( ) they need not be";
+                hint = "; items in [ ] must have the same type; use ( ) to mix types";
         Text text = line_text(content, line);
         const char *caret = report_caret(report->arena, text, 0);
         /* No column is known, so the last line, the caret's, is left out. */

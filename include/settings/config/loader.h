@@ -89,6 +89,8 @@ Text loader_path(const Loader *l, Text name);
 Text loader_setting_path(const Loader *l, const Setting *group, const char *name); /* absent if it is not set */
 /* Is it an HTTP URL that may be used? False after reporting. */
 bool loader_check_url(Loader *l, const Setting *where, const char *key, Text url, bool allows_plain_http);
+/* Warns if the group lacks private_network, although its URL names a private address. */
+void loader_check_private(Loader *l, const Setting *group, const Proxy *proxy, Text url);
 
 /* edition.c: file_read() and folder_list() of all that belongs to the configuration and is no secret. */
 int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK;

@@ -209,7 +209,7 @@ def test_a_case_of_which_nobody_will_hear_for_weeks(env: Env):
 def test_a_group_whose_members_have_all_left(env: Env):
     site = Survey(env, {"people.csv": [each | {"until": "2020-01-01" if each["id"] == "ben" else ""} for each in PEOPLE],
                         "groups.csv": "group,member,manager\ndesk,ben,joe\n", "territories.csv": "territory,owner\nUKI,desk\n"}).start()
-    assert "no member is there today" in site.test_config()
+    assert "no member is active today" in site.test_config()
     site.send([record("a")])
     eventually(lambda: "a" in site.alerts("/hook/joe"), "the next in line is alerted")
 

@@ -626,7 +626,7 @@ static Text cell_language(const RosterRow *row)
                 return TEXT_NONE;
         }
         if (!language_is_known(language))
-                row_warning(row, "there are no texts in the language %s: they read English", quoted(row->l, language));
+                row_warning(row, "language %s has no translation (English is used)", quoted(row->l, language));
         return language;
 }
 
@@ -820,7 +820,7 @@ static void groups_load(Loader *l, ZoneCheck *check)
                         next++;
                 group_read(&rows[first], next - first, last_group, check, groups);
                 if (!l->people_are_incomplete && groups->member_count > 0 && !roster_has(roster, groups->id, l->now))
-                        row_fault(&rows[first], "no member is there today; its cases go to the next in line");
+                        row_fault(&rows[first], "no member is active today; its cases go to the next in line");
                 groups++;
         }
 }
