@@ -48,7 +48,7 @@ groups:
         for: 10m
         labels: { severity: page }
         annotations:
-          summary: "The consistency check on {{ $labels.instance }} counts {{ $value }} {{ $labels.kind }}"
+          summary: "Escalations or notifications are stuck ({{ $labels.kind }}: {{ $value }})"
           description: "Cases are not being escalated, or notifications are not being sent. Run closedloopctl status."
 
       - alert: ClosedloopAuditMissing
@@ -64,7 +64,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "The funnel of source {{ $labels.source }} is implausible"
+          summary: "Unusually many responses from {{ $labels.source }} cause no alert"
           description: "closedloopctl status names the setting to check. If this is intended, run closedloopctl audit --dismiss."
 
       - alert: ClosedloopAuditOverdue
@@ -162,7 +162,8 @@ groups:
           description: "Alerts are delayed by as much. Check the disk with iostat -x 5."
 
       - alert: ClosedloopBackupOld
-        expr: closedloop_backup_age_seconds > 2 * 86400
+        # The age is +Inf until the first backup, for which a new installation gets two days.
+        expr: closedloop_backup_age_seconds > 2 * 86400 < +Inf or (closedloop_backup_age_seconds == +Inf and on (job) last_over_time(closedloop_backup_age_seconds[1d] offset 2d))
         for: 1h
         labels: { severity: ticket }
         annotations:
@@ -178,7 +179,7 @@ groups:
           description: "Fix the errors that closedloopd -t reports, then run closedloopctl reload."
 
       - alert: ClosedloopOffsetsMoved
-        expr: increase(closedloop_offset_conflicts_total[1h]) > 1
+        expr: round(increase(closedloop_offset_conflicts_total[1h])) > 1
         labels: { severity: ticket }
         annotations:
           summary: "Repeated Kafka offset conflicts"
@@ -188,18 +189,19 @@ groups:
         expr: sum by (instance, source) (increase(closedloop_responses_total{outcome="dead"}[1h])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value | humanize }} dead letters from {{ $labels.source }} in the last hour"
+          summary: "Unreadable records from {{ $labels.source }} in the last hour: {{ $value | printf `%.0f` }}"
           description: "closedloopctl dead-letters shows the reasons. Check the mapping with closedloopctl map test {{ $labels.source }} FILE."
 
       - alert: ClosedloopActsRefused
         expr: sum by (instance) (increase(closedloop_acts_total{door="kafka",outcome="refused"}[1h])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value | humanize }} actions from Kafka were rejected in the last hour"
+          summary: "Rejected actions from Kafka in the last hour: {{ $value | printf `%.0f` }}"
           description: "closedloopctl dead-letters shows the reasons. After the fix, run closedloopctl replay NUMBER."
 
       - alert: ClosedloopCannotJudge
-        expr: sum by (instance, source) (rate(closedloop_responses_total{outcome="unjudgeable"}[1h])) > 0.1 * sum by (instance, source) (rate(closedloop_responses_total[1h]))
+        # A few customers always skip the score. At a lower volume, ClosedloopProblem reports a broken mapping.
+        expr: sum by (instance, source) (increase(closedloop_responses_total{outcome="unjudgeable"}[1h])) >= 10 > 0.1 * sum by (instance, source) (increase(closedloop_responses_total[1h]))
         for: 30m
         labels: { severity: ticket }
         annotations:
@@ -207,19 +209,20 @@ groups:
           description: "The survey may have changed. Check the mapping with closedloopctl map test {{ $labels.source }} FILE."
 
       - alert: ClosedloopNothingRead
-        expr: sum by (job) (increase(closedloop_responses_total[24h])) == 0
+        # Only if the same day of the last week had responses, or the daemon finds the pause unusual.
+        expr: sum by (job) (increase(closedloop_responses_total[24h])) == 0 and on (job) (sum by (job) (increase(closedloop_responses_total[24h] offset 1w)) >= 5 or closedloop_hints{hint="volume_low"} > 0)
         for: 1h
         labels: { severity: note }
         annotations:
           summary: "No survey response for a day"
-          description: "If that is unusual, check that the survey platform still writes to the topic."
+          description: "Check that the survey platform still writes to the topic."
 
       - alert: ClosedloopRecordsGone
         # The second half: a series that begins with its first gap has not increased in Prometheus's eyes.
         expr: sum by (instance, topic) (increase(closedloop_gap_records_total[1h])) > 0 or sum by (instance, topic) (closedloop_gap_records_total unless closedloop_gap_records_total offset 1h) > 0
         labels: { severity: page }
         annotations:
-          summary: "{{ $value | humanize }} records of {{ $labels.topic }} expired before they were read"
+          summary: "Records of {{ $labels.topic }} that expired before they were read: {{ $value | printf `%.0f` }}"
           description: "Dissatisfied customers may have been missed. journalctl -u closedloopd -x names the offsets. Resend the responses and increase the topic's retention."
 
       - alert: ClosedloopSourceMisfit

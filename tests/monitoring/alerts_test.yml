@@ -488,6 +488,7 @@ tests:
   - name: "ClosedloopNothingRead"
     interval: 1m
     input_series:
+      - { series: 'closedloop_hints{instance="a",job="closedloopd",hint="volume_low"}', values: '1x180' }
       - { series: 'up{instance="a",job="closedloopd"}', values: '1x180' }
       - { series: 'closedloop_store_up{instance="a",job="closedloopd"}', values: '1x180' }
       - { series: 'closedloop_kafka_up{instance="a",job="closedloopd"}', values: '1x180' }
@@ -823,3 +824,17 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 150m
         exp_samples: [ { labels: '{alertname="ClosedloopProblem"}', value: 1 } ]
+  - name: "one dead letter is counted as one, and one offset conflict is no alert"
+    interval: 1m
+    input_series:
+      - { series: 'closedloop_responses_total{instance="a",job="closedloopd",source="s",outcome="dead"}', values: '0x30 1x29' }
+      - { series: 'closedloop_offset_conflicts_total{instance="a",job="closedloopd"}', values: '0x30 1x29' }
+    alert_rule_test:
+      - { eval_time: 61m, alertname: ClosedloopOffsetsMoved, exp_alerts: [] }
+      - eval_time: 61m
+        alertname: ClosedloopRecordsSetAside
+        exp_alerts:
+          - exp_labels: { severity: ticket, instance: a, source: s }
+            exp_annotations:
+              summary: "Unreadable records from s in the last hour: 1"
+              description: "closedloopctl dead-letters shows the reasons. Check the mapping with closedloopctl map test s FILE."

@@ -12,9 +12,10 @@ import signal
 import socket
 import struct
 import subprocess
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
-from harness.core import CTL, PEOPLE, WAIT_SECONDS_MAX, CtlError, Daemon, Env, answers, eventually, person, raw_line
+from harness.core import CTL, PEOPLE, WAIT_SECONDS_MAX, CtlError, Daemon, Env, answers, eventually, instant_text, person, raw_line
 from harness.machine import StoppedThread
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -255,7 +256,7 @@ def test_the_prometheus_configuration_of_the_manual_is_valid(env: Env):
 
 def test_each_alert_fires_at_its_fault_and_is_silent_when_all_is_well(env: Env):
     rules = ROOT / "docs" / "monitoring" / "alerts.yml"
-    for command in (["check", "rules", rules], ["test", "rules", ROOT / "tests" / "monitoring" / "alerts_test.yml"]):
+    for command in (["check", "rules", rules], ["test", "rules", *(ROOT / "tests" / "monitoring").glob("*_test.yml")]):
         done = subprocess.run([promtool(), *command], capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
     text = rules.read_text(encoding="utf-8")
@@ -263,6 +264,26 @@ def test_each_alert_fires_at_its_fault_and_is_silent_when_all_is_well(env: Env):
     names = re.findall(r"alert: (\w+)", text)
     assert names and all(f'alertname="{name}"' in tested for name in names), names
     series_are_known(re.findall(r"closedloop_\w+", "\n".join(re.findall(r"expr: (.*)", text))))
+
+
+def test_no_alert_fires_on_the_metrics_of_a_new_installation(env: Env):
+    """It is idle for two hours. Then three responses arrive, one without a score and one two hours after its submission."""
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+    daemon = env.daemon(env.config(kafka, topic, env.receivers())).start()
+    before = daemon.metrics()
+    late, satisfied, unscored = unhappy(3)
+    kafka.produce(topic, [late | {"submitted_at": instant_text(datetime.now(timezone.utc) - timedelta(hours=2))},
+                          satisfied | {"answers": {"nps": 9}}, unscored | {"answers": {}}])
+    eventually(lambda: daemon.metric("closedloop_responses_total") == 3 and daemon.metric("closedloop_deliveries_total") == 1, "the alert is sent")
+    series = [{"series": name, "values": f"{before.get(name, 0)}+0x24 {value}+0x24"}
+              for name, value in daemon.metrics().items() if "commit_seconds" not in name]       # those depend on this machine's load
+    (file := env.folder / "new.yml").write_text(json.dumps({
+        "rule_files": [str(ROOT / "docs/monitoring/alerts.yml")], "evaluation_interval": "5m",
+        "tests": [{"interval": "5m", "input_series": series, "promql_expr_test": [
+            {"expr": 'last_over_time(ALERTS{alertstate="firing"}[4h])', "eval_time": "4h", "exp_samples": []}]}]}))
+    done = subprocess.run([promtool(), "test", "rules", file], capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
 
 
 def series_are_known(names: list[str]) -> None:
