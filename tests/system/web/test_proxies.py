@@ -55,14 +55,16 @@ location / {
 
 
 class Oauth2Proxy(BaseHTTPRequestHandler):
-    """Its identity provider signs in whom the browser's cookie "provider" names."""
+    """Its identity provider signs in whom the browser's cookie "provider" names. As in the real one, the session
+    cookie holds the provider's tokens unless session_cookie_minimal is set."""
 
     def do_GET(self) -> None:
         cookies = dict(re.findall(r"(\w+)=([^;]*)", self.headers.get("Cookie", "")))
         if self.path.startswith("/oauth2/auth"):
             status, headers = (202, {HEADER: f"{cookies['session']}@example.com"}) if "session" in cookies else (401, {})
         elif "provider" in cookies:
-            status, headers = 302, {"Set-Cookie": f"session={cookies['provider']}", "Location": "/"}
+            tokens = "" if "\nsession_cookie_minimal = true\n" in examples("toml") else "; tokens=" + "x" * 4600
+            status, headers = 302, {"Set-Cookie": f"session={cookies['provider']}{tokens}", "Location": "/"}
         else:
             status, headers = (200, {}) if self.path == "/oauth2/provider" else (302, {"Location": "/oauth2/provider"})
         self.send_response(status)
