@@ -75,6 +75,16 @@ bool url_address(const Proxy *proxy, Text url, Network *ret)
                network_read(text_is_in_any_case(host, "localhost") ? TEXT("127.0.0.1") : host, ret);
 }
 
+void loader_check_private(Loader *l, const Setting *group, const Proxy *proxy, Text url)
+{
+        Network address;
+        if (text_starts(url, TEXT("http")) && !setting_flag(group, "private_network") &&
+            url_address(proxy, url, &address) && network_is_private(&address))
+                setting_warning(l, group,
+                                "the URL has a private or loopback address, so every request will fail; set "
+                                "private_network = true to allow it");
+}
+
 static void proxy_group_read(Loader *l, const Setting *group, Proxy *proxy)
 {
         *proxy = (Proxy){ .url = setting_text(group, "url"),
@@ -195,8 +205,9 @@ static void client_read(Loader *l, const Setting *group, OAuthClient *client)
         (void)secret_read(l, group, "client_secret", &client->client_secret);
         (void)secret_read(l, group, "refresh_token", &client->refresh_token);
         service_account_read(l, group, client);
-        if (client->token_url.data)
-                (void)loader_check_url(l, group, "token_url", client->token_url, client->allows_plain_http);
+        if (client->token_url.data &&
+            loader_check_url(l, group, "token_url", client->token_url, client->allows_plain_http))
+                loader_check_private(l, group, l->config->proxy, client->token_url);
 }
 
 const OAuthClient *config_oauth(const Config *config, Text name)

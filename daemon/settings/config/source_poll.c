@@ -46,8 +46,9 @@ static void url_read(Loader *l, Setting *group, SourcePoll *poll)
                 return;
         }
         http->url_template = template;
-        (void)loader_check_url(l, setting, "poll.url", source_poll_url(poll, WALL_NONE, l->scratch),
-                               http->allows_plain_http);
+        const Text url = source_poll_url(poll, WALL_NONE, l->scratch);
+        if (loader_check_url(l, setting, "poll.url", url, http->allows_plain_http))
+                loader_check_private(l, group, http->proxy, url);
 }
 
 static void http_read(Loader *l, Setting *group, SourcePoll *poll)
