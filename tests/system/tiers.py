@@ -20,7 +20,7 @@ MAIN = {"test_init",
 # make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or take minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_read_lanes:test_a_statement_may_take_as_long_as_the_time_limit",
-           "test_bare", "test_image", "test_package", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
+           "test_bare", "test_image", "test_package", "test_postfix", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # make check-full, although their file is in MAIN.
 FULL = {"test_imports:test_a_restored_postgresql_does_not_bring_leavers_back", "test_imports:test_a_month_of_nightly_exports",
@@ -30,7 +30,7 @@ FULL = {"test_imports:test_a_restored_postgresql_does_not_bring_leavers_back", "
         "test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}
 
 # Started first, and given a longer timeout.
-SLOW = {"test_bare", "test_image", "test_package", "test_journey", "test_group_faults", "test_three_machines", "test_accessibility"}
+SLOW = {"test_bare", "test_image", "test_package", "test_postfix", "test_journey", "test_group_faults", "test_three_machines", "test_accessibility"}
 
 
 def tier_of(test: str) -> str:

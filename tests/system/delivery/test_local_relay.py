@@ -25,4 +25,4 @@ def test_only_opportunistic_tls_to_a_loopback_address_skips_verification(env: En
     for name in ("required", "other-ca", "other-name"):
         with pytest.raises(CtlError, match="certificate"):
             daemon.ctl("notify", "test", name, "ana")
-    assert len(receivers.mails()) == 2
+    assert len(list(receivers.mails())) == 2

@@ -18,9 +18,11 @@ def postfix_machine(env: Env) -> Machine:
     env.cleanup.callback(machine.close)
     machine.packages_install("postfix")
     machine.boot().ask("useradd", "ben.okoye")
+    env.cleanup.callback(lambda: (env.folder / "journal.txt").write_text(machine.ask("journalctl", "--no-pager")))
     people, main = (machine.file(f"/etc/closedloop/{name}") for name in ("people.csv", "closedloopd.conf"))
     people.write_text(re.sub(r"Mo-Fr[^,]*", "24/7", people.read_text()).replace("@example.com", "@localhost"))
-    main.write_text(main.read_text().replace('mode = "shadow";', "") + 'inbox = { address = "loop@localhost"; };\n')
+    live = main.read_text().replace('mode = "shadow";', "").replace('# group = "closedloop-admin"', 'group = "closedloop-admin"')
+    main.write_text(live + 'inbox = { address = "loop@localhost"; };\n')
     machine.ask("sh", "-ec", re.search(r"```sh\n(useradd.*?)```", (ROOT / "docs/email.md").read_text(), re.DOTALL)[1])
     machine.ask("systemctl", "start", UNIT)
     return machine
