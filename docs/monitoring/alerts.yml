@@ -147,7 +147,8 @@ groups:
 
       - alert: ClosedloopRungsLate
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(closedloop_rung_lateness_seconds_bucket[15m]))) > 900
-        for: 5m
+        # Longer than the range, because a response that reaches Kafka late, as in a first import, has late steps too.
+        for: 30m
         labels: { severity: ticket }
         annotations:
           summary: "Reminders and escalations are running {{ $value | humanizeDuration }} late"

@@ -276,7 +276,7 @@ def test_no_alert_fires_on_the_metrics_of_a_new_installation(env: Env):
     kafka.produce(topic, [late | {"submitted_at": instant_text(datetime.now(timezone.utc) - timedelta(hours=2))},
                           satisfied | {"answers": {"nps": 9}}, unscored | {"answers": {}}])
     eventually(lambda: daemon.metric("closedloop_responses_total") == 3 and daemon.metric("closedloop_deliveries_total") == 1, "the alert is sent")
-    series = [{"series": name, "values": f"{before.get(name, 0)}+0x24 {value}+0x24"}
+    series = [{"series": name, "values": (f"{before[name]}+0x24" if name in before else "_x25") + f" {value}+0x24"}
               for name, value in daemon.metrics().items() if "commit_seconds" not in name]       # those depend on this machine's load
     (file := env.folder / "new.yml").write_text(json.dumps({
         "rule_files": [str(ROOT / "docs/monitoring/alerts.yml")], "evaluation_interval": "5m",
