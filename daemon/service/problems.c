@@ -240,8 +240,7 @@ static void roster_look(const Config *config, Problems *list)
                                                ? faults->first[i]
                                                : (RowFault){ arena_textf(list->arena, "%zu more", faults->more),
                                                              TEXT("closedloopd -t lists them") };
-                HealthProblem *p = problems_add(list, NOTICE_ROW_FAULTY, "the configuration",
-                                                fault.detail, WALL_NONE);
+                HealthProblem *p = problems_add(list, NOTICE_ROW_FAULTY, "the configuration", fault.detail, WALL_NONE);
                 p->kind = "entry";
                 p->subject = fault.subject;
         }

@@ -329,7 +329,7 @@ TEST(mark, that_fails_is_made_up_for_and_the_mail_is_not_taken_twice)
         SETTLE_UNTIL(mailbox_state(mailbox));
         try_again();
         SETTLE_UNTIL(server.refused_stores == 0);
-        SETTLE_UNTIL(mailbox_state(mailbox) && strstr(mailbox_state(mailbox), "refuses to work"));
+        SETTLE_UNTIL(mailbox_state(mailbox) && strstr(mailbox_state(mailbox), "cannot be opened"));
         assert_int_equal(taken_count, 1);
         try_again();
         SETTLE_UNTIL(server.mails[1].is_seen);

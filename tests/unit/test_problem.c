@@ -216,19 +216,32 @@ static void hints_are_one_summary_a_week_and_are_not_repeated(void **state UNUSE
 {
         instances[0].problem = problem_type(NOTICE_SHARE_CHANGED);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_body, "changed suddenly, source \"survey\": the detail");
+        expect_in(last_body, "is unusual, source \"survey\": the detail");
         instances[0].problem = problem_type(NOTICE_FIELD_ABSENT);
         assert_int_equal(seconds_pass(600), 0);
         days_pass(7);
         instances[1].problem = problem_type(NOTICE_SHARE_CHANGED);
         assert_int_equal(seconds_pass(60), 1);
         expect_in(last_body, "a mapped field is absent");
-        assert_null(strstr(last_body.data, "changed suddenly"));
+        assert_null(strstr(last_body.data, "is unusual"));
         instances[0].problem = instances[1].problem = NULL;
         assert_int_equal(seconds_pass(60), 0);
         days_pass(30);
         instances[0].problem = problem_type(NOTICE_SHARE_CHANGED);
         assert_int_equal(seconds_pass(60), 0);
+}
+
+static void a_summary_begins_with_its_first_hint(void **state UNUSED)
+{
+        instances[0].problem = problem_type(NOTICE_WEBHOOK_STRAYS);
+        assert_int_equal(seconds_pass(60), 1);
+        instances[0].problem = problem_type(NOTICE_FIELD_ABSENT);
+        instances[1].problem = problem_type(NOTICE_SHARE_CHANGED);
+        assert_int_equal(seconds_pass(60), 0);
+        days_pass(7);
+        instances[0].problem = problem_type(NOTICE_WEBHOOK_STRAYS);
+        assert_int_equal(seconds_pass(60), 1);
+        expect_in(last_body, "\"survey\": the detail (and 1 more)");
 }
 
 static void short_problems_pauses_and_restarts_are_no_news(void **state UNUSED)
@@ -265,6 +278,7 @@ int main(void)
                 TEST(each_subject_is_a_problem_of_its_own),
                 TEST(neither_time_nor_a_restart_is_evidence),
                 TEST(a_worse_problem_of_the_same_part_does_not_resolve_one),
+                TEST(a_summary_begins_with_its_first_hint),
                 TEST(hints_are_one_summary_a_week_and_are_not_repeated),
                 TEST(short_problems_pauses_and_restarts_are_no_news),
         };

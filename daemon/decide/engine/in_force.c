@@ -198,7 +198,8 @@ Text policies_changed(const Config *config, Store *store, const InForce *files, 
                         next++;
                 buffer_putf(&b,
                             "%s" TEXT_F ": policy \"" TEXT_F
-                            "\" version %d was changed, but that version is already in use. Give the changed policy a new version: version = %d;",
+                            "\" version %d was changed, but that version is already in use. "
+                            "Give the changed policy a new version: version = %d;",
                             b.len > 0 ? "\n" : "", TEXT_ARG(config_policy_place(config, p->name, arena)),
                             TEXT_ARG(p->name), p->version, next);
         }

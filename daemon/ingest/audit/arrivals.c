@@ -104,8 +104,7 @@ int volume_judge(const Audit *a, Store *store, Text *ret_hint)
         const Rhythm rhythm = rhythm_of_answers(days, today);
         const bool is_silent = rhythm.quiet_days >= QUIET_DAYS_MIN &&
                                rhythm_is_silent(&rhythm, config_days_off(a->config, rhythm.last_day + 1, today));
-        *ret_hint = is_silent
-                            ? arena_textf(a->arena, "no responses for %lld days", (long long)rhythm.quiet_days)
-                            : decline_text(a->config, days, today, a->arena);
+        *ret_hint = is_silent ? arena_textf(a->arena, "no responses for %lld days", (long long)rhythm.quiet_days)
+                              : decline_text(a->config, days, today, a->arena);
         return 0;
 }

@@ -494,8 +494,10 @@ static const char REPLAY[] =
 static const char AUDIT[] =
         "{*data}{?outcomes}{records:+record} since {since:time}{?responses=$records}{;}, with {responses:+response}{/}\n"
         "{%outcomes}{?.}{.:>8} {@}\n{/}{/}"
-        "{?outcomes.rule_changed}{~}rule_changed: today's rules flag these responses, but earlier rules did not. closedloopctl replay alerts for them.{/}\n{/}"
-        "{?outcomes.before_start}{~}before_start: these responses precede source.start, so they were never read. To alert for them, use --since TIME --repair.{/}\n{/}"
+        "{?outcomes.rule_changed}{~}rule_changed: today's rules flag these responses, but earlier rules did not. "
+        "closedloopctl replay alerts for them.{/}\n{/}"
+        "{?outcomes.before_start}{~}before_start: these responses precede source.start, so they were never read. "
+        "To alert for them, use --since TIME --repair.{/}\n{/}"
         "{*expired}{~2}Source \"{source}\", partition {partition}: Kafka {?held_from}holds nothing before {held_from:time} "
         "(offset {first_offset}); the period up to then was not checked{;}has deleted all records, so none was checked{/}.{/}\n{/}"
         "{?missing}\nsource       partition    offset reason         response\n"
@@ -582,14 +584,16 @@ static const char RELOAD[] =
 
 #define TROUBLE \
         "{~2}{?#=1}UNHEALTHY{;}ALSO{/}: {what}{?source}, source \"{source}\"{/}{?channel}, channel \"{channel}\"{/}" \
-        "{?person}, person \"{person:person}\"{/}{?host}{?channel} and {other_channels} more{/} at {host}{/}.{?fault!=unknown} At fault: {fault}{/}{/}\n" \
+        "{?person}, person \"{person:person}\"{/}{?host}{?channel} and {other_channels} more{/} at {host}{/}." \
+        "{?fault!=unknown} At fault: {fault}{/}{/}\n" \
         "{?words}  detail     {~}{words:prose}{/}\n{/}" \
         "{?reply}  reply      {~}{reply:log}{/}\n{/}" \
         "{?since}  since      {since}\n{/}" \
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} and more{/}, the oldest due since {since}" \
         "{?fell_over}; {fell_over} fell back to the next channel or escalation step, and are still retried here{/}{/}\n" \
         "{?next_at}  next       {~}{next_at}: the oldest {?next_channel}also goes to {reader:person} over \"{next_channel}\"" \
-        "{;}times out (channel.patience). {reader:person} has no other channel, so if it is an owner's alert, the case escalates early{/}{/}\n{/}{/}" \
+        "{;}times out (channel.patience). {reader:person} has no other channel, " \
+        "so if it is an owner's alert, the case escalates early{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
         "  what to do {~}{advice}{/}\n"
 

@@ -18,8 +18,10 @@ bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads)
                 return true;
         for (size_t i = 0; i < l->config->fields.count; i++)
                 if (missing & UINT64_C(1) << i)
-                        setting_error(l, where, TEXT_F " reads field %s, which no source maps; add it to a source's fields%s", TEXT_ARG(where->name),
-                                      quoted(l, l->config->fields.fields[i].name), loader_mapped_text(l));
+                        setting_error(l, where,
+                                      TEXT_F " reads field %s, which no source maps; add it to a source's fields%s",
+                                      TEXT_ARG(where->name), quoted(l, l->config->fields.fields[i].name),
+                                      loader_mapped_text(l));
         return missing == 0;
 }
 

@@ -81,7 +81,7 @@
         X(AUDIT_MISSING, "audit_missing", GAUGE, "source", NULL, NULL, \
           "Flagged responses that reached nobody, until repaired or dismissed.") \
         X(AUDIT_WARNINGS, "audit_warnings", GAUGE, "source", NULL, NULL, \
-          "Signs of an implausible funnel in the last audit.") \
+          "Warnings of the last audit that too many responses cause no alert.") \
         X(AUDIT_AGE, "audit_age_seconds", GAUGE, "source", NULL, NULL, \
           "Time since the last complete audit, or since the source was configured.") \
         X(DEATHS, "deaths_in_a_row", GAUGE, NULL, NULL, NULL, \

@@ -417,7 +417,9 @@ class Daemon:
             return False
 
     def log_tail(self) -> str:
-        return "\n".join(self.log.read_text(encoding="utf-8", errors="replace").splitlines()[-20:])
+        """Without the lines about single cases, which would displace the others."""
+        lines = self.log.read_text(encoding="utf-8", errors="replace").splitlines()
+        return "\n".join([line for line in lines if not (": #" in line and ", owner " in line)][-20:])
 
     def send(self, number: signal.Signals) -> None:
         assert self.process is not None

@@ -91,7 +91,7 @@ def test_no_event_is_missing_after_a_crash_and_an_outage_of_kafka(env: Env):
         daemon.ctl("attempt", case, "--by", "joe", "--channel", "phone", "--result", "no-answer")
     eventually(lambda: "case events cannot be written" in daemon.log_tail(), "the log says that they wait", 60)
     status = daemon.ctl("status")
-    assert any("events of cases" in trouble["what"] for trouble in status["troubles"])
+    assert any("case events" in trouble["what"] for trouble in status["troubles"])
     assert status["events_waiting"] >= 58 and daemon.metric("closedloop_events_waiting") >= 58
     daemon.kill()
     kafka.start()

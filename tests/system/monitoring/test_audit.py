@@ -184,7 +184,7 @@ def withheld_records_are_found_exactly(site):
     assert site.audit("--repair")["repaired"] == 0
     site.await_outcomes(satisfied=905, notified=47)
     assert site.alerts() == Counter(record.answer["response_id"] for record in flagged(read + lost + skipped))
-    assert sum("the audit found customers" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 1
+    assert sum("nobody was alerted to some" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 1
 
 
 def test_withheld_records_are_found_exactly_on_sqlite(env: Env):
@@ -228,7 +228,7 @@ def no_customer_is_lost(site):
     site.daemon.ctl("partition", site.topic, 0, "--from", 6)            # the operator errs by three customers
     site.await_automatic_audit(2)
     assert {m["response_id"] for m in site.audit(code=65)["missing"]} == {"recreated0", "recreated2", "recreated4"}
-    eventually(lambda: "the audit found customers" in told(site.receivers), "the operator is told")
+    eventually(lambda: "nobody was alerted to some" in told(site.receivers), "the operator is told")
     site.back_up()
 
     site.receivers.http("/hook/ana", {"status": 404, "times": 1}, {"status": 503})
@@ -491,10 +491,10 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
         assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("To do") == 1 if words else warnings[f"t{i}"] is None, warnings
 
     def implausible():
-        return sum("implausible" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])
+        return sum("many responses cause no alert" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])
 
     assert implausible() == site.daemon.metric("closedloop_audit_warnings") == 4
-    eventually(lambda: sum("implausible funnel" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 4, "Ines is told")
+    eventually(lambda: sum("many responses cause no alert" in r["body"] for r in site.receivers.records("http", "/hook/ines")) == 4, "Ines is told")
     assert site.daemon.ctl("audit", "--dismiss", "--source", "t0") == {"dismissed": 1}
     kafka.produce("t5", responses("happy", 10, every=10))
     site.audit()
@@ -510,7 +510,7 @@ def test_the_nightly_audit_finds_a_loss_and_clears_it_after_a_replay(env: Env):
     site.withhold([response("lost")])
     assert site.is_well()
     faults.clock(26 * 3600)
-    eventually(lambda: "the audit found customers" in told(site.receivers), "the operator is told")
+    eventually(lambda: "nobody was alerted to some" in told(site.receivers), "the operator is told")
     eventually(lambda: not site.is_well(), "status shows it")
     site.daemon.ctl("replay", "--source", "survey", "--since", "3 days")
     faults.clock(52 * 3600)

@@ -61,11 +61,12 @@ def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
     site = Watched(env, postgres=env.postgres()).start()
     eventually(lambda: site.daemon.ctl("status")["instances"], "it has joined")
     site.daemon.ctl("away", "ines", "--until", instant_text(datetime.now(timezone.utc) + timedelta(days=3)))
-    assert site.daemon.ctl("away")
+    site.produce([response("later")])
+    eventually(lambda: site.daemon.ctl("status")["cases"]["open"] == 1, "the daemon has read the database since")
     site.postgres.stop()
     [note] = site.await_note("the database cannot be written to")
     assert "written to: cannot be written to" not in note
-    eventually(lambda: "cannot be written to" in str(site.receivers.records("http", "/hook/joe")), "her delegate is notified too")
+    eventually(lambda: "cannot be written to" in str(list(site.receivers.records("http", "/hook/joe"))), "her delegate is notified too")
     site.postgres.start()
     eventually(lambda: site.notes("resolved: the database cannot be written to"), "the operator hears of the end")
     assert len(site.notes("the database cannot be written to")) == 2
@@ -133,7 +134,7 @@ def test_a_hint_is_listed_and_leaves_the_daemon_healthy(env: Env):
     assert code == 0 and site.daemon.metric("closedloop_healthy") == 1 and site.daemon.metric("closedloop_problems") == 0, text
     assert site.daemon.metric("closedloop_hints", 'hint="field_absent"') == 1 and "HINT" in site.run("status")[1]
     [note] = eventually(lambda: site.notes("territory is not in the message"), "the summary names it")
-    assert r'closedloopd: \"survey\": territory is not in the' in note
+    assert r'"text":"\"survey\": territory is not in the' in note
     site.produce([response("back")])
     eventually(lambda: not troubles(site, "hints"), "it no longer applies")
     site.pass_minutes(10)

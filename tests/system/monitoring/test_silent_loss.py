@@ -64,9 +64,9 @@ class Survey(Watched):
 
     def reported(self, *words):
         """Once, however often the audit runs. Dismisses it."""
-        before = len(self.notes("implausible funnel"))
+        before = len(self.notes("many responses cause no alert"))
         assert self.audit()["has_warnings"] and "Nothing is missing" not in self.run("audit")[1] and not self.is_well()
-        note = eventually(lambda: self.notes("implausible funnel")[before:], "the operator is notified")
+        note = eventually(lambda: self.notes("many responses cause no alert")[before:], "the operator is notified")
         text = json.loads(note[0])["data"]["text"].replace("\u2068", "").replace("\u2069", "")
         assert len(note) == 1 and all(each in text and each in self.problems()["funnel_implausible"] for each in words), text
         assert self.daemon.ctl("audit", "--dismiss")["dismissed"] > 0
@@ -224,7 +224,7 @@ def test_a_new_response_under_an_old_id_but_not_a_copy(env: Env):
     site.send([first | {"nps": 0, "comment": "Broken again", "wave": "2"}])
     report = site.audit(code=65)
     assert [m["reason"] for m in report["missing"]] == ["id_reused"] and "composite" in report["reasons"][0]["remedy"]
-    assert not site.is_well() and eventually(lambda: site.notes("the audit found customers"), "the operator is notified")
+    assert not site.is_well() and eventually(lambda: site.notes("nobody was alerted to some"), "the operator is notified")
     site.map(fields={"id": {"at": ["wave", "id"], "join": "/"}}).reload({})
     report = site.audit("--repair")
     assert report["repaired"] == 1 and report["outcomes"]["duplicate"] == 1 and site.is_well()
@@ -270,7 +270,7 @@ def test_a_corrected_mapping_looks_back(env: Env):
     site.audit()
     assert site.audit()["records"] == 0
     site.map(fields={"nps": FIELDS["nps"] | {"at": ["nps", "nps_score"]}}).reload({})
-    [note] = eventually(lambda: site.notes("the audit found customers"), "the operator is notified")
+    [note] = eventually(lambda: site.notes("nobody was alerted to some"), "the operator is notified")
     assert "2 flagged responses" in note and "--repair" in note and site.audit("--repair")["repaired"] == 2
 
 

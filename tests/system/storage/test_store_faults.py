@@ -149,7 +149,9 @@ def test_on_a_disk_without_any_room_everybody_is_answered_with_words(env: Env):
     assert until_refused(disk, lambda _: timed_ctl(daemon, "attempt", 1, "--by", "joe"))[0] == 75    # writes less
     case = daemon.ctl("case", 1)["case"]
     assert timed_ctl(daemon, "attempt", 1, "--by", "joe")[0] == 75
+    assert timed_ctl(daemon, "contact", 1, "--by", "joe")[0] == 75
     assert daemon.ctl("case", 1)["case"] == case, "it said that nothing has changed"
+    assert "customer contacted" not in env.logs(), "only what is committed is logged"
     for question in (("cases",), ("why", 1), ("when", 1), ("deliveries",), ("dead-letters",), ("status",)):
         assert timed_ctl(daemon, *question)[0] == 0, question
     assert timed_ctl(daemon, "reload")[0] == 0, "nothing of it has to be stored"
