@@ -163,6 +163,7 @@ static void channel_read(Loader *l, Setting *group, Channel *channel)
         channel->driver->check(l, group, channel);
         channel->is_unpaced = setting_child(group, "rate_limit") && channel->rate_messages == 0;
         channel->target = target_make(l, channel);
+        loader_check_private(l, group, channel->proxy, channel->url);
         channel->has_buttons &= !channel->is_shared;
         l->config->has_changing_chats |= !channel->is_shared && channel->driver->edits_messages;
         l->config->has_pager |= channel->driver->has_incidents;
