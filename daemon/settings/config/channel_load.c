@@ -74,7 +74,7 @@ void channel_token_read(Loader *l, Setting *group, Channel *channel)
         const Setting *token = setting_get(group, "token");
         if (token && secret_read(l, group, "token", &channel->token) &&
             (channel->token.value.len > TOKEN_BYTES_MAX || !text_is_word(channel->token.value, "-_.~+/=!")))
-                setting_error(l, token, "token has characters that no token has, or more than %d", TOKEN_BYTES_MAX);
+                setting_error(l, token, "token has invalid characters, or more than %d", TOKEN_BYTES_MAX);
         channel->is_bearer = channel->token.value.data != NULL;
 }
 
@@ -96,7 +96,7 @@ void channel_headers_read(Loader *l, const Setting *group, Channel *channel)
         Setting *headers = setting_child(group, "headers");
         Buffer b = buffer_in(l->arena);
         if (channel->is_bearer && channel->user.data)
-                setting_error(l, setting_child(group, "token"), "token and user are two ways to log in; there can be one");
+                setting_error(l, setting_child(group, "token"), "token and user exclude each other; remove one");
         for (Setting *s = headers ? headers->first : NULL; s; s = s->next) {
                 Secret secret;
                 if (s->is_bad || !secret_read(l, headers, s->name.data, &secret))
@@ -106,9 +106,11 @@ void channel_headers_read(Loader *l, const Setting *group, Channel *channel)
                         setting_error(l, s, "header %s is set by closedloopd itself", quoted(l, s->name));
                 else if (text_is_in_any_case(s->name, "authorization") &&
                          (channel->user.data || channel->is_bearer || channel->oauth))
-                        setting_error(l, s, "header %s is made of user and password, or of token", quoted(l, s->name));
+                        setting_error(l, s, "header %s conflicts with user, token or oauth; remove one",
+                                      quoted(l, s->name));
                 else if (!text_is_word(value, " !\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"))
-                        setting_error(l, s, "header %s has characters that no header has", quoted(l, s->name));
+                        setting_error(l, s, "header %s may contain only printable ASCII characters",
+                                      quoted(l, s->name));
                 buffer_putf(&b, TEXT_F ": " TEXT_F "\r\n", TEXT_ARG(s->name), TEXT_ARG(value));
                 setting_note_hidden(s, value);
                 if (secret.kind == SECRET_NONE)

@@ -63,8 +63,8 @@ void channel_warnings_write(const Config *config, Buffer *b)
                                     place.data);
                 else if (!offers_response(config, channel))
                         buffer_putf(b,
-                                    "%s: people cannot respond from a phone; add %sinbox (replies by e-mail) or web "
-                                    "(the case page)\n",
+                                    "%s: people cannot respond without a shell on this server; add %sinbox "
+                                    "(replies by e-mail) or web (the case page)\n",
                                     place.data,
                                     driver_takes(channel->driver, TEXT("app_token")) ? "app_token (buttons), " : "");
                 if (channel->driver->warn && channel->person_count > 1 && !channel->is_team)

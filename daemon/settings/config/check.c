@@ -79,7 +79,8 @@ static void collect_territories(CrossCheck *c)
                 party_must_be_reached(c, t->owner,
                                       arena_textf(l->scratch, "they own territory %s", quoted(l, t->pattern)).data);
                 if (in_force && !party_owns(c, t->owner) && roster_knows_person(l, t->owner))
-                        row_fault(&l->territory_rows[i], "owner %s is not active today" TO_CATCH_ALL, quoted(l, t->owner));
+                        row_fault(&l->territory_rows[i], "owner %s is not active today" TO_CATCH_ALL,
+                                  quoted(l, t->owner));
         }
 }
 
@@ -289,7 +290,9 @@ static void collect_digests(CrossCheck *c)
                                 setting_fault(l, group, ids[i], "%s gets a digest already: each person has one role (the first applies)",
                                               quoted(l, ids[i]));
                         else if (!gets_mail(l, ids[i]))
-                                setting_fault(l, group, ids[i], "digests are sent by email, and %s has no channel of type email (they get none)",
+                                setting_fault(l, group, ids[i],
+                                              "digests are sent by email, and %s has no channel of type email (they "
+                                              "get none)",
                                               quoted(l, ids[i]));
                         else
                                 readers[plan->reader_count++] = reader;
@@ -381,7 +384,8 @@ static void channel_check(CrossCheck *c, const Setting *setting, const Rung *run
                         setting_error(l, setting, "tell: unknown channel %s%s", quoted(l, name),
                                       loader_nearest(l, SECTION_CHANNEL, name));
         } else if (channel->needs_email || channel->needs_phone) {
-                setting_error(l, setting, "tell: channel %s has no fixed recipient; name a person who uses it", quoted(l, name));
+                setting_error(l, setting, "tell: channel %s has no fixed recipient; name a person who uses it",
+                              quoted(l, name));
         } else if (channel->is_shared && rung->message != MESSAGE_ALERT) {
                 setting_error(l, setting, "tell: channel %s is shared and gets the alert only, never \"%s\"",
                               quoted(l, name), message_text(rung->message));

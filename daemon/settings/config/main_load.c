@@ -33,9 +33,9 @@ static const RefusedProperty REFUSED_PROPERTIES[] = {
         { "auto.commit.interval.ms", "offsets are kept in the database, in the same transaction as the cases" },
         { "enable.auto.offset.store", "offsets are kept in the database, in the same transaction as the cases" },
         { "offset.store.method", "offsets are kept in the database, in the same transaction as the cases" },
-        { "auto.offset.reset", "a lost offset is an error here; where to begin is a source's start" },
+        { "auto.offset.reset", "use source.start; an offset out of range is reported, never reset" },
         { "enable.partition.eof", "the daemon sets it itself" },
-        { "allow.auto.create.topics", "a topic of a wrong name would be made and wait for ever" },
+        { "allow.auto.create.topics", "a misspelt topic would be created and stay empty" },
         { "check.crcs", "damaged records must not be read" },
         { "enable.idempotence", "published records must not be duplicated" },
         { "acks", "published records must be acknowledged by all replicas" },
@@ -59,7 +59,7 @@ static void properties_check(Loader *l, const Setting *kafka)
                 if (item->is_bad)
                         continue;
                 if (!text_split(&value, '=', &name) || !value.data || text_is_empty(text_trim(name)))
-                        setting_error(l, item, "each of kafka.properties is written name=value");
+                        setting_error(l, item, "kafka.properties must have the form name=value");
                 for (size_t i = 0; i < COUNT_OF(REFUSED_PROPERTIES); i++)
                         if (value.data && text_is(text_trim(name), REFUSED_PROPERTIES[i].name))
                                 setting_error(l, item, "kafka.properties: %s cannot be set; %s",
@@ -279,7 +279,7 @@ static void user_header_read(Loader *l, const Setting *web)
                  !text_starts(l->config->web.listen, TEXT("[::1]")))
                 setting_error(
                         l, header,
-                        "web.user_header is believed, so web.listen has to be an address of this machine alone, such "
+                        "web.user_header is trusted, so web.listen must be a loopback address, such "
                         "as 127.0.0.1:8080");
         l->config->web.user_header = header->text;
 }
@@ -306,7 +306,7 @@ static void certificate_read(Loader *l, const Setting *web)
         if (l->purpose.is_trial || (!chain && !key))
                 return;
         if (!chain || !key) {
-                setting_error(l, web, "web.certificate and web.private_key are said together, or neither");
+                setting_error(l, web, "web.certificate and web.private_key must be set together");
                 return;
         }
         if (!pem_read(l, chain, &found.chain) || !pem_read(l, key, &found.key))

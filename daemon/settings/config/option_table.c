@@ -458,7 +458,8 @@ const Option OPTIONS[] = {
         { "channel.password", OPTION_SECRET, .only = ONLY_BY_DRIVER,
           .sentence = "password for SMTP or HTTP basic authentication" },
         { "channel.tls", OPTION_CHOICE, "required|opportunistic|none", .fallback = "\"required\"",
-          .only = ONLY_BY_DRIVER, .sentence = "STARTTLS policy for smtp://" },
+          .only = ONLY_BY_DRIVER,
+          .sentence = "STARTTLS policy for smtp://; opportunistic accepts a self-signed certificate on localhost" },
         { "channel.ca_file", OPTION_TEXT, .sentence = "CA certificates (PEM) replacing the system's" },
         { "channel.team", OPTION_FLAG,
           .sentence = "everybody who lists the channel reads it, so messages name their recipient and carry no "

@@ -145,14 +145,15 @@ static void check_catch_all(Loader *l)
         const Setting *always = NULL, *last = NULL;
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_ROUTE, group)); last = group)
                 if (always)
-                        setting_error(l, group, "this route is never used, because the route in line %u matches every response",
+                        setting_error(l, group,
+                                      "this route is never used, because the route in line %u matches every response",
                                       always->line);
                 else if (!setting_child(group, "when"))
                         always = group;
         if (last && !always)
-                setting_error(
-                        l, last,
-                        "the last route must match every response, so that each case has an owner; remove its \"when\"");
+                setting_error(l, last,
+                              "the last route must match every response, so that each case has an owner; remove its "
+                              "\"when\"");
         else if (last && always == last && table->routes[table->count - 1].owner_kind != ROUTE_OWNER_PARTY)
                 setting_error(l, last,
                               "the last route must name a person or a group, so that no case is without an owner");

@@ -13,8 +13,8 @@ static bool field_number(Loader *l, const Setting *s, FieldType type, bool has_t
         FieldTable *table = &l->config->fields;
         if (!field_find(table, s->name, ret)) {
                 if (table->count == FIELDS_MAX) {
-                        setting_error(l, s, "field %s is one too many; all sources have at most %d", quoted(l, s->name),
-                                      FIELDS_MAX);
+                        setting_error(l, s, "field %s is over the limit; all sources together may have %d",
+                                      quoted(l, s->name), FIELDS_MAX);
                         return false;
                 }
                 *ret = (FieldId)table->count++;
@@ -71,7 +71,7 @@ static void scale_read(Loader *l, const Setting *s, FieldType type, FieldPlace *
                 setting_error(l, scale, "field %s: only a number has a scale; set type = \"number\"",
                               quoted(l, s->name));
         else if (!(place->scale_min < place->scale_max))
-                setting_error(l, scale, "field %s: the scale begins with its smallest number", quoted(l, s->name));
+                setting_error(l, scale, "field %s: the scale must begin with its smallest number", quoted(l, s->name));
         place->has_scale = place->scale_min < place->scale_max;
 }
 
@@ -202,8 +202,8 @@ static void field_check_name(Loader *l, const Setting *s, const Source *source, 
         if (field == FIELD_KNOWN_MAX || source->place_of[field] || setting_child(s->parent, field_known(field)->name))
                 return;
         *meant |= UINT64_C(1) << field;
-        setting_warning(l, s, "field %s is known to rules only; did you mean \"%s\" (%s)?", quoted(l, s->name),
-                        field_known(field)->name, field_known(field)->sentence);
+        setting_warning(l, s, "field %s is a custom field without a built-in meaning; did you mean \"%s\" (%s)?",
+                        quoted(l, s->name), field_known(field)->name, field_known(field)->sentence);
 }
 
 /* What is missing and costs something, unless the source says that it is meant. */

@@ -28,7 +28,7 @@ static bool template_name(Loader *l, Text file, Text name, Message *ret_message,
                 if (!is_shared || message_has(message, KIND_FOR_ROOMS))
                         suggestion_offer(&nearest, known);
         }
-        report_error(l->report, file, 0, "no message has this name%s", suggestion_text(&nearest, l->scratch));
+        report_error(l->report, file, 0, "unknown template name%s", suggestion_text(&nearest, l->scratch));
         return false;
 }
 
