@@ -22,12 +22,13 @@ typedef struct Instance {
 static Stage stage;
 static Instance instances[2];
 static int sent;
-static Text last_body;
+static Text last_message;
 
 static void on_answer(void *userdata UNUSED, Delivery *d)
 {
         assert_int_equal(d->message, MESSAGE_OPERATOR);
-        last_body = delivery_wording(d, stage.now, stage.arena).body;
+        const Wording wording = delivery_wording(d, stage.now, stage.arena);
+        last_message = arena_join(stage.arena, wording.title, TEXT("\n"), wording.body);
         sent++;
 }
 
@@ -165,14 +166,14 @@ static void every_problem_reaches_the_operators_once_from_two_instances(void **s
                 instances[0].subject = instances[1].subject = type->name;
                 assert_int_equal(seconds_pass(delay), 0);
                 assert_int_equal(seconds_pass(20), 1);
-                expect_in(last_body, "\": the detail");
-                expect_in(last_body, notice_row(type->notice)->cure);
+                expect_in(last_message, "\": the detail");
+                expect_in(last_message, notice_row(type->notice)->cure);
                 instances[0].problem = NULL;
                 instances[0].recovered = type;
                 assert_int_equal(seconds_pass(60), 0);
                 instances[1].problem = NULL;
                 assert_int_equal(seconds_pass(60), 1);
-                expect_in(last_body, "resolved: ");
+                expect_in(last_message, "resolved: ");
         }
 }
 
@@ -207,7 +208,7 @@ static void a_worse_problem_of_the_same_part_does_not_resolve_one(void **state U
         assert_int_equal(seconds_pass(60), 1);
         instances[0].problem = problem_type(NOTICE_KAFKA_UNREACHABLE);
         assert_int_equal(seconds_pass(600), 1);
-        expect_in(last_body, "Kafka cannot be reached");
+        expect_in(last_message, "Kafka cannot be reached");
         instances[0].problem = NULL;
         assert_int_equal(seconds_pass(60), 2);
 }
@@ -216,14 +217,14 @@ static void hints_are_one_summary_a_week_and_are_not_repeated(void **state UNUSE
 {
         instances[0].problem = problem_type(NOTICE_SHARE_CHANGED);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_body, "is unusual, source \"survey\": the detail");
+        expect_in(last_message, "is unusual, source \"survey\": the detail");
         instances[0].problem = problem_type(NOTICE_FIELD_ABSENT);
         assert_int_equal(seconds_pass(600), 0);
         days_pass(7);
         instances[1].problem = problem_type(NOTICE_SHARE_CHANGED);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_body, "a mapped field is absent");
-        assert_null(strstr(last_body.data, "is unusual"));
+        expect_in(last_message, "a mapped field is absent");
+        assert_null(strstr(last_message.data, "is unusual"));
         instances[0].problem = instances[1].problem = NULL;
         assert_int_equal(seconds_pass(60), 0);
         days_pass(30);
@@ -241,7 +242,7 @@ static void a_summary_begins_with_its_first_hint(void **state UNUSED)
         days_pass(7);
         instances[0].problem = problem_type(NOTICE_WEBHOOK_STRAYS);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_body, "\"survey\": the detail (and 1 more)");
+        expect_in(last_message, "\"survey\": the detail (and 1 more)");
 }
 
 static void short_problems_pauses_and_restarts_are_no_news(void **state UNUSED)
