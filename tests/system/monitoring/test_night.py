@@ -12,7 +12,7 @@ import signal
 import socket
 import struct
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from harness.core import CTL, PEOPLE, WAIT_SECONDS_MAX, CtlError, Daemon, Env, answers, eventually, instant_text, person, raw_line
@@ -273,7 +273,7 @@ def test_no_alert_fires_on_the_metrics_of_a_new_installation(env: Env):
     daemon = env.daemon(env.config(kafka, topic, env.receivers())).start()
     before = daemon.metrics()
     late, satisfied, unscored = unhappy(3)
-    kafka.produce(topic, [late | {"submitted_at": instant_text(datetime.now(timezone.utc) - timedelta(hours=2))},
+    kafka.produce(topic, [late | {"submitted_at": instant_text(datetime.now(UTC) - timedelta(hours=2))},
                           satisfied | {"answers": {"nps": 9}}, unscored | {"answers": {}}])
     eventually(lambda: daemon.metric("closedloop_responses_total") == 3 and daemon.metric("closedloop_deliveries_total") == 1, "the alert is sent")
     series = [{"series": name, "values": (f"{before[name]}+0x24" if name in before else "_x25") + f" {value}+0x24"}

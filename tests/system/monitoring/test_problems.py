@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from harness.chats import secret_file
 from harness.core import PEOPLE, Env, eventually, instant_text
@@ -60,7 +60,7 @@ def test_a_refused_inbox_login_changes_the_metrics_and_reaches_the_operators(env
 def test_operators_hear_of_a_database_outage_while_it_lasts(env: Env):
     site = Watched(env, postgres=env.postgres()).start()
     eventually(lambda: site.daemon.ctl("status")["instances"], "it has joined")
-    site.daemon.ctl("away", "ines", "--until", instant_text(datetime.now(timezone.utc) + timedelta(days=3)))
+    site.daemon.ctl("away", "ines", "--until", instant_text(datetime.now(UTC) + timedelta(days=3)))
     site.produce([response("later")])
     eventually(lambda: site.daemon.ctl("status")["cases"]["open"] == 1, "the daemon has read the database since")
     site.postgres.stop()
