@@ -404,7 +404,7 @@ def test_a_month_of_nightly_exports(env: Env) -> None:
     kept = {cases[who] for who in exports.working}
     alerts = [m["data"]["case"]["number"] for m in sent(company) if m["data"].get("case", {}).get("number") in kept]
     assert sorted(alerts) == sorted(kept), "nobody was alerted twice"
-    assert sum("imported data" in json.dumps(m) for m in sent(company)) == 1, "the operator gets one summary a week"
+    assert sum("configuration entry is invalid" in json.dumps(m) for m in sent(company)) == 1, "the operator gets one summary a week"
 
 
 def test_company_hours_apply_to_people_who_have_none(env: Env) -> None:
