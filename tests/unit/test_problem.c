@@ -242,7 +242,7 @@ static void a_summary_begins_with_its_first_hint(void **state UNUSED)
         days_pass(7);
         instances[0].problem = problem_type(NOTICE_WEBHOOK_STRAYS);
         assert_int_equal(seconds_pass(60), 1);
-        expect_in(last_message, "\"survey\": the detail (and 1 more)");
+        expect_in(last_message, "closedloopd: \"survey\": the detail (and 1 more)\n");
 }
 
 static void short_problems_pauses_and_restarts_are_no_news(void **state UNUSED)

@@ -245,6 +245,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, waits_behind_new_message, "the limits of quiet also count newer kinds of message" },
         { "0.5.0", REWORDED, "signal|operator", NULL, "signals and messages to operators have clearer wording" },
         { "0.5.0", REWORDED, "help-needed", has_contact, "a request for help describes the contact, not the deadline before it" },
+        { "0.5.0", ADDED, "operator", NULL, "the delegate of an absent operator is notified too" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };

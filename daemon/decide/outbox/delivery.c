@@ -269,9 +269,10 @@ static int note_enqueue(Txn *tx, Text recipient, Message message, WallTime at, T
 
 int outbox_notify_operators(Txn *tx, Text text)
 {
+        const TextList operators = txn_operators(tx);
         int r = 0;
-        for (size_t i = 0; i < tx->config->operator_count && r >= 0; i++)
-                r = note_enqueue(tx, tx->config->operators[i], MESSAGE_OPERATOR, tx->now, text);
+        for (size_t i = 0; i < operators.count && r >= 0; i++)
+                r = note_enqueue(tx, operators.texts[i], MESSAGE_OPERATOR, tx->now, text);
         return r;
 }
 

@@ -140,6 +140,9 @@ static Wording page_make(WordingPage page, const Facts *facts)
         if (mustache_quotes(page.template, WORDING_COMMENT))
                 page.values[WORDING_COMMENT] = outside_words_bare(page.values[WORDING_COMMENT]);
         WordingPage shortened = page;
+        Text rest = facts->note, first_line;
+        if (facts->message == MESSAGE_OPERATOR && text_split(&rest, '\n', &first_line) && rest.data)
+                shortened.values[WORDING_NOTE] = grapheme_excerpt(page.arena, first_line, FULL_TITLE_CHARACTERS);
         const Text name = page.values[WORDING_CUSTOMER];
         const size_t room = (facts->has_full_layout ? FULL_TITLE_CHARACTERS : TITLE_CHARACTERS) - marks.title.len;
         Text title = page_fit(&shortened, true, room, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
