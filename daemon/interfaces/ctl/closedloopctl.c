@@ -331,8 +331,9 @@ static int daemon_ask(const ClientOptions *o, const Words *words, Arena *arena)
         const int r = daemon_exchange(o, words, arena, &answer);
         if (words->q->command->id == COMMAND_MAIL && r == EX_NOPERM)
                 fputs("Postfix ignores supplementary groups, so that must be the delivery user's primary group.\n", stderr);
-        if (words->q->command->id == COMMAND_MAIL && r == EX_UNAVAILABLE)
-                return EX_TEMPFAIL; /* a mail server bounces the reply after any other code */
+        /* A mail server, which sets RECIPIENT, bounces the reply after any other code. Other callers keep the usual one. */
+        if (words->q->command->id == COMMAND_MAIL && r == EX_UNAVAILABLE && getenv("RECIPIENT"))
+                return EX_TEMPFAIL;
         return r != 0 ? r : answer_print(answer, words->q, o->wants_json, arena);
 }
 
