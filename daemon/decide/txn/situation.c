@@ -80,6 +80,12 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reade
         return MIN_OF(count, 0);
 }
 
+/* A flood of escalations for untouched cases must not cost a query each. */
+static bool may_have_wish(const Case *c)
+{
+        return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->attempts > 0 || c->epoch > 1;
+}
+
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
 {
         s->occasion = (Occasion){ 0 };
@@ -94,7 +100,7 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (row->message == MESSAGE_NOTE && reply)
                 sentence_add(tx, s, &reader, PHRASE("Please answer by %when%."), reply->due_at);
-        if (!s->occasion.is_from_customer) /* else the note has their words */
+        if (may_have_wish(c) && !s->occasion.is_from_customer) /* else the note has their words */
                 r = wish_describe(tx, s, c, &reader);
         if (with_planned_call && call && wall_before(tx->now, call->due_at))
                 sentence_add(tx, s, &reader,

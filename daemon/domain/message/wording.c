@@ -134,15 +134,24 @@ static Text if_contained(Text text, Text part)
         return part.len > 0 && memmem(text.data, text.len, part.data, part.len) ? part : TEXT_NONE;
 }
 
+/* The first of several lines, or what stands before the detail of a long problem. `shown` is the note on one line. */
+static Text operator_headline(Text note, Text shown, Arena *arena)
+{
+        Text line;
+        if (text_split(&note, '\n', &line) && note.data)
+                return grapheme_excerpt(arena, line, FULL_TITLE_CHARACTERS);
+        const char *detail = shown.len > TITLE_CHARACTERS ? memmem(shown.data, shown.len, "\": ", 3) : NULL;
+        return detail && detail - shown.data > TITLE_CHARACTERS / 2 ? (Text){ shown.data, (size_t)(detail + 1 - shown.data) } : shown;
+}
+
 static Wording page_make(WordingPage page, const Facts *facts)
 {
         const Wording marks = drill_marks(&page, facts);
         if (mustache_quotes(page.template, WORDING_COMMENT))
                 page.values[WORDING_COMMENT] = outside_words_bare(page.values[WORDING_COMMENT]);
         WordingPage shortened = page;
-        Text rest = facts->note, first_line;
-        if (facts->message == MESSAGE_OPERATOR && text_split(&rest, '\n', &first_line) && rest.data)
-                shortened.values[WORDING_NOTE] = grapheme_excerpt(page.arena, first_line, FULL_TITLE_CHARACTERS);
+        if (facts->message == MESSAGE_OPERATOR && page.values[WORDING_NOTE].data)
+                shortened.values[WORDING_NOTE] = operator_headline(facts->note, page.values[WORDING_NOTE], page.arena);
         const Text name = page.values[WORDING_CUSTOMER];
         const size_t room = (facts->has_full_layout ? FULL_TITLE_CHARACTERS : TITLE_CHARACTERS) - marks.title.len;
         Text title = page_fit(&shortened, true, room, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
