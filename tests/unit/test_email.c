@@ -272,7 +272,7 @@ static void no_subject_asks_for_what_is_over(void **state UNUSED)
         s->delivery.message = MESSAGE_WINDOW_MISSED;
         s->c.window_ends_at = wall_sub(SAMPLE_NOW, SPAN_SECOND);
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Overdue: call Maria Silva (#12)");
+        assert_string_equal(header(&mail, "Subject"), "[High] Overdue: call Maria Silva (#12)");
         s->delivery.message = MESSAGE_ALERT; /* that could not be sent before */
         mail = mail_read(s);
         assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva as soon as you can (#12)");

@@ -494,6 +494,7 @@ Text outdated_short_words(World *w, const Delivery *d)
         channel.driver = &driver;
         about.channel = &channel;
         about.response = &response;
+        about.occasion.earlier.count = 0;
         delivery.about = &about;
         const Wording wording = delivery_wording(&delivery, w->stage.now, w->arena);
         return arena_join(w->arena, wording.title, TEXT("\n"), wording.body);

@@ -1,9 +1,12 @@
 #include "txn/situation.h"
 
+#include "message/layout.h"
 #include "text/outside.h"
 
 enum {
-        EXCERPT_CHARACTERS = 80
+        EXCERPT_CHARACTERS = 80,
+        EARLIER_READ_MAX = 50,
+        EARLIER_SHOWN_MAX = 5
 };
 
 void situation_add(Subject *s, Text sentence)
@@ -26,8 +29,8 @@ static void message_quote(Subject *s, const CaseEvent *e, size_t characters)
 static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         EventRow *found = NULL;
-        const bool is_of_event =
-                row->rung < 0 && -row->rung <= c->sequence && message_has(row->message, KIND_SHOWS_NOTE);
+        const bool is_of_event = row->rung < 0 && -row->rung <= c->sequence &&
+                                 (message_has(row->message, KIND_SHOWS_NOTE) || row->message == MESSAGE_CLOSED);
         const int count =
                 is_of_event ? store_events_after(tx->store, c->number, -row->rung - 1, 1, tx->arena, &found) : 0;
         if (count <= 0)
@@ -37,7 +40,7 @@ static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row
         if (case_event_is_customers(e)) {
                 s->occasion = (Occasion){ e->kind, .is_from_customer = true };
                 message_quote(s, e, NOTE_QUOTE_CHARACTERS);
-        } else if (author && e->kind == EVENT_NOTE) {
+        } else if (author && (e->kind == EVENT_NOTE || e->kind == EVENT_CLOSE)) {
                 s->occasion.author = author->name;
         }
         return 0;
@@ -80,6 +83,48 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reade
         return MIN_OF(count, 0);
 }
 
+static TableRow earlier_row(Txn *tx, const ResponseRow *row, const Reader *reader, Arena *arena)
+{
+        Response response;
+        response_restore(tx, row, tx->arena, &response);
+        const Text when = wording_time(tx->arena, reader, tx->now, row->submitted_at, DAY_NAMED);
+        const Text score = wording_score(tx->arena, reader->language, &response);
+        const Text comment = outside_words(tx->arena, response_text(&response, FIELD_COMMENT), QUOTE_CHARACTERS);
+        return (TableRow){ phrase_with(arena, reader->language, PHRASE("Earlier feedback, %when%"), { "when", when }),
+                           text_trim(arena_join(arena, score, TEXT(" "), comment)) };
+}
+
+int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena, FactTable *ret)
+{
+        ResponseRow *rows = NULL;
+        *ret = (FactTable){ 0 };
+        const int count = c->responses > 1
+                                  ? store_responses_of_case(tx->store, c->number, (Page){ .limit = EARLIER_READ_MAX },
+                                                            tx->arena, &rows)
+                                  : 0;
+        if (count <= 0)
+                return count;
+        int newest = 0, more = 0;
+        while (newest < count && rows[newest].is_withdrawn)
+                newest++;
+        ret->rows = arena_array(arena, TableRow, EARLIER_SHOWN_MAX + 1);
+        for (int i = count - 1; i > newest; i--) {
+                if (rows[i].is_withdrawn || wall_before(rows[i].submitted_at, c->submitted_at))
+                        continue;
+                if (i == EARLIER_READ_MAX - 1)
+                        more += c->responses - count;
+                if (ret->count == EARLIER_SHOWN_MAX) {
+                        more++;
+                        continue;
+                }
+                ret->rows[ret->count] = earlier_row(tx, &rows[i], reader, arena);
+                ret->count += ret->rows[ret->count].value.len > 0;
+        }
+        if (more > 0)
+                ret->rows[ret->count++] = layout_more_row((size_t)more, reader->language, arena);
+        return 0;
+}
+
 /* A flood of escalations for untouched cases must not cost a query each. */
 static bool may_have_wish(const Case *c)
 {
@@ -92,10 +137,13 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         s->next_steps = TEXT_NONE;
         const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
         int r = person ? occasion_read(tx, s, c, row) : 0;
-        if (r < 0 || !person || !asks_about_customer(c, row))
+        if (r < 0 || !person)
                 return r;
 
         const Reader reader = { person->zone, language_find(person->language) };
+        r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
+        if (r < 0 || !asks_about_customer(c, row))
+                return r;
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (row->message == MESSAGE_NOTE && reply)

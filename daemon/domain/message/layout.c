@@ -84,8 +84,12 @@ static bool is_built_in(const Facts *facts, FieldId field, const Text *values)
                (values[WORDING_VALUE].data && text_is(facts->response->fields->fields[field].name, "value"));
 }
 
+/* The earlier complaints, then the labelled fields. */
 static void fields_add(TableDraft *t, Details details, const Text *values)
 {
+        const FactTable earlier = values[WORDING_TO_ACT].data ? t->facts->occasion.earlier : (FactTable){ 0 };
+        for (size_t i = 0; i < earlier.count; i++)
+                t->rows[t->count++] = earlier.rows[i];
         for (size_t i = 0; i < details.count; i++) {
                 const Detail *d = &details.items[i];
                 if (d->value.len > 0 && t->facts->response->source->place_of[d->field]->in_alerts &&
@@ -110,12 +114,19 @@ FactTable layout_table(TableRow *rows, size_t count, const Language *language, A
         return (FactTable){ rows, count, count > 0 ? buffer_text(&b) : TEXT_NONE };
 }
 
+TableRow layout_more_row(size_t count, const Language *language, Arena *arena)
+{
+        return (TableRow){ TEXT("\u2026"), phrase_with(arena, language, PHRASE("And %n% more."),
+                                                       { "n", arena_textf(arena, "%zu", count) }) };
+}
+
 FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
 {
         const bool is_asked = values[WORDING_TO_ACT].data && facts->response;
         const Details details = details_of(is_asked ? facts->response : NULL, facts->language, arena);
         const Text email = values[WORDING_EMAIL];
-        TableDraft t = { facts, arena, arena_array(arena, TableRow, BUILT_IN_ROWS + details.count) };
+        TableDraft t = { facts, arena,
+                         arena_array(arena, TableRow, BUILT_IN_ROWS + facts->occasion.earlier.count + details.count) };
         if (!facts->has_full_layout) {
                 row_add(&t, PHRASE("Email"), values[WORDING_PHONE].data ? email : TEXT_NONE, TEXT_NONE);
                 fields_add(&t, details, values);
@@ -187,9 +198,7 @@ static FactTable table_shorten(FactTable table, size_t characters, const Languag
                 rows[count].value = grapheme_cut(arena, rows[count].value, value_characters);
         }
         if (table.count > rows_max)
-                rows[count++] = (TableRow){ TEXT("\u2026"),
-                                            phrase_with(arena, language, PHRASE("And %n% more."),
-                                                        { "n", arena_textf(arena, "%zu", table.count - rows_max) }) };
+                rows[count++] = layout_more_row(table.count - rows_max, language, arena);
         return layout_table(rows, count, language, arena);
 }
 

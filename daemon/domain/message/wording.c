@@ -144,6 +144,18 @@ static Text operator_headline(Text note, Text shown, Arena *arena)
         return detail && detail - shown.data > TITLE_CHARACTERS / 2 ? (Text){ shown.data, (size_t)(detail + 1 - shown.data) } : shown;
 }
 
+/* A summary keeps its list, without the first line, which is its title and repeats an entry. */
+static Text operator_lines(Text note, Text shown, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        Text line;
+        if (!if_contained(note, TEXT("\n- ")).data)
+                return shown;
+        for ((void)text_split(&note, '\n', &line); text_split(&note, '\n', &line);)
+                buffer_putf(&b, TEXT_F "\n", TEXT_ARG(grapheme_excerpt(arena, line, OPERATOR_BODY_CHARACTERS)));
+        return text_trim(buffer_text(&b));
+}
+
 static Wording page_make(WordingPage page, const Facts *facts)
 {
         const Wording marks = drill_marks(&page, facts);
@@ -161,6 +173,8 @@ static Wording page_make(WordingPage page, const Facts *facts)
                                  COUNT_OF(TITLE_SHRINKS));
         }
         page.values[WORDING_IN_FULL] = in_full(&page, &shortened);
+        if (facts->message == MESSAGE_OPERATOR && page.values[WORDING_IN_FULL].data)
+                page.values[WORDING_IN_FULL] = operator_lines(facts->note, page.values[WORDING_IN_FULL], page.arena);
         const size_t body_characters = facts->has_full_layout               ? RENDERED_BYTES_MAX
                                        : facts->message == MESSAGE_OPERATOR ? OPERATOR_BODY_CHARACTERS
                                                                             : BODY_CHARACTERS;

@@ -11,6 +11,7 @@
 #include "store/events.h"
 #include "store/grouping.h"
 #include "text/grapheme.h"
+#include "txn/situation.h"
 
 enum {
         SHOWN_MAX = 50, /* entries of a list */
@@ -163,8 +164,15 @@ static void cause_write(const PageView *p, const Case *c, Response *response)
                 json_field_text(&p->q->json, "suggested_cause", cause_label(p->config, cause, p->eyes.language));
 }
 
-void page_details_write(const PageView *p, Response *response)
+int page_details_write(const PageView *p, const Case *c, Response *response)
 {
+        Txn tx = txn_new(p->session, p->q->arena, p->now);
+        FactTable earlier;
+        const int r = situation_earlier(&tx, c, &p->eyes, p->q->arena, &earlier);
+        json_field_open(&p->q->json, "complaints", '[');
+        for (size_t i = 0; i < earlier.count; i++)
+                json_object(&p->q->json, J_TEXT("label", earlier.rows[i].label), J_TEXT("value", earlier.rows[i].value));
+        json_close(&p->q->json, ']');
         const Details details = details_of(response, p->eyes.language, p->q->arena);
         json_field_open(&p->q->json, "details", '[');
         for (size_t i = 0; i < details.count; i++)
@@ -172,6 +180,7 @@ void page_details_write(const PageView *p, Response *response)
                         json_object(&p->q->json, J_TEXT("label", details.items[i].label),
                                     J_TEXT("value", details.items[i].value), J_TEXT("url", details.items[i].url));
         json_close(&p->q->json, ']');
+        return r;
 }
 
 static int response_write(const CasePage *page)
@@ -189,8 +198,8 @@ static int response_write(const CasePage *page)
         if (page->has_words) {
                 identity_write(p, &response);
                 cause_write(p, c, &response);
-                page_details_write(p, &response);
                 page_correctable_write(p, &response);
+                return page_details_write(p, c, &response);
         }
         return 0;
 }

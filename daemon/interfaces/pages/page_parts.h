@@ -57,7 +57,7 @@ static inline bool case_page_is_cut(const CasePage *page)
 
 /* page.c */
 Text page_outcome(const PageView *p, const Case *c); /* or its state, if it has none */
-void page_details_write(const PageView *p, Response *response); /* the labelled fields */
+int page_details_write(const PageView *p, const Case *c, Response *response) MUST_CHECK; /* earlier complaints, labelled fields */
 
 /* team_case_page.c */
 #define DOOR_TEAM "team-channel" /* of an action by a team link; its caller is the channel */

@@ -29,8 +29,7 @@ static int response_write(const CasePage *page)
         json_members(&p->q->json, J_TEXT("comment", page->s->comment), J_TEXT("phone", values[WORDING_PHONE]),
                      J_TEXT("email", values[WORDING_EMAIL]), J_TEXT("flagged_for", values[WORDING_FLAGGED_FOR]));
         page_contact_write(page, &response);
-        page_details_write(p, &response);
-        return 0;
+        return page_details_write(p, page->c, &response);
 }
 
 static int body_write(CasePage *page)

@@ -11,3 +11,6 @@ enum { NOTE_QUOTE_CHARACTERS = 200 }; /* of a customer's message, in the stored 
 /* Sets s->occasion and s->next_steps. c may be NULL. */
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call) MUST_CHECK;
 void situation_add(Subject *s, Text sentence); /* to s->next_steps */
+
+/* The case's other complaints since it was last opened, the oldest first: their time, score and comment. */
+int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena, FactTable *ret) MUST_CHECK;

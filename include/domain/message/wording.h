@@ -19,13 +19,25 @@ typedef struct Credit {
         Text callers, helpers, departments;
 } Credit;
 
-/* What the event behind a message adds to it. */
+typedef struct TableRow {
+        Text label, value;
+        Text url; /* http, https, tel or mailto; absent: none */
+} TableRow;
+
+typedef struct FactTable {
+        TableRow *rows;
+        size_t count;
+        Text text; /* a line for each row, as it stands in the body */
+} FactTable;
+
+/* What the case's history adds to a message. */
 typedef struct Occasion {
         EventKind kind; /* only if it is from the customer */
         bool is_from_customer;
-        Text author;  /* of a colleague's note */
+        Text author;  /* of a colleague's note, or of a closing */
         Text message; /* the customer's, as written */
         Text excerpt; /* of that message, as the note or the next steps quote it */
+        FactTable earlier; /* complaints that the newest response would otherwise hide; without a text */
 } Occasion;
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
@@ -84,17 +96,6 @@ Text wording_default(Message message, bool is_shared, const Language *language);
 
 /* Is it the default of an earlier release? file: "de/alert.mustache". */
 bool wording_was_default(Text file, Text content, Arena *scratch);
-
-typedef struct TableRow {
-        Text label, value;
-        Text url; /* http, https, tel or mailto; absent: none */
-} TableRow;
-
-typedef struct FactTable {
-        TableRow *rows;
-        size_t count;
-        Text text; /* a line for each row, as it stands in the body */
-} FactTable;
 
 typedef struct Wording {
         Text title;

@@ -236,3 +236,15 @@ def test_detection_and_contradictions(env: Env) -> None:
     team.people = {who: row | {"channels": "hook-ana"} for who, row in team.people.items()}
     team.people |= {"ana": ana | {"until": "2020-01-01"}, "ana again": ana | {"from": "2020-02-01"}}
     assert "team = false: room" in check() and team_only not in check()
+
+
+def test_a_later_response_does_not_hide_the_first_complaint(env: Env) -> None:
+    team = Team(env, outside=("joe",))
+    first = complaint("Marta", "ana", "Refund it or we cancel.", hours_ago=1)
+    team.start(first)
+    link = team.link(1)
+    team.kafka.produce(team.topic, [complaint("Marta", "ana", "Late again.") | {"response_id": "second"}])
+    eventually(lambda: "Late again." in Page(link).text, "the second response joins")
+    assert "Refund it or we cancel." in Page(link).text
+    page = team.page("joe", "cases").follow("Marta").text
+    assert page.index("Refund it or we cancel.") < page.index("What happened?")
