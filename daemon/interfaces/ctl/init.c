@@ -270,6 +270,10 @@ static void loop_print(const InitRun *x)
                 init_channel_name(a), a->window.data, a->manager.data);
         if (a->http.driver && !a->http.driver->is_system)
                 fprintf(out, "Everybody in the chat channel can read the alerts and record calls.\n");
+        if (a->http.driver && !a->http.driver->is_system && !a->has_mail)
+                fprintf(out, "Without email (--smtp), nobody gets a personal link to notes, case lists or reports.\n");
+        if (a->hours.len > 0)
+                fprintf(out, "Public holidays count as working days until you add a calendar; see people.md.\n");
         if (a->http.driver && init_url_split(a->http.url).is_plain_http)
                 fprintf(out, "The URL for alerts is http://, so they are sent without encryption.\n");
         fputc('\n', out);
