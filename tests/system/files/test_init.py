@@ -22,7 +22,9 @@ def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
     done = run(CTL, "init", etc, *options, stdin=subprocess.DEVNULL, **more)
     if done.returncode == 0:
         check = run(DAEMON, "-t", "-c", etc / "closedloopd.conf")
-        assert check.returncode == 0 and check.stderr.count("warning") == sum(note in done.stdout for note in ("Without --url", "Without working hours", "No response id")), check
+        announced = sum(note in done.stdout for note in ("Without --url", "Without working hours", "No response id"))
+        loopback_keys = sum('"token_uri": "https://127.' in path.read_text() for path in etc.glob("credentials/*"))
+        assert check.returncode == 0 and check.stderr.count("warning") == announced + loopback_keys, check
     return done
 
 

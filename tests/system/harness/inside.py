@@ -57,6 +57,8 @@ OUTSIDE = {
         "valgrind runs code that it has written, which MemoryDenyWriteExecute= is there to forbid",
     "test_night:test_the_journal_gets_each_message_once_with_its_id_and_what_it_is_about":
         "the test plays the journal; what the unit tells the real one is looked at in test_unit",
+    "test_night:test_the_journal_follows_a_case_without_customer_data":
+        "the test replaces the journal; test_unit checks the real one",
     "test_night:test_a_refused_configuration_is_in_the_journal_with_its_id_and_every_problem":
         "the test plays the journal; what the unit tells the real one is looked at in test_unit",
     "test_night:test_a_crash_leaves_no_core_and_others_of_its_user_cannot_look_into_the_process":

@@ -215,6 +215,7 @@ class Platform(ThreadingHTTPServer):
         source, text = ((PRESETS / part / f"{self.name}.conf").read_text() for part in ("", "polling"))
         for flag, placeholder in re.findall(r"^# (--\S+) (\S+)", text, re.MULTILINE):
             text = text.replace(placeholder, self.flags.get(flag, placeholder))
+        text = re.sub(r"^#.*\n", "", text, flags=re.MULTILINE)
         for flag in "--comment", "--score":
             source = source.replace("QUESTION_ID", self.flags.get(flag, ""), 1)
         client, _, polling = self.redirected(text, self.secret_file(folder), poll).partition("source = {\n")

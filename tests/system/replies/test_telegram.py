@@ -161,7 +161,7 @@ def test_words_in_reply_count_and_other_peoples_thumbs_do_not(env: Env) -> None:
     chat.bot.write(STRANGER, "/start")
     eventually(lambda: any(str(STRANGER) in message["text"] for _, message in chat.bot.of(STRANGER)), "a number for `to`")
     chat.bot.write(ANA, "Called her", answers=chat.alert)
-    question = eventually(lambda: next((n for n, message in chat.bot.of(ANA) if "Did you reach" in message["text"]), None),
+    question = eventually(lambda: next((n for n, message in chat.bot.of(ANA) if "did you reach them?" in message["text"]), None),
                           "she is asked back")
     chat.bot.press(question, "I left a message")
     eventually(lambda: chat.case()["attempts"] == 1, "her choice is recorded")
