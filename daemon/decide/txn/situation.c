@@ -125,10 +125,11 @@ int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena
         return 0;
 }
 
-/* A flood of escalations for untouched cases must not cost a query each. */
+/* The first reminders of a flood must not cost a query each. A wish that the owner has read takes four events: the opening,
+ * the wish, the owner's action, and the one that causes this notification. */
 static bool may_have_wish(const Case *c)
 {
-        return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->attempts > 0 || c->epoch > 1;
+        return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->sequence >= 4;
 }
 
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
