@@ -323,7 +323,7 @@ def test_the_history_keeps_an_earlier_complaint_and_says_when_it_is_shortened(en
     company.start(complaint("Maria", "ana", "Billed twice"), complaint("Maria", "ana", "Still no refund"))
     eventually(lambda: "Still no refund" in company.page("ana").follow("Maria").text, "the second response has joined")
     page = company.page("ana").follow("Maria")
-    assert "Billed twice" in page.text and "Earlier entries" not in page.text
+    assert page.text.count("Billed twice") == 2 and "Earlier entries" not in page.text, "at the top and in the history"
     assert "Billed twice" not in company.page("otto", "cases").follow("Maria").text
     page.submit(result="spoke").submit(result="recovered", amount="1200.5", reference="SO-1")
     for number in range(50):
@@ -331,9 +331,9 @@ def test_the_history_keeps_an_earlier_complaint_and_says_when_it_is_shortened(en
     for who in ("ana", "pam"):
         page = company.page(who, "cases").follow("Maria")
         assert re.search(r"Amount1\s200\.50 ?ReferenceSO-1", page.text)
-        assert "Earlier entries are not shown." in page.text and "Billed twice" not in page.text
+        assert "Earlier entries are not shown." in page.text and page.text.count("Billed twice") == 1, "only at the top"
         page = page.follow("Show more")
-        assert "Billed twice" in page.text and "Earlier entries" not in page.text
+        assert page.text.count("Billed twice") == 2 and "Earlier entries" not in page.text
 
 
 def test_a_delegate_is_not_told_of_an_absence_that_has_ended(env: Env) -> None:
