@@ -4,8 +4,8 @@
 static const Receiver RECEIVER = {
         .name = "Microsoft Teams",
         .shows = "an Adaptive Card 1.4 with a FactSet, for a workflow that posts cards",
-        .body = "{\"type\":\"message\",\"summary\":\"{{plain}}\",{{#to}}\"recipient\":\"{{to}}\",{{/"
-                "to}}\"attachments\":[{"
+        .body = "{\"type\":\"message\",\"summary\":\"{{plain}}\",{{#to}}\"recipient\":\"{{to}}\","
+                "{{/to}}\"attachments\":[{"
                 "\"contentType\":\"application/vnd.microsoft.card.adaptive\",\"contentUrl\":null,\"content\":{"
                 "\"$schema\":\"http://adaptivecards.io/schemas/adaptive-card.json\",\"type\":\"AdaptiveCard\","
                 "\"version\":\"1.4\",\"fallbackText\":\"{{plain}}\","
@@ -23,8 +23,8 @@ static const Receiver RECEIVER = {
         .is_by_line = true,
         .quote = "{\"type\":\"RichTextBlock\",\"inlines\":[{\"type\":\"TextRun\",\"text\":\"{{line}}\","
                  "\"italic\":true}]}",
-        .table = { "{\"title\":\"{{label}}\",\"value\":\"{{#link}}[{{line}}]({{link}}){{/link}}{{^link}}{{line}}{{/"
-                   "link}}\"}",
+        .table = { "{\"title\":\"{{label}}\",\"value\":\"{{#link}}[{{line}}]({{link}}){{/link}}{{^link}}{{line}}"
+                   "{{/link}}\"}",
                    "{\"type\":\"FactSet\",\"facts\":[{{facts}}]}", .escape = sink_inert },
         .is_user = sink_mail_address_is_valid, /* the user principal name */
         /* Action.OpenUrl may refuse mailto: */

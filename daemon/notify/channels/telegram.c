@@ -6,8 +6,8 @@ static const Receiver RECEIVER = {
         .shows = "a message in HTML style, without link previews",
         .body = "{\"chat_id\":\"{{to}}\",\"parse_mode\":\"HTML\","
                 "\"text\":\"{{#mention}}@{{mention}} "
-                "{{/mention}}<b>{{title}}</b>{{#text}}\\n\\n{{text}}{{/text}}{{#small}}\\n\\n<i>{{small}}</i>{{/"
-                "small}}\","
+                "{{/mention}}<b>{{title}}</b>{{#text}}\\n\\n{{text}}{{/text}}{{#small}}\\n\\n<i>{{small}}</i>"
+                "{{/small}}\","
                 "{{#changes}}\"message_id\":{{changes}},{{/changes}}"
                 "{{#buttons}}\"reply_markup\":{\"inline_keyboard\":[{{buttons}}"
                 "{{#link}},[{\"text\":\"{{label}}\",\"url\":\"{{link}}\"}]{{/link}}]},{{/buttons}}"
