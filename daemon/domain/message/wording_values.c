@@ -71,7 +71,7 @@ static bool stands_for_owner(const Facts *facts)
 }
 
 /* An alert to anybody but the owner only informs: two people would call otherwise. */
-static bool is_asked_to_act(const Facts *facts)
+bool wording_asks_to_act(const Facts *facts)
 {
         if (facts->is_shared || facts->why == RECIPIENT_CHANNEL)
                 return false;
@@ -703,13 +703,10 @@ void wording_values(const Facts *facts, Arena *arena, Text *ret_values)
         Values v = { .facts = facts, .language = facts->language, .c = facts->c, .arena = arena, .texts = ret_values };
         for (size_t i = 0; i < WORDING_MAX; i++)
                 ret_values[i] = TEXT_NONE;
-        v.is_asked = is_asked_to_act(facts);
-        if (stands_for_owner(facts))
-                ret_values[WORDING_TO_OWNER] = TEXT("yes");
-        if (facts->c && facts->c->owner_is_group)
-                ret_values[WORDING_TO_GROUP] = TEXT("yes");
-        if (v.is_asked)
-                ret_values[WORDING_TO_ACT] = TEXT("yes");
+        v.is_asked = wording_asks_to_act(facts);
+        flag_put(&v, WORDING_TO_OWNER, stands_for_owner(facts));
+        flag_put(&v, WORDING_TO_GROUP, facts->c && facts->c->owner_is_group);
+        flag_put(&v, WORDING_TO_ACT, v.is_asked);
         customer_put(&v);
         owner_put(&v);
         who_put(&v);

@@ -2,17 +2,12 @@
 #include "deliver/about.h"
 #include "deliver/link.h"
 
-/* Whether the message may show the comment and the contact details. The wording decides that. */
-static bool asks_to_act(const Delivery *d, Arena *arena)
+static bool asks_to_act(const Delivery *d)
 {
-        const Facts facts = { .now = d->due_at,
-                              .message = d->message,
-                              .c = d->about->c,
-                              .why = d->why,
-                              .reader_id = d->about->reader->id };
-        Text values[WORDING_MAX];
-        wording_values(&facts, arena, values);
-        return values[WORDING_TO_ACT].data != NULL;
+        const Facts facts = {
+                .message = d->message, .c = d->about->c, .why = d->why, .reader_id = d->about->reader->id
+        };
+        return wording_asks_to_act(&facts);
 }
 
 Text delivery_link(const Delivery *d, Arena *arena)
@@ -38,7 +33,7 @@ Text delivery_link(const Delivery *d, Arena *arena)
                       : about->list ? link_id(d->due_at, person_key(about->reader))
                                     : (CaseId){ { 0 } },
                 .team = is_team ? about->channel->name : TEXT_NONE,
-                .is_summary = is_team && !asks_to_act(d, arena),
+                .is_summary = is_team && !asks_to_act(d),
         };
         if (is_improvement)
                 return link_page_url(&about->config->web, &link, "improvements",

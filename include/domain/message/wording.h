@@ -112,6 +112,9 @@ typedef struct Wording {
         Text lead;    /* words before it, where there is room for a line; absent: the label says it all */
 } Wording;
 
+/* Only a recipient who is asked to act sees the comment and the contact details. */
+bool wording_asks_to_act(const Facts *facts);
+
 /* The value of each name. What a shared channel or a reader who is only informed must not see is absent, so that no
  * template can say it. */
 void wording_values(const Facts *facts, Arena *arena, Text *ret_values);
