@@ -16,6 +16,7 @@
 #include "text/phrase.h"
 #include "txn/case_view.h"
 #include "txn/contact_details.h"
+#include "values/person_name.h"
 
 static bool is_joinable(const Txn *tx, const Case *c, const Policy *of_case)
 {
@@ -400,12 +401,26 @@ static int corrections_inherit(Txn *tx, const Case *last, Subject *s, CaseEvent 
         return contact_details_inherit(tx->store, last->number, copy, &corrected->correction);
 }
 
-/* A complaint that opens a new case stores the last one's account and language, since retention erases that case first. */
-static int last_case_inherit(Txn *tx, const Case *last, Response *r, Response **ret_view)
+/* A person who can identify the customer may learn the account, so that its revenue counts. An ID alone can be guessed. */
+static bool knows_customer(const StaffComplaint *complaint, Response *view)
 {
+        const Text *given = complaint->values;
+        const Text name = response_text(view, FIELD_NAME), phone = response_text(view, FIELD_PHONE),
+                   email = response_text(view, FIELD_EMAIL);
+        return complaint->author.kind == PRINCIPAL_PERSON &&
+               (!given[COMPLAINT_CUSTOMER].data ||
+                (name.len > 0 && person_names_agree(given[COMPLAINT_NAME], name, view->arena)) ||
+                (phone.len > 0 && detail_equal(DETAIL_PHONE, given[COMPLAINT_PHONE], phone, view->arena)) ||
+                (email.len > 0 && detail_equal(DETAIL_EMAIL, given[COMPLAINT_EMAIL], email, view->arena)));
+}
+
+/* A complaint that opens a new case stores the last one's account and language, since retention erases that case first. */
+static int last_case_inherit(Txn *tx, const Case *last, const Answer *answer, bool may_disclose, Response **ret_view)
+{
+        Response *r = answer->response;
         Response *view = *ret_view = arena_new_of(r->arena, Response);
         const int error = case_view_load(tx, last, r->arena, view);
-        if (error < 0)
+        if (error < 0 || !(may_disclose || knows_customer(answer->entry->complaint, view)))
                 return error;
         if (!response_text(r, FIELD_ACCOUNT).data)
                 r->values[FIELD_ACCOUNT] = view->values[FIELD_ACCOUNT];
@@ -419,13 +434,6 @@ static bool would_disclose(const Answer *answer, const Routed *routed, const Cas
         const StaffComplaint *complaint = answer->entry->complaint;
         const Case next = { .owner = party_id(routed->owner), .territory = complaint->values[COMPLAINT_TERRITORY] };
         return !complaint_may_change(complaint, last) && complaint_may_change(complaint, &next);
-}
-
-/* A person who has found the customer by their contact details may learn the account, so that its revenue counts. IDs can be
- * guessed. */
-static bool knows_customer(const StaffComplaint *complaint)
-{
-        return complaint->author.kind == PRINCIPAL_PERSON && !complaint->values[COMPLAINT_CUSTOMER].data;
 }
 
 int case_on_response(Txn *tx, Answer *answer)
@@ -452,8 +460,8 @@ int case_on_response(Txn *tx, Answer *answer)
         const bool inherits = opens && last.number != 0 && !(answer->entry && would_disclose(answer, &routed, &last));
         if (opens)
                 error = store_case_next(tx->store, &s.c.number);
-        if (error >= 0 && opens && last.number != 0 && answer->entry && (inherits || knows_customer(answer->entry->complaint)))
-                error = last_case_inherit(tx, &last, r, &earlier);
+        if (error >= 0 && opens && last.number != 0 && answer->entry)
+                error = last_case_inherit(tx, &last, answer, inherits, &earlier);
         int is_new = error < 0 ? error : response_store(tx, answer, &routed, &s);
         if (is_new <= 0)
                 return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);
