@@ -47,16 +47,18 @@ static void account_follow(Account *account, const Fact *f)
         if (is_new && fact_value_class(f) < VALUE_CLASS_MAX &&
             !wall_before(f->asked_at, loss_expires_at(account->lost_at)))
                 *s = (Standing){ .value = s->value };
-        account->lost = s->has_loss ? account->lost : 0;
-        if (fact_is_lost(f) || wall_is_set(f->erased_loss_at))
-                account->lost +=
-                        f->lost_amount.is_known && !wall_is_set(f->erased_loss_at) ? f->lost_amount.number : INFINITY;
+        if (!s->has_loss)
+                account->lost = account->lost_erased = 0;
+        if (fact_is_lost(f))
+                account->lost += f->lost_amount.is_known ? f->lost_amount.number : INFINITY;
+        if (wall_is_set(f->erased_loss.at))
+                account->lost_erased = f->erased_loss.amount.number > 0 ? f->erased_loss.amount.number : INFINITY;
         if (is_new && s->has_loss)
                 standing_add_value(s, f, false);
         else
                 standing_add(s, f);
-        s->has_loss |= wall_is_set(f->erased_loss_at) && !f->has_own_value;
-        account->lost_at = wall_later(account->lost_at, fact_is_lost(f) ? fact_lost_at(f) : f->erased_loss_at);
+        s->has_loss |= wall_is_set(f->erased_loss.at) && !f->has_own_value;
+        account->lost_at = wall_later(account->lost_at, fact_is_lost(f) ? fact_lost_at(f) : f->erased_loss.at);
 }
 
 /* Among the cases that pass the filter, it depends only on the owner. */
@@ -82,7 +84,8 @@ static void standing_update(const AccountScan *scan, Account *account, const Acc
                                          .outcome = row->outcome,
                                          .mark = row->mark,
                                          .lost_amount = has_value ? row->lost_amount : (Real){ 0 },
-                                         .erased_loss_at = row->erased_loss_at,
+                                         .erased_loss = { .at = row->erased_loss.at,
+                                                          .amount = has_value ? row->erased_loss.amount : (Real){ 0 } },
                                          .contacted_at = row->contacted_at,
                                          .customer_view = row->customer_view,
                                          .resolutions = row->resolutions });

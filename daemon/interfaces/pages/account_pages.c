@@ -38,8 +38,9 @@ static int summary_put(const PageView *p, const Account *account, Arena *scratch
         json_members(w, J_INTEGER("key", account->key),
                      J_TEXT("value_text", account->value.is_known ? value : TEXT_NONE),
                      J_BOOL("has_more_owners", account->has_more_owners));
-        if (account->standing.has_loss && account->lost < account->value.number)
-                json_field_text(w, "lost_part", quantity_text(QUANTITY_MONEY, account->lost, &notation, scratch));
+        const double lost = account->lost + account->lost_erased;
+        if (account->standing.has_loss && lost < account->value.number)
+                json_field_text(w, "lost_part", quantity_text(QUANTITY_MONEY, lost, &notation, scratch));
         json_field_open(w, "owners", '[');
         for (size_t i = 0; i < account->owner_count; i++)
                 json_put_text(w, page_name(p, account->owners[i]));

@@ -18,7 +18,7 @@ typedef enum KeyKind {
 
 /* Cases take their part of the account's value in this order. Each rank gets only what those before it have left. */
 typedef enum Rank {
-        RANK_PRIOR,        /* losses in the twelve months before the period, and erased ones */
+        RANK_PRIOR,        /* losses in the twelve months before the period */
         RANK_LOST,         /* the period's lost cases */
         RANK_LOST_EARLIER, /* earlier cases that were lost in the period */
         RANK_LOST_AGAIN,   /* lost cases that began after a loss; something is left only if that loss was partial */
@@ -34,16 +34,18 @@ typedef struct LedgerEntry {
                         WallTime erased_at;
                         WallTime prior_until;        /* when the losses before the period expire */
                         WallTime lost_at;            /* the first loss since then */
+                        double erased_loss;          /* the part of the value that erased cases count */
                         double amounts[RANK_MAX];    /* entered at closing */
                         uint32_t wholes[RANK_OTHER]; /* lost cases without an amount */
                         uint32_t cases[VALUE_LOST], without_amount[VALUE_LOST]; /* of RANK_OTHER, by class */
                         bool is_counted;                                        /* a case has a rank in the period */
+                        bool has_erased_loss;                                   /* in the period or after it */
                         /* KEY_CASE */
                         bool is_detached, is_reopened; /* it counts apart from its account; it is a reopened loss */
                         Real amount;                   /* of that loss */
                 };
-                struct {                                    /* KEY_VALUE */
-                        WallTime opened_at, loss_erased_at; /* the latest opening; the erasure of a loss */
+                struct { /* KEY_VALUE */
+                        WallTime first_opened_at, opened_at, loss_erased_at;
                         int64_t account;
                         bool has_several_accounts;
                 };
@@ -206,6 +208,7 @@ static int value_note(Ledger *ledger, const Fact *f)
                 e->loss_erased_at = f->forgotten_at;
                 return 0;
         }
+        e->first_opened_at = e->account != 0 ? wall_earlier(e->first_opened_at, f->opened_at) : f->opened_at;
         e->opened_at = wall_later(e->opened_at, f->opened_at);
         e->has_several_accounts |= e->account != 0 && e->account != f->account;
         e->account = f->account;
@@ -232,6 +235,11 @@ static bool is_after_period(const Ledger *ledger, WallTime t)
         return wall_is_set(ledger->until) && !wall_before(t, ledger->until);
 }
 
+static void loss_date(LedgerEntry *e, WallTime at)
+{
+        e->lost_at = wall_is_set(e->lost_at) ? wall_earlier(e->lost_at, at) : at;
+}
+
 static int loss_add(Ledger *ledger, const Fact *f)
 {
         const bool is_earlier = wall_before(f->asked_at, ledger->from);
@@ -242,7 +250,7 @@ static int loss_add(Ledger *ledger, const Fact *f)
         LedgerEntry *e = entry_for(ledger, f);
         if (!e)
                 return -E2BIG;
-        e->lost_at = wall_is_set(e->lost_at) ? wall_earlier(e->lost_at, f->lost_at) : f->lost_at;
+        loss_date(e, f->lost_at);
         if (f->outcome != OUTCOME_LOST) {
                 e = entry_ensure(ledger, case_key(f));
                 if (!e)
@@ -253,11 +261,27 @@ static int loss_add(Ledger *ledger, const Fact *f)
         return is_earlier ? ledger_add(ledger, f) : 0;
 }
 
+/* Each of the account's remaining cases reports the same erased loss. */
+static int erased_loss_add(Ledger *ledger, const Fact *f)
+{
+        const ErasedLoss *loss = &f->erased_loss;
+        if (!wall_is_set(loss->at) || is_after_period(ledger, loss->from) ||
+            !wall_before(ledger->from, loss_expires_at(loss->at)))
+                return 0;
+        LedgerEntry *e = entry_ensure(ledger, holder_key(f));
+        if (!e)
+                return -E2BIG;
+        e->erased_loss = fmax(e->erased_loss, loss->amount.number);
+        if (wall_before(loss->at, ledger->from))
+                return prior_add(ledger, f, loss->at, (Real){ 0, true });
+        e->standing.has_loss = e->has_erased_loss = true;
+        loss_date(e, loss->at);
+        return 0;
+}
+
 int ledger_add_loss(Ledger *ledger, const Fact *f)
 {
-        const bool has_erased_loss = wall_is_set(f->erased_loss_at) && !wall_is_set(f->forgotten_at) &&
-                                     !is_after_period(ledger, f->erased_loss_at);
-        const int r = has_erased_loss ? prior_add(ledger, f, f->erased_loss_at, (Real){ 0 }) : 0;
+        const int r = erased_loss_add(ledger, f);
         return r >= 0 && wall_is_set(f->lost_at) ? loss_add(ledger, f) : r;
 }
 
@@ -285,16 +309,17 @@ void ledger_add_earlier(Ledger *ledger, const Fact *f)
 /* ---- what a case is worth --------------------------------------------------------------------------------------- */
 
 /* An account that gets a case after an erasure, and has exactly the erased case's value, is taken to be that case's own. The
- * account counts instead of the erased case. An erased loss wins, though, unless several accounts have the value. */
+ * account counts instead of the erased case. An erased loss wins, though, if the account is new and the only one with that
+ * value. Since this is a guess, it never hides a loss. */
 static bool is_counted_twice(const Ledger *ledger, const LedgerEntry *e)
 {
         const LedgerEntry *same = ledger->has_erasures ? entry_find(ledger, value_key(e->standing.value)) : NULL;
-        if (!same)
+        if (!same || e->standing.has_loss)
                 return false;
         if (wall_is_set(e->erased_at))
-                return !e->standing.has_loss && wall_before(e->erased_at, same->opened_at);
+                return wall_before(e->erased_at, same->opened_at);
         return e->key >> 62 == KEY_ACCOUNT && !same->has_several_accounts && wall_is_set(same->loss_erased_at) &&
-               wall_before(same->loss_erased_at, same->opened_at);
+               wall_before(same->loss_erased_at, same->first_opened_at);
 }
 
 /* What the ranks before this one leave of the value. Infinite: the value is unknown, and limits nothing. */
@@ -303,7 +328,10 @@ static double room_of(const Ledger *ledger, const LedgerEntry *e, const Fact *f,
         if (rank == RANK_MAX || is_counted_twice(ledger, e))
                 return 0;
         double room = e->standing.value > 0 || e->is_detached ? e->standing.value : INFINITY;
-        for (Rank before = f->asked_at.us < e->prior_until.us ? RANK_PRIOR : RANK_LOST; before < rank; before++)
+        const bool has_prior = f->asked_at.us < e->prior_until.us;
+        if (has_prior || e->has_erased_loss)
+                room = fmax(room - e->erased_loss, 0);
+        for (Rank before = has_prior ? RANK_PRIOR : RANK_LOST; before < rank; before++)
                 room = e->wholes[before] > 0 ? 0 : fmax(room - e->amounts[before], 0);
         return room;
 }

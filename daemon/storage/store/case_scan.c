@@ -340,7 +340,7 @@ int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_k
         { CODED(outcome_codec, "outcome", AccountCase, outcome) }, { OF(AccountCase, owner) }, { OF(AccountCase, asked_at) }, \
         { AS(CALL_BY, AccountCase, call_by) }, { AS(LATEST_RESPONSE, AccountCase, latest_at) }, \
         { AS("coalesce(value, erasure_value)", AccountCase, value) }, { OF(AccountCase, closed_at) }, \
-        { AS(LOST_AMOUNT, AccountCase, lost_amount) }, { OF(AccountCase, erased_loss_at) }, DISPUTE_COLUMNS(AccountCase)
+        { AS(LOST_AMOUNT, AccountCase, lost_amount) }, ERASED_LOSS_COLUMNS(AccountCase), DISPUTE_COLUMNS(AccountCase)
 /* clang-format on */
 ROW_TYPE(ACCOUNT_CASE, "account_case", AccountCase, ACCOUNT_COLUMNS);
 ROW_TYPE(ONE_ACCOUNT_CASE, "account_case", AccountCase, ACCOUNT_COLUMNS, { OF(AccountCase, customer) },

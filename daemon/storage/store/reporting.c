@@ -185,12 +185,11 @@ int store_account_values(Store *store, Text accounts, WallTime until, FactVisit 
 
 _Static_assert(EVENT_CLOSE == 6 && EVENT_AMEND == 21, "in the index case_event_loss");
 ROW_TYPE(FACT_LOSS, "loss", Fact, WHOLE_FACT, VALUE_COLUMNS, { AS(LOST_AMOUNT, Fact, lost_amount) },
-         { OF(Fact, erased_loss_at) },
-         { AS("(SELECT at" SINCE_RECOVERY " ORDER BY sequence LIMIT 1)", Fact, lost_at) });
+         ERASED_LOSS_COLUMNS(Fact), { AS("(SELECT at" SINCE_RECOVERY " ORDER BY sequence LIMIT 1)", Fact, lost_at) });
 STATEMENT(SQL_LOSSES, SCAN,
           "SELECT {loss} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " NOT_BY("asked_at") " <= ?2 AND number" AMONG(
                   "SELECT case_number FROM case_event" EITHER(" INDEXED BY case_event_loss", "") " WHERE " IS_LOSS_EVENT " AND at >= ?1 "
-                  "UNION ALL SELECT number FROM cases WHERE erased_loss_at BETWEEN ?1 AND ?2"),
+                  "UNION ALL SELECT number FROM cases WHERE erased_loss_at >= ?1"),
           .rows = &FACT_LOSS);
 
 static int loss_visit(const void *row, void *userdata)

@@ -14,12 +14,13 @@ enum {
 typedef struct Siblings {
         Fact *items, *end;
         Fact *erased;
-        Fact *loss;   /* the first that still stood when the erased case began, or came later; NULL: none */
-        double value; /* the latest up to that loss; 0: unknown */
+        Fact *loss;             /* the first that still stood when the erased case began, or came later; NULL: none */
+        double value;           /* the latest up to that loss; 0: unknown */
+        ErasedLoss erased_loss; /* of those that still stood when the erased case began */
 } Siblings;
 
 ROW_TYPE(SIBLING, "sibling", Fact, { OF(Fact, number) }, { OF(Fact, asked_at) }, { OF(Fact, closed_at) },
-         { AS(LOST_AMOUNT, Fact, amount) }, { OF(Fact, erased_loss_at) },
+         { AS(LOST_AMOUNT, Fact, amount) }, ERASED_LOSS_COLUMNS(Fact),
          { CODED(outcome_codec, "outcome", Fact, outcome) }, VALUE_COLUMNS, DISPUTE_COLUMNS(Fact));
 /* clang-format off */
 #define COUNTED(which) " FROM cases WHERE " which " AND is_drill = 0 AND first_mode IN (0, 2) AND "
@@ -31,15 +32,15 @@ STATEMENT(SQL_SIBLINGS_OF_ACCOUNT, KEYED, SIBLINGS("account = ?1 AND account <> 
 STATEMENT(SQL_SIBLINGS_OF_CUSTOMER, KEYED, SIBLINGS(THEIRS("?1") " AND account = 0", NOT_BY("number")), .rows = &SIBLING);
 /* clang-format on */
 ROW_TYPE(MARKS, "marks", Fact, { AS("value_repeats", Fact, mark), .end = MARK_MAX },
-         { AS("erasure_value", Fact, value) }, { OF(Fact, erased_loss_at) });
-STATEMENT(SQL_VALUE_MARK, KEYED, "UPDATE cases SET {marks=} WHERE number = ?4", .rows = &MARKS);
+         { AS("erasure_value", Fact, value) }, ERASED_LOSS_COLUMNS(Fact));
+STATEMENT(SQL_VALUE_MARK, KEYED, "UPDATE cases SET {marks=} WHERE number = ?6", .rows = &MARKS);
 
 static int mark_set(Store *store, const Siblings *s, Fact *f, ValueMark mark, double value)
 {
         f->mark = mark;
         f->value = (Real){ value, s->value > 0 };
-        if (f != s->erased && fact_is_lost(s->erased)) /* the day is enough, and does not point to the erased case */
-                f->erased_loss_at.us = fact_lost_at(s->erased).us / SPAN_DAY.us * SPAN_DAY.us;
+        if (f == s->erased)
+                f->erased_loss = (ErasedLoss){ 0 };
         return statement_run(store->db, &SQL_VALUE_MARK, f, VALUES(V_INTEGER(f->number)));
 }
 
@@ -48,8 +49,16 @@ static bool loss_stands(const Siblings *s, const Fact *f)
         return fact_is_lost(f) && wall_before(s->erased->asked_at, loss_expires_at(fact_lost_at(f)));
 }
 
+static bool erased_loss_covers(const ErasedLoss *loss, const Fact *f)
+{
+        return wall_is_set(loss->at) && wall_before(f->asked_at, loss_expires_at(loss->at));
+}
+
 static void siblings_assess(Siblings *s)
 {
+        for (const Fact *f = s->items; f < s->end; f++)
+                if (erased_loss_covers(&f->erased_loss, s->erased))
+                        s->erased_loss = f->erased_loss;
         for (Fact *f = s->items; f < s->end; f++)
                 if (mark_shares_value(f->mark) && loss_stands(s, f) &&
                     (!s->loss || wall_before(fact_lost_at(f), fact_lost_at(s->loss))))
@@ -60,38 +69,46 @@ static void siblings_assess(Siblings *s)
                         s->value = f->value.number;
 }
 
-/* Gives a lost case its part of `room`, the value that is left. */
-static int loss_detach(Store *store, const Siblings *s, Fact *f, double *room)
+/* Tells the remaining cases of the account's erased losses. A case that knows of an expired one keeps that. */
+static int erased_loss_hand_over(Store *store, const Siblings *s, ErasedLoss loss)
 {
-        const int r = mark_set(store, s, f, MARK_OVERRULED, *room);
-        *room = f->amount.is_known ? fmax(*room - fmax(f->amount.number, 0), 0) : 0;
-        return r;
-}
-
-/* The account's losses keep their parts of its value, and its other cases until the loss expires get none. */
-static int losses_detach(Store *store, const Siblings *s)
-{
-        const WallTime until = loss_expires_at(fact_lost_at(s->erased));
-        double room = s->value;
-        int r = loss_detach(store, s, s->loss, &room);
+        int r = 0;
         for (Fact *f = s->items; f < s->end && r >= 0; f++) {
-                if (!mark_shares_value(f->mark) || !wall_before(f->asked_at, until))
+                if (!mark_shares_value(f->mark) || !erased_loss_covers(&loss, f))
                         continue;
-                if (loss_stands(s, f))
-                        r = loss_detach(store, s, f, &room);
-                else if (!fact_is_lost(f))
-                        r = mark_set(store, s, f, MARK_OVERRULED, 0);
+                if (!wall_is_set(f->erased_loss.at) || erased_loss_covers(&f->erased_loss, s->erased))
+                        f->erased_loss = loss;
+                r = mark_set(store, s, f, f->mark, s->value);
         }
         return r;
 }
 
-static bool follows_erased_loss(const Siblings *s)
+static double loss_part(const Fact *f, double room)
 {
-        for (const Fact *f = s->items; f < s->erased; f++)
-                if (wall_is_set(f->erased_loss_at) &&
-                    wall_before(s->erased->asked_at, loss_expires_at(f->erased_loss_at)))
-                        return true;
-        return false;
+        return f->amount.is_known ? fmin(fmax(f->amount.number, 0), room) : room;
+}
+
+static WallTime day_start(WallTime t)
+{
+        return (WallTime){ t.us / SPAN_DAY.us * SPAN_DAY.us };
+}
+
+/* The erased case keeps its part of what the account's earlier losses have left. */
+static int loss_detach(Store *store, const Siblings *s)
+{
+        const WallTime began_on = day_start(s->erased->asked_at), lost_at = fact_lost_at(s->erased);
+        const ErasedLoss *before = &s->erased_loss;
+        double room = fmax(s->value - before->amount.number, 0);
+        for (const Fact *f = s->items; f < s->end; f++)
+                if (mark_shares_value(f->mark) && loss_stands(s, f) && wall_before(fact_lost_at(f), lost_at))
+                        room -= loss_part(f, room);
+        const ErasedLoss after = {
+                .from = wall_is_set(before->at) ? wall_earlier(before->from, began_on) : began_on,
+                .at = wall_later(before->at, day_start(lost_at)),
+                .amount = { before->amount.number + loss_part(s->erased, room), true },
+        };
+        const int r = mark_set(store, s, s->erased, MARK_OVERRULED, room);
+        return r < 0 ? r : erased_loss_hand_over(store, s, after);
 }
 
 /* Without the erased case, a colleague's recovery would turn revenue at risk into revenue kept. A case that is unclosed or was
@@ -136,14 +153,16 @@ int store_value_release(Store *store, const Case *before_erasure)
                                             VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), scratch, &s.items);
         for (int i = 0; i < r; i++)
                 s.erased = s.items[i].number == c->number ? &s.items[i] : s.erased;
-        if (r <= 1 || !s.erased || !mark_shares_value(s.erased->mark))
+        if (!s.erased || !mark_shares_value(s.erased->mark) || (r == 1 && !wall_is_set(s.erased->erased_loss.at)))
                 return MIN_OF(r, 0);
         s.end = s.items + r;
         siblings_assess(&s);
-        if (follows_erased_loss(&s))
-                return mark_set(store, &s, s.erased, MARK_RELEASED, 0);
         if (fact_is_lost(s.erased))
-                return losses_detach(store, &s);
+                return loss_detach(store, &s);
+        if (wall_is_set(s.erased_loss.at)) {
+                r = mark_set(store, &s, s.erased, MARK_RELEASED, 0);
+                return r < 0 ? r : erased_loss_hand_over(store, &s, s.erased_loss);
+        }
         if (c->account != 0 && !s.loss && fact_value_class(s.erased) == VALUE_AT_RISK)
                 r = risk_hand_over(store, &s);
         return r >= 0 && s.value > 0 ? value_hand_over(store, &s) : MIN_OF(r, 0);

@@ -19,7 +19,7 @@ typedef struct Account {
         Real value;        /* the latest, of those that the reader may see; with reports.value_per = "case", the open ones' sum */
         Standing standing; /* of the cases since its last loss expired */
         WallTime lost_at;  /* of the loss that stands */
-        double lost;       /* the amounts of its losses; infinite: the whole value */
+        double lost, lost_erased; /* the amounts of its losses; infinite: the whole value */
         WallTime latest_at;
         Text owners[ACCOUNT_OWNERS_MAX]; /* of open cases */
         uint8_t owner_count;

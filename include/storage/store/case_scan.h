@@ -68,7 +68,8 @@ typedef struct AccountCase {
         /* as in a Fact */
         ValueMark mark;
         Real lost_amount;
-        WallTime contacted_at, closed_at, erased_loss_at;
+        WallTime contacted_at, closed_at;
+        ErasedLoss erased_loss;
         CustomerView customer_view;
         ResolutionList resolutions;
 } AccountCase;

@@ -52,15 +52,19 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
 #define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
 /* Of a case: NULL if an erasure has left it no part of the value. See store/accounts.h. */
-#define UNLESS_REPEATED(value) \
+#define UNLESS_MARKED(value) \
         "CASE WHEN coalesce(value_repeats, 0) IN (0, 3) OR (value_repeats = 1 AND forgotten_at IS NULL) OR erasure_value > 0 THEN " value " END"
+#define UNLESS_REPEATED(value) "CASE WHEN erased_loss_at IS NULL OR outcome = 'lost' THEN " UNLESS_MARKED(value) " END"
 /* Earlier releases marked a customer's cases before erasing them. */
 #define MARK_COLUMN(Type) { AS("CASE WHEN value_repeats = 1 AND forgotten_at IS NULL THEN 0 ELSE value_repeats END", Type, mark), .end = MARK_MAX }
 /* The columns of a Fact that give its account's value. A value that a case has inherited yields to its own. */
 #define VALUE_COLUMNS                                                                                                  \
-        { AS(UNLESS_REPEATED("CASE WHEN value > 0 AND value_repeats <> 2 THEN value ELSE coalesce(erasure_value, value) END"), Fact, value) }, \
+        { AS(UNLESS_MARKED("CASE WHEN value > 0 AND value_repeats <> 2 THEN value ELSE coalesce(erasure_value, value) END"), Fact, value) }, \
         { OF(Fact, opened_at) }, { OF(Fact, forgotten_at) },          \
         { AS(TYPED("CASE WHEN erasure_value IS NULL THEN 0 ELSE 1 END", "bigint"), Fact, has_erasure_value) }
+#define ERASED_LOSS_COLUMNS(Type) \
+        { AS("erased_loss_from", Type, erased_loss.from) }, { AS("erased_loss_at", Type, erased_loss.at) }, \
+        { AS("erased_loss", Type, erased_loss.amount) }
 /* Of an event: a closing or an amendment with that outcome. The first is the condition of the index case_event_loss. */
 #define IS_LOSS_EVENT "(kind = 6 OR kind = 21) AND " HAS_OUTCOME("lost")
 #define HAS_OUTCOME(outcome) "detail LIKE '%\"outcome\":\"" outcome "\"%'"

@@ -24,7 +24,7 @@ int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* gives that o
 typedef enum ValueMark {
         MARK_NONE,
         MARK_RELEASED,    /* it is erased, and other cases count its account's value */
-        MARK_OVERRULED, /* an erased case, not this one, decided what became of the account */
+        MARK_OVERRULED, /* it is an erased loss; or, up to 0.5.0, an erased case decided what became of its account */
         MARK_AT_RISK,   /* it was recovered, but stands for an erased case that put the account at risk */
         MARK_MAX,
 } ValueMark;
@@ -34,6 +34,13 @@ static inline bool mark_shares_value(ValueMark mark)
 {
         return mark == MARK_NONE || mark == MARK_AT_RISK;
 }
+
+/* What an account's remaining cases know of its erased losses. Days are enough, and do not point to the erased cases. */
+typedef struct ErasedLoss {
+        WallTime from; /* when the first of those cases began */
+        WallTime at;   /* when the last was lost; unset: there is none */
+        Real amount;   /* the part of the account's value that they still count */
+} ErasedLoss;
 
 /* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
 typedef struct Fact {
@@ -65,7 +72,7 @@ typedef struct Fact {
         bool has_erasure_value; /* an erasure has set `value` */
         WallTime lost_at;       /* these three only from store_losses(): when the loss was recorded; unset: it is not lost */
         Real lost_amount; /* entered at that closing */
-        WallTime erased_loss_at; /* an erased case of its account was lost on that day */
+        ErasedLoss erased_loss;
         bool has_own_value; /* set by the reader: reports.value_per is "case" */
         Confirmation confirmation;
         Text fields; /* only on request: those of its first response, as a JSON object */
@@ -117,7 +124,7 @@ int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVis
 int store_fact_values(Store *store, WallTime from, WallTime until, bool wants_all, FactVisit visit, void *userdata) MUST_CHECK;
 /* Likewise the cases with a value that were asked before `until`, of these accounts: a JSON array of keys. */
 int store_account_values(Store *store, Text accounts, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* The live and too-old cases that were asked before `until` (unset: no bound), and may have a lost_at or an erased_loss_at
+/* The live and too-old cases that were asked before `until` (unset: no bound), and may have a lost_at or an erased_loss.at
  * since `since`. In no order. */
 int store_losses(Store *store, WallTime since, WallTime until, bool with_fields, FactVisit visit, void *userdata) MUST_CHECK;
 /* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only

@@ -877,6 +877,8 @@ const char *const schema_migrations[] = {
         "CREATE INDEX case_event_loss ON case_event (at) WHERE (kind = 6 OR kind = 21) AND detail LIKE '%\"outcome\":\"lost\"%';"
         "ALTER TABLE cases ADD COLUMN erasure_value REAL;"
         "ALTER TABLE cases ADD COLUMN erased_loss_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN erased_loss_from INTEGER;"
+        "ALTER TABLE cases ADD COLUMN erased_loss REAL;"
         "CREATE INDEX case_erased_loss ON cases (erased_loss_at) WHERE erased_loss_at IS NOT NULL;"
         /* "number > 0" is always true. It reserves the index for the Accounts list, which says so too. */
         "CREATE INDEX case_account_asked ON cases (asked_at) WHERE account <> 0 AND number > 0;"
