@@ -17,6 +17,7 @@ import pytest
 from harness import inside, packages
 from harness.core import ROOT, RUNNING_KAFKA, SESSION_CLEANUP, Env, Kafka, programs_build, running_kafka
 from harness.patience import ports_release
+from harness.progress import Progress
 from harness.startup.sitecustomize import modules_hide
 from tiers import SLOW, tier_of
 
@@ -25,6 +26,20 @@ SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 FOLDER = pytest.StashKey[Path]()        # shared by all workers; tmp_path would delete failures after three more runs
 VIEWS = pytest.StashKey[Callable[[str], dict[str, str]]]()      # by package set
 REPORTS: dict[str, pytest.TestReport] = {}
+
+
+class Resume:
+    def __init__(self, progress: Progress) -> None:
+        self.progress = progress
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:
+        items[:] = [item for item in items if item.nodeid not in self.progress.passed] or items[-1:]    # pytest fails without any
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        call = REPORTS.get(report.nodeid)
+        if report.when == "teardown" and report.passed and call and call.passed:
+            self.progress.add(report.nodeid, 1)
 
 
 def interrupt(*_: object) -> None:
@@ -46,11 +61,14 @@ def end_run(folder: Path) -> None:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--keep", action="store_true", help="also keep the folders of passed system tests")
+    parser.addoption("--resume", metavar="COMMIT", help="record the tests that pass on this commit, and leave out those recorded before")
 
 
 def pytest_configure(config: pytest.Config) -> None:
     for number in SIGNALS:
         signal.signal(number, interrupt)
+    if commit := config.getoption("resume"):
+        config.pluginmanager.register(Resume(Progress(ROOT, commit)))
     views = tempfile.TemporaryDirectory(prefix="closedloop-packages-")
     config.add_cleanup(views.cleanup)
     config.stash[VIEWS] = functools.cache(lambda package_set: packages.view(package_set, Path(views.name)))

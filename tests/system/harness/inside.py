@@ -40,6 +40,7 @@ OUTSIDE = {
     "test_harness": "they try out the tests' own counter and configuration; what they start is a stand-in",
     "test_isolation": "they try out how tests are kept apart, and start no daemon",
     "test_build": "they try out the Makefile on a copy of the sources, and start no daemon",
+    "test_resume": "it tries out the test runner, and starts no daemon",
     "test_bare": "they install, build and try out the sources as on a new machine, and start no daemon",
     "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes":
         "it runs scenario tests in the simulator, and starts no daemon",
