@@ -9,6 +9,7 @@
 #include "query/query.h"
 #include "store/cases.h"
 #include "store/events.h"
+#include "txn/situation.h"
 
 enum {
         FORECAST_STEPS = 32,
@@ -81,6 +82,14 @@ static bool skips_former_owner(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
                 if (text_ends(s->events[i].event.choice, TEXT(" has given it away before")))
+                        return true;
+        return false;
+}
+
+static bool has_declined_contact(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (event_declines_contact(&s->events[i].event))
                         return true;
         return false;
 }
@@ -261,6 +270,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", MOVED, "unresolved", has_contact, OVERDUE_RULE },
         { "0.5.0", MOVED | DROPPED, "unanswered", has_customer_message, OVERDUE_RULE },
         { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_kept_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
+        { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
         { "0.5.0", ADDED, "operator", NULL, "the delegate of an absent operator is notified too" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

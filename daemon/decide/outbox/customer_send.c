@@ -14,6 +14,7 @@
 #include "store/outbox.h"
 #include "text/phrase.h"
 #include "text/sink.h"
+#include "txn/situation.h"
 
 enum {
         ACKNOWLEDGEMENTS_A_DAY = 2, /* to one address; anybody who fills in a survey can cause one */
@@ -259,6 +260,21 @@ static int restore_check(const Outgoing *o, const char **ret)
         return 0;
 }
 
+/* A request for no contact stops automatic messages until the customer writes or complains again. */
+static bool is_unwanted(const Outgoing *o)
+{
+        if (o->row->message == MESSAGE_CUSTOMER_MESSAGE || is_about_appointment(o->row->message))
+                return false;
+        for (int i = 0; i < o->history.event_count; i++) {
+                const CaseEvent *e = &o->history.events[i].event;
+                if (e->kind == EVENT_FLAGGED || e->wants_answer)
+                        return false;
+                if (event_declines_contact(e))
+                        return true;
+        }
+        return false;
+}
+
 static int message_drop(Txn *tx, Delivery *row, const char *why)
 {
         return outbox_drop(tx, row, arena_join(tx->arena, TEXT(CUSTOMER_UNSENT), text_from(why)));
@@ -330,6 +346,8 @@ static int outgoing_dispatch(Outgoing *o)
                 return outbox_postpone(tx, o->row, until);
         if (!is_needed(o))
                 return message_drop(tx, o->row, CUSTOMER_OBSOLETE);
+        if (is_unwanted(o))
+                return message_drop(tx, o->row, PHRASE("the customer asked not to be contacted"));
         int r = restore_check(o, &why_not);
         if (r >= 0 && !why_not)
                 r = address_check(o, &why_not);

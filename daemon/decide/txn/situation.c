@@ -76,7 +76,7 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reade
         const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
         for (int i = 0; i < count && (awaits_answer || !wall_before(newest[i].event.at, c->submitted_at)); i++) {
                 const CaseEvent *e = &newest[i].event;
-                if (text_is(e->by, "survey") && text_is(e->note, NO_CONTACT_NOTE) && !s->next_steps.data)
+                if (event_declines_contact(e) && !s->next_steps.data)
                         sentence_add(tx, s, reader, NO_CONTACT_NOTE, WALL_NONE);
                 if (!e->wants_answer)
                         continue;

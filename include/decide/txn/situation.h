@@ -8,6 +8,11 @@ enum { NOTE_QUOTE_CHARACTERS = 200 }; /* of a customer's message, in the stored 
 
 #define NO_CONTACT_NOTE PHRASE("In a later response, the customer asked not to be contacted.")
 
+static inline bool event_declines_contact(const CaseEvent *e)
+{
+        return text_is(e->by, "survey") && text_is(e->note, NO_CONTACT_NOTE);
+}
+
 /* Sets s->occasion and s->next_steps. c may be NULL. */
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call) MUST_CHECK;
 void situation_add(Subject *s, Text sentence); /* to s->next_steps */
