@@ -89,12 +89,12 @@ static bool is_overview_dismissed(const Service *s)
 static void outbox_look(const Service *s, Problems *list)
 {
         const size_t others = list->count;
-        const WallTime oldest = s->overview.counts.oldest_pending;
+        const WallTime oldest = s->overview.counts.late_since;
         const GivenUp *lost = &s->overview.given_up;
         ChannelView view;
         for (size_t place = 0; channels_view(s->channels, &place, list->arena, &view);)
                 channel_look(s, &view, list);
-        if (list->count == others && wall_is_set(oldest) && wall_before(oldest, wall_sub(clock_wall(), SPAN_MINUTE)))
+        if (list->count == others && wall_is_set(oldest))
                 problems_add(list, NOTICE_DELIVERIES_LATE, "a slow receiver, or a channel's rate_limit", TEXT_NONE,
                              oldest);
         if (lost->count == 0 || is_overview_dismissed(s))

@@ -311,6 +311,21 @@ static void the_next_delivery_is_the_earliest_after_now(void **state UNUSED)
         commit();
 }
 
+static void a_sync_backlog_is_late_after_a_day_and_hides_no_late_alert(void **state UNUSED)
+{
+        Delivery transfer = sample_delivery(1, 12), alert = sample_delivery(2, 13);
+        transfer.channel = TEXT("crm");
+        transfer.rung = RUNG_OF_SYNC;
+        alert.next_at = wall_add(NOON, SPAN_HOUR);
+        begin();
+        deliver(&transfer);
+        deliver(&alert);
+        commit();
+        assert_false(wall_is_set(counts_at(alert.next_at).late_since));
+        assert_same_time(counts_at(wall_add(alert.next_at, SPAN_HOUR)).late_since, alert.next_at);
+        assert_same_time(counts_at(wall_add(alert.next_at, SPAN_DAY)).late_since, NOON);
+}
+
 static void assert_deliveries(DeliveryFilter filter, int count, int64_t first)
 {
         Delivery *rows;
@@ -509,6 +524,7 @@ int main(void)
                 IN_MEMORY(an_alert_that_was_only_dropped_was_never_given),
                 IN_MEMORY(due_deliveries_come_in_order_each_once),
                 IN_MEMORY(the_next_delivery_is_the_earliest_after_now),
+                IN_MEMORY(a_sync_backlog_is_late_after_a_day_and_hides_no_late_alert),
                 IN_MEMORY(lists_of_deliveries_are_filtered_and_newest_first),
                 IN_MEMORY(an_address_is_lost_for_one_recipient_until_it_is_tried_again),
                 IN_MEMORY(how_a_channel_does_is_kept_until_it_works),

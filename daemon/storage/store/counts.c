@@ -41,7 +41,7 @@ int counters_load(Store *store)
         return 0;
 }
 
-_Static_assert(sizeof(StoreCounts) == 15 * sizeof(int64_t), "compared as bytes: nothing but 64-bit numbers");
+_Static_assert(sizeof(StoreCounts) == 16 * sizeof(int64_t), "compared as bytes: nothing but 64-bit numbers");
 
 STATEMENT(SQL_FIGURES_SAVE, KEYED, "UPDATE figure SET {figure=} WHERE one = 1");
 
@@ -158,6 +158,10 @@ STATEMENT(SQL_DELIVERY_OLDEST, KEYED,
           PENDING_CHANNELS "SELECT CASE WHEN count(*) > 64 THEN (SELECT min(next_at) FROM delivery WHERE state = 0) "
           "ELSE min((SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text)) END "
           "FROM (SELECT text FROM pending LIMIT 65) AS pending");
+_Static_assert(RUNG_OF_SYNC == -4, "in the SQL");
+STATEMENT(SQL_DELIVERY_LATE, KEYED,
+          PENDING_CHANNELS "SELECT min((SELECT CASE WHEN rung <> -4 OR next_at < ?2 THEN next_at END FROM delivery "
+          "WHERE state = 0 AND channel = text AND next_at < ?1 ORDER BY next_at LIMIT 1)) FROM pending");
 STATEMENT(SQL_POISON, KEYED, "SELECT count(*) FROM dead_letter WHERE reason = 'poison' AND state < 3");
 STATEMENT(SQL_POISON_SINCE, KEYED, "SELECT min(recorded_at) FROM dead_letter WHERE reason = 'poison' AND state < 3");
 
@@ -170,6 +174,12 @@ int store_counts(Store *store, WallTime now, StoreCounts *ret)
                 return r;
         *ret = store->counters->current;
         r = number_find(store->db, &SQL_DELIVERY_OLDEST, NULL, WALL_NEVER.us, &ret->oldest_pending.us);
+        const WallTime minute_ago = wall_sub(now, SPAN_MINUTE);
+        ret->late_since = WALL_NONE;
+        if (r >= 0 && wall_before(ret->oldest_pending, minute_ago))
+                r = number_find(store->db, &SQL_DELIVERY_LATE,
+                                VALUES(V_TIME(minute_ago), V_TIME(wall_sub(now, SPAN_DAY))), WALL_NONE.us,
+                                &ret->late_since.us);
         if (r >= 0)
                 r = number_find(store->db, &SQL_POISON, NULL, 0, &ret->poison);
         if (r >= 0)

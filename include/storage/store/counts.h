@@ -11,6 +11,7 @@ typedef struct StoreCounts {
         WallTime overdue_at; /* ... before this */
         int64_t deliveries_pending, deliveries_failed;
         WallTime oldest_pending; /* next in line since; WALL_NEVER */
+        WallTime late_since; /* of the oldest that has waited a minute, or a day for sync, which comes in bulk; unset: none */
         int64_t dead_letters, dead_letter_bytes;
         int64_t poison;        /* of these: the process dies of them, and nobody has decided yet what becomes of them */
         WallTime poison_since; /* the first of them */
