@@ -1,4 +1,6 @@
 #include <pthread.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "engine/engine.h"
 #include "store/cases.h"
@@ -70,6 +72,23 @@ static void a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards(v
         assert_int_equal(turn_add(offset += turn_answers), 0);
         assert_true(during > 4000);
         assert_true(store->db->sqlite->log_copied + store->db->sqlite->log_frames < 100);
+        assert_sound();
+}
+
+/* The file is extended as a long read would leave it; SQLite ignores what follows the last valid frame. */
+static void an_oversized_wal_shrinks_in_steps(void **state UNUSED)
+{
+        static const int EXPECTED_MIB[] = { 70, 66, 64, 64 };
+        const char *wal = arena_textf(arena, "%s-wal", path).data;
+        assert_int_equal(truncate(wal, 74 << 20), 0);
+        for (size_t i = 0; i < COUNT_OF(EXPECTED_MIB); i++) {
+                struct stat status;
+                store->db->sqlite->log_frames = 4000; /* a checkpoint is due, whether the daemon is busy or idle */
+                assert_int_equal(i % 2 ? sqlite_checkpoint(store->db) : sqlite_log_limit(store->db), 0);
+                assert_int_equal(turn_add((int64_t)i * turn_answers), 0);
+                assert_int_equal(stat(wal, &status), 0);
+                assert_int_equal(status.st_size >> 20, EXPECTED_MIB[i]);
+        }
         assert_sound();
 }
 
@@ -330,6 +349,7 @@ int main(void)
         const struct CMUnitTest of_sqlite[] = {
                 BESIDE(it_cannot_write),
                 BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
+                BESIDE(an_oversized_wal_shrinks_in_steps),
                 BESIDE(an_interrupted_look_is_no_damage),
         };
 

@@ -275,8 +275,26 @@ static int begin(Db *db)
  * it stays in the log, which grows meanwhile. */
 enum {
         LOG_FRAMES_IDLE = 1000,
-        LOG_FRAMES_MAX = 4 * LOG_FRAMES_IDLE
+        LOG_FRAMES_MAX = 4 * LOG_FRAMES_IDLE,
+        WAL_KEPT_BYTES = 64 << 20, /* the limit that a connection starts with */
+        WAL_SHRINK_BYTES = 4 << 20
 };
+
+/* The first commit after a complete checkpoint truncates the WAL file to journal_size_limit. That can take 2 ms per MB
+ * while alerts wait, so a file that grew during a long read shrinks by one step per checkpoint. On failure the previous
+ * limit stays in force. */
+static void wal_size_limit_set(sqlite3 *handle)
+{
+        sqlite3_file *wal = NULL;
+        sqlite3_int64 bytes = 0;
+        char sql[64];
+        (void)sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
+        if (!wal || !wal->pMethods || wal->pMethods->xFileSize(wal, &bytes) != SQLITE_OK)
+                return;
+        (void)snprintf(sql, sizeof(sql), "PRAGMA journal_size_limit = %lld",
+                       MAX_OF(bytes - WAL_SHRINK_BYTES, (sqlite3_int64)WAL_KEPT_BYTES));
+        (void)sqlite3_exec(handle, sql, NULL, NULL, NULL);
+}
 
 int log_to_file(Db *db)
 {
@@ -288,16 +306,24 @@ int log_to_file(Db *db)
         return 0;
 }
 
+static int checkpoint_if_due(Db *db, int frames_min)
+{
+        if (db->sqlite->log_frames < frames_min)
+                return 0;
+        wal_size_limit_set(db->sqlite->handle);
+        return log_to_file(db);
+}
+
 int sqlite_checkpoint(Db *db)
 {
-        return db->sqlite->log_frames < LOG_FRAMES_IDLE ? 0 : log_to_file(db);
+        return checkpoint_if_due(db, LOG_FRAMES_IDLE);
 }
 
 /* The commit stands, so a full disk is the next one's matter; but after a failed sync the process must go, before
  * another sync seems to succeed: the log still has everything. */
 int sqlite_log_limit(Db *db)
 {
-        int r = db->sqlite->log_frames < LOG_FRAMES_MAX ? 0 : log_to_file(db);
+        int r = checkpoint_if_due(db, LOG_FRAMES_MAX);
         return r == -ENOSPC || r == -ENOMEM ? 0 : r;
 }
 
