@@ -28,10 +28,15 @@ static bool is_a_day_or_longer(Delay interval)
         return delay_nominal(interval).us >= SPAN_DAY.us;
 }
 
+bool daily_summary_takes_repeats(const Rung *step)
+{
+        return !step->any_time && is_a_day_or_longer(step->repeat);
+}
+
 static bool is_daily_step_repeat(const Delivery *d, const Policy *policy)
 {
         const Rung *step = (size_t)d->rung < policy->rung_count ? &policy->ladder[d->rung] : NULL;
-        return step && d->occurrence > 0 && !step->any_time && is_a_day_or_longer(step->repeat);
+        return step && d->occurrence > 0 && daily_summary_takes_repeats(step);
 }
 
 /* To a delegate, the first message about overdue work is no repeat. */

@@ -1,3 +1,4 @@
+#include "case/daily_summary.h"
 #include "case/delivery.h"
 #include "case/follow_up.h"
 #include "case/quiet.h"
@@ -266,6 +267,15 @@ static WallTime morning_again(const LadderScene *scene, const Person *reader, De
                             wall_later(zone_instant(reader->zone, &day), wall_add(scene->now, SPAN_SECOND)));
 }
 
+/* A repeat for a daily list or summary is due on the morning of its day, or it would miss that day's message. */
+static WallTime repeat_time(const LadderScene *scene, const Step *s, const Rung *rung)
+{
+        const Person *reader = roster_person(scene->roster, s->recipient, scene->now);
+        if (reader && (morning_reader(scene, s) || (reader->gets_daily_summary && daily_summary_takes_repeats(rung))))
+                return morning_again(scene, reader, rung->repeat);
+        return reader_time(scene, s, ladder_delay_from(scene, rung->repeat, scene->now));
+}
+
 /* What is due now and repeats knows when it comes again. */
 static void steps_repeat(const LadderScene *scene, StepList *list)
 {
@@ -274,9 +284,7 @@ static void steps_repeat(const LadderScene *scene, StepList *list)
                 const Rung *rung = s->rung < scene->policy->rung_count ? &scene->policy->ladder[s->rung] : NULL;
                 if (!rung || !rung->repeats || s->message != rung->message || s->due_at.us > scene->now.us)
                         continue;
-                const Person *reader = morning_reader(scene, s);
-                s->again_at = reader ? morning_again(scene, reader, rung->repeat)
-                                     : reader_time(scene, s, ladder_delay_from(scene, rung->repeat, scene->now));
+                s->again_at = repeat_time(scene, s, rung);
         }
 }
 
@@ -508,9 +516,8 @@ static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *
                 t = wall_later(t, ladder_delay_from(scene, scene->policy->least_notice, hours_next_open(hours, zone, scene->now)));
         if (s->message == MESSAGE_REMINDER && follow_up_last(c->follow_ups, FOLLOW_UP_CALL))
                 t = wall_later(t, scene->window_ends_at);
-        const Person *reader = morning_reader(scene, s);
         if (s->occurrence > 0 && rung->repeats)
-                t = wall_later(t, reader ? morning_again(scene, reader, rung->repeat) : ladder_delay_from(scene, rung->repeat, scene->now));
+                t = wall_later(t, repeat_time(scene, s, rung));
         return wall_later(t, c->paused_until);
 }
 

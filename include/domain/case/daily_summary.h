@@ -28,6 +28,7 @@ typedef struct SummaryCounts {
 
 /* list_kind(), or LIST_OF_SUMMARY if the summary takes the message. Every pointer but d may be NULL. */
 ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const Case *c, const Policy *policy);
+bool daily_summary_takes_repeats(const Rung *step);
 SummarySection daily_summary_section(const Delivery *entry);
 
 /* The entry repeats overdue work that the recipient already knows of, so that the summary is complete. */
