@@ -214,6 +214,22 @@ static void policy_put(Buffer *b, Text window, Text manager)
                     conf_quote(b->arena, manager));
 }
 
+static void no_score_rule_put(Buffer *b, const InitAnswers *a)
+{
+        Text rule = a->rule, score;
+        const bool is_team_only = a->http.driver && !a->http.driver->is_system && !a->has_mail;
+        if (is_team_only && text_split(&rule, ' ', &score))
+                buffer_putf(b,
+                            ",\n  # A comment without a score opens a case. A review list (then = \"review\") would "
+                            "need email.\n"
+                            "  { name = \"no-score\"; when = \"exists comment and not exists " TEXT_F
+                            "\"; policy = \"default\"; }",
+                            TEXT_ARG(score));
+        else
+                buffer_put_literal(b, ",\n  # A comment without a score goes on its owner's daily review list.\n"
+                                      "  { name = \"no-score\"; when = \"exists comment\"; then = \"review\"; }");
+}
+
 static Text main_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
@@ -245,8 +261,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
                 buffer_putf(&b, ",\n  { name = \"wants-a-call\"; when = %s; policy = \"default\"; }",
                             conf_quote(arena, a->wish_rule));
         if (a->threat_rule.data) /* the source has a comment */
-                buffer_put_literal(&b, ",\n  # A comment without a score goes on its owner's daily review list.\n"
-                                       "  { name = \"no-score\"; when = \"exists comment\"; then = \"review\"; }");
+                no_score_rule_put(&b, a);
         buffer_putf(&b,
                     "\n);\n\n"
                     "# Who owns a case; the first match wins.\nroutes = (\n"

@@ -136,8 +136,10 @@ static bool listed_people_ask(InitPrompt *p, const Config *config, InitAnswers *
 
 bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
 {
-        static const InitQuestion REP = { "rep", "Email address of the rep who calls customers", prompt_is_mailbox,
-                                          AN_ADDRESS };
+        static const InitQuestion REP = {
+                "rep", "Email address of the rep who calls customers, as in Ana Lima <ana@example.com>",
+                prompt_is_mailbox, AN_ADDRESS
+        };
         static const InitQuestion MANAGER = { "manager", "Email address of their manager", prompt_is_mailbox,
                                               AN_ADDRESS };
         if (!table_read(p->q, p->args->people, &a->people) || !table_read(p->q, p->args->territories, &a->territories))

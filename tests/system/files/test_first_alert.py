@@ -107,6 +107,10 @@ def test_a_failed_test_is_corrected_and_the_chat_alert_records_a_call(env: Env) 
     daemon = site.start()
     site.complain("Marta Reis")
     record_call(daemon, site.await_post("Marta Reis")["body"])
+    site.kafka.produce_raw(site.topic, [raw_line(json.dumps({"id": name, "customer_id": name, "name": name, "comment": comment}).encode())
+                                        for name, comment in (("Kim", ""), ("Omar", "The heater is broken"))])
+    site.await_post("The heater is broken")     # without a private channel, nobody could review it
+    assert "Kim" not in [case["customer"] for case in daemon.ctl("cases")]
 
 
 def test_each_chat_service_gets_the_test_in_a_team_channel(env: Env) -> None:
