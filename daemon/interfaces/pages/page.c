@@ -95,12 +95,23 @@ static const char *reason_of(const PageView *p, const CaseSight *s)
 
 /* ---- the page ----------------------------------------------------------------------------------------------------- */
 
+/* A step that goes to the owner and to their manager is announced as the escalation that it is. */
+static const Step *step_escalation(const StepList *said, const Step *first)
+{
+        for (const Step *s = first; s < said->items + said->count; s++)
+                if (s->rung == first->rung && s->occurrence == first->occurrence && s->message == first->message &&
+                    s->message != MESSAGE_ALERT && s->why != RECIPIENT_OWNER && !text_starts(s->recipient, TEXT("channel:")))
+                        return s;
+        return first;
+}
+
 static void next_step_write(const PageView *p, const StepList *said)
 {
         for (size_t i = 0; i < said->count; i++) {
                 const Step *s = &said->items[i];
                 if (text_starts(s->recipient, TEXT("channel:")))
                         continue;
+                s = step_escalation(said, s);
                 json_key(&p->q->json, "next_step");
                 json_object(&p->q->json, J_TEXT("at", page_time(p, s->due_at)),
                             J_TEXT("who", page_name(p, s->recipient)),

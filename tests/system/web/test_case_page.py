@@ -44,6 +44,15 @@ def test_a_form_from_the_history_records_new_text_but_not_the_same_text_twice(en
     assert [event["detail"]["note"] for event in company.ctl("case", 1)["events"] if event["kind"] == "note"] == ["one", "𠮷" * 2000]
 
 
+def test_an_escalation_is_not_announced_as_a_reminder(env: Env) -> None:
+    company = Company(env)
+    company.files["policies.d/one-day.conf"] = {"policy.ladder": [
+        {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
+        {"after": "window", "tell": ["owner", "manager"], "message": "window-missed", "repeat": "1 working day"}]}
+    text = company.start(complaint("Maria", "ana")).page("ana").follow("Maria").text
+    assert re.search(r"Next: [\w ]+ is notified", text) and "It may wait for working hours" in text, text
+
+
 def test_a_required_cause_is_asked_for_before_anything_is_recorded(env: Env) -> None:
     company = Company(env)
     company.files["policies.d/one-day.conf"] = {"policy.requires_cause": True}
