@@ -87,7 +87,7 @@ static int loss_is_undelivered(Txn *tx, const Delivery *entry)
 
 static int entry_read(Txn *tx, SummaryDraft *draft, Delivery *row)
 {
-        Case loaded;
+        Case loaded = { 0 };
         const Case *c = row->case_number > 0 ? &loaded : NULL;
         const int r = c ? store_case_load(tx->store, row->case_number, tx->arena, &loaded) : 0;
         if (r == -ENOENT || (r >= 0 && c && outbox_is_obsolete(tx, c, row)))
