@@ -10,6 +10,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+from revenue import microseconds, standing_losses, with_revenue
 from scipy import optimize, special, stats
 from statsmodels.duration.survfunc import SurvfuncRight
 from statsmodels.regression.linear_model import OLS
@@ -46,18 +47,6 @@ def median(seconds: pd.Series, has_ended: pd.Series) -> Json:
     return estimate(len(seconds), *(next(iter(curve.surv_times[curve.surv_prob + off <= 0.5 + 1e-10]), np.nan) for off in (0, -error, error)))
 
 
-def with_shares(rows: pd.DataFrame) -> pd.DataFrame:
-    """Replaces `worth`: an account's latest value is split among its cases of the deciding class. A closing amount stays."""
-    f = rows[rows.is_case].sort_values(["asked_at_us", "number"])
-    classes = {"recovered": "kept", "lost": "lost"} | dict.fromkeys(("unclosed", "partly", "declined", "unreachable", "forgotten"), "at risk")
-    kind = f.outcome.fillna("unclosed").map(classes)
-    deciding = kind.groupby(f.holder).transform("last").mask(f.outcome.isna().groupby(f.holder).transform("any"), "at risk")
-    has_share = kind == deciding
-    value = f.value.where(kind.notna()).groupby(f.holder).transform("last").fillna(f.value.groupby(f.holder).transform("last"))
-    shares = value * has_share / has_share.groupby(f.holder).transform("sum").clip(lower=1)
-    return rows.assign(worth=f.amount.fillna(shares))
-
-
 class Views:
     def __init__(self, store: Path, now: int, zone: str, at_least: int) -> None:
         db = sqlite3.connect(store)
@@ -71,11 +60,13 @@ class Views:
         cases = pd.read_sql("SELECT number, customer FROM v_case", db).set_index("number").customer
         self.reopened = pd.read_sql("SELECT case_number, outcome, closed_at_us, ended_at_us FROM v_resolution "
                                     "WHERE closed_at_us IS NOT NULL AND ended_at_us IS NOT NULL", db, index_col="case_number")
+        self.closings = pd.read_sql("SELECT case_number AS number, sequence, happened_at_us, outcome, amount FROM v_case_event "
+                                    "WHERE event = 'close' ORDER BY sequence", db)
         db.close()
         # Nobody is erased in this year, and all customer IDs are in lower case.
         self.facts["holder"] = self.facts.account_key.fillna(self.facts.number.map(cases)).fillna(-self.facts.number).astype(str)
         self.followed["holder"] = self.followed.case_number.map(self.facts.set_index("number").holder)
-        self.now, self.at_least = now * 10 ** 6, at_least
+        self.now, self.at_least, self.zone = now * 10 ** 6, at_least, zone
         self.today = pd.Timestamp(now, unit="s", tz=zone).tz_localize(None).normalize()
         for f in self.facts, deadlines:
             f["day"] = pd.to_datetime(f.asked_at_us, unit="us", utc=True).dt.tz_convert(zone).dt.tz_localize(None).dt.normalize()
@@ -95,7 +86,6 @@ class Views:
         decided, own = met | (d.due_at_us < self.now), d.counts_for_rep == 1
         in_time = d.met_at_us <= d.due_at_us
         again = f[f.second_at_us > f.reached_at_us]
-        at_risk = f.outcome.isna() | f.outcome.isin(("partly", "declined", "unreachable", "forgotten"))
         won, lost = f.outcome == "recovered", f.outcome == "lost"
 
         def waits(x: pd.Series) -> Json:
@@ -109,8 +99,8 @@ class Views:
                 "recovery": (share, won[won | lost | (f.outcome == "partly")]),
                 "confirmed": (share, f.confirmed[reached].dropna() == 1),
                 "second_score": (mean, again.second_score), "score_change": (mean, again.second_score - again.score),
-                **{key: (total, (f.worth.clip(upper=f.value) * counts)[won | lost | at_risk].dropna())
-                   for key, counts in (("kept", won), ("at_risk", at_risk), ("lost", lost), ("cost", ~won))}}
+                **{key: (total, (f.worth * counts)[f.kind.notna()].dropna())
+                   for key, counts in (("kept", won), ("at_risk", f.kind == "at risk"), ("lost", f.kind == "lost"), ("cost", ~won))}}
 
     def figures(self, f: pd.DataFrame) -> Json:
         reached = f.reached_at_us.notna()
@@ -129,17 +119,19 @@ class Views:
                     second[hidden] = estimate(second[hidden]["n"])
         return [each for each in groups if each["cases"]]
 
-    def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
-        then = copy(self)
+    def figures_as_of(self, first: str, last: str, days_ago: int) -> Json:
+        then, f = copy(self), self.promised
         then.now -= days_ago * 86400 * 10 ** 6
         times = "reached_at_us", "second_at_us", "met_at_us", "waived_at_us"
         closed = self.reopened[(self.reopened.closed_at_us <= then.now) & (self.reopened.ended_at_us > then.now)]
         f = f.assign(**{name: f.number.map(closed[name]).fillna(f[name]) for name in ("outcome", "closed_at_us")})
-        return then.figures(with_shares(f.assign(**{name: f[name].mask(f[name] > then.now) for name in times},
-                                                 **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")})))
+        then.promised = f.assign(**{name: f[name].mask(f[name] > then.now) for name in times},
+                                 **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")})
+        return then.figures(then.period(first, last))
 
     def period(self, first: Any, last: Any) -> pd.DataFrame:
-        return with_shares(self.promised[self.promised.day.between(first, last)])
+        return with_revenue(self.promised[self.promised.day.between(first, last)], standing_losses(self.facts, self.closings, self.now),
+                            microseconds(first, self.zone), microseconds(pd.Timestamp(last) + DAY, self.zone))
 
     def report(self, first: str, last: str, step: str) -> Json:
         f = self.period(first, last)
