@@ -92,8 +92,8 @@ static bool manager_is_delegate(const LadderScene *scene, Arena *arena)
         const Staff staff = ladder_staff(scene);
         if (!staff_is_away(&staff, scene->owner))
                 return false;
-        const Party delegate = staff_stand_in(&staff, scene->owner, TEXT_NONE, arena).party;
-        return party_is_somebody(delegate) && text_equal(party_id(delegate), party_manager(scene->owner));
+        const StandIn stand_in = staff_stand_in(&staff, scene->owner, TEXT_NONE, arena);
+        return party_is_somebody(stand_in.party) && text_equal(party_id(stand_in.party), party_manager(scene->owner));
 }
 
 static StepList assignee_notify(const LadderScene *scene, FollowUp *work, Arena *arena)
