@@ -147,7 +147,7 @@ def measure_reload(b: Bench) -> Pair:
         ours.add(reload_ms=(time.monotonic() - began) * 1e3)
         while daemon.is_running() and time.monotonic() - began < WAIT_SECONDS_MAX and (not waits or b.sink.posts() < moved):
             asked = time.monotonic()
-            daemon.client.ctl("note", 299, "--note", "meanwhile")
+            daemon.client.ctl("note", 299, "--by", "rep-299", "--note", "meanwhile")     # by its owner, so that nobody is notified
             waits.append(time.monotonic() - asked)
         posts_check(b.sink.posts(), moved)
         ours.add(moved=time.monotonic() - began, wait_ms=max(waits) * 1e3)
