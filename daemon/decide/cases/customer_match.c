@@ -28,14 +28,14 @@ Text customer_phone_key(const Txn *tx, Text typed, Arena *arena)
 
 static bool has_phone(const CustomerScan *scan, Text phone)
 {
-        return scan->phone.data && phone.data &&
+        return scan->phone.len > 0 && phone.data &&
                detail_equal(DETAIL_PHONE, scan->phone, customer_phone_key(scan->tx, phone, scan->scratch),
                             scan->scratch);
 }
 
 static bool has_email(const CustomerScan *scan, Text email)
 {
-        return scan->email.data && email.data &&
+        return scan->email.len > 0 && email.data &&
                detail_equal(DETAIL_EMAIL, scan->email, email_normalise(email, scan->scratch), scan->scratch);
 }
 
@@ -90,12 +90,25 @@ static int matches_count(CustomerScan scan, WallTime closed_since, Case *ret)
         return r < 0 ? r : matches;
 }
 
+static CustomerScan scan_for(Txn *tx, const StaffComplaint *complaint, Arena *scratch)
+{
+        const Text *values = complaint->values, phone = values[COMPLAINT_PHONE];
+        return (CustomerScan){ tx, scratch, values[COMPLAINT_NAME], values[COMPLAINT_EMAIL],
+                               phone.data ? customer_phone_key(tx, phone, tx->arena) : TEXT_NONE };
+}
+
+bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response *view)
+{
+        const CustomerScan scan = scan_for(tx, complaint, view->arena);
+        const Text name = response_text(view, FIELD_NAME);
+        return (name.len > 0 && person_names_agree(scan.name, name, scan.scratch)) ||
+               has_phone(&scan, response_text(view, FIELD_PHONE)) || has_email(&scan, response_text(view, FIELD_EMAIL));
+}
+
 int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
-        const Text *values = complaint->values, phone = values[COMPLAINT_PHONE];
-        const CustomerScan scan = { tx, scratch, values[COMPLAINT_NAME], values[COMPLAINT_EMAIL],
-                                    phone.data ? customer_phone_key(tx, phone, tx->arena) : TEXT_NONE };
+        const CustomerScan scan = scan_for(tx, complaint, scratch);
         if (!scan.email.data && !scan.phone.data)
                 return 0;
         int matches = matches_count(scan, WALL_NONE, ret);

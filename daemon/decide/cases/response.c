@@ -1,6 +1,7 @@
 /* response.c - a flagged response becomes a case, joins one, or opens one again. */
 #include <errno.h>
 
+#include "cases/customer_match.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
@@ -16,7 +17,6 @@
 #include "text/phrase.h"
 #include "txn/case_view.h"
 #include "txn/contact_details.h"
-#include "values/person_name.h"
 
 static bool is_joinable(const Txn *tx, const Case *c, const Policy *of_case)
 {
@@ -402,16 +402,10 @@ static int corrections_inherit(Txn *tx, const Case *last, Subject *s, CaseEvent 
 }
 
 /* A person who can identify the customer may learn the account, so that its revenue counts. An ID alone can be guessed. */
-static bool knows_customer(const StaffComplaint *complaint, Response *view)
+static bool knows_customer(Txn *tx, const StaffComplaint *complaint, Response *view)
 {
-        const Text *given = complaint->values;
-        const Text name = response_text(view, FIELD_NAME), phone = response_text(view, FIELD_PHONE),
-                   email = response_text(view, FIELD_EMAIL);
         return complaint->author.kind == PRINCIPAL_PERSON &&
-               (!given[COMPLAINT_CUSTOMER].data ||
-                (name.len > 0 && person_names_agree(given[COMPLAINT_NAME], name, view->arena)) ||
-                (phone.len > 0 && detail_equal(DETAIL_PHONE, given[COMPLAINT_PHONE], phone, view->arena)) ||
-                (email.len > 0 && detail_equal(DETAIL_EMAIL, given[COMPLAINT_EMAIL], email, view->arena)));
+               (!complaint->values[COMPLAINT_CUSTOMER].data || customer_detail_matches(tx, complaint, view));
 }
 
 /* A complaint that opens a new case stores the last one's account and language, since retention erases that case first. */
@@ -420,7 +414,7 @@ static int last_case_inherit(Txn *tx, const Case *last, const Answer *answer, bo
         Response *r = answer->response;
         Response *view = *ret_view = arena_new_of(r->arena, Response);
         const int error = case_view_load(tx, last, r->arena, view);
-        if (error < 0 || !(may_disclose || knows_customer(answer->entry->complaint, view)))
+        if (error < 0 || !(may_disclose || knows_customer(tx, answer->entry->complaint, view)))
                 return error;
         if (!response_text(r, FIELD_ACCOUNT).data)
                 r->values[FIELD_ACCOUNT] = view->values[FIELD_ACCOUNT];

@@ -8,4 +8,7 @@
  * ones. 1: exactly one customer matches, and *ret is their newest such case. */
 int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret) MUST_CHECK;
 
+/* Whether the complaint has the name, the phone number or the email address of the case's customer. */
+bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response *view);
+
 Text customer_phone_key(const Txn *tx, Text typed, Arena *arena); /* the number without its notation */

@@ -139,7 +139,7 @@ def test_a_new_case_shows_its_author_nothing_of_an_earlier_one_that_they_cannot_
 def test_a_known_customer_keeps_their_account_with_another_rep(env: Env, typed) -> None:
     company = Company(env)
     company.files["policies.d/one-day.conf"] = {"policy.reopens": "0 days"}
-    company.start(complaint("Maria", "ana", mail="maria@example.org", phone="+44 20 7946 0111", company="Acme"))
+    company.start(complaint("Maria", "ana", mail="Maria Lind <maria@example.org>", phone="+44 20 7946 0111", company="Acme"))
     company.ctl("close", 1, "--by", "ana", "--outcome", "declined")
     own = company.page("dan", "new").submit(comment="Cold", owner="dan", **typed).follow("Open the case")
     assert company.ctl("account", "Acme")["case_count"] == 2 and "7946" not in own.text
