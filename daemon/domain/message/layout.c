@@ -90,9 +90,10 @@ static void fields_add(TableDraft *t, Details details, const Text *values)
         const FactTable earlier = values[WORDING_TO_ACT].data ? t->facts->occasion.earlier : (FactTable){ 0 };
         for (size_t i = 0; i < earlier.count; i++)
                 t->rows[t->count++] = earlier.rows[i];
-        for (size_t i = 0; i < details.count; i++) {
+        const Response *response = t->facts->response;
+        for (size_t i = 0; response && i < details.count; i++) {
                 const Detail *d = &details.items[i];
-                if (d->value.len > 0 && t->facts->response->source->place_of[d->field]->in_alerts &&
+                if (d->value.len > 0 && response->source->place_of[d->field]->in_alerts &&
                     (d->url.data || !is_built_in(t->facts, d->field, values)))
                         t->rows[t->count++] = (TableRow){ grapheme_excerpt(t->arena, d->label, LABEL_CHARACTERS),
                                                           grapheme_isolate(t->arena, d->value),
