@@ -49,8 +49,11 @@ install: all ## install programs, units, manual and a sample configuration (DEST
 	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets conf/recipes)) $(SAMPLE),,$(DOCS))
 	install -d -m 0750 $(CONF)
 	install -d -m 0700 $(CONF)/credentials
-	@# If one of these files changes, dpkg asks about it when the package replaces an earlier "make install".
-	@install -d $(CONF)/holidays && for f in conf/holidays/*; do [ -e $(CONF)/$${f#conf/} ] || install -m 0644 $$f $(CONF)/holidays; done && chmod 0755 $(CONF)/holidays/make
+	@# An installed calendar may hold the company's own days, so it is never replaced.
+	@install -d $(CONF)/holidays && for f in conf/holidays/*; do to=$(CONF)/$${f#conf/}; \
+	        if [ ! -e $$to ]; then install -m 0644 $$f $$to; \
+	        elif ! cmp -s $$f $$to; then echo "kept $$to; unless you edited it, replace it with $$f"; fi; \
+	 done && chmod 0755 $(CONF)/holidays/make
 	@if $(IS_LIVE); then systemd-sysusers $(SYSUSERS) && systemd-tmpfiles --create $(TMPFILES) && \
 	        systemctl daemon-reload && journalctl --update-catalog; fi
 	@# Only the first time, so that a disabled timer stays disabled.

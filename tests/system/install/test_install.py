@@ -9,7 +9,8 @@ from harness.machine import checked
 
 def make(env: Env, *words: str) -> Path:
     root = env.folder / "root"
-    checked(["make", "-s", f"DESTDIR={root}", f"B={DAEMON.parent.resolve().relative_to(ROOT)}", *words], cwd=ROOT)
+    output = checked(["make", "-s", f"DESTDIR={root}", f"B={DAEMON.parent.resolve().relative_to(ROOT)}", *words], cwd=ROOT)
+    (env.folder / "make.log").write_text(output)
     return root
 
 
@@ -30,6 +31,14 @@ def test_install_keeps_the_configuration_and_uninstall_leaves_only_that(env: Env
     make(env, "uninstall")
     assert (etc / "people.csv").read_text() == "mine"
     assert [path for path in (root / "usr").rglob("*") if path.is_file()] == []
+
+
+def test_install_names_a_calendar_that_it_does_not_update(env: Env):
+    calendar = make(env, "install") / "etc/closedloop/holidays/au.ics"
+    calendar.write_text("older")
+    make(env, "install")
+    assert calendar.read_text() == "older"
+    assert re.findall(r"replace it with (\S+)", (env.folder / "make.log").read_text()) == ["conf/holidays/au.ics"]
 
 
 def test_man_pages_and_completion_follow_the_tables(env: Env):

@@ -214,7 +214,10 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
     server.sh("cd old; " + "\n".join(commands("operations/upgrading.md", "From `make install` to the package")).replace("/path/to", "/srv"))
     before, after = set(configuration.splitlines()), set(server.sh(checksums).splitlines())
     assert before <= after, before - after
-    assert all(re.search(r"/holidays/[^/]+\.ics$", line) for line in after - before), "only new calendars are added"
+    assert all(re.search(r"/holidays/[^/]+\.(ics|dpkg-dist)$", line) for line in after - before), "only new calendars are added"
+    for shipped in (ROOT / "conf/holidays").glob("*.ics"):
+        versions = server.machine.file("/etc/closedloop/holidays").glob(f"{shipped.name}*")
+        assert shipped.read_bytes() in map(Path.read_bytes, versions), shipped.name
     for old, new in zip(cases, server.ctl("cases"), strict=True):
         assert old.items() <= new.items(), (old, new)
     assert "Gets a new card" in server.sh("closedloopctl case 2")
