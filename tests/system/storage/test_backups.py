@@ -1,5 +1,6 @@
 """Rotated backups: what closedloopd-backup.timer and backup.every produce."""
 
+import os
 import subprocess
 from pathlib import Path
 
@@ -27,6 +28,13 @@ def test_only_the_newest_are_kept_and_forget_names_them(env: Env):
     assert sorted(directory.iterdir()) == sorted(foreign + made[1:])
     subprocess.run([DAEMON, "--verify", made[-1]], check=True)
     assert daemon.ctl("forget", "--customer", "c-1", "--plan")["elsewhere"]["backups"] == [str(path) for path in made[1:]]
+
+
+def test_a_wal_file_that_is_still_large_from_an_earlier_read_prevents_no_backup(env: Env):
+    daemon = started(env)
+    wal, = env.folder.glob("*-wal")
+    os.truncate(wal, 2 << 30)
+    subprocess.run([DAEMON, "--verify", daemon.ctl("backup")["words"]], check=True)
 
 
 def test_a_backup_is_not_displaced_by_those_from_a_clock_that_was_ahead(env: Env):

@@ -24,7 +24,8 @@ struct StoreCopy {
         sqlite3 *to;
         sqlite3_backup *backup;
         WallTime began_at;
-        int fd; /* of the same file; -1: it is not made */
+        int64_t wal_bytes; /* at the start; after a long read, the file shrinks only gradually */
+        int fd;            /* of the same file; -1: it is not made */
 };
 
 static int copy_failed(StoreCopy *copy, int code)
@@ -57,12 +58,12 @@ static int copy_open(StoreCopy *copy)
         return copy->backup ? 0 : copy_failed(copy, sqlite3_errcode(copy->to));
 }
 
-static bool log_is_too_long(const StoreCopy *copy)
+static int64_t wal_file_bytes(const Store *store)
 {
         sqlite3_file *log = NULL;
         sqlite3_int64 bytes = 0;
-        (void)sqlite3_file_control(copy->store->db->sqlite->copied, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log);
-        return log && log->pMethods && log->pMethods->xFileSize(log, &bytes) == SQLITE_OK && bytes > LOG_BYTES_MAX;
+        (void)sqlite3_file_control(store->db->sqlite->copied, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log);
+        return log && log->pMethods && log->pMethods->xFileSize(log, &bytes) == SQLITE_OK ? bytes : 0;
 }
 
 int store_copy_begin(Store *store, const char *file, StoreCopy **ret)
@@ -78,6 +79,7 @@ int store_copy_begin(Store *store, const char *file, StoreCopy **ret)
         int r = copy_open(copy);
         if (r < 0)
                 return r;
+        copy->wal_bytes = wal_file_bytes(store);
         *ret = steal(copy);
         return 0;
 }
@@ -112,7 +114,7 @@ static int copy_finish(StoreCopy *copy)
 
 int store_copy_step(StoreCopy *copy, int *ret_percent)
 {
-        if (log_is_too_long(copy))
+        if (wal_file_bytes(copy->store) - copy->wal_bytes > LOG_BYTES_MAX)
                 return db_refuse(
                         copy->store->db, -EAGAIN,
                         "%s: more than 1 GiB was written to the database meanwhile. Make it in a quieter hour, "
