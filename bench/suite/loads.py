@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import http.client
 import itertools
+import os
 import re
 import subprocess
 import threading
@@ -14,6 +15,7 @@ from typing import Self
 
 from harness.core import (
     CTL,
+    CtlError,
     eventually,
 )
 from mocks.survey_platforms import PLATFORMS
@@ -40,7 +42,12 @@ def read_during_backup(daemon: Running, repeated: tuple[tuple, ...]) -> None:
         aside()
         while not backup.done() and time.monotonic() < until:
             for words in repeated:
-                daemon.client.ctl(*words)
+                try:
+                    daemon.client.ctl(*words)
+                except CtlError as error:           # this part measures the alerts, which take the CPU first
+                    if error.code != os.EX_TEMPFAIL:
+                        raise
+                    say(f"{' '.join(map(str, words))}: {error}")
 
     until = time.monotonic() + LOAD_SECONDS
     with ThreadPoolExecutor(3) as pool:
