@@ -33,6 +33,8 @@ int sqlite_failed(Db *db, int code);   /* converts a result code to an errno, an
 int sqlite_prepare(Db *db) MUST_CHECK; /* once the schema is up to date */
 int sqlite_compile(Db *db, const Statement *statement) MUST_CHECK;
 Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks);
+/* The size of the WAL file; 0 if there is none, or on failure. */
+int64_t sqlite_wal_bytes(sqlite3 *handle);
 int log_to_file(Db *db) MUST_CHECK;       /* checkpoints now */
 int sqlite_checkpoint(Db *db) MUST_CHECK; /* when idle: if it is worth it */
 int sqlite_log_limit(Db *db) MUST_CHECK;  /* after a commit: if the WAL has reached its limit */

@@ -280,16 +280,22 @@ enum {
         WAL_SHRINK_BYTES = 4 << 20
 };
 
+int64_t sqlite_wal_bytes(sqlite3 *handle)
+{
+        sqlite3_file *wal = NULL;
+        sqlite3_int64 bytes = 0;
+        (void)sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
+        return wal && wal->pMethods && wal->pMethods->xFileSize(wal, &bytes) == SQLITE_OK ? bytes : 0;
+}
+
 /* The first commit after a complete checkpoint truncates the WAL file to journal_size_limit. That can take 2 ms per MB
  * while alerts wait, so a file that grew during a long read shrinks by one step per checkpoint. On failure the previous
  * limit stays in force. */
 static void wal_size_limit_set(sqlite3 *handle)
 {
-        sqlite3_file *wal = NULL;
-        sqlite3_int64 bytes = 0;
+        sqlite3_int64 bytes = sqlite_wal_bytes(handle);
         char sql[64];
-        (void)sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
-        if (!wal || !wal->pMethods || wal->pMethods->xFileSize(wal, &bytes) != SQLITE_OK)
+        if (bytes == 0)
                 return;
         (void)snprintf(sql, sizeof(sql), "PRAGMA journal_size_limit = %lld",
                        MAX_OF(bytes - WAL_SHRINK_BYTES, (sqlite3_int64)WAL_KEPT_BYTES));

@@ -58,14 +58,6 @@ static int copy_open(StoreCopy *copy)
         return copy->backup ? 0 : copy_failed(copy, sqlite3_errcode(copy->to));
 }
 
-static int64_t wal_file_bytes(const Store *store)
-{
-        sqlite3_file *log = NULL;
-        sqlite3_int64 bytes = 0;
-        (void)sqlite3_file_control(store->db->sqlite->copied, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log);
-        return log && log->pMethods && log->pMethods->xFileSize(log, &bytes) == SQLITE_OK ? bytes : 0;
-}
-
 int store_copy_begin(Store *store, const char *file, StoreCopy **ret)
 {
         if (access(file, F_OK) == 0)
@@ -79,7 +71,7 @@ int store_copy_begin(Store *store, const char *file, StoreCopy **ret)
         int r = copy_open(copy);
         if (r < 0)
                 return r;
-        copy->wal_bytes = wal_file_bytes(store);
+        copy->wal_bytes = sqlite_wal_bytes(store->db->sqlite->copied);
         *ret = steal(copy);
         return 0;
 }
@@ -114,7 +106,7 @@ static int copy_finish(StoreCopy *copy)
 
 int store_copy_step(StoreCopy *copy, int *ret_percent)
 {
-        if (wal_file_bytes(copy->store) - copy->wal_bytes > LOG_BYTES_MAX)
+        if (sqlite_wal_bytes(copy->store->db->sqlite->copied) > MAX_OF(copy->wal_bytes, (int64_t)LOG_BYTES_MAX))
                 return db_refuse(
                         copy->store->db, -EAGAIN,
                         "%s: more than 1 GiB was written to the database meanwhile. Make it in a quieter hour, "
