@@ -94,6 +94,8 @@ def upgraded(env, release, database="sqlite"):
     assert_only_grown(before["notifications"][0], reminders(site)[5], "webhook body")
 
     eventually(lambda: database == "sqlite" or site.query("status")["instances"], "status lists the instance")
+    if before["output"]["status"].get("audit", {}).get("sources"):
+        eventually(lambda: site.query("status")["audit"]["sources"], "status has loaded the audit summary")
     before["output"]["status"]["kafka"]["partitions"] = []      # the release's Kafka cluster is gone
     for command, old in before["output"].items():
         assert_only_grown(old, site.query(command), command)
