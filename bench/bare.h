@@ -103,16 +103,25 @@ static inline rd_kafka_topic_partition_list_t *partitions_of(rd_kafka_t *consume
         return list;
 }
 
+/* A new topic is listed shortly before its broker serves it. */
+static inline void watermarks_get(rd_kafka_t *consumer, const char *topic, int partition, int64_t *low, int64_t *high)
+{
+        double until = seconds_now() + WAIT_MS / 1e3;
+        rd_kafka_resp_err_t error;
+        while ((error = rd_kafka_query_watermark_offsets(consumer, topic, partition, low, high, WAIT_MS))) {
+                if (error != RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION || seconds_now() > until)
+                        fail(EX_UNAVAILABLE, topic, rd_kafka_err2str(error));
+                (void)nanosleep(&(struct timespec){ .tv_nsec = 50000000 }, NULL);
+        }
+}
+
 /* Reads every partition from its first record. Returns how many records there are now. */
 static inline int64_t consumer_assign(rd_kafka_t *consumer, const char *topic)
 {
         int64_t total = 0, low, high;
         rd_kafka_topic_partition_list_t *list = partitions_of(consumer, topic);
         for (int i = 0; i < list->cnt; i++) {
-                rd_kafka_resp_err_t error = rd_kafka_query_watermark_offsets(consumer, topic, list->elems[i].partition,
-                                                                             &low, &high, WAIT_MS);
-                if (error)
-                        fail(EX_UNAVAILABLE, topic, rd_kafka_err2str(error));
+                watermarks_get(consumer, topic, list->elems[i].partition, &low, &high);
                 list->elems[i].offset = low;
                 total += high - low;
         }
