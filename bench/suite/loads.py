@@ -35,7 +35,7 @@ READS = (("cases", "--limit", 1000), ("cases", "--territory", "nowhere"), ("why"
 POLLS = (("cases", "--overdue"), ("cases", "--territory", "nowhere"), ("deliveries",), ("status",))
 
 
-def read_during_backup(daemon: Running, repeated: tuple[tuple, ...]) -> None:
+def read_during_backup(daemon: Running, repeated: tuple[tuple, ...], figures: Figures) -> None:
     """Two clients repeat the commands while a backup is made and checked. They stop after LOAD_SECONDS, so that the backup gets
     the CPU. Its copy stays until the part ends, because deleting a gigabyte would hold up the disk."""
     def ask() -> None:
@@ -48,7 +48,9 @@ def read_during_backup(daemon: Running, repeated: tuple[tuple, ...]) -> None:
                     if error.code != os.EX_TEMPFAIL:
                         raise
                     say(f"{' '.join(map(str, words))}: {error}")
+                    figures.add(timeouts=1)
 
+    figures.add(timeouts=0)
     until = time.monotonic() + LOAD_SECONDS
     with ThreadPoolExecutor(3) as pool:
         backup = pool.submit(subprocess.run, [CTL, "-s", daemon.client.socket, "backup", daemon.folder / f"copy-{time.monotonic_ns()}.db"],
@@ -61,7 +63,7 @@ def measure_reads(b: Bench, thousands: int, repeated: tuple[tuple, ...]) -> Pair
     """Alerts of one daemon with so many cases, while nobody looks at these, and while two clients do during backups."""
     daemon, _ = million_start(b, b.topic(f"beside-{thousands}"), thousands=thousands)
     alerts = Alerts(b, daemon)
-    pair = alerts.at_rest(), alerts.under(lambda _: read_during_backup(daemon, repeated))
+    pair = alerts.at_rest(), alerts.under(lambda figures: read_during_backup(daemon, repeated, figures))
     daemon.stop()
     return pair
 

@@ -177,6 +177,8 @@ def report_rows(what: str, pair: Pair) -> Iterator[Row]:
 def alert_rows(pair: Pair, what: str = "- alert p99 meanwhile") -> Iterator[Row]:
     yield row(f"{what}, ms (reference: at rest)", pair, "p99", 1, times=2)
     yield Row("- slowest alert of all rounds, ms", max(pair[0].values["slowest"]), max(pair[1].values["slowest"]))
+    if timeouts := pair[1].values.get("timeouts"):
+        yield Row("- commands that timed out in all rounds", None, sum(timeouts))
 
 
 def named(found: dict[str, Pair], part: str) -> dict[int, Pair]:
