@@ -148,8 +148,8 @@ class Bare:
             raise Unavailable(f"the bare system gets no packages: {error}") from error
 
     def run(self, script: str) -> str:
-        """In /src, as root; the other tests go first."""
-        return checked(["nice", "systemd-nspawn", "--register=no", "--keep-unit", "--quiet", "--pipe", "--resolv-conf=copy-host",
+        """In /src, as root. Not at a lower priority, because the system tests in there have time limits."""
+        return checked(["systemd-nspawn", "--register=no", "--keep-unit", "--quiet", "--pipe", "--resolv-conf=copy-host",
                         "--timezone=off", f"--machine={self.folder.name.replace('_', '0')}", f"--directory={self.folder / 'root'}",
                         f"--bind={self.downloads}:/var/cache/apt/archives", "--chdir=/src", "sh", "-ec", script])
 
