@@ -109,7 +109,7 @@ int store_copy_step(StoreCopy *copy, int *ret_percent)
         if (sqlite_wal_bytes(copy->store->db->sqlite->copied) > MAX_OF(copy->wal_bytes, (int64_t)LOG_BYTES_MAX))
                 return db_refuse(
                         copy->store->db, -EAGAIN,
-                        "%s: more than 1 GiB was written to the database meanwhile. Make it in a quieter hour, "
+                        "%s: the write-ahead log exceeds 1 GiB and is growing. Make the backup in a quieter hour, "
                         "or on a faster disk",
                         copy->part);
         int code = sqlite3_backup_step(copy->backup, STEP_PAGES);
