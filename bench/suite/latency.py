@@ -19,7 +19,7 @@ from .processes import WAIT_SECONDS_MAX, Measured, aside
 RATE = 1000                             # answers a second when latency is measured
 WARM_UP = 20                            # unhappy answers before that
 ALERT_RATE = RATE // 10                 # per second, at rest and under load
-WARM_UP_SECONDS = 10
+WARM_UP_SECONDS = 30                    # the broker compiles code for a new consumer, which can double the p99
 LOAD_SECONDS = 15                       # per round, at least
 AFTERMATH_SECONDS = 5                   # long enough for the next checkpoint and the commit after it
 STREAM_RECORDS = 5_000_000              # more than any measurement consumes

@@ -9,6 +9,7 @@ import re
 import subprocess
 import threading
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Self
@@ -71,13 +72,15 @@ def measure_reads(b: Bench, thousands: int, repeated: tuple[tuple, ...]) -> Pair
 def measure_reports(b: Bench) -> Results:
     """Beside a hundred alerts a second; and the same among nine times as many satisfied answers, whose broker takes half of
     the two CPUs. As on a machine of its own, the daemon may use both."""
-    daemon, cases = million_start(b, b.topic("reports"), LIVED, ALL_CPUS)
-    alerts, report = Alerts(b, daemon), timed(lambda: report_seconds(daemon, len(cases)))
-    alone, among = alerts.at_rest(every=1), alerts.at_rest()
-    found = {"reports": (alone, alerts.under(report, every=1)), "reports among answers": (among, alerts.under(report)),
-             "searches": (among, alerts.under(timed(lambda: command("cases", "--search", "zyzzyva")(daemon))))}
-    daemon.stop()
-    return found
+    def during(request: Callable[[Running, int], object], every: int) -> Pair:
+        daemon, cases = million_start(b, b.topic(f"reports-{len(b.topics)}"), LIVED, ALL_CPUS)
+        alerts = Alerts(b, daemon)
+        pair = alerts.at_rest(every), alerts.under(timed(lambda: request(daemon, len(cases))), every)
+        daemon.stop()
+        return pair
+
+    return {"reports": during(report_seconds, 1), "reports among answers": during(report_seconds, 10),
+            "searches": during(lambda daemon, _: command("cases", "--search", "zyzzyva")(daemon), 10)}
 
 
 def measure_audit(b: Bench) -> Results:
