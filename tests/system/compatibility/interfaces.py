@@ -17,12 +17,13 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import closing
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from harness.chats import secret_file
-from harness.core import CTL, Env, running_kafka
+from harness.core import CTL, Env, instant_text, running_kafka
 from harness.forms import request
 from harness.patience import eventually
 from web.test_api import System, token_of
@@ -58,8 +59,9 @@ class Interfaces:
 
     def send(self, line: str) -> tuple[int, Any]:
         """A line is "ctl WORDS", "api TOKEN PATH [JSON]" or "page PERSON PLACE [FORM]"."""
-        # Messages to customers wait for Kafka, which is not there.
-        eventually(lambda: all(row["state"] != "pending" or row["recipient"] == "customer"
+        # Messages to customers wait for Kafka, which is not there, and daily lists for the morning.
+        later = instant_text(datetime.fromtimestamp(self.until, UTC))
+        eventually(lambda: all(row["state"] != "pending" or row["recipient"] == "customer" or (row["next_at"] or "") > later
                                for row in self.site.daemon.ask("deliveries")["data"]), "all is sent")
         kind, rest = line.split(" ", 1)
         if kind == "ctl":
@@ -94,7 +96,7 @@ def record(env: Env, release: str) -> None:
     for line in (line.split("\t")[0] for line in RECORDINGS[release].read_text().splitlines()):
         status, data = interfaces.send(line)
         new = {path: value for path, value in values(data) if seen.get(path, ...) != value or path.endswith("#")}
-        if line.startswith("ctl open "):        # a new case's ID contains the time
+        if line.startswith(("ctl open ", "ctl review open ")):        # a new case's ID contains the time
             new.pop(".case.id", None)
         seen |= new
         lines.append(f"{line}\t{status}\t{json.dumps(new, ensure_ascii=False, separators=(',', ':'))}\n")

@@ -15,15 +15,17 @@ from urllib.request import Request, urlopen
 
 import pytest
 from harness.core import CTL
+from harness.forms import Page
 from harness.patience import eventually
 from harness.postgres import Postgres
 from mocks.fault_time import Faults
 from web.test_page import Phone, token
 
-from compatibility.upgrade import ACTIONS, CASES, FIXTURES, Installation, database_dump
+from compatibility.upgrade import ACTIONS, ALL_DELIVERIES, CASES, FIXTURES, Installation, database_dump
 
 STABLE = ("number", "id", "state", "owner", "customer", "severity", "rule", "submitted_at", "window_ends_at", "contacted_at", "outcome")
 STABLE_IF_PRESENT = ("resolve_by", "customer_confirmed")
+REVENUE = ("kept", "at_risk", "lost")
 # PostgreSQL refuses UPDATE and DELETE on these tables once they are in a publication.
 WITHOUT_REPLICA_IDENTITY = ("SELECT relname FROM pg_class c WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace "
                             "AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND relreplident = 'd')")
@@ -123,8 +125,8 @@ def test_from_3f9903bd(env):
     assert "people.csv" in env.logs(), "the rounded phone number is a warning"
 
 
-def upgraded_with_links(env, release):
-    site, before = upgraded(env, release)
+def upgraded_with_links(env, release, database="sqlite"):
+    site, before = upgraded(env, release, database)
     assert "Kommentar: “Nobody called back.”" in chat_reminder(site)
     link = next(note["data"]["case"]["url"] for note in before["notifications"] if note["data"]["case"]["number"] == 5)
     phone = Phone(f"http://{site.web}{urlsplit(link).path}")
@@ -184,7 +186,7 @@ def assert_attempts_are_rebuilt(site):
 
 def assert_no_customer_is_notified(site, before):
     old, new = ([(row["delivery"], row["state"]) for row in rows if row["recipient"] == "customer"]
-                for rows in (before["output"]["deliveries"], site.query("deliveries --limit 1000")))
+                for rows in (before["output"].get(ALL_DELIVERIES, before["output"]["deliveries"]), site.query(ALL_DELIVERIES)))
     assert old and new == old, "no customer gets a message because of the upgrade"
 
 
@@ -216,6 +218,34 @@ def test_from_e0de7c00(env):
 
 def test_from_e0de7c00_on_postgresql(env):
     assert_conversation_continues(*upgraded(env, "e0de7c00", "postgresql"))
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+def test_from_5af6ffc4(env, database):
+    site, before = upgraded_with_links(env, "5af6ffc4", database)
+    assert_conversation_continues(site, before)
+    team_link = re.search(r"/t/[-\w]+", before["team_messages"][0])[0]
+    Page(f"http://{site.web}{team_link}").submit(("as", "vera")).submit(result="spoke")
+    assert site.query("case 13")["case"]["state"] == "contacted"
+    assert site.query("accounts") == before["output"]["accounts"]
+    old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
+    assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+def test_messages_that_5af6ffc4_has_queued_are_delivered_once(env, database):
+    """Case 14 has an alert and a note. A review, and the outcomes of cases 9 and 12, wait for the morning."""
+    site, _ = restored(env, "5af6ffc4", database, days_later=0.5)
+
+    def is_sent():
+        reminders(site)
+        return all(row["state"] != "pending" or row["recipient"] == "customer" for row in site.query(ALL_DELIVERIES))
+    eventually(is_sent, "the queue is empty")
+    put_off = [json.loads(record["body"])["type"] for record in site.receivers.records("http", "/busy")]
+    assert (put_off.count("case.opened"), put_off.count("case.updated")) == (1, 1), put_off
+    [review] = (note["data"] for note in site.notifications() if note["type"] == "review")
+    [summary] = (note["data"] for note in site.notifications() if note["type"] == "cases.summary")
+    assert (review["recipient"]["id"], summary["recipient"]["id"], sorted(summary["cases"])) == ("ana", "joe", [9, 12])
 
 
 @pytest.mark.parametrize(("database", "level"), [("sqlite", "0.5"), ("sqlite", "0.6"), ("postgresql", "0.6")])

@@ -32,8 +32,9 @@ CASES = 6
 ACTIONS = (("contact", 1, "--by", "ana", "--channel", "visit", "--note", "Met her at the hotel", "--key", "crm-1"),
            ("contact", 2, "--by", "ana"), ("close", 2, "--by", "ana", "--outcome", "recovered", "--cause", "billing"),
            ("attempt", 3, "--by", "ana", "--result", "voicemail"), ("assign", 4, "--to", "ben", "--by", "joe"))
-QUERIES = ("status", "cases", "deliveries", "dead-letters", "why 5", "when 5", "map test survey named.json",
+QUERIES = ("cases", "deliveries", "dead-letters", "why 5", "when 5", "map test survey named.json",
            "map test survey anonymous.json", *(f"case {number}" for number in range(1, CASES + 1)))
+ALL_DELIVERIES = "deliveries --limit 1000"
 
 
 def response(number: int) -> dict:
@@ -47,13 +48,14 @@ class Installation:
     def __init__(self, env: Env, release: str, brokers: str, server: Postgres | None):
         self.folder = env.folder
         self.receivers = env.receivers()
-        self.receivers.http("/chat", {"status": 200, "body": "ok"})
+        for path in "/chat", "/team":
+            self.receivers.http(path, {"status": 200, "body": "ok"})
         self.web = f"127.0.0.1:{free_port()}"
         store = {"postgresql": server.conninfo(), "folder": str(env.folder), "instance": "one", "lease": "2 seconds"} if server else {
             "sqlite": str(env.folder / "closedloop.db")}
         values = {"BROKERS": brokers, "STORE": " ".join(f'{name} = "{value}";' for name, value in store.items()), "WEB": self.web,
-                  "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder), "HOOK": self.receivers.url("/hook"),
-                  "CHAT": self.receivers.url("/chat"), "SMS": self.receivers.url("/sms"), "CRM": self.receivers.url("/crm")}
+                  "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder),
+                  **{name.upper(): self.receivers.url(f"/{name}") for name in ("hook", "chat", "team", "busy", "sms", "crm")}}
         main = shutil.copytree(FIXTURES / release / "etc", env.folder / "etc") / "closedloopd.conf"
         main.write_text(re.sub(r"@([A-Z]+)@", lambda name: values[name[1]], main.read_text()))
         env.secret()
@@ -70,6 +72,11 @@ class Installation:
 
     def notifications(self) -> list[dict]:
         return [json.loads(record["body"]) for record in self.receivers.records("http", "/hook")]
+
+    def is_delivered(self) -> bool:
+        """Except for what waits for over a minute."""
+        soon = instant_text(datetime.now(UTC) + timedelta(minutes=1))
+        return all(row["state"] in ("accepted", "dropped") or (row["next_at"] or "") > soon for row in self.query(ALL_DELIVERIES))
 
 
 def database_dump(site: Installation, server: Postgres | None) -> str:
@@ -125,6 +132,24 @@ def complaints_play(site: Installation) -> list[int]:
     return [10]
 
 
+def teams_play(site: Installation, kafka: Kafka) -> list[int]:
+    """For releases with team channels and reviews. Cases 11 and 12 share an account: 11 is lost and erased, and 12 is closed without
+    a contact. Case 13 goes to the team channel. A review, and the alert and a note of case 14, stay queued. Returns these numbers."""
+    site.receivers.http("/busy", {"status": 429, "retry_after": 150})
+    shared = {"territory": "UKI", "name": "Nord AG", "value": 8000}
+    accounts = {11: shared, 12: shared, 13: {"territory": "10115"}, 14: {"territory": "West"}}
+    kafka.produce("responses", [response(20) | {"answers": {"reason": "The boiler still leaks."}},
+                                *(response(number) | {"account": account} for number, account in accounts.items())])
+    site.receivers.await_records(1, "http", "/busy")
+    for command in ("contact 11 --by ana", "close 11 --by ana --outcome lost --amount 3000", "close 12 --by ana --outcome duplicate",
+                    "note 14 --by joe --note Urgent"):
+        site.query(command)
+    eventually(site.is_delivered, "the manager has heard of the loss")
+    site.query("forget --customer c-11")
+    eventually(site.is_delivered, "the CRM has heard of the erasure")
+    return list(accounts)
+
+
 def record(env: Env, release: str, database: str = "sqlite") -> None:
     kafka = env.kafka()
     server = env.postgres() if database == "postgresql" else None
@@ -139,9 +164,14 @@ def record(env: Env, release: str, database: str = "sqlite") -> None:
     more = resolutions_play(site, kafka) if "customer_messages" in site.daemon.config.read_text() else []
     more += complaints_play(site) if "clerk" in site.daemon.config.with_name("people.csv").read_text() else []
     queries = [*QUERIES, *(f"case {number}" for number in more)]
-    eventually(lambda: all(row["state"] in ("accepted", "dropped") for row in site.query("deliveries")), "all notifications are delivered")
+    eventually(site.is_delivered, "all notifications are delivered")
     eventually(lambda: not server or not site.query("status")["instances"][0]["state"]["problems"], "passing problems have ended")
-    seen = {"at": int(time.time()), "notifications": site.notifications(), "output": {command: site.query(command) for command in queries}}
+    output = {"status": site.query("status")}       # while all channels work, as they do after the upgrade
+    if "team = true" in site.daemon.config.read_text():
+        queries += [*(f"case {number}" for number in teams_play(site, kafka)), "reviews", "accounts", "report --period all", ALL_DELIVERIES]
+    output |= {command: site.query(command) for command in queries}
+    seen = {"at": int(time.time()), "notifications": site.notifications(), "output": output,
+            "team_messages": [message["body"] for message in site.receivers.records("http", "/team")]}
     assert site.daemon.stop() == 0
     (FIXTURES / release / f"{database}.json").write_text(json.dumps(seen, ensure_ascii=False) + "\n")
     (FIXTURES / release / f"{database}.sql").write_text(database_dump(site, server))
