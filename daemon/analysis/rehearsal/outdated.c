@@ -275,6 +275,7 @@ static const BehaviourChange CHANGES[] = {
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
+static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment and all contact details" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
 /* clang-format on */
 
@@ -512,7 +513,7 @@ const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
 
 Text outdated_short_words(World *w, const Delivery *d)
 {
-        if (!is_older(w, &WORDING) || !d->about->response)
+        if (!is_older(w, &LAYOUT) || !d->about->response)
                 return TEXT_NONE;
         Delivery delivery = *d;
         About about = *d->about;
@@ -536,7 +537,7 @@ Text outdated_short_words(World *w, const Delivery *d)
 const BehaviourChange *outdated_layout(World *w, Text quote, bool is_wanted)
 {
         const Text words = w->told[w->last_expected].short_words;
-        return words.data && contains(words, quote) == is_wanted ? &WORDING : NULL;
+        return words.data && contains(words, quote) == is_wanted ? &LAYOUT : NULL;
 }
 
 void mismatch(World *w, const BehaviourChange *change, Text details, const char *format, ...)

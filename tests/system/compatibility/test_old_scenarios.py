@@ -11,6 +11,8 @@ from compatibility.scenarios import FIXTURES, Files, play
 
 # As at a start or reload. Unlike closedloopctl test, it does not check the configuration against today's date.
 RUNNER = [DAEMON, "--stories"]
+# With this line, only later changes excuse a failure. The scenarios of 0.6.0 are the strict test of compatibility level 0.5.
+RELEASE_LINES = {"5af6ffc4": "release 0.6.0\n"}
 LEAVER = """at Tue 2026-11-17 10:00 UTC
 answer r-1 customer=c-1 territory=North nps=2
 answer r-2 customer=c-2 territory=North nps=3
@@ -37,7 +39,8 @@ def test_every_scenario_that_a_release_passed_still_passes() -> None:
         for files in configurations.values():
             settings = settings_of(files)
             key = json.dumps(settings)
-            new = {name: text for name, text in files.items() if name not in settings and (key, text) not in seen}
+            stories = {name: RELEASE_LINES.get(release, "") + text for name, text in files.items() if name not in settings}
+            new = {name: text for name, text in stories.items() if (key, text) not in seen}
             seen |= {(key, text) for text in new.values()}
             results = play(RUNNER, settings | new) if new else {}
             assert results.keys() == new.keys()
@@ -90,6 +93,12 @@ def test_a_change_excuses_only_what_it_explains(configuration: str, outdated: st
     results = list(play(RUNNER, files).values())
     assert [result["passed"] for result in results] == [True, True] + [False] * (len(stories) - 2), results
     assert results[0]["outdated"]
+
+
+def test_a_change_does_not_excuse_a_scenario_of_the_release_that_made_it() -> None:
+    stories = {f"stories.d/{release}.scn": f'release {release}\n{REMINDED}expect it does not say "charged twice"' for release in ("0.5.0", "0.6.0")}
+    results = play(RUNNER, settings_of(recordings()["9ae739c9"]["example"]) | stories)
+    assert [result["passed"] for result in results.values()] == [True, False], results
 
 
 def test_a_long_outage_of_the_operators_channels_is_not_too_large() -> None:

@@ -11,6 +11,7 @@ outside, with INSIDE=must a test that cannot be run inside fails: make check-sys
 from __future__ import annotations
 
 import functools
+import inspect
 import itertools
 import os
 import select
@@ -42,12 +43,6 @@ OUTSIDE = {
     "test_build": "they try out the Makefile on a copy of the sources, and start no daemon",
     "test_resume": "it tries out the test runner, and starts no daemon",
     "test_bare": "they install, build and try out the sources as on a new machine, and start no daemon",
-    "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes":
-        "it runs scenario tests in the simulator, and starts no daemon",
-    "test_old_scenarios:test_a_change_excuses_only_what_it_explains":
-        "it runs scenario tests in the simulator, and starts no daemon",
-    "test_old_scenarios:test_a_long_outage_of_the_operators_channels_is_not_too_large":
-        "it runs scenario tests in the simulator, and starts no daemon",
     "test_check": "closedloopd -t is run by hand, by whoever edits the configuration",
     "test_pressure:test_without_file_descriptors_the_loop_rests_and_status_still_answers":
         "it takes the descriptors of a process that runs, which the unit's container forbids",
@@ -227,7 +222,7 @@ def is_outside(name: str) -> bool:
 
 def placed(name: str, test: Test) -> Test:
     """The test where it belongs."""
-    if is_outside(name) or not IS_ASKED_FOR:
+    if is_outside(name) or not IS_ASKED_FOR or "env" not in inspect.signature(test).parameters:
         return test
 
     @functools.wraps(test)
