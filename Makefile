@@ -7,7 +7,13 @@ VARIANT := $(SAN)
 B := build$(if $(VARIANT),/$(VARIANT))
 CFLAGS_debug := -O0 -g3
 CFLAGS_coverage := -O0 -g1
-CFLAGS ?= $(or $(CFLAGS_$(VARIANT)),$(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3))
+CFLAGS_release := -O2 -g -D_FORTIFY_SOURCE=3
+# The demo and the tests set QUICK=1, which halves the build time. They reuse an optimised build if there is one.
+# The macro only marks the build in the flags file.
+CFLAGS_quick := -Og -g1 -D_FORTIFY_SOURCE=3 -DCLOSEDLOOP_QUICK
+LAST_FLAGS := $(file <$(B)/flags)
+PROFILE := $(if $(QUICK),$(if $(findstring $(CFLAGS_release),$(LAST_FLAGS)),release,quick),release)
+CFLAGS ?= $(or $(CFLAGS_$(VARIANT)),$(if $(SAN),-O1 -g1,$(CFLAGS_$(PROFILE))))
 
 # Build in parallel unless the caller passes -j. "make clean all" must stay sequential.
 ifeq ($(MAKELEVEL)$(filter clean,$(MAKECMDGOALS)),0)
@@ -62,11 +68,12 @@ debug: ## build both programs without optimisation, in build/debug
 	@$(MAKE) --no-print-directory VARIANT=debug build/debug/closedloopd build/debug/closedloopctl
 
 # All objects depend on a file that holds the flags, which is rewritten only when they change. A plain "make install" installs what
-# was built, with whatever flags.
+# was built, with whatever flags, unless that was a quick build.
 FLAGS := $(strip $(CC) $(OWN_FLAGS) $(CODE_FLAGS) $(LDFLAGS))
 ARE_FLAGS_GIVEN := $(filter command environment,$(foreach name,CC CFLAGS CPPFLAGS LDFLAGS LTO,$(origin $(name))))
-ifneq ($(FLAGS),$(file <$(B)/flags))
-$(B)/flags: $(if $(ARE_FLAGS_GIVEN)$(filter-out install,$(or $(MAKECMDGOALS),all)),FORCE)
+REPLACES_QUICK := $(if $(QUICK),,$(filter -DCLOSEDLOOP_QUICK,$(LAST_FLAGS)))
+ifneq ($(FLAGS),$(LAST_FLAGS))
+$(B)/flags: $(if $(ARE_FLAGS_GIVEN)$(REPLACES_QUICK)$(filter-out install,$(or $(MAKECMDGOALS),all)),FORCE)
 endif
 $(B)/flags:
 	@mkdir -p $(@D); printf '%s\n' $(call QUOTED,$(FLAGS)) >$@

@@ -87,7 +87,7 @@ soak: ## 24 simulated hours of random faults, then a memory check; MINUTES=24 SE
 
 demo: ## follow one complaint, no Kafka needed; LONG=1 shows more, KEEP=1 leaves it running, MACHINES=3 shows failover
 	@tests/deps $(if $(filter-out 1,$(MACHINES)),machines,demo)
-	@$(MAKE) -s --no-print-directory $(PROGRAMS) $(B)/tests/mockbroker $(B)/player
+	@$(MAKE) -s --no-print-directory QUICK=1 $(PROGRAMS) $(B)/tests/mockbroker $(B)/player
 	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(LONG),--long) $(if $(KEEP),--keep) \
 	        $(MACHINES:%=--machines=%)
 

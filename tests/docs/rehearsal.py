@@ -55,7 +55,7 @@ if __name__ == "__main__":
     sys.dont_write_bytecode = True
     sys.path.insert(0, str(ROOT / "tests" / "system"))
     from harness.chats import browsed
-    subprocess.run(["make", "-s", "-C", ROOT, "all"], check=True)
+    subprocess.run(["make", "-s", "QUICK=1", "-C", ROOT, "all"], check=True)
     with tempfile.NamedTemporaryFile("w", suffix=".html", encoding="utf-8") as page:
         print(rehearsed("--html"), file=page, flush=True)
         browsed({"pages": [], "pictures": [{"url": f"file://{page.name}", "width": 1100, "fullPage": True, "path": str(ROOT / "docs/images/rehearsal.png")}]})

@@ -123,7 +123,7 @@ class Company:
                  *((day + 3 * HOUR, "audit", source, "") for day in range(FIRST + DAY, END, DAY) for source in SOURCES)]
         self.audits: list[Any] = []
         self.lines = deque(sorted(lines, key=lambda line: line[0]))
-        subprocess.run(["make", "-s", "-C", HERE.parents[1], "all", "build/player"], check=True)
+        subprocess.run(["make", "-s", "QUICK=1", "-C", HERE.parents[1], "all", "build/player"], check=True)
         self.player = subprocess.Popen([HERE.parents[1] / "build" / "player", self.store], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                        encoding="utf-8")
         self.change("FOLDER", str(folder))

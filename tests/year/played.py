@@ -68,7 +68,7 @@ def run_all(program: str, seed_try: Callable[[int, Path], tuple[bool, str]], see
             named: dict[str, Callable[[Path], tuple[bool, str]]]) -> int:
     """Those that the command line selects: FIRST-SEED [COUNT], or NAME. VERBOSE=1 also prints the results of passed ones.
     SAMPLE=N takes every Nth seed, and all named tests."""
-    subprocess.run(["make", "-s", "-C", PLAYER.parents[1], "build/player"], check=True)
+    subprocess.run(["make", "-s", "QUICK=1", "-C", PLAYER.parents[1], "build/player"], check=True)
     words, failed = sys.argv[1:], 0
     if words:
         named = {name: named[name] for name in words if name in named}

@@ -31,7 +31,7 @@ def test_a_response_and_a_request_take_the_documented_steps_in_their_order(env: 
     web, token = page(env), {"name": "crm", "token": secret_file(env, "crm", token_of("crm")), "scope": "act"}
     daemon = env.daemon(env.config(kafka, topic, receivers, {"closedloopd.conf": {"web": web, "api": {"tokens": (token,)}}}))
     daemon.program = ROOT / "build" / "tests" / "closedloopd"
-    subprocess.run(["make", "-s", "build/tests/closedloopd"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
+    subprocess.run(["make", "-s", "QUICK=1", "build/tests/closedloopd"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
     daemon.start()
     eventually(lambda: daemon.ctl("status")["kafka"]["partitions"], "the partition has its place")
     assert daemon.process

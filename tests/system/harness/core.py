@@ -58,7 +58,7 @@ class Skipped(unittest.SkipTest):
 def programs_build() -> None:
     """For tests and tools that are started by hand. Whoever names the program under test has built it."""
     if "CLOSEDLOOPD" not in os.environ:
-        subprocess.run(["make", "-s", "-C", ROOT, "system-build"], check=True)
+        subprocess.run(["make", "-s", "QUICK=1", "-C", ROOT, "system-build"], check=True)
 
 
 # --- answers

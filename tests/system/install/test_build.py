@@ -11,7 +11,7 @@ import pytest
 from harness.core import ROOT
 
 OBJECT = "build/daemon/lib/base/clock.o"
-INHERITED = ("MAKEFLAGS", "MAKELEVEL", "MAKE_TERMOUT", "CFLAGS", "CPPFLAGS", "LDFLAGS", "CC", "LTO", "SAN", "V", "WERROR")
+INHERITED = ("MAKEFLAGS", "MAKELEVEL", "MAKE_TERMOUT", "CFLAGS", "CPPFLAGS", "LDFLAGS", "CC", "LTO", "SAN", "V", "WERROR", "QUICK")
 
 
 @pytest.fixture
@@ -28,10 +28,10 @@ def make(tree: Path, *words: str) -> subprocess.CompletedProcess:
                           env={name: value for name, value in os.environ.items() if name not in INHERITED})
 
 
-def compiles(tree: Path, *words: str) -> bool:
+def compiles(tree: Path, *words: str, target: str = OBJECT) -> bool:
     done = make(tree, "V=1", *words)
     assert done.returncode == 0, done.stderr
-    return f"-o {OBJECT}" in done.stdout
+    return f"-o {target}" in done.stdout
 
 
 def test_other_flags_rebuild_and_a_touched_makefile_does_not(tree):
@@ -42,6 +42,15 @@ def test_other_flags_rebuild_and_a_touched_makefile_does_not(tree):
     assert compiles(tree, OBJECT)
     (tree / "Makefile").touch()
     assert make(tree, "-q", OBJECT, "build/templates.h").returncode == 0
+
+
+def test_a_quick_build_is_never_installed_and_never_replaces_an_optimised_one(tree):
+    assert " -Og " in make(tree, "V=1", "QUICK=1", OBJECT).stdout
+    assert not compiles(tree, "QUICK=1", OBJECT)
+    assert not compiles(tree, "-n", "install", "QUICK=1", f"B={tree}/build", target=f"{tree}/{OBJECT}"), "tests install what they test"
+    assert compiles(tree, "-n", "install")
+    assert " -O2 " in make(tree, "V=1", OBJECT).stdout
+    assert not compiles(tree, "QUICK=1", OBJECT) and not compiles(tree, "-n", "install")
 
 
 def test_werror_compiles_again_only_what_had_warnings(tree):

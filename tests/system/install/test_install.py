@@ -9,7 +9,7 @@ from harness.machine import checked
 
 def make(env: Env, *words: str) -> Path:
     root = env.folder / "root"
-    output = checked(["make", "-s", f"DESTDIR={root}", f"B={DAEMON.parent.resolve().relative_to(ROOT)}", *words], cwd=ROOT)
+    output = checked(["make", "-s", "QUICK=1", f"DESTDIR={root}", f"B={DAEMON.parent.resolve().relative_to(ROOT)}", *words], cwd=ROOT)
     (env.folder / "make.log").write_text(output)
     return root
 

@@ -153,7 +153,7 @@ AS_GOOD = {"LIST_COUNTS": "delivery_rank", "POISON": "all of dead_letter_poison"
 
 
 def test_each_statement_of_a_turn_takes_the_indexes_that_sqlite_takes_whenever_it_was_planned(env: Env) -> None:
-    subprocess.run(["make", "-s", "build/tests/statements"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
+    subprocess.run(["make", "-s", "QUICK=1", "build/tests/statements"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
     settings, *lines = run(ROOT / "build" / "tests" / "statements").splitlines()
     server = env.postgres(autovacuum="off")
     first, script, allowed = filled(server, env.folder / "first.db", 1000), [settings], {}
