@@ -5,6 +5,8 @@
 #include "venue.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
 
 static FigureQuery query_of(const World *w, const StoryLine *line)
 {
@@ -48,12 +50,19 @@ void do_expect_figure(World *w, StoryLine *line)
                 fail(w, "%s is " TEXT_F " of %lld", FIGURE_KINDS[id].key, TEXT_ARG(said), (long long)f->estimate.n);
 }
 
+void zone_apply(const World *w)
+{
+        must(setenv("TZ", arena_text(w->arena, w->zone->name).data, 1) == 0);
+        tzset();
+}
+
 /* Returns the reply as JSON. */
 static Text command_play(World *w, StoryLine *line, Buffer *said)
 {
         const Backend backend = { .config = &w->stage.config, .stage = &w->stage };
         const JsonValue *root;
         Request q;
+        zone_apply(w);
         request_init(&q, &backend, w->arena, NULL, NULL);
         q.interface = INTERFACE_CLI;
         Text words[8];

@@ -84,6 +84,7 @@ static void do_story(World *w, StoryLine *line)
         Buffer text = buffer_in(w->arena), page = buffer_in(w->arena);
         const JsonValue *root;
         Request q;
+        zone_apply(w);
         request_init(&q, &backend, w->arena, NULL, NULL);
         q.interface = INTERFACE_CLI;
         StoryArgs *a = arguments_begin(&q, command_get(COMMAND_STORY));

@@ -20,6 +20,7 @@ void message_print(World *w, const Delivery *d);
 void do_print_sample(World *w, StoryLine *line);
 
 /* figure.c */
+void zone_apply(const World *w); /* commands then show times in the scenario's zone, not the machine's */
 void do_expect_figure(World *w, StoryLine *line);
 void do_expect_verb(World *w, StoryLine *line);
 void do_print_reply(World *w, StoryLine *line);

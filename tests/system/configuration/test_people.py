@@ -7,12 +7,12 @@ import threading
 from datetime import date, timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from harness.core import CtlError, Env, eventually
+from harness.core import CtlError, Env, eventually, today
 from web.test_page import Phone, link_to, opened, token
 
 
 def day(ahead: int) -> date:
-    return date.today() + timedelta(ahead)
+    return today() + timedelta(ahead)
 
 
 def test_a_rep_says_on_her_page_that_she_is_away_and_who_stands_in_reads_why(env: Env) -> None:

@@ -515,8 +515,7 @@ def test_rungs_that_fell_due_while_the_service_was_down_are_done_once_and_say_ho
     _, _, receivers, daemon, made = one_case(env, quick)
     eventually(lambda: [d["state"] for d in daemon.ctl("deliveries")] == ["accepted"], "the alert is on record")
     daemon.kill()
-    eventually(lambda: time.time() > time.mktime(time.strptime(made["submitted_at"][:19], "%Y-%m-%dT%H:%M:%S")) -
-               time.timezone + 12, "both rungs are due")
+    eventually(lambda: time.time() > datetime.fromisoformat(made["submitted_at"]).timestamp() + 12, "both rungs are due")
     daemon.start()
     eventually(lambda: len(list(receivers.records())) == 3, "both rungs")
     rest = [json.loads(r["body"]) for r in list(receivers.records())[1:]]

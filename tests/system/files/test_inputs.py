@@ -17,7 +17,7 @@ from email.utils import parseaddr
 from pathlib import Path
 
 from harness.chats import page
-from harness.core import CTL, DAEMON, Env, eventually, free_port, libconfig, raw_line
+from harness.core import CTL, DAEMON, Env, eventually, free_port, libconfig, raw_line, today
 from web.test_page import Phone
 
 INPUTS = Path(__file__).parents[2] / "inputs" / "files"
@@ -229,7 +229,7 @@ def test_a_file_that_is_too_large_is_refused_with_the_limit(env: Env) -> None:
 def test_loading_grows_linearly(env: Env) -> None:
     """Counts instructions, which do not depend on how busy the machine is."""
     def instructions(given: dict, people: int) -> int:
-        rows = (given["row"].format(row=row, person=row % people, day=date.today() + timedelta(row % 300))
+        rows = (given["row"].format(row=row, person=row % people, day=today() + timedelta(row % 300))
                 for row in range(people * given["rows_a_person"]))
         staff = "".join(f"p{i},Given{i} Family{i},p{i}@example.com,mail,,,,,joe\n" for i in range(people))
         done = checked(env, {"people.csv": (BASE / "people.csv").read_text() + staff,
@@ -363,7 +363,7 @@ def test_values_typed_on_the_command_line(env: Env) -> None:
         done = company.command("close", number, "--by", "BEN", "--outcome", "recovered", "--amount", given["amount"])
         assert f'"amount": {stored}' in company.case(number), done
         assert ("was read as 1.2, not as 1200" in done.stderr) == (stored != given["means"]), done
-    soon = date.today() + timedelta(3)
+    soon = today() + timedelta(3)
     typed = company.daemon.ctl(*map(soon.strftime, steps(39)["closedloopctl"]))
     assert len(typed) == 1 and typed == company.daemon.ctl("away", "Ana", "--from", soon, "--until", soon)
 

@@ -28,9 +28,10 @@ import unittest
 from collections import Counter, defaultdict
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta, timezone
+from datetime import date, datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any, Callable, Iterable, Optional, Union
+from zoneinfo import ZoneInfo
 
 from harness.patience import WAIT_SECONDS_MAX, eventually, free_port
 from harness.postgres import Postgres
@@ -285,6 +286,11 @@ PEOPLE = [person("ana", "Ana Lima", manager="joe", director="ines", delegate="be
           person("ben", "Ben Okoye", manager="joe", director="ines", delegate="ana"),
           person("joe", "Joe Marsh", manager="ines", director="ines"),
           person("ines", "Ines Roth", delegate="joe")]
+
+
+def today() -> date:
+    """In the time zone of these people, not the machine's."""
+    return datetime.now(ZoneInfo(PEOPLE[0]["time_zone"])).date()
 
 
 def default_config(folder: Path, bootstrap: str, topic: str, hook_url: str) -> dict[str, Any]:

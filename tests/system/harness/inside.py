@@ -177,7 +177,8 @@ class UnitDaemon(Daemon):
         lines = ["[Service]", "Restart=no", "ExecStart=", f"ExecStart=/usr/sbin/closedloopd -c {self.config}",
                  f"ReadWritePaths={self.config.parent.parent}", f"StandardOutput=append:{self.log}",
                  f"StandardError=append:{self.log}"]
-        lines += [f'Environment="{name}={value}"' for name, value in self.environment.items()]
+        zone = {name: os.environ[name] for name in ("TZ", "PGTZ") if name in os.environ}
+        lines += [f'Environment="{name}={value}"' for name, value in (zone | self.environment).items()]
         if "NOTIFY_SOCKET" in self.environment:         # the test is the service manager that it talks to
             lines += ["Type=exec", "WatchdogSec=0"]
         if self.disk:

@@ -5,12 +5,11 @@ from __future__ import annotations
 import json
 import subprocess
 import threading
-from datetime import date
 from email.message import EmailMessage
 from email.utils import parseaddr
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from harness.core import CTL, PEOPLE, ROOT, Env, eventually
+from harness.core import CTL, PEOPLE, ROOT, Env, eventually, today
 from harness.mailserver import ADDRESS
 from harness.reply_team import Team, reply_to, tap
 
@@ -131,7 +130,7 @@ def test_sample_calendars_have_the_expected_result(env: Env) -> None:
 
 def test_a_bad_event_in_a_feed_is_logged_and_the_others_count(env: Env) -> None:
     events = [f"BEGIN:VEVENT\nSUMMARY:{name}\nDTSTART;VALUE=DATE:{day}\nDURATION:P5D\nEND:VEVENT\n"
-              for name, day in (("Ben Okoye: surgery", "20260230"), ("LIMA\\, ANA", f"{date.today():%Y%m%d}"))]
+              for name, day in (("Ben Okoye: surgery", "20260230"), ("LIMA\\, ANA", f"{today():%Y%m%d}"))]
 
     class Feed(BaseHTTPRequestHandler):
         def do_GET(self) -> None:

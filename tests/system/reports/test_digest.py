@@ -7,13 +7,13 @@ import re
 import struct
 import subprocess
 from contextlib import closing
-from datetime import date, datetime, timedelta, timezone
+from datetime import datetime, timedelta, timezone
 from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from harness.chats import browsed, page
 from harness.forms import Page
-from harness.core import CTL, PEOPLE, ROOT, Env, answers, eventually
+from harness.core import CTL, PEOPLE, ROOT, Env, answers, eventually, today
 from web.test_page import Phone
 
 COMMENT = "<img src=x> Nobody called back after the installer left, and nobody has answered my letters. Maria Silva"
@@ -50,7 +50,7 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
         daemon.ctl("contact", number, "--by", "ana")
         daemon.ctl("close", number, "--by", "ana", "--outcome", "recovered" if number > 2 else "lost", "--cause", "billing",
                    "--amount", 100, "--note", COMMENT, *["--may-quote"] * (number > 2))
-    until = date.today() + timedelta(days=2)
+    until = today() + timedelta(days=2)
     shown = daemon.ctl("digest", "ines", "--until", until)
     report = daemon.ctl("report", "--from", shown["from"], "--until", until)
     assert shown["definitions"] == report["definitions"]

@@ -12,12 +12,12 @@ import ssl
 import subprocess
 import time
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import timedelta
 from typing import Any, Optional
 from urllib.parse import urlencode, urlsplit
 
 from harness.chats import LINK_KEY, browsed, page
-from harness.core import PEOPLE, CtlError, Daemon, Env, answers, eventually
+from harness.core import PEOPLE, CtlError, Daemon, Env, answers, eventually, today
 from mocks.receivers import Receivers
 
 
@@ -93,7 +93,7 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
     first = ana.ask()
     assert first.status == 200 and "Maria Silva" in first.text and "Nobody called back" in first.text
     assert '<details name="choice" open' not in first.text
-    after = ana.send(result="spoke", **{"spoke-note": "She gets a new card", "promise": "a new card", "due": (date.today() + timedelta(3)).isoformat()})
+    after = ana.send(result="spoke", **{"spoke-note": "She gets a new card", "promise": "a new card", "due": (today() + timedelta(3)).isoformat()})
     case = daemon.ctl("case", 1)
     assert case["case"]["state"] == "contacted", after
     assert [f["what"] for f in case["case"]["follow_ups"] if f["kind"] == "commitment"] == ["a new card"]
@@ -228,7 +228,7 @@ def test_who_had_the_case_before_neither_acts_on_it_nor_sees_more_of_it(env: Env
 
 def test_a_long_note_in_any_script_neither_undoes_half_of_it_nor_stops_it(env: Env) -> None:
     daemon, _, ana = opened(env)
-    ana.send(result="spoke", promise="a new card", due=(date.today() + timedelta(3)).isoformat(), **{"spoke-note": "話" * 2000})
+    ana.send(result="spoke", promise="a new card", due=(today() + timedelta(3)).isoformat(), **{"spoke-note": "話" * 2000})
     assert daemon.ctl("case", 1)["case"]["state"] == "contacted"
 
 
