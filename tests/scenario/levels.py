@@ -1,15 +1,12 @@
-"""Gives random histories the scenarios' configurations, optionally at another compatibility level."""
+"""Writes random histories beside the scenarios' configurations, optionally at another compatibility level."""
 
-import shutil
+import re
 from pathlib import Path
 
 CONFIGS = Path(__file__).resolve().parent / "config"
 
 
-def configs_provide(folder, level):
-    if not level:
-        return Path(folder, "config").symlink_to(CONFIGS)
-    for main in shutil.copytree(CONFIGS, Path(folder, "config"), symlinks=True).glob("*/closedloopd.conf"):
-        text = main.read_text(encoding="utf-8")
-        if "compatibility" not in text:
-            main.write_text(f'compatibility = "{level}";\n{text}', encoding="utf-8")
+def history_write(path, text, level):
+    if not path.with_name("config").exists():
+        path.with_name("config").symlink_to(CONFIGS)
+    path.write_text(re.sub(r"(?m)^config \S+", rf"\g<0> compatibility={level}", text) if level else text, encoding="utf-8")

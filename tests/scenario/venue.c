@@ -18,10 +18,21 @@
 #include "base/memory.h"
 #include "commands/digest.h"
 #include "commands/sheet.h"
+#include "config/loader.h"
 #include "ctl/command_line.h"
 #include "files/file.h"
 #include "render/view.h"
 #include "store/digests.h"
+
+static Text pinned_level; /* replaces the compatibility level of the scenario's configurations; absent: none */
+
+static void do_config(World *w, StoryLine *line)
+{
+        if (w->has_started)
+                fail(w, "config must precede the first time");
+        w->config_name = line->stars[0];
+        pinned_level = option_of(line, "compatibility");
+}
 
 /* The files of the company, and over them those of this configuration. */
 static void config_copy(World *w, Text name)
@@ -37,6 +48,13 @@ static void config_copy(World *w, Text name)
                 fail(w, "there is no configuration \"" TEXT_F "\"", TEXT_ARG(name));
 }
 
+static void level_pin(World *w, Text path)
+{
+        const Text command = arena_textf(w->arena, "sed -i '/^compatibility /s/[0-9.]\\+/" TEXT_F "/' '%s'",
+                                         TEXT_ARG(pinned_level), path.data);
+        must(system(command.data) == 0);
+}
+
 static Config *config_make(World *w, Text name)
 {
         CLEANUP(report_freep) Report *report = report_new();
@@ -45,11 +63,15 @@ static Config *config_make(World *w, Text name)
                 fail(w, "expected \"config NAME\" before the first time");
         config_copy(w, name);
         Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->venue->place);
+        if (pinned_level.data)
+                level_pin(w, path);
         if (config_load(path.data, w->stage.now, report, &config) < 0) {
                 Buffer b = buffer_in(w->arena);
                 report_write(report, &b);
                 fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(buffer_text(&b)));
         }
+        if (setting_get(config->tree->main, "compatibility")->is_default)
+                fail(w, "the configuration \"" TEXT_F "\" must set compatibility, as init does", TEXT_ARG(name));
         if (w->venue->is_shared) {
                 config->postgresql.conninfo = text_from(w->venue->store);
                 config->sqlite_path = arena_textf(config->arena, "%s/closedloop.db", w->venue->place);
@@ -160,6 +182,7 @@ static void do_work(World *w, StoryLine *line)
 }
 
 static const StoryStatement STATEMENTS[] = {
+        { "config *", do_config },
         { "the service is busy", do_busy },
         { "the service is free again", do_busy },
         { "* moves to * ...", do_move },
