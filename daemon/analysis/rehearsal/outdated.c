@@ -73,6 +73,11 @@ static bool has_undo(const Situation *s)
         return events_count(s, EVENT_UNDO) > 0;
 }
 
+static bool has_undone_amendment(const Situation *s)
+{
+        return has_undo(s) && events_count(s, EVENT_AMEND) > 0;
+}
+
 static bool is_handed_back(const Situation *s)
 {
         return is_reassigned(s) && (events_count(s, EVENT_ASSIGN) > 1 || has_undo(s));
@@ -272,6 +277,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_kept_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
         { "0.5.0", ADDED, "operator", NULL, "the delegate of an absent operator is notified too" },
+        { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };

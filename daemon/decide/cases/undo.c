@@ -296,7 +296,7 @@ static Message message_of_undo(const CaseEvent *undone, const Case *back)
 {
         if (undone->is_mark)
                 return MESSAGE_NOTE;
-        if (is_beside_ladder(undone))
+        if (is_beside_ladder(undone) && undone->kind != EVENT_AMEND)
                 return undone->kind == EVENT_ESCALATE ? MESSAGE_CLAIMED
                        : undone->kind == EVENT_NOTE   ? MESSAGE_NOTE
                                                       : MESSAGE_COMMITMENT_SETTLED;
@@ -338,7 +338,7 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
         else if (undone->is_mark)
                 subject_say(s, PHRASE("Marking the customer's message was a mistake, says %who%. The case is closed as before."),
                             act->by, TEXT_NONE);
-        else if (undone->kind != EVENT_ESCALATE && is_beside_ladder(undone))
+        else if (undone->kind != EVENT_ESCALATE && undone->kind != EVENT_AMEND && is_beside_ladder(undone))
                 subject_say(s, PHRASE("Undone by %who%: %what%"), act->by, undone->note);
         else if (undone->kind != EVENT_ESCALATE && back->state != CASE_OPEN)
                 s->note = back->state == CASE_CLOSED ? back->outcome : TEXT_NONE;
