@@ -147,11 +147,11 @@ class Bare:
             self.close()
             raise Unavailable(f"the bare system gets no packages: {error}") from error
 
-    def run(self, script: str) -> str:
-        """In /src, as root. Not at a lower priority, because the system tests in there have time limits."""
+    def run(self, script: str, user: str = "root") -> str:
+        """In /src. Not at a lower priority, because the system tests in there have time limits."""
         return checked(["systemd-nspawn", "--register=no", "--keep-unit", "--quiet", "--pipe", "--resolv-conf=copy-host",
                         "--timezone=off", f"--machine={self.folder.name.replace('_', '0')}", f"--directory={self.folder / 'root'}",
-                        f"--bind={self.downloads}:/var/cache/apt/archives", "--chdir=/src", "sh", "-ec", script])
+                        f"--bind={self.downloads}:/var/cache/apt/archives", "--chdir=/src", f"--user={user}", "sh", "-ec", script])
 
     def close(self) -> None:
         self.lock.close()

@@ -1,6 +1,5 @@
 /* fault_time.c - preloaded into the daemon: its clock says what a test wants, and its threads hang where a test wants.
  * The test writes to the file that FAULT_TIME names, which is mapped here. */
-#include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
@@ -15,6 +14,8 @@
 #include <sys/timex.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "preload.h"
 
 typedef struct Wish {
         int64_t wall_us, boot_us; /* added to CLOCK_REALTIME and to CLOCK_BOOTTIME */
@@ -45,7 +46,7 @@ static void hang_while(const volatile int64_t *is_wanted)
 
 int clock_gettime(clockid_t id, struct timespec *t)
 {
-        if (syscall(SYS_clock_gettime, id, t) < 0)
+        if (NEXT(clock_gettime)(id, t) < 0)
                 return -1;
         int64_t us = 0;
         if (wish && (id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE))
@@ -61,7 +62,7 @@ int gettimeofday(struct timeval *restrict t, void *restrict zone)
 {
         struct timespec now;
         if (strcmp(program_invocation_short_name, "closedloopd") == 0)
-                return (int)syscall(SYS_gettimeofday, t, zone);
+                return NEXT(gettimeofday)(t, zone);
         (void)clock_gettime(CLOCK_REALTIME, &now);
         t->tv_sec = now.tv_sec;
         t->tv_usec = now.tv_nsec / 1000;
@@ -75,7 +76,7 @@ int timerfd_settime(int fd, int flags, const struct itimerspec *value, struct it
         struct itimerspec shifted = *value;
         if (wish && (flags & TFD_TIMER_ABSTIME) && value->it_value.tv_sec > 1000000000)
                 shifted.it_value.tv_sec -= wish->wall_us / 1000000;
-        return (int)syscall(SYS_timerfd_settime, fd, flags, &shifted, ret_old);
+        return NEXT(timerfd_settime)(fd, flags, &shifted, ret_old);
 }
 
 time_t time(time_t *ret)
@@ -122,9 +123,7 @@ int fsync(int fd)
 
 int epoll_wait(int fd, struct epoll_event *events, int max, int timeout)
 {
-        int (*real)(int, struct epoll_event *, int, int) =
-                (int (*)(int, struct epoll_event *, int, int))dlsym(RTLD_NEXT, "epoll_wait");
-        int count = real(fd, events, max, timeout);
+        int count = NEXT(epoll_wait)(fd, events, max, timeout);
         if (wish && getpid() == (pid_t)syscall(SYS_gettid))
                 hang_while(&wish->hangs_loop);
         return count;
