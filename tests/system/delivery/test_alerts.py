@@ -32,7 +32,7 @@ class Company:
         self.daemon = env.daemon(env.config(env.kafka(), self.topic, self.receivers, {
             "people.csv": [row | {"chat_name": names.get(row["id"], "")} for row in people],
             "closedloopd.conf": {"web": page(env), "routes": ({"when": "exists rep", "owner": "field:rep"}, {"owner": "ana"})}
-            | ({"compatibility": level} if level else {}),
+            | {"compatibility": level},
             "sources.d/survey.conf": {"source": {"fields": FIELDS | (fields or {})}},
             "channels.d/chats.conf": {"channels": (*chats, mail)}} | (files or {}))).start()
 

@@ -57,7 +57,8 @@ def test_what_waits_for_a_slow_receiver_is_not_sent_once_the_customer_was_reache
     for number in reached:
         daemon.ctl("contact", number, "--by", "ana", "--channel", "phone", "--result", "spoke")
     daemon.ctl("close", 10, "--by", "ana", "--outcome", "not-a-complaint")
-    eventually(lambda: {row["state"] for row in daemon.ctl("deliveries")} <= {"accepted", "dropped"}, "everything is sent or dropped")
+    eventually(lambda: {row["state"] for row in daemon.ctl("deliveries") if row["recipient"] == "ana"} <= {"accepted", "dropped"},
+               "everything for Ana is sent or dropped")
     alerted = [number for number, kind, _ in told(receivers, "/hook/ana") if kind == "case.opened"]
     assert sorted(alerted) == [1, 2, 3, 4, 5], f"alerts came of {alerted}"
     states = {row["case"]: row["state"] for row in daemon.ctl("deliveries") if row["message"] == "alert"}

@@ -95,13 +95,30 @@ def test_damage_to_a_part_is_reported_and_a_dismissal_hides_no_later_one(env: En
             ("a", renamed("nps", "nps_score"), "10 of 40 dissatisfied", "30 of 120 records", '"nps_score" looks like a score', "--repair"),
             ("b", renamed("nps", "nps_score"), "10 of 40 dissatisfied"),
             ("c", lambda r: r.update(nps=r["nps"] * 10 + 5), "nps is off its scale", "from 0 to 100"),
-            ("d", lambda r: r.pop("plan"), "10 of 40 dissatisfied", "plan is not in the message"),
-            ("e", renamed("id", "responseId"), "30 of 120 records are unreadable", "id is not in the message"),
-            ("f", renamed("customer", "customerId"), "10 of 40 dissatisfied", "customer is not in the message")):
+            ("e", renamed("id", "responseId"), "30 of 120 records are unreadable", "id is not in the message")):
         site.send(batch(prefix, damage))
         site.reported(*words)
     site.send(batch("g", renamed("nps", "nps_score"), every=10))
     site.reported("12 of 120 records could not be classified")
+
+
+@pytest.mark.parametrize("level", ["0.6", "0.5"])
+def test_a_missing_text_or_customer_id_loses_nobody_or_is_reported(env: Env, level):
+    site = Survey(env, {MAIN: {"compatibility": level}}).start()
+    for number, (key, damage) in enumerate((("plan", lambda r: r.pop("plan")), ("customer", renamed("customer", "customerId"))), 1):
+        site.send(batch(key, damage))
+        if level == "0.5":
+            site.reported("10 of 40 dissatisfied", f"{key} is not in the message")
+        else:
+            assert len(site.daemon.ctl("cases", "--limit", 100)) == 40 * number
+            site.is_quiet()
+
+
+def test_operators_hear_of_a_missing_text_that_a_rule_requires(env: Env):
+    site = Survey(env, rules("nps <= 6 and plan = 'pro'")).start()
+    site.send(batch("a", lambda r: r.pop("plan")))
+    site.audit()
+    eventually(lambda: site.notes("10 of 40 responses that look dissatisfied match no call rule"), "the operator is notified")
 
 
 @pytest.mark.parametrize("is_shared", [False, True], ids=["sqlite", "postgresql"])

@@ -43,7 +43,7 @@ def test_responses_without_a_case_are_found_and_explained(env: Env):
     early = json.dumps(response("Eva Early")).encode()
     kafka.produce_raw(topic, [raw_line(early, at_ms=int((datetime.now(UTC) - timedelta(hours=2)).timestamp() * 1000))])
     daemon = env.daemon(env.config(kafka, topic, receivers, {SOURCE: FIELDS})).start()
-    kafka.produce(topic, [response("Zoë Content", 7, phone="+49 30 901820", fax="+44 20 7946 0000"), response("Noa Nameless", id=None),
+    kafka.produce(topic, [response("Zoë Content", 7, phone="+49 30 901820", fax="+44 20 7946 0000"), response("Noa Nameless", id=None, email=None),
                           response("Sam Scoreless", None) | {"answers": {"rating": 1}}, response("Diana Evans"),
                           response("Ida Twin") | {"response_id": "r-diana"}, response("Uli Unread") | {"response_id": None}])
     eventually(lambda: daemon.ctl("status")["answers_read"] == 6 and daemon.is_settled(), "all are read")

@@ -113,7 +113,7 @@ def test_a_slack_app_writes_to_people_by_their_mail_address_and_takes_their_answ
 
 
 def test_mattermost_calls_us_with_what_stands_behind_a_button(env: Env) -> None:
-    office = Office(env, "mattermost", buttons=True)
+    office = Office(env, "mattermost", buttons=True, direct=True)
     actions = office.alert["attachments"][0]["actions"]
     assert [action["name"] for action in actions][0] == "I spoke to them"
     assert all(action["id"].isalnum() and action["type"] == "button" for action in actions)

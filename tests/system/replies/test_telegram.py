@@ -102,7 +102,7 @@ def test_a_message_that_arrives_late_or_is_changed_late_says_how_it_is_now(env: 
 
     eventually(lambda: chat.bot.changes_refused == 0, "the change of Ana's message has failed")
     chat.daemon.ctl("undo", 1, "--by", "ana")
-    eventually(lambda: not [row for row in chat.daemon.ctl("deliveries", "--case", 1) if row["state"] == "pending"],
+    eventually(lambda: not [row for row in chat.daemon.ctl("deliveries", "--case", 1) if row["state"] == "pending" and row["held"] != "morning"],
                "nothing is tried any more")
     assert "Contacted by" not in chat.bot.messages[chat.alert]["text"] and "I spoke to them" in chat.labels(chat.alert)
     assert chat.daemon.stop() == 0

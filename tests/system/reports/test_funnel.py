@@ -36,7 +36,7 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
     for n, answer in {1: "yes", 2: "yes", 3: "no", 4: "no"}.items():
         pages[n].submit(resolved=answer)
     shop.ctl("close", 4, "--by", "ana", "--outcome", "duplicate")
-    shop.mail("joe@example.com", "Ana Lima has closed the case without a new contact")
+    assert "Ana Lima has closed the case without a new contact" in shop.page("joe").follow("Team").text
     again = Page(pages[4].url)
     assert [c.value for c in again.controls("resolved")] == ["no"] and "Yes, it is resolved" not in again.text
     eventually(lambda: shop.ctl("report")["funnel"]["asked"] == 3, "the questions are recorded as sent")

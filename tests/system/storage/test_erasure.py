@@ -56,13 +56,18 @@ def test_broken_json_is_erased_however_it_escapes_the_id(env: Env) -> None:
     assert [b"170" in bytes(value) for value, in kept] == [True, True], kept
 
 
-def test_only_an_unambiguous_match_is_exported_or_erased(env: Env) -> None:
+@pytest.mark.parametrize(("level", "petra", "nadia"), [("0.6", "--customer guest/r-5", "nadia@example.org"), ("0.5", "--case 5", "without an ID")],
+                         ids=["0.6", "0.5"])
+def test_only_an_unambiguous_match_is_exported_or_erased(env: Env, level: str, petra: str, nadia: str) -> None:
+    """Petra's second response and Nadia's have no customer ID; from level 0.6, they get one."""
     company = Company(env)
+    company.main["compatibility"] = level
     company.files["sources.d/survey.conf"]["source.anonymous"] = "case"
     company.start()
     add(company, person("C-LANG", "Petra Lang", mail=PETRA, phone="+44 7700 900123"),
         person("C-2", "Tom Berg", mail="office@shop.example"), person("C-3", "Ute Berg", mail="office@shop.example"),
-        person(None, "Nadia Noid", mail="nadia@example.org"), person(None, "Petra Lang", phone="07700 900123"),
+        person(None, "Nadia Noid", mail="nadia@example.org") | {"response_id": "r-4"},
+        person(None, "Petra Lang", phone="07700 900123") | {"response_id": "r-5"},
         person("ACME", "Al First", mail="al@acme.example"), person("007", "Typo Tim", mail="tmi@example.org"))
     company.kafka.produce(company.topic, [person("ACME", "Bo Second", mail="bo@acme.example")])
     company.kafka.produce_raw(company.topic, [raw_line(f"broken; {text}".encode()) for text in (PETRA.upper(), "Tom Berg", "t@berg.example", "Jo Smith")])
@@ -70,7 +75,7 @@ def test_only_an_unambiguous_match_is_exported_or_erased(env: Env) -> None:
     company.ctl("correct", 2, "--by", "ana", "--email", "t@berg.example")
     company.ctl("correct", 7, "--by", "ana", "--email", "tim@example.org")
 
-    ambiguous = {"c-lang": ["C-LANG"], "petra lang": ["C-LANG", "--case 5"], "(0)7700-900123": ["C-LANG", "--case 5"],
+    ambiguous = {"c-lang": ["C-LANG"], "petra lang": ["C-LANG", petra], "(0)7700-900123": ["C-LANG", petra],
                  "Berg": ["C-2", "C-3"], "office@shop.example": ["C-2", "C-3"], "al@acme.example": ["ACME"],
                  "tim@example.org": ["007"], "Frau Petra M. Lang": ["C-LANG"], "7": ["007"],
                  "Smith": ["dead letter 4"]}
@@ -87,11 +92,11 @@ def test_only_an_unambiguous_match_is_exported_or_erased(env: Env) -> None:
     assert "Petra Lang of C-LANG is upset" in run(company, "export", "--customer", f"Petra <{PETRA.title()}>")[1]
     code, said = run(company, "forget", "--customer", PETRA)
     assert code == 0 and "Customer C-LANG is erased" in said and "dead letters number 1" in said, said
-    assert "NOT ERASED" in said and "--case 5 (matches by phone number)" in said, said
+    assert "NOT ERASED" in said and f"{petra} (matches by phone number" in said, said
     assert erased(company) == {1}
     assert "NOT ERASED" not in run(company, "forget", "--case", "5")[1]
     assert run(company, "forget", "--case", "5") == (66, "case 5 is already erased")
-    assert "without an ID is erased" in run(company, "forget", "--customer", "nadia@example.org")[1]
+    assert f"{nadia} is erased" in run(company, "forget", "--customer", "nadia@example.org")[1]
     said = run(company, "forget", "--customer", "C-2")[1]
     assert all(words in said for words in ("C-3 (matches by email address; case 3)", "dead letters number 3", "in dead letter 2")), said
     assert "dead letters number 2" in run(company, "forget", "--exact", "--customer", "Tom Berg")[1]
@@ -207,6 +212,7 @@ def test_the_receipt_names_digests_and_open_commitments(env: Env) -> None:
 
 def test_erasing_an_address_covers_a_response_that_was_only_counted(env: Env) -> None:
     company = Company(env)
+    company.main["compatibility"] = "0.5"       # from 0.6, a response with an address opens a case
     company.files["sources.d/survey.conf"]["source.anonymous"] = "count"
     company.start()
     company.kafka.produce(company.topic, [person(None, "Petra Lang", mail=PETRA), person(None, "Nadia Noid", mail="nadia@example.org")])

@@ -9,6 +9,7 @@ import re
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
+import pytest
 from harness.company import REPS, Company, complaint, day
 from harness.core import Env, eventually, person
 from harness.forms import Control, Fields, Form, Page
@@ -218,8 +219,11 @@ def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
     assert f"<h1>{name}</h1>" in back.body and "Saved." not in back.text and "Undone." in back.submit(result="undo").text
 
 
-def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env) -> None:
-    company = Company(env).start(complaint("Maria", "ana"))
+@pytest.mark.parametrize("has_summary", [True, False])
+def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env, has_summary: bool) -> None:
+    company = Company(env)
+    company.main["quiet.daily_summary"] = has_summary
+    company.start(complaint("Maria", "ana"))
     page = company.page("ana").follow("Maria").submit(result="spoke")
     assert open_form(page) == ["close"] and page.submit(result="partly").status == 422
     page = page.submit(result="refer", refer_to="dan", refer_what="Refund 120", refer_due=day(2))
@@ -231,9 +235,12 @@ def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env) -> 
     assert not dan.controls("outcome") and Page(dan.url, [("result", "amend"), ("outcome", "lost")]).status == 409
     decline = next(control.value for control in dan.controls("result") if control.value.startswith("decline-"))
     dan.submit(("result", decline), (decline.replace("-", "-note-"), "Out of warranty"))
-    page = company.page("ana").follow("Maria")
-    assert "Please confirm or correct the outcome." in page.text and open_form(page) == ["amend"]
-    assert "Please confirm" not in page.submit(result="amend").text
+    if has_summary:
+        assert "has declined a commitment" in company.page("joe").follow("Team").text
+    else:
+        page = company.page("ana").follow("Maria")
+        assert "Please confirm or correct the outcome." in page.text and open_form(page) == ["amend"]
+        assert "Please confirm" not in page.submit(result="amend").text
     page = Page(f"{company.url}/c/{token('joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
     assert "Outcome reviewed (Joe Marsh): lost. Cause: delivery." in page.text
     page.submit(result="amend", cause="")

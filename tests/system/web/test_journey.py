@@ -419,7 +419,9 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     assert "Resolve by" in browser.save(REACHED, "I made a commitment", {"What needs to be done?": "Refund 120", "By when?": day(2)})
 
     fall_due(shop, "reschedule", 1, "--by", "ana", "--note", "Time passes", "--due")
-    text = browser("open", link(shop.mail(joe, "Escalation: still unresolved")))
+    eventually(lambda: ("joe", "unresolved") in {(row["recipient"], row["message"]) for row in shop.ctl("deliveries")},
+               "the case has escalated into Joe's next summary")
+    text = browser("open", shop.page("joe", "cases", "state=unresolved").follow("Marta Vidal").url)
     assert "Unresolved since" in text and re.search(r"Refund 120\s+Overdue", text)
     browser.save("Add a note", entries={"Note": "Refund approved"})
 

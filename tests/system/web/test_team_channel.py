@@ -24,7 +24,6 @@ class Team(Company):
 
     def __init__(self, env: Env, outside: tuple[str, ...] = ()):
         super().__init__(env)
-        self.main["compatibility"] = "0.6"
         self.people |= {who: row | {"channels": "room"} for who, row in self.people.items() if who not in outside}
         self.room = channel(env, self.receivers, CHAT["slack"], name="room", rate_limit={"messages": 0})
         self.files["channels.d/room.conf"] = {"channels": (self.room,)}
@@ -228,7 +227,7 @@ def test_detection_and_contradictions(env: Env) -> None:
     assert "replace shared with team = true" in check(shared=True) and "cannot be combined with shared" in check(shared=True, team=True)
     assert "buttons has no effect" in check("mattermost", buttons=True) and team_only not in check(team=False)
 
-    del team.main["compatibility"]
+    team.main["compatibility"] = None
     assert re.search("add team = true.*would be a team channel", check(), re.DOTALL) and team_only not in check()
     assert "team = true" not in check(team=False) and team_only in check(team=True)
 
