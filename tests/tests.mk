@@ -36,11 +36,11 @@ $(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop
 $(B)/tests/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
-check: ## the main tests, in five to eight minutes after the build; installs what it needs and ends with "N passed, N failed"
+check: ## the main tests, in about seven minutes after make demo; installs what it needs and ends with "N passed, N failed"
 	@tests/deps check
 	@tests/check main
 
-check-full: ## what check leaves out: the other system tests, ASan and UBSan, a sample with restarts and on three instances
+check-full: ## what check leaves out: the other system tests, random histories, PostgreSQL, ASan and UBSan, a sample with restarts and on three instances
 	@tests/deps full
 	@tests/check full
 

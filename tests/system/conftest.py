@@ -94,7 +94,7 @@ def pytest_collection(session: pytest.Session) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """The later tiers have the names of their package sets."""
-    tier = tier_of(f"{item.path.stem}:{item.originalname}")
+    tier = tier_of(f"{item.path.stem}:{item.name}")
     packages_restrict(item.config, tier if tier != "main" else "inside" if inside.IS_ASKED_FOR else "check")
 
 
@@ -107,9 +107,10 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: item.path.stem not in SLOW)
     for item in items:
         name = f"{item.path.stem}:{item.originalname}"
-        item.add_marker(tier_of(name))
+        tier = tier_of(f"{item.path.stem}:{item.name}")
+        item.add_marker(tier)
         if item.path.stem in SLOW:
-            item.add_marker(pytest.mark.timeout(3600 if tier_of(name) == "release" else 1800))
+            item.add_marker(pytest.mark.timeout(3600 if tier == "release" else 1800))
         item.obj = inside.placed(name, item.obj)
 
 

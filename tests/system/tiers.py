@@ -17,13 +17,20 @@ MAIN = {"test_init",
         "test_survey_webhooks:test_each_scheme_accepts_its_sender_and_nobody_else",
         "test_erasure:test_only_an_unambiguous_match_is_exported_or_erased", "test_isolation", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_exposure", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
+# The other tests on PostgreSQL run in make check-full.
+MAIN_ON_POSTGRESQL = "test_journey:test_the_loop_closes_when_the_customer_says_so[postgresql]"
+
 # make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or take minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_read_lanes:test_a_statement_may_take_as_long_as_the_time_limit",
            "test_bare", "test_image", "test_package", "test_postfix", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # make check-full, although their file is in MAIN.
-FULL = {"test_imports:test_a_restored_postgresql_does_not_bring_leavers_back", "test_imports:test_a_month_of_nightly_exports",
+FULL = {"test_imports:test_a_holiday_calendar_that_runs_out_is_reported", "test_imports:test_a_month_of_nightly_exports",
+        "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes",
+        *(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]" for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00")),
+        "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else", "test_journey:test_a_rep_empties_her_queue_using_only_next",
+        "test_lists:test_a_long_export_is_streamed_whole_and_survives_clients_that_leave",
         "test_journey:test_a_customer_writes_while_the_rep_is_away", "test_journey:test_a_teams_week",
         "test_case_page:test_a_random_walk_finds_no_offered_control_that_fails",
         "test_mapping:test_without_a_broker_it_is_said_that_nothing_could_be_read_again",
@@ -34,5 +41,7 @@ SLOW = {"test_bare", "test_image", "test_package", "test_postfix", "test_journey
 
 
 def tier_of(test: str) -> str:
-    names = {test, test.partition(":")[0]}
-    return "release" if names & RELEASE else "main" if names & MAIN and test not in FULL else "full"
+    """test: FILE:TEST, with its [PARAMETERS] if it has any."""
+    names = {test, test.partition("[")[0], test.partition(":")[0]}
+    is_repeat = "postgresql" in test and test != MAIN_ON_POSTGRESQL
+    return "release" if names & RELEASE else "main" if names & MAIN and not names & FULL and not is_repeat else "full"
