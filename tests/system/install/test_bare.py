@@ -29,7 +29,7 @@ def bare_system(release: str, zone: str) -> Iterator[Bare]:
             shutil.copytree(LOCAL_CAS, system.folder / "root" / LOCAL_CAS.relative_to("/"), dirs_exist_ok=True)
         system.run(f"ln -sf /usr/share/zoneinfo/{zone} /etc/localtime; echo {zone} >/etc/timezone")
         yield system
-        assert system.run("readlink /etc/localtime").strip().endswith(zone), "installing tzdata has kept the zone"
+        system.run(f"cmp /etc/localtime /usr/share/zoneinfo/{zone}")        # installing tzdata has kept the zone
 
 
 def tried(release: str, script: str, zone: str = "Etc/UTC") -> None:
@@ -56,7 +56,7 @@ def test_both_commands_of_the_readme_pass_with_sudo_from_an_archive_on_a_future_
         night = first_night_of_a_quarter()
         system.run(f"gcc -shared -fPIC -O1 -D_GNU_SOURCE -DSHIFT_SECONDS={night.timestamp() - time.time():.0f} -o {PRELOAD} "
                    f"tests/system/mocks/shifted_clock.c; echo {PRELOAD} >/etc/ld.so.preload")
-        assert system.run("whoami; env -i date -u +%F", "ada").split() == ["ada", f"{night:%F}"]
+        system.run(f"test $(whoami) = ada; test $(env -i date -u +%F) = {night:%F}", "ada")
         print(system.run("make demo; make check", "ada"))
 
 
