@@ -150,7 +150,7 @@ static void what_cannot_be_opened_is_told_with_what_to_do(void **state UNUSED)
         assert_says(message, "Create the folder first");
         message = refusal(folder, -EISDIR);
         assert_says(message, "it is a folder. Name a file in that folder");
-        message = refusal("/proc/store.db", -ENOENT);
+        message = refusal("/proc/store.db", geteuid() == 0 ? -ENOENT : -EACCES);
         assert_says(message, "could not open the database \"/proc/store.db\"");
         store = NULL;
 }

@@ -1,6 +1,8 @@
 """Commands, routes and their JSON are those of earlier releases. interfaces.py describes the recording."""
 
 import json
+import os
+import pwd
 
 import pytest
 from harness.core import Env
@@ -31,6 +33,8 @@ def test_recorded_requests_have_the_same_results(env: Env, release: str) -> None
         now, data = interfaces.send(line)
         found = dict(values(data)) | {"status": now}
         expected = json.loads(recorded) | {"status": int(status)} | CHANGED.get((release, line), {})
+        if expected.get(".by") == "root":       # whoever ran the command
+            expected[".by"] = pwd.getpwuid(os.getuid()).pw_name
         differences += [(line, path, value, found.get(path, "missing")) for path, value in expected.items()
                         if found.get(path, "missing") != value]
     assert not differences, "\n".join(map(str, differences))

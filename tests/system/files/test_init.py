@@ -20,7 +20,8 @@ PLATFORMS = Path(__file__).parents[2] / "inputs" / "platforms"
 
 
 def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
-    done = run(CTL, "init", etc, *options, stdin=subprocess.DEVNULL, **more)
+    zone = () if "--time-zone" in options else ("--time-zone", "UTC")      # the default is the machine's
+    done = run(CTL, "init", etc, *zone, *options, stdin=subprocess.DEVNULL, **more)
     if done.returncode == 0:
         check = run(DAEMON, "-t", "-c", etc / "closedloopd.conf")
         announced = sum(note in done.stdout for note in ("Without --url", "Without working hours", "No response id"))
@@ -69,7 +70,7 @@ class Terminal:
     def accept_mail_without_pages(self) -> None:
         for prompt in "the rep", "manager", "Send alerts by", "Mail server", "User name", "Sender":
             self.expect(prompt, "")
-        for prompt, answer in ("Send a test", "no"), ("Time zone", ""), ("Working hours", ""), ("URL of the web pages", "none"):
+        for prompt, answer in ("Send a test", "no"), ("Time zone", "UTC"), ("Working hours", ""), ("URL of the web pages", "none"):
             self.expect(prompt, answer)
 
 
