@@ -25,7 +25,7 @@ def write(path: Path, records) -> Path:
 
 
 def init(etc: Path, file: Path, *options) -> subprocess.CompletedProcess:
-    return run(CTL, "init", etc, "--sample", file, *options, stdin=subprocess.DEVNULL)
+    return run(CTL, "init", etc, "--sample", file, "--time-zone", "UTC", *options, stdin=subprocess.DEVNULL)
 
 
 def mapped(etc: Path, file: Path) -> list[dict]:
