@@ -23,14 +23,17 @@ def machine() -> Machine:
 
 
 def test_every_system_test_runs_inside_the_unit_or_there_is_a_reason_why_not(env: Env):
-    """A new one runs inside without being asked to; nothing else than inside.OUTSIDE keeps it out."""
+    """A test needs the env fixture to start a daemon. Every such test runs inside, unless inside.OUTSIDE lists it."""
+    def sample(env: Env) -> None:
+        pass
+
     found = [f"{file.stem}:{name}" for file in sorted(HERE.parent.glob("*/test_*.py"))
              for name in re.findall(r"^def (test_\w+)", file.read_text(encoding="utf-8"), re.MULTILINE)]
     files = {name.partition(":")[0] for name in found}
     for name, reason in inside.OUTSIDE.items():
         assert name in files or name in found, f"inside.OUTSIDE names {name}, which is no test"
         assert len(reason.split()) > 5, f"{name}: \"{reason}\" is no reason"
-    assert all((inside.placed(name, len) is len) == inside.is_outside(name) for name in found) or not inside.IS_ASKED_FOR
+    assert all((inside.placed(name, sample) is sample) == inside.is_outside(name) for name in found) or not inside.IS_ASKED_FOR
     assert sum(not inside.is_outside(name) for name in found) > 110
 
 
