@@ -659,6 +659,10 @@ class Books:
             message = json.loads(record["body"])
             if message["type"] == "test":
                 return None
+            if message["type"] == "cases.summary":      # repeats cases every day, so an entry is checked but not counted
+                for entry in message["data"]["entries"]:
+                    self.message_read(record | {"body": json.dumps(entry)})
+                return None
             said = message["data"]["response"]
             place = (said["topic"], said["partition"], said["offset"])
             known = self.flagged.get(said["id"])
