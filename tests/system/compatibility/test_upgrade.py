@@ -54,7 +54,8 @@ def restored(env, release, database, more_options="", more_sql="", days_later=0)
     server = env.cleanup.enter_context(Postgres(env.folder / "postgres.txt")) if database == "postgresql" else None
     clock = Faults((server or env).folder)       # links expire, so the clocks are set back to the day of the recording
     clock.clock(before["at"] + 200 + days_later * 86400 - time.time())
-    clock.set(is_synchronised=1)
+    # The machine has just booted. With an uptime longer than the recording's age, the daemon would infer a clock step.
+    clock.set(is_synchronised=1, boot_us=(60 - time.clock_gettime(time.CLOCK_BOOTTIME)) * 1_000_000)
     env.database = server
     site = Installation(env, release, "127.0.0.1:1", server)
     site.daemon.config.write_text(site.daemon.config.read_text() + more_options)
