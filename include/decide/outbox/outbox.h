@@ -4,7 +4,6 @@
 #include "txn/subject.h"
 
 /* delivery.c */
-int outbox_record_result(Txn *tx, const Delivery *sent) MUST_CHECK;
 /* What the store has dropped of this case until now is not sent from the lanes either. */
 int outbox_cancel(Txn *tx, Withdrawal withdrawal) MUST_CHECK;
 /* What is not about one case: recipient, why, message, due_at and note are given. */
@@ -20,19 +19,26 @@ const Channel *outbox_first_channel(const Txn *tx, const Delivery *row);
 const Channel *outbox_next_channel(const Txn *tx, const Delivery *row);
 /* Decides one message: a row on the reader's first channel that works, and a delivery if it is due. */
 int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told) MUST_CHECK;
-/* A copy with all that it is about, in the subject's memory; c NULL: it is about no case. */
-Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row);
-/* Such a copy goes to the loop. */
+/* outbox_prepare()'s copy goes to the loop. */
 void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row);
-/* For good, or given up. has_ended: no other channel is asked. */
-int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended) MUST_CHECK;
 /* Nothing more to say: the customer was reached, the case opened again or changed hands since it was decided. */
 bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row);
+
+/* content.c */
+/* A copy with all that it is about, in the subject's memory; c NULL: it is about no case. */
+Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row);
+Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row); /* in the recipient's language */
+
+/* result.c */
+int outbox_record_result(Txn *tx, const Delivery *sent) MUST_CHECK;
+/* For good, or given up. has_ended: no other channel is asked. */
+int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended) MUST_CHECK;
 int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret) MUST_CHECK; /* obsolete, or no longer pending */
 /* Not tried, because its channel does not work: its patience runs. until unset: a successful probe wakes it. */
 int outbox_defer(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 /* Its channel is no longer in the configuration. */
 int outbox_channel_removed(Txn *tx, Delivery *row) MUST_CHECK;
+void outbox_wake_escalation(Txn *tx, const Delivery *row); /* if it is the owner's alert, which the steps wait for */
 
 /* overtaken.c */
 int outbox_find_thread(Txn *tx, const Delivery *row, Text *ret) MUST_CHECK; /* see Subject.thread */

@@ -1,0 +1,158 @@
+/* content.c - collects what a notification is about, so that the event loop can word it without the database. */
+#include "deliver/link.h"
+#include "outbox/outbox.h"
+#include "roster/person_label.h"
+#include "store/id.h"
+
+/* Nobody is their own helper. */
+static Text manager_name(const Txn *tx, const LadderScene *scene)
+{
+        const Person *manager = roster_person(scene->roster, party_manager(scene->owner), tx->now);
+        if (manager && manager == scene->owner.person) {
+                const StepList above = ladder_tell_above(scene, MESSAGE_HELP_NEEDED, tx->arena);
+                manager = above.count > 0 ? roster_person(scene->roster, above.items[0].recipient, tx->now) : NULL;
+        }
+        return manager ? manager->name : TEXT_NONE;
+}
+
+static Text keeper_name(const Subject *s, const Case *c, const Delivery *row)
+{
+        const FollowUp *f = is_of_follow_up(row->message) ? follow_up_find(c->follow_ups, row->occurrence) : NULL;
+        Party keeper = f ? roster_party(s->scene.roster, f->who, s->scene.now) : (Party){ 0 };
+        return party_is_somebody(keeper) ? party_name(keeper) : TEXT_NONE;
+}
+
+static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About *about)
+{
+        Arena *arena = s->memory;
+        Case *copy = arena_new_of(arena, Case);
+        Policy *policy = arena_new_of(arena, Policy);
+        *copy = case_copy(arena, c);
+        *policy = *s->policy; /* an old policy's texts live as long as the turn, a current one's as the Config */
+        about->c = copy;
+        about->policy = policy;
+        about->linked = s->linked;
+        about->credit = s->credit;
+        about->handover = s->handover;
+        about->next_steps = s->next_steps;
+        about->occasion = s->occasion;
+        about->owner_name = party_name(s->scene.owner);
+        about->manager_name = manager_name(tx, &s->scene);
+        about->told_at = c->told_at;
+        if (c->state == CASE_OPEN)
+                about->next_at = ladder_pause_end(&s->scene);
+}
+
+/* A message to operators has no case, nor has a list: its id follows from what is said and when, never from a row's
+ * number, which a restored backup would use again. A list that has grown since its last try is another message: a
+ * receiver that knows the first must not pass over it. */
+static CaseId id_of_row(const Delivery *row, const About *about)
+{
+        CaseId said =
+                about->c ? about->c->id
+                         : id_of_case(row->due_at, about->response ? about->response->id : row->note, row->recipient);
+        int32_t occurrence = about->c ? row->occurrence : about->list ? (int32_t)about->list->counts.entries : 0;
+        if (row->message == MESSAGE_SYNC) /* after a restore, the same occurrence is another change */
+                return id_of_delivery(said, (int32_t)(row->due_at.us & INT32_MAX), row->rung, occurrence,
+                                      row->recipient, row->channel);
+        return id_of_delivery(said, row->epoch, row->rung, occurrence, row->recipient, row->channel);
+}
+
+/* The case is found by it, and whose answer it is. */
+static Text reply_address(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
+{
+        bool has_buttons = about->channel->has_buttons;
+        if (!(has_buttons || tx->config->inbox.address.data) || !about->reader || !about->c || tx->batch->is_played ||
+            about->channel->is_team)
+                return TEXT_NONE;
+        const Link link = { .case_number = about->c->number,
+                            .sequence = row->sequence,
+                            .key = person_key(about->reader),
+                            .id = about->c->id,
+                            .issued_at = has_buttons ? tx->now : WALL_NONE };
+        if (!has_buttons)
+                return link_address(session_reply_key(tx->session), tx->config->inbox.address, &link, memory);
+        Text token = link_button(session_reply_key(tx->session), &link, memory);
+        bool knows_reader = about->channel->driver->replies == REPLIES_BY_POLLING; /* and has no room for their id */
+        return knows_reader ? token : arena_join(memory, token, TEXT("@"), link.key);
+}
+
+Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+{
+        Arena *memory = s->memory;
+        Delivery *d = arena_new_of(memory, Delivery);
+        About *about = arena_new_of(memory, About);
+        *about = (About){
+                .config = tx->config,
+                .channel = config_channel(tx->config, row->channel),
+                .reader = s->customer ? &s->customer->reader : txn_recipient(tx, row),
+                .customer = s->customer,
+                .response = s->response,
+                .list = s->list,
+                .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
+                .count = s->list ? s->list->counts.pending
+                         : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
+                                                                                                    : 0,
+                .delay = wall_since(tx->now, s->list ? s->list->counts.since : row->due_at),
+        };
+        if (about->digest && about->reader && tx->config->digest.asks_receipts)
+                about->reply_to = link_address(session_reply_key(tx->session), tx->config->inbox.address,
+                                               &(Link){ 0, row->occurrence, .key = person_key(about->reader),
+                                                        .id = link_id(row->due_at, person_key(about->reader)) },
+                                               memory);
+        if ((s->list || row->message == MESSAGE_REVIEW) && about->reader && about->channel->driver->is_mail &&
+            tx->config->inbox.address.data)
+                about->reply_to = link_address(/* only for bounces */
+                                               session_reply_key(tx->session), tx->config->inbox.address,
+                                               &(Link){ 0, (int32_t)row->row, .key = person_key(about->reader),
+                                                        .id = link_id(row->due_at, person_key(about->reader)) },
+                                               memory);
+        if (c) {
+                about_add_case(tx, s, c, about);
+                about->keeper_name = keeper_name(s, c, row);
+                about->reply_to = reply_address(tx, row, about, memory);
+                about->thread = arena_text(memory, s->thread);
+                about->undoes =
+                        s->last_act && text_equal(s->last_act->event.by, row->recipient) ? s->last_act->sequence : 0;
+        }
+        *d = *row;
+        d->id = id_of_row(row, about);
+        d->memory = memory;
+        d->about = about;
+        d->recipient = arena_text(memory, row->recipient);
+        d->channel = about->channel->name;
+        d->note = arena_text(memory, row->note);
+        if (row->message == MESSAGE_OPERATOR)
+                d->note = person_labels_insert(&tx->config->roster, d->note, memory);
+        d->language = arena_text(memory, row->language);
+        d->instead_of = arena_text(memory, row->instead_of);
+        d->changes = arena_text(memory, row->changes);
+        d->detail = d->receipt = TEXT_NONE;
+        return d;
+}
+
+Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row)
+{
+        Subject answer = *subject;
+        subject_say(&answer,
+                    subject->answer.len > 0 ? PHRASE("%who% has answered your request for help: %what%")
+                                            : PHRASE("%who% has acted on your request for help."),
+                    subject->answered_by, subject->answer);
+        const bool is_for_asker = subject->answered_by.data && row->why == subject->asker_role;
+        const bool is_doubt =
+                (row->message == MESSAGE_OUTCOME_QUESTIONED || row->message == MESSAGE_OUTCOME_CHECK) && subject->doubt;
+        if (is_doubt)
+                subject_say(&answer, subject->doubt, subject->doubted, TEXT_NONE);
+        const Subject *s = (row->message == MESSAGE_NOTE && is_for_asker) || is_doubt ? &answer : subject;
+        const Text recipient = row->recipient;
+        const Person *reader = roster_person(&tx->config->roster, recipient, tx->now),
+                     *sayer = roster_person(&tx->config->roster, s->sayer, tx->now);
+        const Language *language = reader ? language_find(reader->language) : NULL;
+        if (!s->saying)
+                return s->note;
+        Text who = sayer ? sayer->name : text_from(phrase(language, PHRASE("an administrator")));
+        Text when = wording_time(tx->arena, &(Reader){ reader ? reader->zone : NULL, language }, WALL_NONE, s->when,
+                                 DAY_NAMED);
+        return arena_capital(tx->arena, phrase_with(tx->arena, language, s->saying, { "who", who }, { "when", when },
+                                                    { "what", s->note }));
+}

@@ -1,0 +1,493 @@
+/* result.c - records the result of a delivery: accepted, retried, passed to the next channel, or bounced. */
+#include <errno.h>
+#include <stdio.h>
+
+#include "case/retry.h"
+#include "cluster/cluster.h"
+#include "deliver/link.h"
+#include "outbox/channel_problem.h"
+#include "outbox/commands.h"
+#include "outbox/customer.h"
+#include "outbox/customer_health.h"
+#include "outbox/lists.h"
+#include "outbox/outbox.h"
+#include "outbox/state.h"
+#include "outbox/sync.h"
+#include "store/cases.h"
+#include "store/channels.h"
+#include "store/customer_log.h"
+#include "store/due.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
+#include "txn/scheduler.h"
+
+/* What waits for a broken channel looks at its patience, and at its end, at least so often. */
+static const Span PUT_OFF = { INT64_C(1800) * 1000000 };
+
+static bool is_mail(const Txn *tx, Text channel)
+{
+        const Channel *found = config_channel(tx->config, channel);
+        return found && found->driver->is_mail;
+}
+
+static int channel_save(Txn *tx, Text channel, bool is_host)
+{
+        const ChannelRow row = channels_row(tx->channels, channel, is_host, tx->arena);
+        return store_channel_save(tx->store, &row);
+}
+
+static int trouble_over(Txn *tx, const Delivery *sent, HealthNews works)
+{
+        const Channel *channel = sent->about->channel;
+        int r = 0;
+        for (Text name; r >= 0 && (name = channels_relief(tx->channels, channel->name, works)).data;)
+                r = store_channel_forget(tx->store, name);
+        return r < 0 ? r : channel_problems_end(tx, channel, sent->fate.kind == FATE_ACCEPTED ? sent : NULL);
+}
+
+static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
+{
+        const bool is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
+        ProblemRow key =
+                problem_row(channel_problem_notice(row->fate.kind, is_blocked), "channel", row->channel, detail);
+        key.since = row->first_tried_at;
+        key.item = is_of_target ? key.item : row->recipient;
+        return channel_problem_begin(tx, key, false);
+}
+
+/* The ladder waits for what becomes of it. */
+void outbox_wake_escalation(Txn *tx, const Delivery *row)
+{
+        if (is_owner_alert(row->message, row->why) && row->case_number > 0)
+                txn_wake_case(tx, row->case_number);
+}
+
+/* So do the entries of a list. And what was too old has no ladder: it is on the next list if nobody has heard of it. */
+static int fate_pass_on(Txn *tx, Delivery *row)
+{
+        outbox_wake_escalation(tx, row);
+        if (message_has(row->message, KIND_IS_RELISTED) && row->state == DELIVERY_FAILED &&
+            !outbox_next_channel(tx, row) && config_channel(tx->config, row->channel))
+                return outbox_entry_release(tx, row, HOLD_UNASKED);
+        return row->message == MESSAGE_LIST ? outbox_sweep_request(tx, row, DELIVERY_PENDING) : 0;
+}
+
+/* The same message on the person's next channel. */
+static int fall_over(Txn *tx, Delivery *row)
+{
+        const Channel *next = outbox_next_channel(tx, row);
+        row->fell_over = true;
+        if (!next)
+                return 0;
+        Delivery other = *row;
+        other.row = 0;
+        other.channel = next->name;
+        other.state = DELIVERY_PENDING;
+        other.next_at = tx->now;
+        other.first_tried_at = other.ended_at = WALL_NONE;
+        other.attempts = other.fate.code = 0;
+        other.detail = TEXT_NONE;
+        other.fell_over = false;
+        if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* that channel has a gate of its own */
+                other.hold = HOLD_UNASKED;
+        channels_expect(tx->channels, other.channel, tx->now);
+        return MIN_OF(store_delivery_add(tx->store, &other), 0);
+}
+
+/* Also a change that cannot be made: its message was deleted, or is too old. Nobody misses it. */
+static int result_withdrawn(Txn *tx, Delivery *row)
+{
+        if (row->state != DELIVERY_PENDING)
+                return 0;
+        delivery_end(row, DELIVERY_DROPPED, tx->now);
+        return store_delivery_save(tx->store, row);
+}
+
+static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
+{
+        delivery_end(row, DELIVERY_ACCEPTED, tx->now);
+        int r = store_delivery_save(tx->store, row);
+        if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
+                r = store_customer_asked(tx->store, row->case_number, tx->now);
+        if (r >= 0 && is_owner_alert(row->message, row->why) && sent->about->c && sent->about->c->informs_customer)
+                r = customer_acknowledgement_release(tx, row->case_number);
+        if (r >= 0 && sent->about->customer)
+                r = customer_health_accepted(tx, row, sent->about->reader->email);
+        if (r >= 0)
+                r = outbox_edit_late(tx, sent, row);
+        const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
+        if (r >= 0 && (sent->was_kept || is_late) && sent->about->reader && sent->about->reader->channel_count > 1) {
+                const MessageKey key = { sent->row, sent->epoch, sent->rung, sent->occurrence, sent->recipient };
+                r = store_delivery_drop_others(tx->store, row, tx->now);
+                if (r >= 0)
+                        r = outbox_cancel(tx, (Withdrawal){ .case_number = row->case_number, .accepted = key });
+        }
+        bool is_held = false;
+        if (sent->about->c && sent->about->c->is_drill)
+                scheduler_hint(tx->writer->scheduler, JOB_DRILL, tx->now);
+        if (r >= 0 && is_owner_alert(row->message, row->why))
+                r = store_case_is_held(tx->store, row->case_number, &is_held);
+        if (r >= 0 && (is_held || row->message == MESSAGE_LIST))
+                r = fate_pass_on(tx, row);
+        return r;
+}
+
+/* For what is kept beside the case, and is not erased with it: a mail server's or CRM's own words may quote the message. */
+static Text trouble_words(const Txn *tx, const Delivery *row)
+{
+        if (row->fate.detail[0])
+                return text_from(row->fate.detail);
+        if (row->message == MESSAGE_SYNC && row->fate.code > 0)
+                return arena_textf(tx->arena, "HTTP %d", row->fate.code);
+        bool is_of_login = row->fate.code / 10 == 53; /* it has not seen the message then */
+        bool is_quoted = row->fate.code >= 400 && !is_of_login && is_mail(tx, row->channel);
+        return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
+}
+
+static int failure_report(Txn *tx, const Delivery *row, bool is_of_target)
+{
+        Text words = trouble_words(tx, row);
+        return trouble(tx, row, is_of_target,
+                       arena_textf(tx->arena, "it failed for \"" TEXT_F "\": " TEXT_F, TEXT_ARG(row->recipient),
+                                   TEXT_ARG(words)));
+}
+
+int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
+{
+        if (row->changes.data)
+                return result_withdrawn(tx, row);
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        txn_undelivered(tx, row);
+        int r = row->fell_over || has_ended ? 0 : fall_over(tx, row);
+        if (r >= 0)
+                r = store_delivery_save(tx->store, row);
+        if (r >= 0)
+                r = failure_report(tx, row, is_of_target);
+        return r < 0 ? r : fate_pass_on(tx, row);
+}
+
+static int result_gone(Txn *tx, Delivery *row, bool has_ended)
+{
+        int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now, trouble_words(tx, row));
+        if (r < 0)
+                return r;
+        cluster_invalidate(tx->writer->cluster, STALE_ADDRESSES);
+        session_address_disable(tx->session, row->channel, row->recipient);
+        return outbox_fail(tx, row, false, has_ended);
+}
+
+/* An expired credential or an exhausted quota: waiting for the channel is pointless. */
+static bool is_blocked(const Txn *tx, const Delivery *row)
+{
+        return row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
+}
+
+/* Patience is at its end: the next channel is asked as well, while this one goes on being tried. */
+static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
+{
+        Text words = trouble_words(tx, row);
+        int r = fall_over(tx, row);
+        if (r >= 0 && is_blocked(tx, row))
+                r = trouble(tx, row, true,
+                            arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
+        else if (r >= 0 && tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
+                r = failure_report(tx, row, is_of_target);
+        else if (r >= 0)
+                r = trouble(tx, row, is_of_target,
+                            arena_textf(tx->arena, "it has not worked for %lld minutes: " TEXT_F,
+                                        (long long)(tried.us / 60000000), TEXT_ARG(words)));
+        return r < 0 ? r : fate_pass_on(tx, row);
+}
+
+/* It stays pending: until its delay is over, but not longer than until the next channel is due. */
+static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is_of_target, Span delay)
+{
+        row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* not by a clock that ran ahead */
+        Span tried = wall_since(tx->now, row->first_tried_at);
+        bool is_urgent = is_blocked(tx, row) || (row->fate.is_rejection && outbox_next_channel(tx, row));
+        bool loses_patience = (tried.us >= channel->patience.us || is_urgent) && !row->fell_over;
+        row->next_at = wall_add(tx->now, delay);
+        if (!row->fell_over && !loses_patience)
+                row->next_at = wall_earlier(row->next_at, wall_add(row->first_tried_at, channel->patience));
+        channels_expect(tx->channels, row->channel, row->next_at);
+        int r = loses_patience ? patience_lost(tx, row, is_of_target, tried) : 0;
+        return r < 0 ? r : store_delivery_save(tx->store, row);
+}
+
+enum {
+        OPERATOR_DAYS = 30 /* operators get each message only once, so it outlasts an outage of their own channel */
+};
+
+/* How long it may still be tried. A clock in doubt ends nothing, one that ran ahead counts from now. */
+static Span time_left(const Txn *tx, Delivery *row, const Channel *channel)
+{
+        row->first_tried_at = wall_earlier(row->first_tried_at, tx->now);
+        const Span limit = row->message == MESSAGE_OPERATOR ? span_times(SPAN_DAY, OPERATOR_DAYS) : channel->give_up;
+        const bool outlasts_outage = row->message == MESSAGE_SYNC && !row->fate.is_rejection;
+        return txn_clock_in_doubt(tx) || outlasts_outage ? limit
+                                                         : wall_since(wall_add(row->first_tried_at, limit), tx->now);
+}
+
+static int result_temporary(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
+{
+        const Fate *fate = &row->fate;
+        if (has_ended) {
+                delivery_end(row, DELIVERY_DROPPED, tx->now);
+                return store_delivery_save(tx->store, row);
+        }
+        if (time_left(tx, row, channel).us <= 0)
+                return outbox_fail(tx, row, fate->is_of_target, false);
+        Span tried = wall_since(tx->now, row->first_tried_at);
+        Span delay = fate->is_rejection ? retry_delay_after_rejection(row->attempts, tried, delivery_chance(row))
+                                        : retry_delay(row->attempts, fate->retry_after, delivery_chance(row));
+        return delivery_wait(tx, row, channel, fate->is_of_target, delay);
+}
+
+static int delivery_defer(Txn *tx, Delivery *row, bool is_of_target, Span delay)
+{
+        const Channel *channel = config_channel(tx->config, row->channel);
+        if (!channel)
+                return 0;
+        if (!wall_is_set(row->first_tried_at))
+                row->first_tried_at = tx->now;
+        if (row->attempts == 0)
+                row->detail = is_of_target ? TEXT("not tried yet: the channel does not work")
+                                           : TEXT("not tried yet: earlier messages to this recipient are waiting");
+        Span left = time_left(tx, row, channel);
+        if (left.us <= 0)
+                return outbox_fail(tx, row, is_of_target, false);
+        return delivery_wait(tx, row, channel, is_of_target, (Span){ MIN_OF(left.us, delay.us) });
+}
+
+int outbox_defer(Txn *tx, Delivery *row, WallTime until)
+{
+        return delivery_defer(tx, row, true, wall_before(tx->now, until) ? wall_since(until, tx->now) : PUT_OFF);
+}
+
+static int result_deferred(Txn *tx, const Delivery *sent)
+{
+        Delivery row;
+        int r = store_delivery_load(tx->store, sent->row, tx->arena, &row);
+        if (r < 0 || row.state != DELIVERY_PENDING || row.list > 0 || cluster_is_late(tx->writer->cluster, row.row))
+                return r;
+        Span waited = wall_is_set(row.first_tried_at) ? wall_since(tx->now, row.first_tried_at) : SPAN_ZERO;
+        return delivery_defer(tx, &row, false, retry_delay_in_backlog(waited, delivery_chance(sent)));
+}
+
+/* It was dropped while it was with a transport, or there is nothing more to say. */
+int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
+{
+        Case c;
+        *ret = row->state != DELIVERY_PENDING;
+        if (*ret || row->case_number == 0)
+                return 0;
+        int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
+        if (r >= 0)
+                *ret = outbox_is_obsolete(tx, &c, row);
+        return r == -ENOENT ? 0 : r;
+}
+
+/* The receiver has said who is at fault. Operators hear of it only through customer_health.h. */
+static int customer_message_refused(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
+{
+        int r = customer_health_refused(tx, row, TEXT_NONE, false);
+        if (r >= 0 && row->fate.kind == FATE_TEMPORARY && !has_ended && time_left(tx, row, channel).us > 0) {
+                row->next_at =
+                        wall_add(tx->now, retry_delay(row->attempts, row->fate.retry_after, delivery_chance(row)));
+                channels_expect(tx->channels, row->channel, row->next_at);
+        } else if (r >= 0) {
+                r = customer_message_bounced(tx, row);
+        }
+        return r < 0 ? r : store_delivery_save(tx->store, row);
+}
+
+/* A gateway cannot recognise a repeat, and each one is another SMS. Only the first try is repeated if it may have arrived,
+ * so at most two arrive. */
+static bool must_not_be_repeated(const Delivery *row)
+{
+        const Fate *fate = &row->fate;
+        return is_for_customer(row->message) && fate->kind == FATE_TEMPORARY &&
+               (fate->is_unknown || fate->code == 504) && (row->attempts > 1 || fate->was_repeated);
+}
+
+/* It is dropped, not failed, so that `retry` does not repeat it either. */
+static int repeats_end(Txn *tx, Delivery *row)
+{
+        const int r = outbox_drop(tx, row, arena_join(tx->arena, row->detail, TEXT(CUSTOMER_UNSURE)));
+        return r < 0 ? r : failure_report(tx, row, true);
+}
+
+static int result_refused(Txn *tx, Delivery *row, const Channel *channel)
+{
+        bool has_ended;
+        int r = delivery_has_ended(tx, row, &has_ended);
+        if (r < 0)
+                return r;
+        if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
+                return customer_message_refused(tx, row, channel, has_ended);
+        if (must_not_be_repeated(row))
+                return repeats_end(tx, row);
+        if (row->fate.kind == FATE_TEMPORARY)
+                return result_temporary(tx, row, channel, has_ended);
+        if (is_for_customer(row->message) && row->fate.kind == FATE_GONE) /* HTTP 410 is about the gateway */
+                return outbox_fail(tx, row, true, true);
+        return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended)
+                                           : outbox_fail(tx, row, row->fate.is_of_target, has_ended);
+}
+
+/* What the loop has learnt from it already: who is told, what a restart has to know, and what may go out again. */
+static int result_news(Txn *tx, const Delivery *sent)
+{
+        HealthNews news = sent->fate.health;
+        bool pauses = news == HEALTH_SAME && sent->fate.retry_after.us > SPAN_MINUTE.us / 2 && sent->fate.is_of_target;
+        if (pauses || news == HEALTH_CHANNEL_BREAKS || news == HEALTH_HOST_BREAKS)
+                return channel_save(tx, sent->channel, news == HEALTH_HOST_BREAKS);
+        if (news != HEALTH_SAME)
+                channels_wake(tx->channels, sent->channel, news, tx->now);
+        return news == HEALTH_HOST_WORKS || sent->fate.kind == FATE_ACCEPTED ? trouble_over(tx, sent, news) : 0;
+}
+
+/* One that is accepted at once is as it was sent; of others the store may know more. */
+static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
+{
+        *ret = *sent;
+        int r = sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED ||
+                                cluster_is_late(tx->writer->cluster, sent->row)
+                        ? store_delivery_load(tx->store, sent->row, tx->arena, ret)
+                        : 0;
+        ret->id = sent->id;
+        ret->fate = sent->fate;
+        ret->attempts = sent->attempts + 1;
+        Case c = { 0 };
+        if (r >= 0 && sent->fate.said[0] && sent->case_number > 0 && txn_has_erasures(tx))
+                r = store_case_load(tx->store, sent->case_number, tx->arena, &c);
+        /* the receiver's own words only where they will be erased with the customer */
+        bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
+        may_quote &= !strstr(sent->fate.said, "customer/"); /* the customer's link */
+        ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
+        ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
+        if (!wall_is_set(ret->first_tried_at))
+                ret->first_tried_at = tx->now;
+        return r;
+}
+
+/* Others have taken the message over meanwhile. Only that it has arrived is still true, and not of a list that has grown. */
+static int result_late(Txn *tx, const Delivery *sent)
+{
+        Delivery row;
+        ListCounts counts;
+        const AboutList *list = sent->about->list;
+        if (sent->fate.kind != FATE_ACCEPTED)
+                return 0;
+        int r = result_row(tx, sent, &row);
+        if (r >= 0 && list)
+                r = store_list_counts(tx->store, sent->occurrence, &counts);
+        if (r < 0 || row.state == DELIVERY_ACCEPTED || (list && counts.entries != list->counts.entries))
+                return r;
+        cluster_invalidate(tx->writer->cluster, STALE_LANES);
+        return result_accepted(tx, &row, sent);
+}
+
+int outbox_record_result(Txn *tx, const Delivery *sent)
+{
+        Delivery row;
+        int r = result_news(tx, sent);
+        if (r >= 0 && sent->message == MESSAGE_SYNC && (r = sync_returned(tx, sent)) == 0)
+                return 0;
+        if (r >= 0 && sent->is_deferred)
+                return result_deferred(tx, sent);
+        if (r < 0 || delivery_is_untried(sent))
+                return r;
+        if (cluster_is_late(tx->writer->cluster, sent->row))
+                return result_late(tx, sent);
+        if (sent->fate.kind == FATE_WITHDRAWN) {
+                r = store_delivery_load(tx->store, sent->row, tx->arena, &row);
+                if (r >= 0 && sent->fate.detail[0])
+                        row.detail = text_from(sent->fate.detail);
+                return r < 0 ? r : result_withdrawn(tx, &row);
+        }
+        r = result_row(tx, sent, &row);
+        if (r < 0)
+                return r;
+        return sent->fate.kind == FATE_ACCEPTED ? result_accepted(tx, &row, sent)
+                                                : result_refused(tx, &row, sent->about->channel);
+}
+
+/* A channel that is no longer in the configuration: the next one, as after a failure. */
+int outbox_channel_removed(Txn *tx, Delivery *row)
+{
+        row->detail = TEXT("the channel is no longer in the configuration");
+        if (row->changes.data)
+                return result_withdrawn(tx, row);
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        txn_undelivered(tx, row);
+        int r = row->fell_over ? 0 : fall_over(tx, row);
+        if (r >= 0)
+                r = store_delivery_save(tx->store, row);
+        if (r >= 0)
+                r = outbox_notify_operators_daily(
+                        tx, arena_join(tx->arena, TEXT("removed channel "), row->channel).data,
+                        arena_textf(tx->arena,
+                                    "channel \"" TEXT_F "\" is no longer in the configuration, but was "
+                                    "to reach \"" TEXT_F "\"",
+                                    TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
+        return r < 0 ? r : fate_pass_on(tx, row);
+}
+
+static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
+{
+        Case c;
+        const bool is_list = row->message == MESSAGE_LIST;
+        int r = is_list                ? outbox_sweep_request(tx, row, DELIVERY_ACCEPTED)
+                : row->case_number > 0 ? store_case_load(tx->store, row->case_number, tx->arena, &c)
+                                       : 0;
+        row->fate.kind = bounce->blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT;
+        row->fate.blame = bounce->blame;
+        row->detail = arena_join(tx->arena, TEXT("the mail came back: "),
+                                 bounce->status.data ? bounce->status : TEXT("no status code"),
+                                 text_from(blame_advice(bounce->blame)));
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        if (r >= 0 && is_for_customer(row->message)) {
+                (void)snprintf(row->fate.detail, sizeof(row->fate.detail), TEXT_F, TEXT_ARG(row->detail));
+                r = customer_health_refused(tx, row, bounce->address, true);
+                if (r >= 0)
+                        r = customer_message_bounced(tx, row);
+        }
+        if (r >= 0)
+                r = store_delivery_come_back(tx->store, row);
+        if (r < 0 || is_for_customer(row->message))
+                return r;
+        const bool has_ended = row->case_number > 0 && outbox_is_obsolete(tx, &c, row);
+        return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
+}
+
+/* The newest mail that has left for them. */
+static int bounce_take(Txn *tx, const Bounce *bounce)
+{
+        Delivery list, *rows = &list;
+        const DeliveryFilter filter = { .case_number = bounce->case_number, .limit = 64 };
+        int count = bounce->list > 0 ? store_delivery_load(tx->store, bounce->list, tx->arena, &list) ?: 1
+                                     : store_deliveries(tx->store, &filter, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                Delivery *row = &rows[i];
+                bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
+                const Text reader = is_for_customer(row->message) ? TEXT(CUSTOMER_SIGNER) : row->recipient;
+                if (!text_equal(reader, bounce->person) || !is_mail(tx, row->channel) || is_here || row->list > 0 ||
+                    (bounce->sequence > 0 && row->sequence != bounce->sequence))
+                        continue;
+                if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
+                        return -EAGAIN;
+                if (row->state == DELIVERY_ACCEPTED)
+                        return result_bounced(tx, row, bounce);
+        }
+        return MIN_OF(count, 0);
+}
+
+int outbox_bounce(Session *session, const Bounce *bounce, WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
+        if (r >= 0)
+                r = bounce_take(&tx, bounce);
+        return cluster_end(&tx, r);
+}
