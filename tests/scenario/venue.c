@@ -1,7 +1,7 @@
 /* venue.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
  * README in this folder has the language, daemon/analysis/rehearsal/statement.c speaks it.
  *
- *     scenario [--restart-everywhere] [--instances N] FILE...        closes with "N passed, N failed"
+ *     scenario [--restart-everywhere] [--instances N] [--trace] FILE...        closes with "N passed, N failed"
  *
  * Under tests/system/harness/postgres.py they are played on that database. */
 #include "venue.h"
@@ -275,6 +275,15 @@ int main(int argc, char **argv)
                         must(venue.instances <= STAGE_INSTANCES_MAX);
                         continue;
                 }
+                if (strcmp(argv[i], "--trace") == 0) { /* without the checks that read the whole database, which are slow */
+                        venue.turned = venue.waited = NULL;
+                        venue.waits = NULL;
+                        venue.rests = trace_events;
+                        venue.sends = trace_message;
+                        continue;
+                }
+                if (venue.sends == trace_message)
+                        trace_begin(argv[i]);
                 bool is_good = file_play(venue, argv[i]);
                 passed += is_good;
                 failed += !is_good;

@@ -19,6 +19,11 @@ void do_expect_duty(World *w, StoryLine *line);
 void message_print(World *w, const Delivery *d);
 void do_print_sample(World *w, StoryLine *line);
 
+/* trace.c */
+void trace_begin(const char *file);
+void trace_events(World *w); /* those that have not been printed yet */
+void trace_message(World *w, const Delivery *d);
+
 /* figure.c */
 void zone_apply(const World *w); /* commands then show times in the scenario's zone, not the machine's */
 void do_expect_figure(World *w, StoryLine *line);

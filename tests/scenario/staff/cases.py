@@ -1,0 +1,74 @@
+"""The work that a case holds, derived from the history's actions.
+
+The trace says which actions were accepted, who became the owner, and the resolution deadline, which tests/scenario/resolutions checks."""
+
+from collections import Counter
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from .company import DAY
+
+
+@dataclass
+class Work:
+    due: datetime
+    assignee: str = ""  # empty: the case's owner
+    informed: set = field(default_factory=set)  # the managers who have heard that it is overdue, in person or through a substitute
+    mornings: Counter = field(default_factory=Counter)  # for each reader, the working days that have begun without that news
+
+
+@dataclass
+class Case:
+    number: int
+    customer: int
+    territory: str
+    owner: str = ""
+    is_closed: bool = False
+    work: dict = field(default_factory=dict)  # by kind: call, resolution, answer, task
+    unmet_deadline: datetime | None = None  # a no resumes it, if the case was closed without a contact
+    task_parties: set = field(default_factory=set)  # who has referred the task, or has had it
+    askers: set = field(default_factory=set)  # who has asked for help
+    helpers: set = field(default_factory=set)  # who has got a colleague's request for help
+
+    def overdue(self, now):
+        return {kind: work for kind, work in self.work.items() if work.due <= now}
+
+    def finish(self, *kinds):
+        for kind in kinds:
+            self.work.pop(kind, None)
+
+    def assign(self, owner):
+        if "task" in self.work and self.work["task"].assignee == self.owner:
+            self.work["task"].assignee = owner
+            self.task_parties.add(owner)
+        self.owner = owner
+
+    def apply(self, action):
+        match action.verb:
+            case "complaint" | "reject":
+                resumed = self.unmet_deadline if action.verb == "reject" else None
+                self.unmet_deadline = self.work.setdefault("call", Work(resumed or action.at + DAY)).due
+                self.is_closed = False
+            case "escalate":
+                self.askers.add(action.who)
+            case "contact":
+                self.unmet_deadline = None
+                self.finish("call", "answer")
+            case "close":
+                self.is_closed = True
+                self.finish("call")
+            case "write":
+                self.work.setdefault("answer", Work(action.at + DAY))
+            case "reply" | "dismiss":
+                self.finish("answer")
+            case "refer":
+                self.work["task"] = Work(action.until, action.to)
+                self.task_parties = {action.who, action.to}
+            case "keep":
+                self.finish("task")
+
+    def resolve_by(self, due):
+        if self.is_closed or "call" in self.work:
+            self.finish("resolution")
+        elif "resolution" not in self.work or self.work["resolution"].due != due:
+            self.work["resolution"] = Work(due)

@@ -1,0 +1,90 @@
+"""The people of a random company, and its configuration files."""
+
+import json
+import subprocess
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+
+START = datetime(2026, 1, 5, tzinfo=UTC)  # a Monday
+MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
+NEVER = START + 1000 * DAY
+REPS, MANAGERS, DIRECTOR, CATCH_ALL = ("ana", "ben", "eva", "rui"), ("joe", "lea"), "ines", "cat"
+GROUP, MEMBERS, ROOM = "desk", ("eva", "rui"), "team"
+WEEKDAYS = {"Mo-Fr": range(5), "Mo-We": range(3), "Mo-Tu": range(2), "We-Fr": range(2, 5), "": range(5)}
+
+
+@dataclass(frozen=True)
+class Person:
+    manager: str = ""
+    director: str = ""
+    delegate: str = ""
+    days: str = "Mo-Fr"  # from 09:00 to 17:00; empty: no working hours
+    channels: str = "mail"
+    leaves: datetime = NEVER  # a midnight
+
+    def works_on(self, day):
+        return day.weekday() in WEEKDAYS[self.days]
+
+
+def plain_people():
+    reps = {rep: Person(MANAGERS[i % 2]) for i, rep in enumerate((*REPS, CATCH_ALL))}
+    return reps | dict.fromkeys(MANAGERS, Person(DIRECTOR)) | {DIRECTOR: Person()}
+
+
+@dataclass(frozen=True)
+class Company:
+    people: dict = field(default_factory=plain_people)
+    assign: str = ""  # the group's column
+    covers_days_off: bool = False
+
+    def changed(self, who, **columns):
+        return replace(self, people=self.people | {who: replace(self.people[who], **columns)}) if who in self.people else self
+
+    def without(self, who):
+        return replace(self, people={other: person for other, person in self.people.items() if other != who})
+
+    def people_csv(self):
+        rows = ["id,name,email,channels,hours,manager,director,delegate,until"]
+        for who, p in self.people.items():
+            hours, until = p.days and f"{p.days} 09:00-17:00", f"{p.leaves - DAY:%F}" * (p.leaves < NEVER)
+            rows.append(f"{who},{who.title()},{who}@example.com,{p.channels},{hours},{p.manager},{p.director},{p.delegate},{until}")
+        return "\n".join(rows) + "\n"
+
+    def write(self, folder):
+        """Writes the files that differ from those of base_write(), which are beside the folder."""
+        main = (folder.parent / "example/closedloopd.conf").read_text(encoding="utf-8")
+        if not all(person.days for person in self.people.values()):
+            main = main.replace("\nhours =", "\n# hours =")
+        files_write(folder, {
+            "closedloopd.conf": main + "cover_days_off = true;\n" * self.covers_days_off,
+            "people.csv": self.people_csv(),
+            "groups.csv": f"group,member,hours,manager,assign\n{GROUP},{';'.join(MEMBERS)},Mo-Fr 09:00-17:00,{MANAGERS[0]},{self.assign}\n",
+        })
+
+
+def files_write(folder, files):
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text, encoding="utf-8")
+
+
+def base_write(folder, ctl):
+    """Writes init's configuration, and adds customer messages, a team channel and a mail channel for each person."""
+    responses = ({"id": f"r{i}", "customer": f"c{i}", "email": f"c{i}@example.org", "territory": "ana", "nps": i % 11,
+                  "comment": "The part came late"} for i in range(22))
+    files_write(folder.parent, {"sample.json": "\n".join(map(json.dumps, responses))})
+    subprocess.run([ctl, "init", folder, "--yes", "--sample", folder.parent / "sample.json", "--topic", "answers",
+                    "--brokers", "127.0.0.1:1", "--time-zone", "UTC", "--hours", "Mo-Fr 09:00-17:00",
+                    "--rep", f"{CATCH_ALL}@example.com", "--manager", f"{MANAGERS[0]}@example.com"], check=True, capture_output=True)
+    main = (folder / "closedloopd.conf").read_text(encoding="utf-8")
+    main = main.replace('# { when = "exists territory"', '{ when = "exists territory"').replace("\ncover_days_off", "\n# cover_days_off")
+    channels = [f'{{ name = "mail-{who}"; type = "email"; smtp = "smtp://{who}.example.com"; from = "loop@example.com"; }}'
+                for who in (*plain_people(), "customers")]
+    channels.append(f'{{ name = "{ROOM}"; type = "slack"; url = "https://hooks.example.com/team"; team = true; }}')
+    files_write(folder, {
+        "closedloopd.conf": main + 'customer_messages = { channel = "mail-customers"; per_address = 20; };\n'
+        'web = { listen = "127.0.0.1:8080"; url = "https://loop.example.com"; key = { file = "link.key" }; };\n',
+        "link.key": "only-for-scenarios-0123456789abcdef0123456789abcdef\n",
+        "channels.d/more.conf": "channels = (\n" + ",\n".join(channels) + "\n);\n",
+        "territories.csv": "territory,owner\n" + "".join(f"{owner},{owner}\n" for owner in (*REPS, GROUP)),
+    })

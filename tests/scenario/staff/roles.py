@@ -1,0 +1,82 @@
+"""Who has which role at one moment of a history, according to the manual."""
+
+from .company import CATCH_ALL, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, Person
+from .history import CHANNEL_FAULTS
+
+
+class Roles:
+    def __init__(self, company):
+        self.company, self.now = company, START
+        self.last_rows = {GROUP: Person(MANAGERS[0])} | company.people  # of leavers too
+        self.absences, self.channel_faults = {}, {}
+
+    def apply(self, action):
+        self.company = action.company_after(self.company)
+        self.last_rows |= self.company.people
+        if action.verb == "away":
+            self.absences[action.who] = action.until
+        elif action.verb in CHANNEL_FAULTS:
+            self.channel_faults[action.to] = action
+
+    def has_left(self, who):
+        return who != GROUP and (who not in self.company.people or self.company.people[who].leaves <= self.now)
+
+    def is_absent(self, who):
+        if who == GROUP:
+            return all(map(self.is_absent, MEMBERS))
+        return self.has_left(who) or self.now < self.absences.get(who, START)
+
+    def working_channels(self, who, since=HOUR):
+        """Retries take a while to notice a repair, so a channel counts once it has worked for this long."""
+        return [channel for channel in self.last_rows[who].channels.split()
+                if channel not in self.channel_faults or self.channel_faults[channel].until + since < self.now]
+
+    def has_private_channel(self, who):
+        return any(channel != ROOM for channel in self.working_channels(who))
+
+    def is_rejected(self, who, since=0 * HOUR):
+        return who != GROUP and not self.working_channels(who, since) and all(
+            self.channel_faults[channel].verb != "outage" for channel in self.last_rows[who].channels.split())
+
+    def day_off_delegate(self, who):
+        person = self.last_rows[who]
+        is_covered = (self.company.covers_days_off and not person.works_on(self.now) and person.delegate
+                      and self.last_rows[person.delegate].works_on(self.now) and not self.is_absent(person.delegate))
+        return person.delegate if is_covered else None
+
+    def chain(self, who):
+        """The person, then their substitutes: the delegates, the manager, the director and the catch-all."""
+        found, person = [], self.last_rows[who]
+        for head in (who, person.manager, person.director, CATCH_ALL):
+            while head and head not in found and (head == who or not self.has_left(head)):
+                found.append(head)
+                head = self.last_rows[head].delegate
+        return found
+
+    def acting_for(self, who, but=None):
+        """Everybody who may get a message for this person or group. `but` does not stand in: the message is about their work."""
+        found = set()
+        if who == GROUP:
+            found = {other for member in MEMBERS for other in self.acting_for(member)}
+        for other in self.chain(who):
+            found |= {other, self.day_off_delegate(other)}
+            if other != but and not self.is_absent(other) and not self.is_rejected(other):
+                break
+        return found | ({CATCH_ALL} if self.has_left(who) else set())
+
+    def managers_of(self, who):
+        """Everybody who may get an escalation of this person's work."""
+        person = self.last_rows[who]
+        found = self.acting_for(person.manager, but=who) if person.manager else set()
+        if not person.manager or self.has_left(person.manager):
+            found |= self.acting_for(person.director or CATCH_ALL, but=who)
+        return found
+
+    def escalation_reader(self, who):
+        """The one person who must get an escalation of this person's work today, if there is one."""
+        manager = self.last_rows[who].manager
+        for other in self.chain(manager) if manager else ():
+            if other != who and not self.is_absent(other) and not self.is_rejected(other):
+                delegate = self.day_off_delegate(other)
+                return delegate if delegate not in (None, who) else other
+        return None

@@ -1,0 +1,79 @@
+/* trace.c - scenario --trace prints the cases' events and the accepted messages, in order, for tests/scenario/staffing.
+ * It leaves out why a recipient was chosen, because the oracle must work that out by itself. */
+#include <stdio.h>
+
+#include "../../daemon/interfaces/pages/team.h"
+#include "channels/drivers.h"
+#include "store/events.h"
+#include "venue.h"
+
+enum {
+        CASES_MAX = 256
+};
+
+static int32_t printed_sequences[CASES_MAX]; /* by case number */
+
+void trace_begin(const char *file)
+{
+        memset(printed_sequences, 0, sizeof(printed_sequences));
+        printf("== %s\n", file);
+}
+
+static void event_print(const World *w, const Case *c, const CaseEvent *event, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter json = json_writer(&b);
+        json_object(&json, J_TIME("at", event->at), J_INTEGER("line", w->line), J_INTEGER("case", c->number),
+                    J_WORD("event", event_kind_text(event->kind)), J_TEXT("owner", event->owner),
+                    J_TIME("resolve_by", c->resolve_by));
+        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
+}
+
+void trace_events(World *w)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        const CaseList list = cases_read(w, arena);
+        for (size_t i = 0; i < list.count; i++) {
+                const Case *c = &list.cases[i];
+                must(c->number < CASES_MAX);
+                for (int32_t *printed = &printed_sequences[c->number]; *printed < c->sequence; ++*printed) {
+                        EventRow *row = NULL;
+                        must(store_events_after(session_store(w->stage.session), c->number, *printed, 1, arena, &row) ==
+                             1);
+                        if (row->event.kind != EVENT_DUE || row->event.owner.data)
+                                event_print(w, c, &row->event, arena);
+                }
+        }
+}
+
+/* Adds the workload table and the overdue tasks of the reader's Team page. */
+static void team_write(World *w, Request *q)
+{
+        const PageView view = page_view(q, w->stage.session, w->stage.now);
+        json_field_open(&q->json, "team", '{');
+        check(w, team_workload_write(&view, &(CaseFilter){ STATE_FILTER_OPEN, w->stage.now }), "read the Team page");
+        json_close(&q->json, '}');
+}
+
+void trace_message(World *w, const Delivery *d)
+{
+        promise_message(w, d);
+        if (d->about->customer || behaviour_of(w, d->channel)->fate != FATE_ACCEPTED)
+                return;
+        trace_events(w);
+
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        const Backend backend = { .config = &w->stage.config, .stage = &w->stage };
+        const Wording wording = delivery_wording(d, w->stage.now, arena);
+        Request q;
+        request_init(&q, &backend, arena, NULL, NULL);
+        q.principal = principal_of_person(w->stage.config, d->recipient, w->stage.now);
+        json_open(&q.json, '{');
+        json_members(&q.json, J_TIME("at", w->stage.now), J_INTEGER("line", w->line), J_TEXT("to", d->recipient),
+                     J_TEXT("channel", d->channel), J_WORD("kind", message_text(d->message)),
+                     J_TEXT("title", wording.title), J_TEXT("body", wording.body));
+        if (d->about->list && q.principal.is_manager)
+                team_write(w, &q);
+        json_close(&q.json, '}');
+        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&q.data)));
+}
