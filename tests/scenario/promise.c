@@ -543,8 +543,8 @@ void promise_message(World *w, const Delivery *d)
                             .party))
                 fail(w, "manners: " TEXT_F " is told %s on leave, although somebody can stand in",
                      TEXT_ARG(d->recipient), message_text(d->message));
-        bool any_time = d->rung >= 0 && d->rung < (int32_t)d->about->policy->rung_count &&
-                        d->about->policy->ladder[d->rung].any_time;
+        const int32_t step = delivery_step(d);
+        bool any_time = step >= 0 && step < (int32_t)d->about->policy->rung_count && d->about->policy->ladder[step].any_time;
         any_time |= (d->message == MESSAGE_REOPENED || (d->message == MESSAGE_NOTE && d->occurrence > 0)) &&
                     d->about->policy->ladder[0].any_time; /* the customer has spoken */
         any_time |= d->list > 0; /* see promise_list() */

@@ -3,6 +3,7 @@ config transcript
 at Mon 2026-11-02 09:00 Europe/London
 anything may happen
 answer r-1 customer=c-1 territory=UKI name="Marta Reis" account="Hotel Sol" value=90000 phone="+44 20 7946 0958" email=marta@hotel-sol.example order=A-7731 nps=2 comment="We were charged twice for the March service, and nobody has answered my two mails. It is the second time this year that an invoice is wrong. Please call after five."
+print alert-failed to joe
 at Wed 09:30
 print answer to ben note="saved as a note; did you reach them?"
 print waiting-list to ines

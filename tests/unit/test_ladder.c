@@ -170,17 +170,17 @@ static void help_is_announced_to_the_owner_only_once_it_was_asked_for(void **sta
         expect_step(list, 2, "ana", MESSAGE_HELP_TOLD, "2026-11-18T08:00-03:00");
 }
 
-static void an_owner_who_cannot_be_told_makes_the_next_rung_come_now(void **state UNUSED)
+static void a_failed_alert_moves_no_step(void **state UNUSED)
 {
         LadderScene scene = scene_of("ana", "2026-11-17T09:00-03:00", "2026-11-17T09:10-03:00");
         Case c = case_with(ladder_plan(&scene, arena));
         StepList list = ladder_refit(&scene, &c, ALERT_GIVEN_UP, WALL_NONE, arena);
-        expect_step(list, 2, "joe", MESSAGE_HELP_NEEDED, "2026-11-17T09:10-03:00");
+        expect_step(list, 2, "joe", MESSAGE_HELP_NEEDED, "2026-11-18T08:30Z");
         expect_step(list, 3, "joe", MESSAGE_WINDOW_MISSED, "2026-11-18T12:00Z");
         expect_step(list, 1, "ana", MESSAGE_REMINDER, "2026-11-17T14:00-03:00");
-        c.level = 1; /* somebody knows already */
-        list = ladder_refit(&scene, &c, ALERT_GIVEN_UP, WALL_NONE, arena);
-        expect_step(list, 2, "joe", MESSAGE_HELP_NEEDED, "2026-11-18T08:30Z");
+        list = ladder_tell_alert_failed(&scene, list, arena);
+        assert_int_equal(list.count, 1);
+        expect_step(list, 2, "joe", MESSAGE_ALERT_FAILED, "2026-11-17T09:10-03:00");
 }
 
 /* ---- repeating ---- */
@@ -328,7 +328,7 @@ int main(void)
                 cmocka_unit_test(a_channel_never_sleeps),
                 cmocka_unit_test(nobody_hears_of_it_before_the_owner_had_it_for_four_working_hours),
                 cmocka_unit_test(help_is_announced_to_the_owner_only_once_it_was_asked_for),
-                cmocka_unit_test(an_owner_who_cannot_be_told_makes_the_next_rung_come_now),
+                cmocka_unit_test(a_failed_alert_moves_no_step),
                 cmocka_unit_test(the_directors_list_comes_every_working_day),
                 cmocka_unit_test(a_repeating_rung_that_is_overdue_at_once_repeats_all_the_same),
                 cmocka_unit_test(an_attempt_pauses_for_a_working_day_of_the_owner),

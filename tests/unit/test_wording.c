@@ -617,7 +617,7 @@ static void who_is_only_informed_never_sees_the_comment(void **state)
                                            m == MESSAGE_TOO_OLD || m == MESSAGE_COMMITMENT ||
                                            m == MESSAGE_COMMITMENT_DUE || m == MESSAGE_APPOINTMENT ||
                                            m == MESSAGE_UNRESOLVED || m == MESSAGE_OUTCOME_QUESTIONED || m == MESSAGE_UNANSWERED ||
-                                           m == MESSAGE_LOST || m == MESSAGE_OUTCOME_CHECK;
+                                           m == MESSAGE_LOST || m == MESSAGE_OUTCOME_CHECK || m == MESSAGE_ALERT_FAILED;
                         if (why == 2 && is_question)
                                 continue; /* a director who is asked to act */
                         s->facts.message = m;

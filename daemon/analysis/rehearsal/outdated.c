@@ -78,6 +78,14 @@ static bool has_undone_amendment(const Situation *s)
         return has_undo(s) && events_count(s, EVENT_AMEND) > 0;
 }
 
+static bool has_failed_alert(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (s->events[i].event.alert == ALERT_GIVEN_UP)
+                        return true;
+        return false;
+}
+
 static bool is_handed_back(const Situation *s)
 {
         return is_reassigned(s) && (events_count(s, EVENT_ASSIGN) > 1 || has_undo(s));
@@ -277,6 +285,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_kept_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
         { "0.5.0", ADDED, "operator", NULL, "the delegate of an absent operator is notified too" },
+        { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

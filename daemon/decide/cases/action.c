@@ -90,7 +90,8 @@ static StepList news(Txn *tx, const Subject *s, const Act *act, Message message)
 
 static bool asks(Message message)
 {
-        return message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_REOPENED;
+        return message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_REOPENED ||
+               message == MESSAGE_ALERT_FAILED;
 }
 
 static void asked_add(Txn *tx, Subject *s, StepList told)
@@ -144,7 +145,7 @@ static int asked_find(Txn *tx, Subject *s, const CaseEvent *event)
         if (event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO || (s->c.state != CASE_OPEN && !drops_news) ||
             s->c.mode != MODE_LIVE)
                 return 0;
-        if (!drops_news && s->c.epoch == 1 && s->c.level == 0 && !tx->config->has_pager) /* only the owner was asked */
+        if (!drops_news && s->c.sequence == 1 && s->c.level == 0 && !tx->config->has_pager) /* only the owner was asked */
                 return 0;
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = s->c.number, .limit = ASKED_ROWS_MAX };

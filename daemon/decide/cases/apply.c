@@ -6,6 +6,7 @@
 #include "cases/outcome_check.h"
 #include "cases/owners.h"
 #include "deliver/cloud_event.h"
+#include "outbox/alert_failure.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -166,6 +167,9 @@ int case_apply_due(Txn *tx, Subject *s, Text by, Text note, StepList more)
         CaseEvent event = ladder_due(&s->scene, &s->c, alert, told_at, tx->arena);
         event.by = by;
         event.note = note;
+        r = alert_failure_notify(tx, s, &event);
+        if (r < 0)
+                return r;
         if (event.steps.count + more.count <= STEPS_MAX)
                 steps_append(&event.steps, more, tx->arena);
         CaseOutcome outcome;

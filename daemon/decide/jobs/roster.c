@@ -84,7 +84,7 @@ static int retime_resolve(Txn *tx, RosterJob *job, const Subject *s, CaseEvent *
         if (r < 0 || !is_new)
                 return r;
         Case moved = s->c;
-        moved.steps = ladder_retime(&s->scene, &s->c, alert, tx->arena);
+        moved.steps = ladder_retime(&s->scene, &s->c, tx->arena);
         const StepList was = ladder_refit(&s->scene, &s->c, alert, told_at, tx->arena);
         const Reader owner = { party_zone(s->scene.owner) };
         *ret = ladder_due(&s->scene, &moved, alert, told_at, tx->arena);

@@ -1,4 +1,5 @@
 /* recipient.c - whether a queued notification is still needed. */
+#include "outbox/alert_failure.h"
 #include "outbox/customer.h"
 #include "outbox/outbox.h"
 
@@ -44,6 +45,8 @@ bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
                 return c->state != CASE_CONTACTED ||
                        !(c->owner_is_group ||
                          text_equal(row->instead_of.data ? row->instead_of : row->recipient, c->owner));
+        if (row->message == MESSAGE_ALERT_FAILED && alert_failure_is_obsolete(tx, row))
+                return true;
         if (row->message == MESSAGE_WIN_UNDONE)
                 return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED));
         if (delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))

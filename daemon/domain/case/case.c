@@ -78,11 +78,6 @@ static void tells_of_event(CaseWork *w)
                         tell_add(w, &w->event->tells.items[i], -1, SPAN_ZERO, TEXT_NONE);
 }
 
-static bool is_escalation(const Step *s)
-{
-        return s->message != MESSAGE_ALERT && s->why != RECIPIENT_OWNER;
-}
-
 static bool is_due(const CaseWork *w, const Step *s)
 {
         return s->due_at.us <= w->event->at.us && w->event->silence == 0;
@@ -236,7 +231,7 @@ static void ladder_climb(CaseWork *w, StepList steps)
                 } else if (winner_for(decided, s->recipient) == s && !event_asks(w, s->recipient)) {
                         winner_tell(w, decided, s);
                 }
-                if (is_escalation(s) && s->occurrence == 0) /* the list of the next day is no higher level */
+                if (step_is_escalation(s) && s->occurrence == 0) /* the list of the next day is no higher level */
                         escalated |= 1u << s->rung;
         }
         w->next.level += __builtin_popcount(escalated);

@@ -486,15 +486,14 @@ StepList ladder_hold_reminders(const LadderScene *scene, const Case *c, WallTime
         return ladder_wait(scene, c, until, true, arena);
 }
 
-StepList ladder_retime(const LadderScene *scene, const Case *c, AlertState alert, Arena *arena)
+StepList ladder_retime(const LadderScene *scene, const Case *c, Arena *arena)
 {
         StepList list = steps_copy(c->steps, 0, arena);
         bool was_moved = wall_is_set(c->paused_until) || c->follow_ups.count > 0;
         for (Step *s = list.items; s < list.items + list.count; s++) {
                 if (s->due_at.us <= scene->now.us)
                         continue;
-                bool is_first = s->rung < scene->policy->rung_count && s->occurrence == 0 &&
-                                s->message != MESSAGE_ALERT && alert != ALERT_GIVEN_UP;
+                bool is_first = s->rung < scene->policy->rung_count && s->occurrence == 0 && s->message != MESSAGE_ALERT;
                 WallTime t = is_first ? ladder_delay_from(scene, scene->policy->ladder[s->rung].after, c->submitted_at)
                                       : s->due_at;
                 s->due_at = reader_time(scene, s, wall_later(t, was_moved ? s->due_at : scene->now));
@@ -543,16 +542,24 @@ void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until
         }
 }
 
-/* The lowest rung that tells somebody else, now. */
-static void steps_hurry(const LadderScene *scene, StepList *list)
+StepList ladder_tell_alert_failed(const LadderScene *scene, StepList waiting, Arena *arena)
 {
-        int lowest = RUNGS_MAX;
-        for (size_t i = 0; i < list->count; i++)
-                if (step_is_about_the_owner(&list->items[i]) && list->items[i].message != MESSAGE_HELP_TOLD)
-                        lowest = MIN_OF(lowest, (int)list->items[i].rung);
-        for (size_t i = 0; i < list->count; i++)
-                if (step_is_about_the_owner(&list->items[i]) && list->items[i].rung == lowest)
-                        list->items[i].due_at = wall_earlier(list->items[i].due_at, scene->now);
+        StepList notices = { arena_array(arena, Step, waiting.count), 0 };
+        int next = RUNGS_MAX;
+        for (size_t i = 0; i < waiting.count; i++)
+                if (step_is_escalation(&waiting.items[i]))
+                        next = MIN_OF(next, (int)waiting.items[i].rung);
+        for (size_t i = 0; i < waiting.count; i++) {
+                Step s = waiting.items[i];
+                if (s.rung != next || !step_is_escalation(&s))
+                        continue;
+                s.message = MESSAGE_ALERT_FAILED;
+                s.occurrence = next;
+                s.due_at = reader_time(scene, &s, scene->now);
+                if (wall_before(s.due_at, waiting.items[i].due_at))
+                        notices.items[notices.count++] = s;
+        }
+        return notices;
 }
 
 /* Its recipient has left, or is no longer the owner's manager or director, or a member of the group that owns the case. */
@@ -650,8 +657,6 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
                 ; /* nothing is moved by a time that may be wrong */
         else if (alert == ALERT_ACCEPTED)
                 steps_give_notice(scene, &list, wall_is_set(c->notice_from) ? c->notice_from : told_at);
-        else if (alert == ALERT_GIVEN_UP && c->level == 0)
-                steps_hurry(scene, &list);
         steps_settle(scene, &list);
         if (scene->collapses_overtaken_steps && !scene->holds)
                 steps_collapse_overtaken(scene, &list);
@@ -737,6 +742,7 @@ static const Diversion DIVERSIONS[MESSAGE_MAX] = {
         [MESSAGE_ALERT] = DIVERT_DROP,
         [MESSAGE_REMINDER] = DIVERT_FORWARD,
         [MESSAGE_HELP_NEEDED] = DIVERT_FORWARD,
+        [MESSAGE_ALERT_FAILED] = DIVERT_FORWARD,
         [MESSAGE_HELP_TOLD] = DIVERT_DROP,
         [MESSAGE_WINDOW_MISSED] = DIVERT_FORWARD,
         [MESSAGE_WAITING_LIST] = DIVERT_FORWARD,

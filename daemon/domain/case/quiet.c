@@ -17,7 +17,8 @@ bool delivery_is_any_time(const Delivery *d, const Policy *policy)
 {
         if (d->message == MESSAGE_REOPENED || (d->message == MESSAGE_NOTE && d->occurrence > 0)) /* see ladder_alert_owner() */
                 return policy && d->why == RECIPIENT_OWNER && policy_alerts_any_time(policy);
-        return policy && d->rung >= 0 && (size_t)d->rung < policy->rung_count && policy->ladder[d->rung].any_time;
+        const int32_t step = delivery_step(d);
+        return policy && step >= 0 && (size_t)step < policy->rung_count && policy->ladder[step].any_time;
 }
 
 static ListKind kind_named(Text name)

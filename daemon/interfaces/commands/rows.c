@@ -75,6 +75,9 @@ static void said_write(JsonWriter *w, const CaseEvent *e)
                         continue;
                 json_object(w, J_WORD("message", message_text(s->message)), J_TEXT("recipient", s->recipient));
         }
+        for (size_t i = 0; i < e->tells.count; i++)
+                if (e->tells.items[i].message == MESSAGE_ALERT_FAILED)
+                        json_object(w, J_WORD("message", message_text(MESSAGE_ALERT_FAILED)), J_TEXT("recipient", e->tells.items[i].recipient));
         json_close(w, ']');
 }
 

@@ -21,7 +21,7 @@
 #define MESSAGE_NAME "{?message=help-told}notice{;}{message}{/}"
 #define MESSAGE_FOOTNOTE "{?message=help-told}        ({message:description})\n{/}"
 
-/* "claimed" also announces a reassignment, and "window-missed" is brought forward if the owner cannot be alerted. */
+/* "claimed" also announces a reassignment, and up to 0.6.0 "window-missed" came early if the owner could not be alerted. */
 #define MESSAGE_LABEL(is_early) \
         "{?message=claimed}owner-changed{;}{?message=window-missed}{?" is_early "}escalation{;}{message}{/}{;}" MESSAGE_NAME "{/}{/}"
 

@@ -70,7 +70,7 @@ static const char *const OUR_WORDS[] = {
         "anruf", "anrufen", "antwort", "antworten", "ausgegangen", "bis", "danke", "erledigt", "geklappt", "helfen",
         "hilfe", "kontakt", "noch", "notiert", "weiterhin", "kritik", "kritische", "offen", "ruft", "seit", "wartet",
         "zugesagt", "zusage", "übernimmt", "unzufriedene", "abgeschlossen", "kontaktiert", "termin",
-        "gelöst", "lösen", "notiz", "jetzt", "erreicht", "zugewiesen", "prüfen", "verloren",
+        "gelöst", "lösen", "notiz", "jetzt", "erreicht", "zugewiesen", "prüfen", "verloren", "zugestellt",
         /* Spanish and Portuguese */
         "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "descontentos", "insatisfeitos",
         "encarga", "encerrado", "espera", "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar",
@@ -78,13 +78,13 @@ static const char *const OUR_WORDS[] = {
         "prometemos", "puede", "queixa", "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto",
         "respondeu", "resposta", "llamada", "ligação", "respuesta", "respondió", "tardar", "terminó", "terminou",
         "gracias", "agradeça", "cita", "compromiso", "compromisso", "contactó", "contatou", "marcado",
-        "verdad", "mesmo", "resolver", "resuelto", "resolvido", "solução", "nota", "ahora", "agora", "revisar", "perdido",
+        "verdad", "mesmo", "resolver", "resuelto", "resolvido", "solução", "nota", "ahora", "agora", "revisar", "perdido", "entregue",
         /* French */
         "mécontents", "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos",
         "critique", "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert",
-        "attente", "souhaité", "merci", "contacté", "contacter", "engagement", "rendez", "résolu", "résoudre", "désormais", "résultat", "vérifier", "perdu",
+        "attente", "souhaité", "merci", "contacté", "contacter", "engagement", "rendez", "résolu", "résoudre", "désormais", "résultat", "vérifier", "perdu", "alerte",
         /* Arabic */
-        "استياء", "مكالمة", "التسجيل", "بحلول", "حالة", "بشأن", "تواصل", "التواصل", "الوعد", "وعد", "الأمر", "الانتظار",
+        "استياء", "التنبيه", "مكالمة", "التسجيل", "بحلول", "حالة", "بشأن", "تواصل", "التواصل", "الوعد", "وعد", "الأمر", "الانتظار",
         "رد", "ردود", "مساعدة", "شكر", "موعد", "التزام", "الالتزام", "الحل", "تُحل", "حُلّت", "ملاحظة", "لديك", "للمراجعة", "خسرنا"
 };
 

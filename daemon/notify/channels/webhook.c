@@ -52,9 +52,9 @@ static void put_rung(JsonWriter *w, const Delivery *d, Arena *arena)
         const Policy *policy = d->about->policy;
         json_key(w, "rung");
         json_open(w, '{');
-        json_field_integer(w, "number", d->rung);
-        if (policy && (size_t)d->rung < policy->rung_count)
-                json_field_text(w, "after", delay_text(arena, policy->ladder[d->rung].after));
+        json_field_integer(w, "number", delivery_step(d));
+        if (policy && (size_t)delivery_step(d) < policy->rung_count)
+                json_field_text(w, "after", delay_text(arena, policy->ladder[delivery_step(d)].after));
         json_members(w, J_WORD("message", message_text(d->message)),
                      J_INTEGER("late_seconds", d->late.us / SPAN_SECOND.us));
         json_close(w, '}');
@@ -257,7 +257,7 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
                 json_field_integer(w, "count", about->count);
         if (about->response)
                 put_response(w, about->response, delivery_words(d, arena), is_shy);
-        if (d->rung >= 0)
+        if (delivery_step(d) >= 0)
                 put_rung(w, d, arena);
         if (about->credit) {
                 json_key(w, "credit");

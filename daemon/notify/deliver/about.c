@@ -436,7 +436,7 @@ bool delivery_opens_incident(const Delivery *d)
         const Channel *channel = d->about->channel;
         if (!channel->driver->has_incidents || channel->is_shared || d->changes.data)
                 return false;
-        if (d->message == MESSAGE_HELP_NEEDED || d->message == MESSAGE_WINDOW_MISSED)
+        if (d->message == MESSAGE_HELP_NEEDED || d->message == MESSAGE_WINDOW_MISSED || d->message == MESSAGE_ALERT_FAILED)
                 return true;
         if (d->why == RECIPIENT_OWNER) /* a new owner, after another person on this channel */
                 return d->message == MESSAGE_ALERT && d->epoch > 1 && channel->person_count > 1;

@@ -21,7 +21,7 @@ const char *cloud_event_type(const Case *before, const CaseEvent *event, const C
         if (c->level > before->level)
                 return "case.escalated";
         for (size_t i = 0; i < event->tells.count; i++)
-                if (event->tells.items[i].message == MESSAGE_UNRESOLVED)
+                if (event->tells.items[i].message == MESSAGE_UNRESOLVED || event->tells.items[i].message == MESSAGE_ALERT_FAILED)
                         return "case.escalated";
         return event->kind == EVENT_DUE && outcome->tell_count > 0 ? "case.reminded" : "case.updated";
 }

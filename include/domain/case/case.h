@@ -129,6 +129,11 @@ typedef struct Step {
         WallTime again_at; /* in a DUE event: when the next occurrence would be; unset: does not repeat */
 } Step;
 
+static inline bool step_is_escalation(const Step *s)
+{
+        return s->message != MESSAGE_ALERT && s->why != RECIPIENT_OWNER;
+}
+
 enum { STEPS_MAX = 256 };
 
 typedef struct StepList {

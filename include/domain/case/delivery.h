@@ -190,6 +190,12 @@ static inline void delivery_restart(Delivery *d, WallTime now)
         d->detail = TEXT_NONE;
 }
 
+/* The index of the policy's step that chose the recipient; negative if none did. */
+static inline int32_t delivery_step(const Delivery *d)
+{
+        return d->message == MESSAGE_ALERT_FAILED ? d->occurrence : d->rung;
+}
+
 /* Of a message about a follow-up: it is for the person responsible, not for their manager. */
 static inline bool delivery_is_to_keeper(const Delivery *d)
 {

@@ -54,9 +54,12 @@ StepList ladder_pause(const LadderScene *scene, const Case *c, WallTime until, A
 StepList ladder_hold_reminders(const LadderScene *scene, const Case *c, WallTime until, Arena *arena);
 
 /* The waiting steps as they stand now that the fate of the owner's alert is known: nobody hears of it before the owner
- * had the accepted alert for least_notice; if the alert was given up and nobody else knows yet, the next rung comes
- * now. Repeating steps that are due get the time of their next occurrence. */
+ * had the accepted alert for least_notice. Repeating steps that are due get the time of their next occurrence. */
 StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, Arena *arena);
+
+/* L3: notifies the recipients of the next escalation step that the owner's alert was not delivered, unless that step
+ * reaches them as early. The step itself stays. A notice's occurrence is the index of the step. */
+StepList ladder_tell_alert_failed(const LadderScene *scene, StepList waiting, Arena *arena);
 
 /* The clock looks at an open case: the event with the steps as they stand now. */
 CaseEvent ladder_due(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, Arena *arena);
@@ -81,9 +84,9 @@ StepList ladder_tell_above(const LadderScene *scene, Message message, Arena *are
 /* The rooms and systems that the policy tells of cases, told `message` now. */
 StepList ladder_tell_channels(const LadderScene *scene, Message message, Arena *arena);
 
-/* The waiting steps by today's holidays and rules of the zones. What a person's act or a failure has moved comes later
+/* The waiting steps by today's holidays and rules of the zones. What a person's act has moved comes later
  * where its reader is not there then, but never sooner. */
-StepList ladder_retime(const LadderScene *scene, const Case *c, AlertState alert, Arena *arena);
+StepList ladder_retime(const LadderScene *scene, const Case *c, Arena *arena);
 /* The waiting steps in their order, each at the latest time that the policy can have given it by now. */
 StepList ladder_limits(const LadderScene *scene, const Case *c, Arena *arena);
 /* The owner's alert does not go before this, nor outside the reader's hours. */

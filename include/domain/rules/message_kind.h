@@ -144,7 +144,9 @@ typedef struct MessageKind {
         X(LOST, "lost", "notice of a lost customer", "case.closed", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
         X(OUTCOME_CHECK, "outcome-check", "outcome to check, in the daily summary", "case.updated", LIST_OF_SUMMARY, \
-          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE)
+          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+        X(ALERT_FAILED, "alert-failed", "notice that the owner's alert was not delivered", "case.escalated", LIST_OF_UPDATES, \
+          KIND_ASKS_ANY_RECIPIENT)
 
 #define MESSAGE_CONSTANT(constant, ...) MESSAGE_##constant,
 typedef enum Message {
