@@ -31,6 +31,7 @@ static void values_take(const Txn *tx, const Subject *s, const Person *reader, A
                 .owner_name = c ? party_name(s->scene.owner) : TEXT_NONE,
                 .manager_name = manager ? manager->name : TEXT_NONE,
                 .why = ret->role,
+                .linked = c ? NULL : s->linked,
                 .told_at = ret->outlook.c.told_at,
         };
         wording_values(&facts, arena, ret->values);

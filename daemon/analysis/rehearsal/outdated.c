@@ -107,6 +107,11 @@ static bool has_declined_contact(const Situation *s)
         return false;
 }
 
+static bool is_moved_review(const Situation *s)
+{
+        return s->entry->is_moved_review;
+}
+
 static bool has_task(const Situation *s)
 {
         return events_count(s, EVENT_COMMIT) + events_count(s, EVENT_REFER) + events_count(s, EVENT_APPOINTMENT) > 0;
@@ -286,6 +291,8 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
         { "0.5.0", ADDED, "operator", NULL, "the delegate of an absent operator is notified too" },
         { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
+        { "0.6.0", MOVED, "review", is_moved_review, "a review moves with absences, departures and the customer's case" },
+        { "0.6.0", DROPPED, "review", is_reassigned, "the owner of the customer's case is the reviewer" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
@@ -324,7 +331,8 @@ static bool applies_to(World *w, const BehaviourChange *change, const ToldEntry 
         int count = store_events(session_store(w->stage.session), entry->case_number, PAGE_ALL, arena, &events);
         for (; count > 0 && events->sequence > entry->sequence; count--)
                 events++;
-        return count > 0 && change->applies(&(Situation){ w, entry, recipient, events, count });
+        return (count > 0 || change->applies == is_moved_review) && /* a review has no case */
+               change->applies(&(Situation){ w, entry, recipient, events, count });
 }
 
 /* Now. case_number -1: to any case. */

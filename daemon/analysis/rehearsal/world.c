@@ -81,6 +81,7 @@ static ToldEntry *entries_make(World *w, const Delivery *d, size_t count)
         for (size_t i = 0; i < count; i++) {
                 const Delivery *e = d->about->list ? d->about->list->shown[i] : d;
                 entries[i] = (ToldEntry){ e->case_number, e->sequence, e->message, e->why, e->rung <= RUNG_OF_COVER };
+                entries[i].is_moved_review = e->message == MESSAGE_REVIEW && (e->epoch > 0 || e->about->linked);
         }
         return entries;
 }

@@ -96,12 +96,6 @@ ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, 
 
 /* ---- joining ----------------------------------------------------------------------------------------------------- */
 
-/* A case is erased by the retention of its own source, which would override that of the response. */
-static bool has_default_retention(const Config *config, const Source *source)
-{
-        return memcmp(&source->retention, &config->retention, sizeof(Retention)) == 0;
-}
-
 /* The newest one; one that was closed in favour of another case only if there is nothing else. */
 static int live_case_find(Txn *tx, Text customer, StateFilter state, Case *ret)
 {
@@ -127,7 +121,7 @@ int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret)
 {
         const Text customer = response_text(answer->response, FIELD_CUSTOMER);
         if (!answer->entry) {
-                const int r = has_default_retention(tx->config, answer->response->source)
+                const int r = config_has_default_retention(tx->config, answer->response->source)
                                       ? store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), customer, tx->arena, ret)
                                       : -ENOENT;
                 return r >= 0 && ret->state == CASE_CLOSED ? -ENOENT : r;

@@ -5,6 +5,7 @@
 #include "base/number_set.h"
 #include "cases/events.h"
 #include "cases/owners.h"
+#include "cases/review.h"
 #include "jobs/jobs.h"
 #include "message/wording.h"
 #include "store/case_scan.h"
@@ -160,7 +161,9 @@ static int round_end(Txn *tx, RosterJob *job)
         for (size_t i = 0; i < roster->person_count; i++)
                 if (wall_before(job->began_at, roster->persons[i].until))
                         job->at = wall_earlier(job->at, roster->persons[i].until);
-        const int r = job->has_new_calendar ? store_meta_set(tx->store, CALENDARS, calendars_text(tx, roster)) : 0;
+        int r = job->has_new_calendar ? store_meta_set(tx->store, CALENDARS, calendars_text(tx, roster)) : 0;
+        if (r >= 0)
+                r = reviews_cover(tx);
         return r < 0 ? r : follow_ups_cover(tx);
 }
 

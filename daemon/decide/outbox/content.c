@@ -31,7 +31,6 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         *policy = *s->policy; /* an old policy's texts live as long as the turn, a current one's as the Config */
         about->c = copy;
         about->policy = policy;
-        about->linked = s->linked;
         about->credit = s->credit;
         about->handover = s->handover;
         about->next_steps = s->next_steps;
@@ -88,6 +87,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                 .reader = s->customer ? &s->customer->reader : txn_recipient(tx, row),
                 .customer = s->customer,
                 .response = s->response,
+                .linked = s->linked,
                 .list = s->list,
                 .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
                 .count = s->list ? s->list->counts.pending

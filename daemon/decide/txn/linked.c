@@ -1,5 +1,7 @@
 /* linked.c - who else is in touch with a customer, or with their account. Nothing of it is stored with a case: it is
  * looked up when it is said, and is true then. */
+#include <errno.h>
+
 #include "store/cases.h"
 #include "txn/subject.h"
 #include "values/customer_id.h"
@@ -71,6 +73,24 @@ int subject_link(Txn *tx, Subject *s, const Case *c)
         }
         arena_rewind(tx->arena, start);
         return MIN_OF(count, 0);
+}
+
+int subject_link_review(Txn *tx, Subject *s)
+{
+        const Source *source = s->response->source;
+        const Text customer = response_text(s->response, FIELD_CUSTOMER);
+        Case c;
+        if (!source || !customer.data)
+                return 0;
+        int r = store_case_not_closed_of_customer(tx->store, source->name, customer, s->memory, &c);
+        if (r == -ENOENT && config_has_default_retention(tx->config, source))
+                r = store_case_not_closed_of_customer(tx->store, TEXT(MANUAL_SOURCE), customer, s->memory, &c);
+        if (r < 0 || c.mode != MODE_LIVE)
+                return r == -ENOENT ? 0 : r;
+        Linked *linked = arena_new_of(s->memory, Linked);
+        linked_add(tx, &c, true, linked, 0);
+        s->linked = linked;
+        return 0;
 }
 
 /* A case that has opened again since may have done so by being more severe than what was spoken of. */

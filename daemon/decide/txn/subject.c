@@ -179,7 +179,7 @@ int subject_of_review(Txn *tx, int64_t number, Arena *memory, Subject *ret, int6
         *ret = (Subject){ .memory = memory, .response = arena_new_of(memory, Response) };
         response_restore(tx, &row.response, memory, ret->response);
         *ret_case = row.response.case_number;
-        return 0;
+        return subject_link_review(tx, ret);
 }
 
 int subject_of_message(Txn *tx, const Delivery *row, Arena *memory, Subject *ret)

@@ -335,7 +335,7 @@ Text wording_review_details(const Facts *facts, const Text *values, Arena *arena
                                values[WORDING_PHONE].data ? values[WORDING_PHONE] : values[WORDING_EMAIL],
                                facts->is_mail ? outside_words(arena, response_text(facts->response, FIELD_COMMENT), QUOTE_CHARACTERS + 2)
                                               : values[WORDING_COMMENT],
-                               facts->cover, values[WORDING_REVIEW_COMMAND] };
+                               values[WORDING_LINKED], facts->cover, values[WORDING_REVIEW_COMMAND] };
         return wording_join(parts, COUNT_OF(parts), arena);
 }
 

@@ -713,6 +713,10 @@ static void message_put(Values *v)
         if (facts->review > 0 && !facts->link.data && id_is_plain(facts->reader_id))
                 v->texts[WORDING_REVIEW_COMMAND] = arena_textf(v->arena, "closedloopctl review open %lld --by " TEXT_F,
                                                                (long long)facts->review, TEXT_ARG(facts->reader_id));
+        if (!facts->c && facts->linked) /* a review */
+                v->texts[WORDING_LINKED] = say_with(v, PHRASE("This customer already has case #%number% (%who%)."),
+                        { "number", arena_textf(v->arena, "%lld", (long long)facts->linked->number) },
+                        { "who", inside_text(v, facts->linked->owner_name, NAME_CHARACTERS) });
         if (facts->hold > HOLD_NONE && facts->held.us >= SPAN_SECOND.us)
                 v->texts[WORDING_HELD] = span_rounded(v, facts->held);
         if (facts->message == MESSAGE_LIST || (facts->count > 1 && !facts->is_shared))

@@ -1,5 +1,6 @@
 /* queue.c - a person's work queue, for closedloopctl and the API. */
 #include "answers.h"
+#include "cases/review.h"
 #include "commands/page_view.h"
 #include "query/work_queue.h"
 #include "store/cases.h"
@@ -40,6 +41,38 @@ static int item_write(const PageView *p, const WorkItem *item)
         }
         json_close(w, '}');
         return 0;
+}
+
+static int review_write(const PageView *p, const ReviewItem *review)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(8192);
+        Txn tx = txn_new(p->session, scratch, p->now);
+        Subject s;
+        const int r = subject_of_review(&tx, review->number, scratch, &s, &(int64_t){ 0 });
+        if (r < 0)
+                return r;
+        const Case example = { .owner = p->principal.person, .territory = response_text(s.response, FIELD_TERRITORY) };
+        if (access_decide(&p->principal, OPERATION_READ_CASES, &example) == ACCESS_FULL)
+                json_object(&p->q->json, J_INTEGER("review", review->number),
+                            J_TIME("submitted_at", review->submitted_at),
+                            J_TEXT("customer", response_text(s.response, FIELD_CUSTOMER)),
+                            J_TEXT("customer_name", response_text(s.response, FIELD_NAME)),
+                            J_TEXT("comment", response_text(s.response, FIELD_COMMENT)),
+                            J_INTEGER("customer_case", review->customer_case));
+        return 0;
+}
+
+/* Reviews are not among the items, because clients rely on every item having a case. */
+static int reviews_write(const PageView *p, Text person)
+{
+        ReviewItem *reviews;
+        const int count = reviews_of_person(p->session, person, p->now, p->q->arena, &reviews);
+        int r = MIN_OF(count, 0);
+        json_field_open(&p->q->json, "reviews", '[');
+        for (int i = 0; i < count && r >= 0; i++)
+                r = review_write(p, &reviews[i]);
+        json_close(&p->q->json, ']');
+        return r;
 }
 
 static void queue_filter(WorkQueue *queue, const Principal *principal)
@@ -93,5 +126,6 @@ void command_queue(Request *q, const QueueArgs *a, Session *session, WallTime no
                 if (!store_answered(q, session, item_write(&p, &queue->items[i])))
                         return;
         json_close(&q->json, ']');
-        json_close(&q->json, '}');
+        if (store_answered(q, session, reviews_write(&p, person)))
+                json_close(&q->json, '}');
 }

@@ -106,7 +106,10 @@ static const char QUEUE[] =
         "{*items}{section:7} {kind:11} {case:>6} {<23}{due:time}{/} {customer_name|customer:name=20}{?overdue} OVERDUE{/}\n"
         "{?what}        {~}{what:log} (event {event}){/}\n{/}{?note}        {~}{note.by:person}: {note.text:log}{/}\n{/}"
         "{?resolve_by}        resolve by {resolve_by:time}\n{/}{/}"
-        "{?more}({more} more; see --limit and --skip)\n{/}{;}nothing to do\n{/}{/}";
+        "{?more}({more} more; see --limit and --skip)\n{/}{;}{?reviews}{;}nothing to do\n{/}{/}"
+        "{?reviews}Responses to review, without a deadline:\n"
+        "{*reviews}{review:>6} {submitted_at:time}  {customer_name|customer:name=20}{?customer_case} (has case {customer_case}){/}\n"
+        "{?comment}       {~}{comment:log}{/}\n{/}{/}To open a case: closedloopctl review open NUMBER\n{/}{/}";
 
 #define RESOLVE_MOVED "{?resolve_by!=$resolve_by_policy}\n               moved from {resolve_by_policy:time} by a commitment or appointment{/}"
 #define SHIFT_LINES "  {~}{words}{/}\n{?cases}  {~}{case_count:+case}: {*cases}{number}{,}{/}{/}\n{/}"

@@ -339,7 +339,8 @@ static int review_write(const PageView *p, const Delivery *entry)
         const Case *c = &s.outlook.c;
         json_open(w, '{');
         customer_write(w, &s);
-        json_members(w, J_INTEGER("review", entry->row), J_INTEGER("number", c->number));
+        json_members(w, J_INTEGER("review", entry->row), J_INTEGER("number", c->number),
+                     J_TEXT("linked", s.values[WORDING_LINKED]));
         if (c->number > 0)
                 json_members(w, J_TEXT("has_it", page_name(p, c->owner)),
                              J_TEXT("token", access_decide(&p->principal, OPERATION_READ_CASES, c) != ACCESS_NONE

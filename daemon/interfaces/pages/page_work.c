@@ -1,4 +1,5 @@
 /* page_work.c - the data of "My work", and of the link that leads from one due item to the next. */
+#include "cases/review.h"
 #include "page_parts.h"
 #include "query/case_list.h"
 #include "query/work_queue.h"
@@ -149,21 +150,45 @@ int page_next_write(const PageView *p, int64_t current)
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
 
-static int section_write(const PageView *p, const WorkItem *items, size_t count)
+static int review_write(const PageView *p, const ReviewItem *review)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
+        CaseSight s;
+        const int r = query_review(p->session, review->number, p->reader, p->now, scratch, &s);
+        if (r < 0)
+                return r;
+        json_object(&p->q->json, J_INTEGER("review", review->number), J_TEXT("comment", s.comment),
+                    J_TEXT("customer", s.values[WORDING_CUSTOMER_FIRST]), J_TEXT("account", s.values[WORDING_ACCOUNT]),
+                    J_TEXT("phone", s.values[WORDING_PHONE]), J_TEXT("email", s.values[WORDING_EMAIL]),
+                    J_TEXT("answer", s.values[WORDING_ANSWER]), J_TEXT("linked", s.values[WORDING_LINKED]),
+                    J_TEXT("submitted", page_time(p, review->submitted_at)));
+        return 0;
+}
+
+/* first: the index of the section's first item. Reviews follow the items of "Later". */
+static int section_write(const PageView *p, const WorkQueue *queue, WorkSection section, size_t first)
 {
         JsonWriter *w = &p->q->json;
+        ReviewItem *reviews = NULL;
+        int r = section == WORK_LATER ? reviews_of_person(p->session, p->reader->id, p->now, p->q->arena, &reviews) : 0;
+        const size_t count = queue->counts[section], total = count + (size_t)MAX_OF(r, 0);
+        if (r < 0 || total == 0)
+                return r;
         const bool shows_all = web_parameter(p->q->arena, p->query, "all").data != NULL;
-        const size_t shown = MIN_OF(count, (size_t)(shows_all ? SECTION_ROWS_MAX : SECTION_ROWS));
-        int r = 0;
+        const size_t shown = MIN_OF(total, (size_t)(shows_all ? SECTION_ROWS_MAX : SECTION_ROWS));
         json_open(w, '{');
-        json_members(w, J_WORD("section", work_section_text(items->section)), J_INTEGER("total", count),
-                     J_INTEGER("n", count - shown), J_BOOL("shows_all", shows_all));
+        json_members(w, J_WORD("section", work_section_text(section)), J_INTEGER("total", total),
+                     J_INTEGER("n", total - shown), J_BOOL("shows_all", shows_all));
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < shown && r >= 0; i++)
-                r = item_write(p, &items[i]);
+        for (size_t i = 0; i < MIN_OF(count, shown) && r >= 0; i++)
+                r = item_write(p, &queue->items[first + i]);
+        json_close(w, ']');
+        json_field_open(w, "reviews", '[');
+        for (size_t i = count; i < shown && r >= 0; i++)
+                r = review_write(p, &reviews[i - count]);
         json_close(w, ']');
         json_close(w, '}');
-        return r;
+        return MIN_OF(r, 0);
 }
 
 /* A manager's own queue may be empty while their team is behind. */
@@ -200,8 +225,9 @@ int own_page(const PageView *p)
         if (r >= 0 && principal_has_team(&p->principal))
                 r = team_write(p);
         json_field_open(w, "sections", '[');
-        for (size_t i = 0; i < queue->count && r >= 0; i += queue->counts[queue->items[i].section])
-                r = section_write(p, &queue->items[i], queue->counts[queue->items[i].section]);
+        size_t first = 0;
+        for (WorkSection section = 0; section < WORK_SECTION_MAX && r >= 0; first += queue->counts[section++])
+                r = section_write(p, queue, section, first);
         json_close(w, ']');
         json_close(w, '}');
         return r;

@@ -126,7 +126,7 @@ static const WebRoute ROUTES[] = {
              .post = case_form_post),
         PAGE("/t/", true, team_case_page, PAGE_TEAM_CASE_HTML, .is_of_case = true, .is_of_team = true,
              .resolve = link_resolve_case, .post = case_form_post),
-        PAGE("/me/", true, own_page, PAGE_OWN_HTML, "mine", .post = absence_form_post),
+        PAGE("/me/", true, own_page, PAGE_OWN_HTML, "mine", .post = own_form_post),
         PAGE("/list/", true, list_page, PAGE_LIST_HTML, .resolve = link_resolve_list, .post = list_form_post),
         PAGE("/digest/", true, digest_page, PAGE_DIGEST_HTML, .resolve = link_resolve_digest, .post = rating_form_post,
              .is_long = true),

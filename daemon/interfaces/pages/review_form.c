@@ -1,7 +1,9 @@
-/* review_form.c - the button on a review list that opens a response's case. */
+/* review_form.c - the button that opens a response's case, on a review list and in "My work". */
 #include <errno.h>
 
+#include "cases/review.h"
 #include "store/outbox.h"
+#include "store/reviews.h"
 #include "visit.h"
 
 /* The form names the delivery, which proves that this reader was asked. */
@@ -21,15 +23,37 @@ static int request_find(const PageView *p)
         return 0;
 }
 
+/* In "My work", the form names the review. One that is opened already passes, so that a second click is harmless.
+ * The result is 0 if the review is not the reader's. */
+static int own_review_find(const PageView *p)
+{
+        const Visit *v = p->q->userdata;
+        ReviewItem *own = NULL;
+        ReviewRow row = { 0 };
+        int64_t number;
+        if (!text_integer(web_field(v->request, "review"), &number))
+                return -ENOENT;
+        int r = store_review_load(session_store(p->session), number, p->q->arena, &row);
+        if (r >= 0 || r == -ENOENT)
+                r = reviews_of_person(p->session, p->reader->id, p->now, p->q->arena, &own);
+        bool is_allowed = row.response.case_number > 0;
+        for (int i = 0; i < r; i++)
+                is_allowed |= own[i].number == number;
+        json_put_integer(&p->q->json, is_allowed ? number : 0);
+        return MIN_OF(r, 0);
+}
+
 static void on_opened(Request *q)
 {
         Visit *v = q->userdata;
-        if (!q->error) {
+        if (q->error) {
+                v->refused = request_plain_reason(q);
+                visit_show(v);
+        } else if (v->kind->post == own_form_post) {
+                visit_redirect(v, v->request->path);
+        } else {
                 list_return(v, "review", "review");
-                return;
         }
-        v->refused = request_plain_reason(q);
-        visit_show(v);
 }
 
 static void on_found(Request *found)
@@ -38,6 +62,11 @@ static void on_found(Request *found)
         Request *q = &v->actions[0];
         if (found->error) {
                 visit_render(found);
+                return;
+        }
+        if (text_is(buffer_text(&found->data), "0")) {
+                v->refused = text_from(PHRASE("this response is not on the review list"));
+                visit_show(v);
                 return;
         }
         visit_request_init(v, q, on_opened);
@@ -50,4 +79,12 @@ static void on_found(Request *found)
 void review_form_post(Visit *v)
 {
         visit_run(v, request_query, request_find, on_found);
+}
+
+void own_form_post(Visit *v)
+{
+        if (web_field(v->request, "review").data)
+                visit_run(v, request_query, own_review_find, on_found);
+        else
+                absence_form_post(v);
 }

@@ -94,6 +94,7 @@ void rating_form_post(Visit *v);
 
 /* review_form.c */
 void review_form_post(Visit *v);
+void own_form_post(Visit *v);
 
 /* absence_page.c */
 int absence_page(const PageView *p) MUST_CHECK;

@@ -68,6 +68,26 @@ int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows
         return r < 0 ? r : count;
 }
 
+STATEMENT(SQL_REVIEWS_UNOPENED, KEYED,
+          "SELECT {review} FROM review WHERE submitted_at > ? AND NOT EXISTS (SELECT 1 FROM response "
+          "WHERE response.source = review.source AND response.response_id = review.response_id) "
+          "ORDER BY submitted_at DESC, number DESC LIMIT ?");
+
+int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_REVIEWS_UNOPENED, VALUES(V_TIME(since), V_INTEGER(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_REVIEW_REQUESTS, KEYED,
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = ? AND rung = -1 AND occurrence = ? "
+          "AND " NOT_BY("message") " = ?");
+
+int store_review_requests(Store *store, int64_t number, int32_t epoch, Arena *arena, Delivery **ret_rows)
+{
+        return rows_find(store->db, &SQL_REVIEW_REQUESTS,
+                         VALUES(V_INTEGER(epoch), V_INTEGER(number), V_INTEGER(MESSAGE_REVIEW)), arena, ret_rows);
+}
+
 STATEMENT(SQL_REVIEW_DELIVERY, SCAN,
           "SELECT {delivery} FROM delivery WHERE case_number = 0 AND rung = -1 AND occurrence = ? AND message = ? "
           "ORDER BY epoch DESC, number DESC LIMIT 1");

@@ -24,6 +24,7 @@ typedef struct ToldEntry {
         RecipientKind why;
         bool is_cover;    /* it goes to a delegate, and no event decided it */
         bool is_expected; /* by itself, as before it came in a list */
+        bool is_moved_review; /* it was forwarded, or its customer has a case */
 } ToldEntry;
 
 /* A message that was accepted by its receiver. */

@@ -79,5 +79,7 @@ bool delivery_is_win(const Txn *tx, const Delivery *row);                      /
 int linked_find(Txn *tx, const Case *c, Linked **ret) MUST_CHECK; /* returns the count */
 /* Finds the nearest other case, for a message that is about to leave. */
 int subject_link(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
+/* For a response to review: finds the customer's unclosed live case, of the same source or entered by staff. */
+int subject_link_review(Txn *tx, Subject *s) MUST_CHECK;
 /* The case whose contact stands for a call of this severity, too; 0: none, the customer is to be called. */
 int cooldown_find_contact(Txn *tx, Text customer, Severity severity, int64_t *ret) MUST_CHECK;

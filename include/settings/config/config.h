@@ -469,3 +469,9 @@ Text config_restart_keys(const Config *running, const Config *next, Arena *arena
 
 /* Sets Person.gets_daily_summary. To be called again when the roster is replaced. */
 void config_summary_recipients_mark(Config *config);
+
+/* A case is erased by the retention of its own source, which would override that of the response. */
+static inline bool config_has_default_retention(const Config *config, const Source *source)
+{
+        return memcmp(&source->retention, &config->retention, sizeof(Retention)) == 0;
+}

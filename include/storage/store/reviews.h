@@ -20,5 +20,9 @@ int store_review_load(Store *store, int64_t number, Arena *arena, ReviewRow *ret
 int store_review_find(Store *store, Text source, Text id, Arena *arena, ReviewRow *ret) MUST_CHECK;
 int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK; /* likewise; newest first */
 
+/* The responses submitted after `since` that are in no case, newest first. */
+int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK;
+
+int store_review_requests(Store *store, int64_t number, int32_t epoch, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 /* The newest request to review it. -ENOENT */
 int store_review_delivery(Store *store, int64_t number, Arena *arena, Delivery *ret) MUST_CHECK;

@@ -115,3 +115,23 @@ def test_only_the_reviewer_sees_and_opens_an_entry(env: Env):
         assert ("It leaks" in request(url)[2]) == is_asked and not daemon.ctl("cases")
         assert request(url, [("review", str(number))])[0] == (303 if is_asked else 404)
     assert len(daemon.ctl("cases")) == 1 and daemon.stop() == 0
+
+
+def test_my_work_shows_a_review_to_its_current_reviewer(env: Env):
+    kafka, web = env.kafka(), page_settings(env)
+    topic, web["url"] = env.topic(kafka), f"http://{web['listen']}"
+    daemon = env.daemon(env.config(kafka, topic, env.receivers(), {
+        "closedloopd.conf": {"web": web}, "rules.d/review.conf": {"rule": {"when": "exists comment", "then": "review"}}})).start()
+    kafka.produce(topic, [{"response_id": text, "customer": {"id": "c1"}, "account": {"territory": "UKI"}, "answers": {"reason": text}}
+                          for text in ("It leaks", "It rattles")])
+    number = str(eventually(lambda: daemon.ctl("queue", "ana")["reviews"][1]["review"], "both responses are listed"))
+    ana, ben = (f"{web['url']}/me/{token(who)}" for who in ("ana", "ben"))
+    assert "Later · 2" in Page(ana).text and "It leaks" in Page(ana).text and "It leaks" not in Page(ben).text
+    daemon.ctl("away", "ana", "--until", "21d", "--delegate", "ben")
+    assert "It leaks" in Page(ben).text and "It leaks" not in Page(ana).text
+    assert "not on the review list" in request(ana, [("review", number)])[2] and not daemon.ctl("cases")
+    for _ in range(2):
+        assert request(ben, [("review", number)])[0] == 303
+    [case] = daemon.ctl("cases")
+    assert case["owner"] == "ben" and "Later · 1" in Page(ben).text and "already has case #1" in Page(ben).text
+    assert daemon.stop() == 0
