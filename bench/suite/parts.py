@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from . import cluster, counts, latency, loads, offline, queries, scale, throughput
+from . import cluster, counts, latency, loads, offline, queries, scale, summaries, throughput
 from .context import Bench
 from .figures import Pair, Results
 
@@ -29,6 +29,7 @@ PARTS: dict[str, Callable[[Bench], Pair | Results]] = {
     "mixed": scale.measure_mixed,
     "cases": scale.measure_cases,
     "rungs": scale.measure_rungs,
+    "summaries": summaries.measure_summaries,
     "channels": lambda b: scale.measure_channels(b, is_shared=False),
     "reload": scale.measure_reload,
     "reads": lambda b: loads.measure_reads(b, 1000, loads.READS),

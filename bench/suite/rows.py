@@ -110,6 +110,9 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
         yield row("- just after they were opened", pair, "rss_after", 1)
         yield row("Startup with 100,000 open cases, ms", pair, "ready_ms")
         yield row("Disk space per new case, kB", pair, "kb", 1)
+    if pair := found.get("summaries"):
+        yield row("Daily summaries for 500 reps with 20,000 overdue cases: slowest alert, ms", pair, "slowest", at_most=1000)
+        yield row("- all summaries sent, s", pair, "sent", 1)
     if pair := found.get("rungs"):
         yield row("100,000 escalation steps due at once: processed, s", pair, "decided", 1, at_most=10)
         yield row("- all sent, s", pair, "reminded", 1)
