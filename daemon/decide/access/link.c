@@ -24,14 +24,22 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
                 if (party_is_somebody(delegate) && principal_owns(&p, party_id(delegate)))
                         principal_cover(&p, &LEADER(away.person->id));
         }
+        for (size_t i = 0; p.person.data && i < staff.roster->person_count; i++) {
+                const Person *off = &staff.roster->persons[i], *delegate = staff_day_off_delegate(&staff, off);
+                if (delegate && text_equal(delegate->id, id) && off == roster_person(staff.roster, off->id, now))
+                        principal_cover(&p, &LEADER(off->id));
+        }
         return p;
 }
 
-/* The other is that person, or is away with that person as their stand-in. */
+/* The other is that person, or is away or has a day off with that person as their stand-in. */
 static bool acts_for(const Subject *s, Text person, Text other)
 {
         const Staff staff = ladder_staff(&s->scene);
         const Party party = roster_party(staff.roster, other, staff.now);
+        const Person *delegate = staff_day_off_delegate(&staff, party.person);
+        if (delegate && text_equal(delegate->id, person))
+                return true;
         if (text_equal(person, other) || !staff_is_away(&staff, party))
                 return text_equal(person, other);
         Party found =

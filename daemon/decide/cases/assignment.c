@@ -36,6 +36,23 @@ Party owner_cover(Txn *tx, Party owner, CaseEvent *event)
         return found.party;
 }
 
+Party owner_cover_day_off(Txn *tx, Subject *s, Party owner, CaseEvent *event)
+{
+        if (!owner.person || owner.person->covered_weekdays == 0)
+                return owner;
+        subject_scene(tx, s, owner);
+        const Party delegate = { ladder_day_off_owner(&s->scene, event->submitted_at) };
+        if (!delegate.person)
+                return owner;
+        choice_add(tx, event,
+                   arena_join(tx->arena, party_id(owner), TEXT(" has a day off and less than least_notice before the deadline: "),
+                              party_id(delegate), TEXT(" stands in as delegate")));
+        if (event->cover.why == COVER_NONE)
+                event->cover = (Cover){ COVER_DAY_OFF, party_id(owner) };
+        event_owner(event, delegate);
+        return delegate;
+}
+
 const Person *person_or_stand_in(Txn *tx, Text id)
 {
         const Person *p = roster_person(&tx->config->roster, id, tx->now);
@@ -136,7 +153,7 @@ int owner_apply_budget(Txn *tx, Party *owner, CaseEvent *event, bool *ret_waits)
                         roster_party(staff.roster, text_is(way, "delegate") ? full->delegate : full->manager, tx->now);
                 if (text_is(way, "list"))
                         *ret_waits = event->severity != SEVERITY_CRITICAL;
-                else if (staff_is_free(&staff, next))
+                else if (staff_is_free(&staff, next) && !text_equal(party_id(next), event->cover.of))
                         r = next.group ? 1 : next.person->channel_count > 0 ? budget_take(tx, next.person) : 0;
                 if (r <= 0)
                         continue;

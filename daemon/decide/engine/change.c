@@ -321,6 +321,7 @@ static void roster_rescue(Config *config, const Config *before, WallTime now)
         roster_index_territories(&config->roster, config->arena);
         config->known_people = arena_text(config->arena, before->known_people);
         config_operators_resolve(config); /* the new file may lack them too, and they must hear of it */
+        config_days_off_mark(config);
         team_channels_detect(config);
         config_summary_recipients_mark(config);
 }

@@ -114,6 +114,8 @@ static int fetched_of_subject(Txn *tx, Delivery *row, Subject *s)
 {
         const Case *c = subject_case(s);
         WallTime there = recipient_available_at(tx, row, s->policy, tx->now);
+        if (c)
+                there = wall_earlier(there, ladder_day_off_cover(&s->scene, row, tx->now).at);
         if (c && outbox_is_obsolete(tx, c, row))
                 return outbox_drop(tx, row, row->detail);
         int r = row->message == MESSAGE_REVIEW && !review_can_reach(tx, row->recipient, tx->now) ? review_forward(tx, s, row) : 0;

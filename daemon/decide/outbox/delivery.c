@@ -209,7 +209,8 @@ int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
                 return r; /* 0: promise S4, it was decided before */
         /* An entry of a morning's list joins it now. At the start of the day, the list might leave first. */
         const WallTime leaves_at = list_sending_time(&row, list_is_of_morning(kind) ? txn_recipient(tx, &row) : NULL, kind, tx->now);
-        bool is_away = absence_at(session_absences(tx->session), row.recipient, leaves_at);
+        bool is_away = absence_at(session_absences(tx->session), row.recipient, leaves_at) ||
+                       ladder_day_off_cover(&s->scene, &row, leaves_at).delegate;
         r = (row.due_at.us <= tx->now.us || list_is_of_morning(kind)) && !is_away ? outbox_rate_limit(tx, s, c, &row) : 0;
         if (r < 0 || row.list > 0)
                 return r;

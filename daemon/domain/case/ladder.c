@@ -45,11 +45,57 @@ WallTime ladder_deadline(const LadderScene *scene, WallTime from)
         return ladder_delay_from(scene, scene->policy->window, from);
 }
 
+static bool is_covered_on_days_off(Message message, RecipientKind why)
+{
+        if (message == MESSAGE_UNRESOLVED || message == MESSAGE_UNANSWERED || message == MESSAGE_COMMITMENT_DUE)
+                return why != RECIPIENT_OWNER && why != RECIPIENT_PERSON; /* who is the assignee */
+        return (message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_ALERT_FAILED) &&
+               why != RECIPIENT_OWNER && why != RECIPIENT_INFORM;
+}
+
+DayOffCover ladder_day_off_cover(const LadderScene *scene, const Delivery *d, WallTime t)
+{
+        const DayOffCover nobody = { .at = WALL_NEVER };
+        const Person *p = is_covered_on_days_off(d->message, d->why) ? roster_person(scene->roster, d->recipient, scene->now) : NULL;
+        if (!p || p->covered_weekdays == 0)
+                return nobody;
+        Staff staff = ladder_staff(scene);
+        staff.now = t;
+        const DayOffCover cover = delivery_is_any_time(d, scene->policy)
+                                          ? (DayOffCover){ staff_day_off_delegate(&staff, p), t }
+                                          : staff_next_day_off_cover(&staff, p, hours_next_open(&p->hours, p->zone, t));
+        return cover.delegate && cover.delegate != scene->owner.person ? cover : nobody;
+}
+
+const Person *ladder_day_off_owner(const LadderScene *scene, WallTime submitted_at)
+{
+        const Person *p = scene->owner.person;
+        if (!p || p->covered_weekdays == 0)
+                return NULL;
+        const WallTime deadline = ladder_deadline(scene, submitted_at), start = hours_next_open(&p->hours, p->zone, scene->now);
+        if (!wall_before(deadline, ladder_delay_from(scene, scene->policy->least_notice, start)))
+                return NULL;
+        /* If the deadline passes at the weekend, a delegate who starts on Monday is still better than waiting for Thursday. */
+        const Staff staff = ladder_staff(scene);
+        const Person *delegate = staff_next_day_off_cover(&staff, p, wall_later(deadline, start)).delegate;
+        return staff_is_free(&staff, (Party){ delegate }) ? delegate : NULL;
+}
+
+/* When the step's recipient is at work, or the delegate who covers their day off. */
+static WallTime attended_time(const LadderScene *scene, const Person *p, const Step *s, WallTime t)
+{
+        const WallTime own = hours_next_open(&p->hours, p->zone, t);
+        if (p->covered_weekdays == 0)
+                return own;
+        const Delivery d = { .rung = -1, .occurrence = -1, .recipient = p->id, .why = s->why, .message = s->message };
+        return wall_earlier(own, ladder_day_off_cover(scene, &d, t).at);
+}
+
 static WallTime reader_time(const LadderScene *scene, const Step *s, WallTime t)
 {
         bool any_time = s->rung < scene->policy->rung_count && scene->policy->ladder[s->rung].any_time;
         const Person *person = any_time ? NULL : roster_person(scene->roster, s->recipient, scene->now);
-        return person ? hours_next_open(&person->hours, person->zone, t) : t;
+        return person ? attended_time(scene, person, s, t) : t;
 }
 
 static void step_not_before(const LadderScene *scene, Step *s, WallTime t)
@@ -97,7 +143,7 @@ static bool plan_party(Plan *p, Party party, Step step, bool owner_counts)
         if (party.person && (owner_counts || !is_owner(p->scene, party.person->id))) {
                 at.recipient = party.person->id;
                 if (!p->any_time)
-                        at.due_at = hours_next_open(&party.person->hours, party.person->zone, step.due_at);
+                        at.due_at = attended_time(p->scene, party.person, &step, step.due_at);
                 plan_add(p, at);
                 return true;
         }
@@ -616,7 +662,7 @@ static void steps_release(const LadderScene *scene, StepList *list, WallTime end
                 Step *s = &list->items[i];
                 const Person *reader = roster_person(scene->roster, s->recipient, scene->now);
                 if (wall_before(s->due_at, end))
-                        s->due_at = reader ? hours_next_open(&reader->hours, reader->zone, end) : end;
+                        s->due_at = reader ? attended_time(scene, reader, s, end) : end;
         }
 }
 
@@ -774,6 +820,11 @@ Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *aren
 {
         const Staff staff = ladder_staff(scene);
         Diversion way = DIVERSIONS[d->message];
+        const DayOffCover cover = ladder_day_off_cover(scene, d, scene->now);
+        if (cover.delegate) {
+                *ret_readers = steps_copy((StepList){ &(Step){ .recipient = cover.delegate->id, .due_at = cover.at }, 1 }, 0, arena);
+                return DIVERT_FORWARD;
+        }
         if (way == DIVERT_NOT || d->changes.data || !absence_at(scene->absences, d->recipient, scene->now))
                 return DIVERT_NOT;
         const Party reader = roster_party(scene->roster, d->recipient, scene->now);

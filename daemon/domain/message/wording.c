@@ -231,6 +231,7 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
 {
         static const char *const words[COVER_WHY_MAX] = {
                 [COVER_AWAY] = PHRASE("You cover for %who%, who is away."),
+                [COVER_DAY_OFF] = PHRASE("You cover for %who% because of a day off."),
                 [COVER_LEFT] = PHRASE("You take over from %who%, who has left."),
                 [COVER_BUDGET] = PHRASE("You help out: %who% has had many cases this week."),
                 [COVER_BACK] = PHRASE("It is yours again: %who% covered while you were away."),

@@ -208,3 +208,42 @@ StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena)
         buffer_put_literal(&asked.trail, ": nobody can stand in");
         return (StandIn){ .trail = buffer_text(&asked.trail) };
 }
+
+/* ---- days off --------------------------------------------------------------------------------------------------- */
+
+#define NO_COVER ((DayOffCover){ .at = WALL_NEVER })
+
+/* From `from` until the end of that day in p's zone. */
+static DayOffCover day_cover(const Staff *staff, const Person *p, WallTime from)
+{
+        if (!(p->covered_weekdays & 1 << zone_local(p->zone, from).weekday))
+                return NO_COVER;
+        const Absence *leave = absence_at(staff->absences, p->id, from);
+        const Person *delegate = roster_person(staff->roster, leave && leave->delegate.data ? leave->delegate : p->delegate, from);
+        if (!delegate || delegate == p || delegate->channel_count == 0)
+                return NO_COVER;
+        const WallTime at = hours_next_open(&delegate->hours, delegate->zone, absence_ends(staff->absences, delegate->id, from));
+        const Hours except_holidays = { .is_always = true, .closures = p->hours.closures, .closure_count = p->hours.closure_count };
+        const bool covers = zone_day(p->zone, at) == zone_day(p->zone, from) && hours_is_open(&except_holidays, p->zone, at) &&
+                            !absence_at(staff->absences, delegate->id, at);
+        return covers ? (DayOffCover){ delegate, at } : NO_COVER;
+}
+
+const Person *staff_day_off_delegate(const Staff *staff, const Person *p)
+{
+        if (!p || p->covered_weekdays == 0 || hours_is_open(&p->hours, p->zone, staff->now)) /* a night shift */
+                return NULL;
+        const Person *delegate = day_cover(staff, p, zone_day_begins(p->zone, zone_day(p->zone, staff->now))).delegate;
+        return delegate && !absence_at(staff->absences, delegate->id, staff->now) ? delegate : NULL;
+}
+
+DayOffCover staff_next_day_off_cover(const Staff *staff, const Person *p, WallTime until)
+{
+        for (WallTime t = staff->now; p->covered_weekdays != 0 && wall_before(t, until);
+             t = zone_day_begins(p->zone, zone_day(p->zone, t) + 1)) {
+                const DayOffCover cover = day_cover(staff, p, t);
+                if (wall_before(cover.at, until))
+                        return cover;
+        }
+        return NO_COVER;
+}

@@ -8,6 +8,7 @@ static const char *const PERSON_PHRASES[] = {
         "% is away|back|next|least|first",
         "% is not in",
         "% was alerted",
+        "% has a day",
         "% has planned|given|had|done|accepted|left",
         "% has no|not usable|started",
         "% stands|takes in|it|over",

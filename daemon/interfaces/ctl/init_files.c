@@ -242,6 +242,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
         if (a->hours.len > 0)
                 buffer_putf(&b, "hours = %s;    # default working hours; people.csv overrides them\n",
                             conf_quote(arena, a->hours));
+        buffer_put_literal(&b, "cover_days_off = true;    # delegates in people.csv cover part-timers' days off\n");
         buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
                     conf_quote(arena, manager_id(arena, a)));
         kafka_put(&b, a);

@@ -248,3 +248,16 @@ void load_units(Loader *l)
         l->config->days_off = company.hours;
         (void)loader_close(l, &l->config->days_off, company.zone, company.holidays, company.closed); /* reported above */
 }
+
+/* A unit without hours works from Monday to Friday. */
+void config_days_off_mark(Config *config)
+{
+        const bool covers = setting_flag(config->tree->main, "cover_days_off");
+        for (size_t i = 0; i < config->roster.person_count && covers; i++) {
+                Person *p = (Person *)(uintptr_t)&config->roster.persons[i];
+                const Hours *unit = &config_unit(config, p->unit)->hours;
+                for (int day = 0; day < 7 && !p->hours.is_always; day++)
+                        if (p->hours.span_count[day] == 0 && (unit->is_always ? day < 5 : unit->span_count[day] > 0))
+                                p->covered_weekdays |= (uint8_t)(1 << day);
+        }
+}

@@ -270,6 +270,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         load_api(&l);
         load_policies(&l);
         load_quiet(&l);
+        config_days_off_mark(l.config);
         load_rules(&l);
         load_routes(&l);
         load_reports(&l);

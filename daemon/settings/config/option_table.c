@@ -320,6 +320,8 @@ const Option OPTIONS[] = {
         { "hours", OPTION_TEXT,
           .sentence = "default business hours, as in people.csv; without any, people count as working around the "
                       "clock" },
+        { "cover_days_off", OPTION_FLAG, .fallback = "false",
+          .sentence = "on a part-timer's days off, their delegate gets the new cases that cannot wait, and their escalations" },
         { "holidays", OPTION_TEXTS,
           .sentence = "default holiday calendars, such as holidays/de.ics" },
         { "closed", OPTION_TEXTS, .sentence = "company-wide non-working days: 2026-12-24, or 2026-12-28..2026-12-31" },

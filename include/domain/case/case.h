@@ -208,6 +208,7 @@ typedef enum CoverWhy {
         COVER_LEFT,   /* the company */
         COVER_BUDGET, /* they have had their share of this week */
         COVER_BACK,   /* it has returned from who stood in */
+        COVER_DAY_OFF, /* unlike after an absence, the case never returns */
         COVER_WHY_MAX,
 } CoverWhy;
 const char *cover_why_text(CoverWhy why);

@@ -100,6 +100,13 @@ static inline Staff ladder_staff(const LadderScene *scene)
         return (Staff){ scene->roster, scene->absences, scene->catch_all, scene->now };
 }
 
+/* Who takes this escalation because its recipient has a day off, and when, from t on. Nobody if it is no escalation, if
+ * the recipient is at work first, or if the delegate owns the case. Steps are planned for that time. */
+DayOffCover ladder_day_off_cover(const LadderScene *scene, const Delivery *d, WallTime t);
+
+/* The delegate who gets a new case, because a day off leaves the owner less than least_notice before the deadline; or NULL. */
+const Person *ladder_day_off_owner(const LadderScene *scene, WallTime submitted_at);
+
 /* What becomes of a message that is due now, if its reader is away. What only informs is dropped; what asks for something
  * goes to who stands in, or waits if nobody else can answer it. Where nobody stands in it goes to them all the same.
  * scene->owner: nobody, if it is about no case. */

@@ -57,3 +57,14 @@ StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena);
 Party staff_delegate(const Staff *staff, Party away, Arena *arena); /* the same, but only along the delegates */
 /* These persons, and the delegates of those who are away; each once. The IDs are copies. */
 TextList staff_with_delegates(const Staff *staff, const Text *ids, size_t count, Arena *arena);
+
+/* With cover_days_off: who covers for p today. NULL unless p has the day off while their unit works, and their delegate
+ * is a person who works today. Nobody further along the chain of substitutes covers a day off. p may be NULL. */
+const Person *staff_day_off_delegate(const Staff *staff, const Person *p);
+
+typedef struct DayOffCover {
+        const Person *delegate; /* NULL: nobody, and `at` is WALL_NEVER */
+        WallTime at;
+} DayOffCover;
+/* The first time from now on, and before `until`, at which such a delegate is at work. */
+DayOffCover staff_next_day_off_cover(const Staff *staff, const Person *p, WallTime until);

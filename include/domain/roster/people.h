@@ -34,6 +34,7 @@ typedef struct Person {
         Text key;             /* see person_key(); absent: the id */
         TextList former_ids;
         bool gets_daily_summary;
+        uint8_t covered_weekdays; /* with cover_days_off: their unit works and they do not; bit 0 is Monday */
 } Person;
 
 /* Names the person in links and reply addresses. It stays when their ID changes, and is never given to anybody else. */

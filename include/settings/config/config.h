@@ -475,3 +475,6 @@ static inline bool config_has_default_retention(const Config *config, const Sour
 {
         return memcmp(&source->retention, &config->retention, sizeof(Retention)) == 0;
 }
+
+/* Sets Person.covered_weekdays. To be called again when the roster is replaced. */
+void config_days_off_mark(Config *config);

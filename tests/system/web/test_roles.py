@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import time
 
 from harness.company import Company, complaint, day
 from harness.core import Env, eventually
@@ -109,3 +110,19 @@ def test_a_managers_delegate_has_the_managers_view_during_the_absence(env: Env) 
         assert "Saved." in company.page(delegate, "cases").follow("Norma").submit(result="note", note="Seen").text
     company.ctl("away", "joe", "--back")
     assert not any(view("eva"))
+
+
+def test_a_managers_delegate_has_the_managers_view_on_a_day_off(env: Env) -> None:
+    company = Company(env)
+    other_day = ("Mo", "Tu", "We", "Th", "Fr", "Sa", "Su")[time.gmtime().tm_wday - 3]
+    company.main |= {"cover_days_off": True, "hours": "Mo-Su 00:00-24:00"}
+    for person in company.people.values():
+        person |= {"hours": "", "delegate": ""}
+    company.people["joe"] |= {"hours": f"{other_day} 09:00-17:00", "delegate": "eva"}
+    company.people["mia"]["delegate"] = "eva"
+    company.start(complaint("Norma", "ana", "noisy"), complaint("Sully", "dan", "smelly"))
+    assert "Includes the team of Joe Marsh" in company.page("eva").follow("Team").text
+    assert company.page("eva", "cases").customers() == ["Norma"], "Mia is at work"
+    assert "Saved." in company.page("eva", "cases").follow("Norma").submit(result="note", note="Seen").text
+    company.ctl("away", "eva", "--until", day(2))
+    assert not company.ctl("cases", "--for", "eva")
