@@ -314,7 +314,7 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (act->to.data && staff_is_away(&staff, owner))
                 return act_reject(act, "to", PHRASE("they are away; choose somebody else"));
         if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
-            (r = owner_choose_member(tx, &owner, event)) < 0)
+            (r = owner_choose_member(tx, s, &owner, event)) < 0)
                 return r;
         r = return_check(tx, s, owner, event);
         if (r < 0)

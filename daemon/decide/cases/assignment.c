@@ -62,8 +62,28 @@ const Person *person_or_stand_in(Txn *tx, Text id)
 
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
 
-/* In their order, from behind who had the last one. Who is at work goes before who is not. */
-static int member_find(Txn *tx, const Group *group, Text last, const Person **ret, int64_t *ret_load)
+/* The best comes first. */
+typedef enum Availability {
+        AVAILABLE_NOW,
+        AVAILABLE_IN_TIME,
+        AVAILABLE_LATE,
+} Availability;
+
+static const char *const AVAILABILITY_TEXTS[] = { " who are at work ", " who start before the deadline ", " who are not away " };
+
+static Availability member_availability(const Subject *s, const CaseEvent *event, const Person *p)
+{
+        const WallTime start = hours_next_open(&p->hours, p->zone, event->at);
+        if (start.us == event->at.us)
+                return AVAILABLE_NOW;
+        const LadderScene theirs = { .policy = s->policy, .owner = { p } };
+        const WallTime deadline = event->kind == EVENT_FLAGGED ? ladder_deadline(&theirs, event->submitted_at) : case_call_by(&s->c);
+        return wall_before(start, deadline) ? AVAILABLE_IN_TIME : AVAILABLE_LATE;
+}
+
+/* Of the members with the best availability, the next in order after `last`. */
+static int member_find(Txn *tx, const Subject *s, const CaseEvent *event, const Group *group, Text last,
+                       const Person **ret, int64_t *ret_load)
 {
         const Staff staff = txn_staff(tx);
         int64_t best = INT64_MAX;
@@ -80,7 +100,7 @@ static int member_find(Txn *tx, const Group *group, Text last, const Person **re
                                                                : 0;
                 if (r < 0)
                         return r;
-                int64_t rank = load + (hours_is_open(&p->hours, p->zone, tx->now) ? 0 : LOAD_MAX + 1);
+                int64_t rank = load + (int64_t)member_availability(s, event, p) * (LOAD_MAX + 1);
                 if (rank < best) {
                         best = rank;
                         *ret = p;
@@ -90,7 +110,7 @@ static int member_find(Txn *tx, const Group *group, Text last, const Person **re
         return 0;
 }
 
-int owner_choose_member(Txn *tx, Party *owner, CaseEvent *event)
+int owner_choose_member(Txn *tx, const Subject *s, Party *owner, CaseEvent *event)
 {
         *owner = owner_cover(tx, *owner, event);
         const Group *group = owner->group;
@@ -102,7 +122,7 @@ int owner_choose_member(Txn *tx, Party *owner, CaseEvent *event)
         Text last;
         int r = store_meta_get(tx->store, key, tx->arena, &last);
         if (r >= 0)
-                r = member_find(tx, group, last, &p, &load);
+                r = member_find(tx, s, event, group, last, &p, &load);
         if (r < 0 || !p)
                 return r;
         Text how = group->sharing == SHARING_LEAST_LOADED
@@ -111,9 +131,7 @@ int owner_choose_member(Txn *tx, Party *owner, CaseEvent *event)
                                : TEXT(" is first, round robin");
         choice_add(tx, event,
                    arena_join(tx->arena, TEXT("of those in "), group->id,
-                              hours_is_open(&p->hours, p->zone, tx->now) ? TEXT(" who are at work ")
-                                                                         : TEXT(" who are not away "),
-                              p->id, how));
+                              text_from(AVAILABILITY_TEXTS[member_availability(s, event, p)]), p->id, how));
         *owner = (Party){ p };
         event_owner(event, *owner);
         return event->is_drill ? 0 : store_meta_set(tx->store, key, p->id);
@@ -136,7 +154,7 @@ static int budget_take(Txn *tx, const Person *p)
         return r < 0 ? r : 1;
 }
 
-int owner_apply_budget(Txn *tx, Party *owner, CaseEvent *event, bool *ret_waits)
+int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event, bool *ret_waits)
 {
         const Budget *budget = &tx->config->budget;
         const Person *full = owner->person;
@@ -160,7 +178,7 @@ int owner_apply_budget(Txn *tx, Party *owner, CaseEvent *event, bool *ret_waits)
                 choice_add(tx, event, arena_join(tx->arena, over, party_id(next), TEXT(" takes it as "), way));
                 event->cover = (Cover){ COVER_BUDGET, full->id };
                 *owner = next;
-                return owner_choose_member(tx, owner, event);
+                return owner_choose_member(tx, s, owner, event);
         }
         choice_add(tx, event,
                    arena_join(tx->arena, over,

@@ -85,7 +85,7 @@ static int policy_reassign(Txn *tx, Subject *s, bool *ret_is_done)
                                   group_has(roster_group(staff.roster, named), step.recipient) ? named : step.recipient,
                                   tx->now);
         event.choice = arena_textf(tx->arena, "reassigned by escalation step %d", step.rung + 1);
-        r = owner_choose_member(tx, &next, &event);
+        r = owner_choose_member(tx, s, &next, &event);
         if (r < 0 || text_equal(event.owner, s->c.owner) || !staff_is_free(&staff, next) ||
             owner_is_gone(tx, event.owner))
                 return r;

@@ -123,7 +123,7 @@ int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
         int r = handover_resolve(tx, s, &event, &next);
         if (r < 0 || !party_is_somebody(next))
                 return r;
-        r = owner_choose_member(tx, &next, &event);
+        r = owner_choose_member(tx, s, &next, &event);
         if (r >= 0 && owner_is_gone(tx, s->c.owner))
                 r = leaver_tell(tx, s->c.owner);
         if (r < 0)

@@ -7,7 +7,7 @@ static int case_move(Txn *tx, Subject *s, Party next)
         CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("policy") };
         CaseOutcome outcome;
         event.choice = arena_textf(tx->arena, "routed again at severity %s", severity_text(s->c.severity));
-        const int r = owner_choose_member(tx, &next, &event);
+        const int r = owner_choose_member(tx, s, &next, &event);
         if (r < 0 || text_equal(event.owner, s->c.owner))
                 return r;
         event.tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), event.owner);

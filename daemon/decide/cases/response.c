@@ -319,11 +319,11 @@ static int answer_case(Txn *tx, Answer *answer, const Routed *routed, const Case
         alerts &= event.reached_in == 0;
         event.informs_customer = alerts && customer_may_be_informed(tx, answer);
         if (r >= 0 && alerts)
-                r = owner_choose_member(tx, &owner, &event);
+                r = owner_choose_member(tx, s, &owner, &event);
         if (alerts && !text_equal(owner_named(answer), event.owner) && !text_equal(event.by, event.owner))
                 owner = owner_cover_day_off(tx, s, owner, &event);
         if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill && !owner_named(answer).data)
-                r = owner_apply_budget(tx, &owner, &event, &waits);
+                r = owner_apply_budget(tx, s, &owner, &event, &waits);
         if (r < 0)
                 return r;
         subject_scene(tx, s, owner);
