@@ -321,7 +321,7 @@ static void what_this_engine_cannot_have_written_is_refused(void **state UNUSED)
                 "[]",
                 "7",
                 "{\"engine\":1}",
-                "{\"engine\":5,\"at\":1}",
+                "{\"engine\":6,\"at\":1}",
                 "{\"engine\":1,\"at\":\"soon\"}",
                 "{\"engine\":1,\"at\":1,\"alert\":99}",
                 "{\"engine\":1,\"at\":1,\"alert\":-1}",

@@ -86,6 +86,14 @@ static bool has_failed_alert(const Situation *s)
         return false;
 }
 
+static bool was_silenced(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (s->events[i].event.silence != 0)
+                        return true;
+        return false;
+}
+
 static bool is_handed_back(const Situation *s)
 {
         return is_reassigned(s) && (events_count(s, EVENT_ASSIGN) > 1 || has_undo(s));
@@ -293,6 +301,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
         { "0.6.0", MOVED, "review", is_moved_review, "a review moves with absences, departures and the customer's case" },
         { "0.6.0", DROPPED, "review", is_reassigned, "the owner of the customer's case is the reviewer" },
+        { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also holds the reminders of contacted cases" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

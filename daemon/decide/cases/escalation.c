@@ -29,7 +29,8 @@ static void forecast_end_at_reassignment(const Policy *policy, CaseOutlook *o)
 int case_forecast(Txn *tx, const Subject *s, WallTime until, size_t max, Arena *arena, CaseOutlook *ret)
 {
         CaseOutlook o = { .c = case_copy(arena, &s->c), .hands_over_at = forecast_hand_over(&s->scene, &s->c) };
-        o.silence = silence_find(s->scene.silences, s->scene.roster, &s->c, tx->now);
+        if (case_can_be_silenced(&s->c))
+                o.silence = silence_find(s->scene.silences, s->scene.roster, &s->c, tx->now);
         int r = case_alert_state(tx, &s->c, &o.alert, &o.c.told_at);
         WallTime arrives_at = o.c.told_at;
         if (r >= 0 && o.alert == ALERT_PENDING)

@@ -34,11 +34,9 @@ bool customer_expects_appointment(const Txn *tx, const Case *c)
 const Silence *customer_silence(const Txn *tx, const Case *c)
 {
         const SilenceList all = session_silences(tx->session);
-        Case open = *c;
-        open.state = CASE_OPEN;
         for (size_t i = 0; i < all.count; i++)
                 if (all.items[i].customer.data &&
-                    silence_find((SilenceList){ &all.items[i], 1 }, &tx->config->roster, &open, tx->now))
+                    silence_find((SilenceList){ &all.items[i], 1 }, &tx->config->roster, c, tx->now))
                         return all.items + i; /* cppcheck takes &all.items[i] for a local address */
         return NULL;
 }

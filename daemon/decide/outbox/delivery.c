@@ -156,9 +156,7 @@ static const Channel *channel_for(const Txn *tx, const Case *c, const Delivery *
 /* A postscript is no step of a ladder, which a silence holds by itself: it waits for the end that is known now. */
 static WallTime silence_end(const Txn *tx, const Case *c)
 {
-        Case open = *c;
-        open.state = CASE_OPEN;
-        const Silence *silence = silence_find(session_silences(tx->session), &tx->config->roster, &open, tx->now);
+        const Silence *silence = silence_find(session_silences(tx->session), &tx->config->roster, c, tx->now);
         return silence ? silence->until : WALL_NONE;
 }
 

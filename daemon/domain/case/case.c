@@ -451,16 +451,33 @@ static void steps_replace(CaseWork *w)
                 steps_set(w, w->event->steps);
 }
 
+bool case_can_be_silenced(const Case *c)
+{
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                if (follow_up_can_be_silenced(&c->follow_ups.items[i]))
+                        return true;
+        return c->state == CASE_OPEN;
+}
+
+/* A silence begins or ends for this case, or holds something that would otherwise stay due. */
+static bool silence_has_effect(const CaseWork *w)
+{
+        const CaseEvent *e = w->event;
+        return e->silence != w->c->silence || (e->silence != 0 && !e->holds && !wall_before(e->at, w->c->due_at));
+}
+
 /* A ladder that is silenced looks again at the silence's end; one that no longer is, at once. */
 static void silence_follow(CaseWork *w)
 {
         const CaseEvent *e = w->event;
         Case *n = &w->next;
         bool is_open = n->state == CASE_OPEN;
-        n->silence = is_open ? e->silence : 0;
+        n->silence = is_open || e->engine >= 5 ? e->silence : 0;
         n->silenced_until = n->epoch == w->c->epoch ? wall_earlier(w->c->silenced_until, e->at) : WALL_NONE;
         if (n->silence != 0)
-                n->due_at = n->silenced_until = e->silenced_until;
+                n->silenced_until = e->silenced_until;
+        if (n->silence != 0 && is_open)
+                n->due_at = e->silenced_until;
         else if (w->c->silence != 0 && is_open && e->kind != EVENT_DUE)
                 n->due_at = e->at;
 }
@@ -489,7 +506,7 @@ static void verb_climb(CaseWork *w)
         ladder_climb(w, e->has_steps ? e->steps : w->c->steps);
         silence_follow(w);
         w->is_silent = w->count == 0 && !text_is(e->by, "calendar") && e->follow_ups.count == 0 &&
-                       w->next.silence == w->c->silence && w->next.is_held == w->c->is_held &&
+                       !silence_has_effect(w) && w->next.is_held == w->c->is_held &&
                        w->next.due_at.us == ladder_due_at(w->c).us && w->next.told_at.us == w->c->told_at.us;
 }
 
@@ -497,7 +514,7 @@ static void verb_climb(CaseWork *w)
 static void verb_ask(CaseWork *w)
 {
         tells_of_event(w);
-        w->is_silent = w->event->follow_ups.count == 0 && !w->event->reschedules;
+        w->is_silent = w->event->follow_ups.count == 0 && !w->event->reschedules && !silence_has_effect(w);
 }
 
 static void verb_wait(CaseWork *w)
@@ -845,9 +862,13 @@ static void follow_ups_merge(CaseWork *w)
                     !wall_is_set(changes.items[i].due_at))
                         follow_up_put(&n->follow_ups, &changes.items[i]);
         n->follow_ups = reply_follow(w, n->follow_ups);
+        if (n->silence != 0 && !case_can_be_silenced(n)) /* in a replay without an undone action */
+                n->silence = 0;
         n->ladder_at = n->follow_ups.count > 0 ? n->due_at : WALL_NONE;
         for (size_t i = 0; i < n->follow_ups.count; i++) {
                 WallTime next = n->follow_ups.items[i].next_at;
+                if (n->silence != 0 && w->event->engine >= 5 && follow_up_can_be_silenced(&n->follow_ups.items[i]))
+                        next = wall_later(next, n->silenced_until);
                 if (wall_is_set(next))
                         n->due_at = wall_is_set(n->due_at) ? wall_earlier(n->due_at, next) : next;
         }

@@ -172,11 +172,12 @@ static void follow_up_ask(const LadderScene *scene, const Case *c, FollowUp f, A
 
 void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event)
 {
+        const bool is_silenced = c->follow_ups.count > 0 && silence_find(scene->silences, scene->roster, c, scene->now);
         for (int pass = 0; pass < 2; pass++) /* the resolution deadline last: it yields to the other questions */
                 for (size_t i = 0; i < c->follow_ups.count && !scene->holds; i++) {
                         const FollowUp *f = &c->follow_ups.items[i];
                         if (pass == (f->kind == FOLLOW_UP_RESOLUTION) && wall_is_set(f->next_at) &&
-                            f->next_at.us <= scene->now.us)
+                            f->next_at.us <= scene->now.us && !(is_silenced && follow_up_can_be_silenced(f)))
                                 follow_up_ask(scene, c, *f, arena, event);
                 }
 }

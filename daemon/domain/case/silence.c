@@ -32,7 +32,7 @@ static bool is_about(const Silence *s, const Roster *roster, const Case *c, Wall
 static const Silence *longest(SilenceList list, const Roster *roster, const Case *c, WallTime at, WallTime beyond)
 {
         const Silence *found = NULL;
-        if (c->state != CASE_OPEN || c->mode != MODE_LIVE || c->is_drill)
+        if (c->mode != MODE_LIVE || c->is_drill)
                 return NULL;
         for (size_t i = 0; i < list.count; i++) {
                 const Silence *s = &list.items[i];
@@ -54,7 +54,7 @@ void silence_step(SilenceList list, const Roster *roster, const Case *c, CaseEve
 {
         case_step(c, event, arena, ret);
         const Silence *s = longest(list, roster, &ret->next, event->at, event->holds ? WALL_NONE : event->at);
-        if (!s)
+        if (!s || !case_can_be_silenced(&ret->next))
                 return;
         event->silence = (int32_t)s->number;
         event->silenced_until = s->until;

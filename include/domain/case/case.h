@@ -28,8 +28,8 @@
 
 /* Stored with every event: how case_step() read it. 1 took the time of telling for that of a contact or attempt. Up to 2, a
  * case had one deadline, which an appointment did not meet. Up to 3, later actions could excuse a missed deadline, and the
- * customer could confirm any outcome. */
-enum { CASE_ENGINE = 4 };
+ * customer could confirm any outcome. Up to 4, a silence held no follow-up. */
+enum { CASE_ENGINE = 5 };
 
 typedef struct CaseId {
         uint8_t bytes[16]; /* UUID version 8: 48 bits of milliseconds of `submitted`, then a hash (see id.h) */
@@ -166,6 +166,12 @@ typedef struct FollowUp {
         bool is_appointment; /* CALL: agreed with the customer. Events up to engine 2 do not say */
         WallTime notified_at; /* see overdue.h: the scheduled sending time of the last message to `who`; may be unset */
 } FollowUp;
+
+/* Commitments and calls have a time that staff chose, and that the customer may know. */
+static inline bool follow_up_can_be_silenced(const FollowUp *f)
+{
+        return wall_is_set(f->next_at) && f->kind != FOLLOW_UP_COMMITMENT && f->kind != FOLLOW_UP_CALL;
+}
 
 /* The new assignee has not had the reminder. */
 static inline FollowUp follow_up_reassigned(FollowUp f, Text who)
@@ -537,6 +543,9 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
 
 /* What the step will do with this event in this state, for those who resolve it: does it (re)start the ladder? */
 bool case_starts_ladder(const Case *c, EventKind kind, CaseMode mode, WallTime submitted_at);
+
+/* Has it reminders or escalations to come that a silence would hold? */
+bool case_can_be_silenced(const Case *c);
 
 /* The last contact that it knows of; unset: there was none. */
 static inline WallTime case_reached_at(const Case *c)

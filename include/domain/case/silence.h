@@ -37,7 +37,7 @@ typedef struct SilenceList {
         size_t count;
 } SilenceList;
 
-/* Of those that hold this case at that time, the one that ends last. NULL: none does. */
+/* Of those that match this case at that time, whatever its state, the one that ends last. NULL: none does. */
 const Silence *silence_find(SilenceList list, const Roster *roster, const Case *c, WallTime at);
 
 /* case_step(), after the silence that holds the case from then on was put into the event. */
