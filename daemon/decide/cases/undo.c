@@ -294,7 +294,7 @@ static bool is_beside_ladder(const CaseEvent *undone)
 
 static Message message_of_undo(const CaseEvent *undone, const Case *back)
 {
-        if (undone->is_mark)
+        if (undone->is_mark || undone->kind == EVENT_CANCEL)
                 return MESSAGE_NOTE;
         if (is_beside_ladder(undone) && undone->kind != EVENT_AMEND)
                 return undone->kind == EVENT_ESCALATE ? MESSAGE_CLAIMED
@@ -310,6 +310,9 @@ static Message message_of_undo(const CaseEvent *undone, const Case *back)
 static StepList tells_of_undo(Txn *tx, const Subject *s, const Messages *m, const Act *act, const CaseEvent *event,
                               const CaseEvent *undone)
 {
+        const FollowUp *appointment = follow_up_appointment(event->back->follow_ups, tx->now);
+        if (undone->kind == EVENT_CANCEL && (!appointment || appointment->due_at.us != undone->due_at.us))
+                return (StepList){ 0 }; /* it has passed, or was replaced since */
         Message message = message_of_undo(undone, event->back);
         StepList tells = { 0 }, /* the owner was notified of a note, and of whatever settles a commitment */
                  all = is_beside_ladder(undone) && undone->keeps == 0 && message != MESSAGE_NOTE ? tells : ladder_tell_owner(&s->scene, message, tx->arena);
@@ -333,6 +336,9 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
                 subject_say(s, PHRASE("Undone by %who%; it is due %when% again: %what%"), act->by,
                             kept ? kept->what : TEXT(""));
                 s->when = kept ? kept->due_at : WALL_NONE;
+        } else if (undone->kind == EVENT_CANCEL) {
+                subject_say(s, PHRASE("%who% has undone the cancellation. The appointment of %when% stands."), act->by, TEXT_NONE);
+                s->when = undone->due_at;
         } else if (undone->kind == EVENT_KEPT)
                 subject_say(s, PHRASE("It is not done yet, says %who%: %what%"), act->by, kept ? kept->what : TEXT(""));
         else if (undone->is_mark)
