@@ -1,4 +1,5 @@
 /* overview.c - what is known of the store for whoever watches: asked for each second, and as of then. */
+#include "outbox/recipient.h"
 #include "parts.h"
 
 #include "base/clock.h"
@@ -54,7 +55,7 @@ static void overview_run(void *userdata, Session *session, WallTime now)
                 (void)!customer_faults_load(session_store(session), now, o->arena, o->customer_faults);
         o->anonymous_count = store_anonymous(session_store(session), ANONYMOUS_MAX, o->arena, &o->anonymous);
         Txn tx = txn_new(session, o->arena, now);
-        o->operators = txn_operators(&tx);
+        o->operators = recipient_operators(&tx);
         o->silences = session_silences(session).count;
         o->company = company_find(session_store(session), now, o->arena);
         o->consistency = consistency_check(session, now, s->overview.consistency);

@@ -70,7 +70,7 @@ typedef struct Overview {
         Consistency consistency;
         FunnelCounts funnel;
         Company company;
-        TextList operators; /* see txn_operators(); for messages that cannot wait for the database */
+        TextList operators; /* see recipient_operators(); for messages that cannot wait for the database */
         PollRow *polls;
         int poll_count;
 } Overview;

@@ -110,12 +110,12 @@ static void an_accepted_delivery_stays_accepted(void **state UNUSED)
 
 static void drop_pending(int64_t case_number, WallTime now, bool spares_even)
 {
-        int64_t *rows;
+        Delivery *rows;
         int count = store_deliveries_pending(store, case_number, arena, &rows);
         assert_true(count >= 0);
         for (int i = 0; i < count; i++)
-                if (!spares_even || rows[i] % 2 != 0)
-                        assert_int_equal(store_delivery_drop(store, rows[i], now), 0);
+                if (!spares_even || rows[i].row % 2 != 0)
+                        assert_int_equal(store_delivery_drop(store, rows[i].row, now), 0);
 }
 
 static void a_failed_delivery_can_be_tried_again_and_a_dropped_one_turn_out_accepted(void **state UNUSED)

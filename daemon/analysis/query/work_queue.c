@@ -34,11 +34,6 @@ typedef struct QueueBuild {
         size_t absent_count;
 } QueueBuild;
 
-static bool party_includes(Party party, const Person *person)
-{
-        return party.person ? text_equal(party.person->id, person->id) : group_has(party.group, person->id);
-}
-
 static Party party_or(const Staff *staff, Text id, Party fallback)
 {
         const Party party = roster_party(staff->roster, id, staff->now);
@@ -224,8 +219,8 @@ static int request_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
 static int task_add(const QueueBuild *b, const Task *t, const Person *person, WorkQueue *queue)
 {
         const FollowUp *f = t->follow_up;
-        const bool is_owner = party_includes(t->owner, person);
-        const bool is_keeper = party_includes(t->keeper, person) || party_includes(t->stand_in, person);
+        const bool is_owner = party_includes(t->owner, person->id);
+        const bool is_keeper = party_includes(t->keeper, person->id) || party_includes(t->stand_in, person->id);
         if (f->kind == FOLLOW_UP_CALL) /* its owner has it already, as the case, unless that was left out */
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
         if (f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
@@ -287,7 +282,7 @@ static int queue_build(const QueueBuild *b, const Person *person, WorkQueue *que
                 if (group_has(&roster->groups[i], person->id))
                         r = owner_add(b, roster->groups[i].id, WALL_NONE, queue);
         for (size_t i = 0; i < b->absent_count && r >= 0; i++)
-                if (party_includes(b->absent[i].stand_in, person))
+                if (party_includes(b->absent[i].stand_in, person->id))
                         r = owner_add(b, b->absent[i].id, b->absent[i].back_at, queue);
         for (size_t i = 0; i < b->task_count && r >= 0; i++)
                 r = task_add(b, &b->tasks[i], person, queue);

@@ -10,7 +10,7 @@
 #include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
-#include "outbox/state.h"
+#include "outbox/recipient.h"
 #include "outbox/sync.h"
 #include "store/cases.h"
 #include "store/events.h"
@@ -25,22 +25,9 @@ static void figures_count(Txn *tx, const Delivery *told)
                 tx->batch->result.figures.rung_late_us = MAX_OF(tx->batch->result.figures.rung_late_us, told->late.us);
 }
 
-/* But for those that are with a transport. */
-static int pending_drop(Txn *tx, int64_t case_number)
-{
-        int64_t *rows;
-        int count = store_deliveries_pending(tx->store, case_number, tx->arena, &rows), r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                if (!outbox_is_in_flight(tx, rows[i]))
-                        r = store_delivery_drop(tx->store, rows[i], tx->now);
-        return r;
-}
-
 static int outcome_follow(Txn *tx, Subject *s, const CaseEvent *event, const CaseOutcome *outcome)
 {
-        int r = 0;
-        if (outcome->drops_queued)
-                r = pending_drop(tx, outcome->next.number);
+        int r = outbox_follow_case(tx, s, outcome);
         if (r >= 0 && outcome->drops_queued)
                 r = outbox_cancel(
                         tx, (Withdrawal){ .case_number = outcome->next.number, .is_all = event->kind == EVENT_FORGET });

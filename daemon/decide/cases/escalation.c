@@ -38,7 +38,7 @@ int case_forecast(Txn *tx, const Subject *s, WallTime until, size_t max, Arena *
         if (r >= 0 && s->c.state != CASE_OPEN) /* only what was promised, or how it ended, is still asked about */
                 o.alert = ALERT_NONE;
         if (r >= 0)
-                o.said = forecast_make(&s->scene, &s->c, o.alert, arrives_at, until, max, arena);
+                o.said = forecast_make(tx, &s->scene, &s->c, o.alert, arrives_at, until, max, arena);
         forecast_end_at_reassignment(s->policy, &o);
         if (r >= 0)
                 *ret = o;

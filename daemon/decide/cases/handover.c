@@ -8,22 +8,6 @@
 #include "outbox/outbox.h"
 #include "roster/person_label.h"
 
-static Party successor_by_territory(Txn *tx, const Case *c)
-{
-        const Territory *row = roster_territory(&tx->config->roster, c->territory, tx->now);
-        return row ? roster_party(&tx->config->roster, row->owner, tx->now) : (Party){ 0 };
-}
-
-Party owner_successor(Txn *tx, const Subject *s)
-{
-        Routed routed = { 0 };
-        if (s->response)
-                route_resolve(&tx->config->routes, &tx->config->roster, s->response, s->c.severity, tx->now, tx->arena, &routed);
-        else
-                routed.owner = successor_by_territory(tx, &s->c);
-        return roster_can_tell(&tx->config->roster, routed.owner, tx->now) ? routed.owner : txn_catch_all(tx);
-}
-
 bool handover_is_possible(Txn *tx, Text owner, Text away)
 {
         if (session_absences(tx->session).count == 0 && !away.data)
@@ -142,44 +126,6 @@ int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
         CaseOutcome outcome;
         r = case_apply(tx, s, &event, &outcome);
         *ret_is_done = r >= 0 && outcome.is_recorded && s->c.state == CASE_OPEN;
-        return r;
-}
-
-int handover_redirect(Txn *tx, Subject *s, const Delivery *row, Text note)
-{
-        StepList today = ladder_plan(&s->scene, tx->arena), more = { arena_array(tx->arena, Step, today.count + 1), 0 };
-        for (size_t i = 0; i < today.count; i++) {
-                Step step = today.items[i];
-                if (step.rung != (uint32_t)row->rung || step.message != row->message)
-                        continue; /* the others of its rung have it, and are not told twice: promise S4 */
-                step.occurrence = row->occurrence;
-                step.due_at = tx->now;
-                step.again_at = WALL_NONE;
-                more.items[more.count++] = step;
-        }
-        return case_apply_due(tx, s, TEXT("roster"), note, more);
-}
-
-int handover_postscript(Txn *tx, Subject *s, const Delivery *row)
-{
-        if (owner_is_gone(tx, s->c.owner))
-                subject_scene(tx, s, owner_successor(tx, s));
-        else if (s->c.owner_is_group)
-                return 0; /* the others have it, too */
-        StepList heirs = ladder_tell_owner(&s->scene, row->message, tx->arena);
-        int r = 0;
-        s->note = row->note;
-        for (size_t i = 0; i < heirs.count && r >= 0; i++)
-                r = outbox_enqueue(tx, s, &s->c,
-                                   &(Delivery){ .case_number = row->case_number,
-                                                .epoch = row->epoch,
-                                                .rung = row->rung,
-                                                .occurrence = row->occurrence,
-                                                .sequence = row->sequence,
-                                                .recipient = heirs.items[i].recipient,
-                                                .why = row->why,
-                                                .message = row->message,
-                                                .due_at = heirs.items[i].due_at });
         return r;
 }
 

@@ -2,217 +2,15 @@
 
 #include <errno.h>
 
-#include "case/quiet.h"
 #include "cases/age.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
 #include "cases/owners.h"
-#include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/reviewer.h"
 #include "store/outbox.h"
 #include "store/reviews.h"
-
-enum {
-        RECENT_DAYS = 14, /* a weekly export is still worth reading; an import of history is not */
-        RECENT_MAX = 2000 /* of the whole company; each is routed whenever a work queue is shown */
-};
-
-/* ---- the reviewer ------------------------------------------------------------------------------------------------ */
-
-bool review_can_reach(const Txn *tx, Text person, WallTime at)
-{
-        return roster_person(&tx->config->roster, person, at) &&
-               !absence_at(session_absences(tx->session), person, at) && outbox_private_channel(tx, person);
-}
-
-static WallTime list_time(const Txn *tx, const Person *reader, const Delivery *request)
-{
-        return list_sending_time(request, reader, LIST_OF_REVIEWS, tx->now);
-}
-
-/* Nobody can claim an entry, so it goes to one member of a group. NULL: there is none. */
-static const Person *member_choose(const Txn *tx, Party party, const Delivery *request, bool must_be_reachable)
-{
-        const size_t count = party.group ? party.group->member_count : 1;
-        for (size_t i = 0; i < count; i++) {
-                const size_t at = ((size_t)request->occurrence + i) % count;
-                const Person *p = party.group ? roster_person(&tx->config->roster, party.group->members[at], tx->now)
-                                              : party.person;
-                if (p && (!must_be_reachable || review_can_reach(tx, p->id, list_time(tx, p, request))))
-                        return p;
-        }
-        return NULL;
-}
-
-/* If nobody can be reached, the request waits for the owner's return, or the outbox reports it to the operators. */
-static void request_address(Txn *tx, Party owner, Delivery *request)
-{
-        Staff staff = txn_staff(tx);
-        if (owner.person)
-                staff.now = list_time(tx, owner.person, request);
-        const bool is_away = staff_is_away(&staff, owner);
-        const Party candidates[] = { is_away ? staff_stand_in(&staff, owner, TEXT_NONE, tx->arena).party : owner,
-                                     roster_party(staff.roster, party_manager(owner), tx->now), staff.catch_all };
-        const Person *reviewer = NULL;
-        for (size_t i = 0; i < COUNT_OF(candidates) && !reviewer; i++)
-                reviewer = member_choose(tx, candidates[i], request, true);
-        if (reviewer && is_away && owner.person)
-                request->instead_of = owner.person->id;
-        if (!reviewer)
-                reviewer = member_choose(tx, owner, request, false);
-        request->recipient = reviewer ? reviewer->id : party_id(owner);
-}
-
-/* By today's rules, which may have changed since the response was listed. */
-static const Rule *rule_find(const Txn *tx, Response *r, Arena *arena, Verdict *ret)
-{
-        rules_judge(&tx->config->rules, r, tx->arena, ret);
-        if (ret->rule && ret->rule->policy)
-                return ret->rule;
-        Rule *own = arena_new_of(arena, Rule);
-        *own = (Rule){ .name = TEXT("review"),
-                       .then = THEN_REVIEW,
-                       .severity = SEVERITY_NORMAL,
-                       .policy = config_policy_of_severity(tx->config, SEVERITY_NORMAL) };
-        return own;
-}
-
-static Routed review_route(const Txn *tx, Response *r)
-{
-        Verdict verdict;
-        Routed routed;
-        route_resolve(&tx->config->routes, &tx->config->roster, r, rule_find(tx, r, tx->arena, &verdict)->severity,
-                      tx->now, tx->arena, &routed);
-        return routed;
-}
-
-/* Decides who the reviewer is: the owner of the customer's unclosed case, or else the routed owner, or their substitute.
- * Absences count at the time of the first list after due_at, or now if that has passed. */
-static Delivery request_of(Txn *tx, const Subject *s, int64_t number, WallTime due_at)
-{
-        const Party owner = s->linked ? roster_owner(&tx->config->roster, s->linked->owner, tx->now) : (Party){ 0 };
-        Delivery request = { .rung = -1,
-                             .occurrence = (int32_t)number,
-                             .why = RECIPIENT_OWNER,
-                             .message = MESSAGE_REVIEW,
-                             .due_at = due_at };
-        request_address(tx, party_is_somebody(owner) ? owner : review_route(tx, s->response).owner, &request);
-        return request;
-}
-
-typedef struct RequestHistory {
-        int32_t next_epoch; /* each change of reviewer starts an epoch */
-        Delivery *pending;
-        bool has_reached_reviewer;
-        bool has_reached_absentee; /* somebody who is now away or has left */
-} RequestHistory;
-
-static int history_read(Txn *tx, const Delivery *request, RequestHistory *ret)
-{
-        for (*ret = (RequestHistory){ 0 };; ret->next_epoch++) {
-                Delivery *rows;
-                const int count = store_review_requests(tx->store, request->occurrence, ret->next_epoch, tx->arena, &rows);
-                if (count <= 0)
-                        return count;
-                for (Delivery *row = rows; row < rows + count; row++) {
-                        if (row->state == DELIVERY_PENDING)
-                                ret->pending = row;
-                        if (row->state != DELIVERY_ACCEPTED)
-                                continue;
-                        ret->has_reached_reviewer |= text_equal(row->recipient, request->recipient);
-                        ret->has_reached_absentee |= !txn_recipient(tx, row) ||
-                                                     absence_at(session_absences(tx->session), row->recipient, tx->now);
-                }
-        }
-}
-
-int review_forward(Txn *tx, Subject *s, Delivery *row)
-{
-        /* With its first due time, it still makes this morning's list. */
-        Delivery request = request_of(tx, s, row->occurrence, row->due_at);
-        RequestHistory history;
-        if (text_equal(request.recipient, row->recipient))
-                return 0;
-        int r = history_read(tx, &request, &history);
-        request.epoch = history.next_epoch;
-        if (r >= 0)
-                r = outbox_drop(tx, row, arena_join(tx->arena, TEXT("it goes to "), request.recipient));
-        if (r >= 0 && !history.has_reached_reviewer)
-                r = outbox_enqueue(tx, s, NULL, &request);
-        return r < 0 ? r : 1;
-}
-
-/* ---- unopened reviews -------------------------------------------------------------------------------------------- */
-
-static int recent_find(Txn *tx, ReviewRow **ret)
-{
-        const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, RECENT_DAYS));
-        return store_reviews_unopened(tx->store, since, RECENT_MAX, tx->arena, ret);
-}
-
-int reviews_of_person(Session *session, Text person, WallTime now, Arena *arena, ReviewItem **ret)
-{
-        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
-        Txn tx = txn_new(session, scratch, now);
-        ReviewRow *rows;
-        const int count = recent_find(&tx, &rows);
-        int found = 0;
-        *ret = arena_array(arena, ReviewItem, (size_t)MAX_OF(count, 0));
-        for (int i = 0; i < count; i++) {
-                const ResponseRow *row = &rows[i].response;
-                const ArenaMark start = arena_mark(scratch);
-                Subject s = { .memory = scratch, .response = arena_new_of(scratch, Response) };
-                response_restore(&tx, row, scratch, s.response);
-                const int r = subject_link_review(&tx, &s);
-                if (r < 0)
-                        return r;
-                if (text_equal(request_of(&tx, &s, row->row, row->submitted_at).recipient, person))
-                        (*ret)[found++] = (ReviewItem){ row->row, s.linked ? s.linked->number : 0, row->submitted_at };
-                arena_rewind(scratch, start);
-        }
-        return count < 0 ? count : found;
-}
-
-/* Moves a request now, because the substitute's list may leave before the list that it is on. A list that is due may be
- * in flight, and is left to the outbox. */
-static int pending_forward(Txn *tx, Subject *s, Delivery *row)
-{
-        Delivery list = *row;
-        const int r = row->list > 0 ? store_delivery_load(tx->store, row->list, tx->arena, &list) : 0;
-        if (r < 0 || list.state != DELIVERY_PENDING || list.fell_over || !wall_before(tx->now, list.next_at))
-                return r == -ENOENT ? 0 : r;
-        return review_forward(tx, s, row);
-}
-
-static int review_cover(Txn *tx, int64_t number)
-{
-        CLEANUP(arena_freep) Arena *memory = arena_new(4096);
-        Subject s;
-        RequestHistory history;
-        int r = subject_of_review(tx, number, memory, &s, &(int64_t){ 0 });
-        if (r < 0)
-                return r;
-        Delivery request = request_of(tx, &s, number, tx->now);
-        r = history_read(tx, &request, &history);
-        if (r >= 0 && history.pending)
-                return pending_forward(tx, &s, history.pending);
-        if (r < 0 || history.has_reached_reviewer || !history.has_reached_absentee ||
-            !outbox_private_channel(tx, request.recipient))
-                return r;
-        request.epoch = history.next_epoch;
-        return outbox_enqueue(tx, &s, NULL, &request);
-}
-
-int reviews_cover(Txn *tx)
-{
-        ReviewRow *rows;
-        const int count = recent_find(tx, &rows);
-        int r = count;
-        for (int i = count - 1; i >= 0 && r >= 0; i--)
-                r = review_cover(tx, rows[i].response.row);
-        return MIN_OF(r, 0);
-}
 
 /* ---- entries ----------------------------------------------------------------------------------------------------- */
 
@@ -224,7 +22,7 @@ static int is_left_out(Txn *tx, const Answer *answer)
         int error = age_check(tx, answer, r->submitted, &is_too_old);
         if (error < 0)
                 return error;
-        is_too_old &= wall_since(tx->now, r->submitted).us > span_times(SPAN_DAY, RECENT_DAYS).us;
+        is_too_old &= wall_since(tx->now, r->submitted).us > span_times(SPAN_DAY, REVIEW_RECENT_DAYS).us;
         is_too_old |= wall_before(r->submitted, retention_start(&r->source->retention, ERASURE_COMMENTS, tx->now));
         if (is_too_old && !txn_clock_in_doubt(tx))
                 return 1;
@@ -245,7 +43,7 @@ static int entry_add(Txn *tx, const Answer *answer)
         r = store_review_add(tx->store, &row);
         if (r <= 0 || (r = subject_link_review(tx, &s)) < 0)
                 return r;
-        const Delivery request = request_of(tx, &s, row.response.row, tx->now);
+        const Delivery request = review_request(tx, &s, row.response.row, tx->now);
         return outbox_enqueue(tx, &s, NULL, &request);
 }
 
@@ -285,7 +83,7 @@ static int case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
         Answer answer = { .memory = memory,
                           .response = r,
                           .source = r->source,
-                          .rule = rule_find(tx, r, memory, &verdict),
+                          .rule = review_rule(tx, r, memory, &verdict),
                           .reviewed = act };
         Buffer trail = buffer_in(memory);
         JsonWriter w = json_writer(&trail);

@@ -5,7 +5,7 @@
 #include "base/number_set.h"
 #include "cases/events.h"
 #include "cases/owners.h"
-#include "cases/review.h"
+#include "outbox/reviewer.h"
 #include "jobs/jobs.h"
 #include "message/wording.h"
 #include "store/case_scan.h"

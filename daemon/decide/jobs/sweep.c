@@ -3,6 +3,7 @@
 
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "store/cases.h"
 #include "store/due.h"
 #include "store/grouping.h"
@@ -18,7 +19,7 @@ static int entry_revive(Txn *tx, Delivery *row)
 {
         Case c;
         int r = row->case_number > 0 ? store_case_load(tx->store, row->case_number, tx->arena, &c) : 0;
-        if (r < 0 || (row->case_number > 0 && outbox_is_obsolete(tx, &c, row)))
+        if (r < 0 || (row->case_number > 0 && recipient_drop_reason(tx, &c, row)))
                 return r == -ENOENT ? 0 : r;
         row->state = DELIVERY_PENDING;
         row->ended_at = WALL_NONE;

@@ -44,7 +44,8 @@ bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice)
                 const Delivery *alert = &rows[i];
                 if (!is_owner_alert(alert->message, alert->why) || alert->epoch != notice->epoch)
                         continue;
-                const bool shares_channel = alert->state == DELIVERY_PENDING && text_equal(alert->channel, notice->channel);
+                const bool shares_channel =
+                        alert->state == DELIVERY_PENDING && text_equal(alert->channel, notice->channel);
                 if (alert->state == DELIVERY_ACCEPTED || (shares_channel && is_stuck(tx, notice)))
                         return true;
         }

@@ -1,8 +1,14 @@
 /* content.c - collects what a notification is about, so that the event loop can word it without the database. */
 #include "deliver/link.h"
 #include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "roster/person_label.h"
 #include "store/id.h"
+#include "text/grapheme.h"
+
+enum {
+        MERGED_NOTES_BYTES = 2000
+};
 
 /* Nobody is their own helper. */
 static Text manager_name(const Txn *tx, const LadderScene *scene)
@@ -76,6 +82,46 @@ static Text reply_address(const Txn *tx, const Delivery *row, const About *about
         return knows_reader ? token : arena_join(memory, token, TEXT("@"), link.key);
 }
 
+/* The note is stored as one sentence that ends with the quotation. */
+static Text note_without_text(const Delivery *d, Text text)
+{
+        const Text note = d->note;
+        const char *quote = memmem(note.data, note.len, "“", sizeof("“") - 1);
+        const size_t kept = text.len > 0 && text_ends(note, text) ? note.len - text.len
+                            : quote                               ? (size_t)(quote - note.data)
+                            : text.len > 0                        ? 0
+                                                                  : note.len;
+        return kept == note.len
+                       ? note
+                       : arena_join(d->memory, (Text){ note.data, kept },
+                                    text_from(phrase(delivery_language(d), PHRASE("(The text is not shown here.)"))));
+}
+
+/* Removes what recipient_quoting() does not allow. */
+static void quotations_remove(Delivery *d, About *about, Quoting quoting)
+{
+        const Occasion *occasion = &about->occasion;
+        const bool has_note = d->note.data && d->rung < 0 && message_has(d->message, KIND_SHOWS_NOTE) &&
+                              d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
+        if (has_note && (quoting == QUOTING_NONE || !occasion->is_from_customer))
+                d->note = note_without_text(d, occasion->note);
+        d->merged_notes = TEXT_NONE;
+        if (quoting != QUOTING_NONE)
+                return;
+        about->is_restricted =
+                d->message != MESSAGE_CLAIMED; /* whose webhook may need the customer's ID to close a task */
+        about->occasion = (Occasion){ .author = occasion->author,
+                                      .back_at = occasion->back_at,
+                                      .substitute = occasion->substitute };
+        about->next_steps = about->handover = TEXT_NONE;
+        if (!about->response)
+                return;
+        Response *r = arena_new_of(d->memory, Response);
+        *r = *about->response;
+        r->values[FIELD_COMMENT] = r->values[FIELD_PHONE] = r->values[FIELD_EMAIL] = (Value){ VALUE_UNKNOWN };
+        about->response = r;
+}
+
 Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         Arena *memory = s->memory;
@@ -128,6 +174,13 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         d->instead_of = arena_text(memory, row->instead_of);
         d->changes = arena_text(memory, row->changes);
         d->detail = d->receipt = TEXT_NONE;
+        d->merged_notes =
+                row->merged_notes.data ? grapheme_clean(memory, row->merged_notes, MERGED_NOTES_BYTES) : TEXT_NONE;
+        about->cover =
+                row->instead_of.data ? recipient_cover(tx, row->instead_of, tx->now) ?: COVER_DAY_OFF : COVER_NONE;
+        const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
+        if (quoting != QUOTING_ALL)
+                quotations_remove(d, about, quoting);
         return d;
 }
 

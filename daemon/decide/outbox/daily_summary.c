@@ -1,67 +1,39 @@
-/* daily_summary.c - makes a daily summary describe the moment at which it leaves: each piece of work once, nothing that is
- * done, and all overdue work that its recipient has been notified of. */
+/* daily_summary.c - assembles a daily summary at the moment when it leaves. The queued entries decide whether it is sent;
+ * summary_lines.c adds all other overdue work. Each case gets one line, and each line is stored as a delivery. */
 #include <errno.h>
+#include <stdlib.h>
 
 #include "config/team_channel.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
-#include "store/cases.h"
+#include "outbox/recipient.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
 
 enum {
-        ENTRIES_MAX = 500, /* further ones are only on the list's page */
-        CARRIED_OVER_DAYS = 14
+        ENTRIES_MAX = 500,   /* further lines are only counted */
+        CORRECTION_DAYS = 14 /* how long a correction waits for a summary that is sent anyway */
 };
+
+typedef struct SummaryLine {
+        Delivery entry; /* not stored yet if its row is 0 */
+        bool is_overdue, is_correction;
+} SummaryLine;
 
 typedef struct SummaryDraft {
         const Delivery *list;
-        Delivery *entries;
+        SummaryLine *lines;
         size_t count, capacity;
-        SummaryCounts counts;
         bool is_needed;
 } SummaryDraft;
 
-static bool is_same_line(const Delivery *kept, const Delivery *row)
+static void draft_add(Txn *tx, SummaryDraft *draft, SummaryLine line)
 {
-        const SummarySection section = daily_summary_section(row);
-        if (kept->case_number != row->case_number)
-                return false;
-        if (section == SUMMARY_SETTLED) /* any line about the case says more */
-                return true;
-        if (section == SUMMARY_UNREACHED)
-                return daily_summary_section(kept) == section;
-        return kept->message == row->message && kept->occurrence == row->occurrence &&
-               (section != SUMMARY_OUTCOMES || kept->sequence == row->sequence);
+        draft->lines = arena_grow(tx->arena, draft->lines, draft->count, &draft->capacity, sizeof(SummaryLine));
+        draft->lines[draft->count++] = line;
 }
 
-static Delivery *draft_find(const SummaryDraft *draft, const Delivery *row)
-{
-        for (size_t i = 0; i < draft->count; i++)
-                if (is_same_line(&draft->entries[i], row))
-                        return &draft->entries[i];
-        return NULL;
-}
-
-static void draft_add(Txn *tx, SummaryDraft *draft, const Delivery *row, const Case *c)
-{
-        draft->entries = arena_grow(tx->arena, draft->entries, draft->count, &draft->capacity, sizeof(Delivery));
-        draft->entries[draft->count++] = *row;
-        daily_summary_count(row, c, tx->now, &draft->counts);
-}
-
-/* Within a section they keep their order, the most urgent first. */
-static Delivery *entries_sort(const Delivery *rows, size_t count, Arena *arena)
-{
-        Delivery *sorted = arena_array(arena, Delivery, count), *next = sorted;
-        for (SummarySection section = 0; section < SUMMARY_SECTION_MAX; section++)
-                for (size_t i = 0; i < count; i++)
-                        if (daily_summary_section(&rows[i]) == section)
-                                *next++ = rows[i];
-        return sorted;
-}
-
-/* ---- stored entries ---------------------------------------------------------------------------------------------- */
+/* ---- queued entries ---------------------------------------------------------------------------------------------- */
 
 /* If the team channel is only the fallback, the entry waits for the next summary. */
 static int entry_withhold(Txn *tx, Delivery *row)
@@ -72,125 +44,201 @@ static int entry_withhold(Txn *tx, Delivery *row)
         return r < 0 ? r : outbox_postpone(tx, row, wall_add(tx->now, SPAN_HOUR));
 }
 
-/* 1: the message about this entry's loss has failed, so the summary has to say it. */
-static int loss_is_undelivered(Txn *tx, const Delivery *entry)
+/* 1: the entry is worth a summary by itself. */
+static int entry_is_needed(Txn *tx, const SummaryLine *line, const Case *c)
 {
-        Delivery *rows = NULL;
-        const DeliveryFilter filter = { .case_number = entry->case_number, .limit = ENTRIES_MAX };
-        const int count =
-                entry->message == MESSAGE_OUTCOME_CHECK ? store_deliveries(tx->store, &filter, tx->arena, &rows) : 0;
-        bool has_state[DELIVERY_STATE_MAX] = { false };
-        for (int i = 0; i < count; i++)
-                has_state[rows[i].state] |= rows[i].message == MESSAGE_LOST && rows[i].sequence == entry->sequence;
-        return count < 0 ? count : has_state[DELIVERY_FAILED] && !has_state[DELIVERY_ACCEPTED];
-}
-
-static int entry_read(Txn *tx, SummaryDraft *draft, Delivery *row)
-{
-        Case loaded = { 0 };
-        const Case *c = row->case_number > 0 ? &loaded : NULL;
-        const int r = c ? store_case_load(tx->store, row->case_number, tx->arena, &loaded) : 0;
-        if (r == -ENOENT || (r >= 0 && c && outbox_is_obsolete(tx, c, row)))
-                return outbox_drop(tx, row, TEXT_NONE);
-        if (r < 0)
-                return r;
-        if (daily_summary_section(row) >= SUMMARY_OUTCOMES && config_channel(tx->config, draft->list->channel)->is_team)
-                return entry_withhold(tx, row);
-
-        const int is_needed = daily_summary_is_needed_for(row, c, tx->now) ? 1 : loss_is_undelivered(tx, row);
-        if (is_needed < 0)
-                return is_needed;
-        Delivery *twin = draft_find(draft, row);
-        draft->is_needed |= is_needed > 0;
-        if (!twin) {
-                draft_add(tx, draft, row, c);
-                return 0;
+        const Delivery *entry = &line->entry;
+        if (entry->rung >= 0) /* an attempt or an appointment may have paused the escalation since */
+                return !wall_before(tx->now, c->paused_until);
+        if (entry->message == MESSAGE_WINDOW_MISSED) {
+                const int is_reported = summary_miss_is_reported(tx, c, entry->recipient);
+                return is_reported < 0 ? is_reported : !is_reported;
         }
-        Delivery duplicate = is_needed ? *twin : *row; /* a retry must still find the reason for the summary */
-        if (is_needed)
-                *twin = *row;
-        return outbox_drop(tx, &duplicate, TEXT("another line of the summary says the same"));
-}
-
-/* ---- overdue work between two of its repeats --------------------------------------------------------------------- */
-
-static bool still_concerns_recipient(const Txn *tx, const Delivery *sent, const Case *c)
-{
-        const FollowUp *work = is_of_follow_up(sent->message) ? follow_up_find(c->follow_ups, sent->occurrence) : NULL;
-        const Text meant = sent->instead_of.data ? sent->instead_of : sent->recipient;
-        if (outbox_is_obsolete(tx, c, sent) ||
-            !(work ? wall_before(work->due_at, tx->now) : case_is_overdue(c, tx->now) && c->silence == 0))
-                return false;
-        if (sent->instead_of.data && !absence_at(session_absences(tx->session), meant, tx->now))
-                return false;
-        if (work && delivery_is_to_keeper(sent))
-                return text_equal(work->who, meant);
-        return sent->why != RECIPIENT_MANAGER ||
-               roster_is_under(&tx->config->roster, work ? work->who : c->owner, meant, tx->now);
-}
-
-static int entry_carry_over(Txn *tx, SummaryDraft *draft, const Delivery *sent)
-{
-        Case c;
-        int r = store_case_load(tx->store, sent->case_number, tx->arena, &c);
-        if (r < 0 || !still_concerns_recipient(tx, sent, &c))
-                return r == -ENOENT ? 0 : r;
-        Delivery row = { .case_number = c.number,
-                         .epoch = c.epoch,
-                         .rung = RUNG_OF_SUMMARIES - (int32_t)zone_day(tx->config->zone, tx->now),
-                         .occurrence = is_of_follow_up(sent->message) ? sent->occurrence : 0,
-                         .sequence = sent->sequence,
-                         .recipient = sent->recipient,
-                         .instead_of = sent->instead_of,
-                         .channel = draft->list->channel,
-                         .why = sent->why,
-                         .message = sent->message,
-                         .due_at = tx->now,
-                         .next_at = tx->now };
-        r = store_delivery_add(tx->store, &row);
-        if (r <= 0)
-                return r;
-        row.list = draft->list->occurrence;
-        row.hold = HOLD_MORNING;
-        row.rank = list_rank(&c, NULL);
-        row.next_at = WALL_NONE;
-        draft_add(tx, draft, &row, &c);
-        return store_delivery_save(tx->store, &row);
-}
-
-static int overdue_work_carry_over(Txn *tx, SummaryDraft *draft)
-{
-        Delivery *sent;
-        const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, CARRIED_OVER_DAYS));
+        if (daily_summary_section(entry) == SUMMARY_SETTLED)
+                return line->is_correction &&
+                       wall_since(tx->now, entry->due_at).us > span_times(SPAN_DAY, CORRECTION_DAYS).us;
+        if (entry->message != MESSAGE_OUTCOME_CHECK || !case_is_lost(c))
+                return 1;
+        Delivery *rows; /* the loss itself has a message of its own, unless that has failed */
         const int count =
-                store_overdue_notices(tx->store, draft->list->recipient, since, ENTRIES_MAX, tx->arena, &sent);
+                store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = ENTRIES_MAX }, tx->arena, &rows);
+        for (int i = 0; i < count; i++)
+                if (rows[i].message == MESSAGE_LOST && rows[i].sequence == entry->sequence &&
+                    rows[i].state <= DELIVERY_ACCEPTED)
+                        return 0;
+        return count < 0 ? count : 1;
+}
+
+static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
+{
+        const Case *c = &s->c;
+        const SummarySection section = daily_summary_section(row);
+        int r = outbox_readdress(tx, s, row, tx->now);
+        if (r != 0)
+                return MIN_OF(r, 0);
+        const FollowUp *work = is_of_follow_up(row->message) ? follow_up_find(c->follow_ups, row->occurrence) : NULL;
+        const SummaryLine line = { *row, section < SUMMARY_TOO_OLD && daily_summary_is_overdue(c, work, tx->now),
+                                   section == SUMMARY_SETTLED && daily_summary_is_correction(c, row->due_at) };
+        if (section < SUMMARY_TOO_OLD && summary_is_silenced(tx, c, row->message))
+                return outbox_drop(tx, row, TEXT("the case is silenced"));
+        if (daily_summary_is_computed(row) && !line.is_overdue)
+                return outbox_drop(tx, row, TEXT("the due time has changed"));
+        if ((section == SUMMARY_OUTCOMES || section == SUMMARY_REVIEWS) &&
+            config_channel(tx->config, draft->list->channel)->is_team)
+                return entry_withhold(tx, row);
+        r = entry_is_needed(tx, &line, c);
+        /* On an earlier try, this line may have replaced the entry that caused the summary. */
+        draft->is_needed |= r > 0 || (line.is_overdue && draft->list->hold != HOLD_UNASKED);
+        draft_add(tx, draft, line);
+        return MIN_OF(r, 0);
+}
+
+/* Returns how many there were. */
+static int entries_read(Txn *tx, SummaryDraft *draft)
+{
+        Delivery *rows;
+        const int count = store_entries(tx->store, draft->list->occurrence, true, (Page){ .limit = ENTRIES_MAX },
+                                        tx->arena, &rows);
         int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                if (!daily_summary_is_carried_over(&sent[i]) && !draft_find(draft, &sent[i]))
-                        r = entry_carry_over(tx, draft, &sent[i]);
+        for (int i = 0; i < count && r >= 0; i++) {
+                Subject s = { 0 };
+                r = rows[i].case_number > 0 ? subject_load(tx, rows[i].case_number, false, &s)
+                                            : subject_of_message(tx, &rows[i], tx->arena, &s);
+                if (r >= 0)
+                        r = entry_read(tx, draft, &s, &rows[i]);
+                else if (r == -ENOENT)
+                        r = outbox_drop(tx, &rows[i], TEXT_NONE);
+                if (rows[i].case_number > 0)
+                        subject_done(&s);
+        }
+        return r < 0 ? r : count;
+}
+
+/* ---- one line for each case -------------------------------------------------------------------------------------- */
+
+static int keys_compare(const int64_t keys[][2], size_t count)
+{
+        for (size_t i = 0; i < count; i++)
+                if (keys[i][0] != keys[i][1])
+                        return keys[i][0] < keys[i][1] ? -1 : 1;
+        return 0;
+}
+
+/* The first line of a case stands for the others. */
+static int case_order(const void *left, const void *right)
+{
+        const SummaryLine *a = left, *b = right;
+        const Delivery *x = &a->entry, *y = &b->entry;
+        const int64_t keys[][2] = { { x->case_number, y->case_number },
+                                    { b->is_overdue, a->is_overdue },
+                                    { daily_summary_section(x), daily_summary_section(y) },
+                                    { x->row == 0, y->row == 0 },
+                                    { x->row, y->row },
+                                    { x->occurrence, y->occurrence },
+                                    { x->why, y->why } };
+        return keys_compare(keys, COUNT_OF(keys));
+}
+
+static int reading_order(const void *left, const void *right)
+{
+        const Delivery *x = left, *y = right;
+        const int64_t keys[][2] = { { daily_summary_section(x), daily_summary_section(y) },
+                                    { x->rank, y->rank },
+                                    { x->row == 0, y->row == 0 },
+                                    { x->row, y->row },
+                                    { x->case_number, y->case_number } };
+        return keys_compare(keys, COUNT_OF(keys));
+}
+
+/* An entry that has a note stays on the list, and the case's line shows the note. */
+static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCounts *counts)
+{
+        int r = 0;
+        int64_t last_outcome = 0;
+        qsort(draft->lines, draft->count, sizeof(SummaryLine), case_order);
+        for (SummaryLine *line = draft->lines; line < draft->lines + draft->count && r >= 0; line++) {
+                Delivery *entry = &line->entry, *first = &merged[MAX_OF(counts->lines, INT64_C(1)) - 1];
+                const SummarySection section = daily_summary_section(entry);
+                const bool has_note =
+                        entry->rung < 0 && message_has(entry->message, KIND_SHOWS_NOTE) && entry->note.data;
+                if (section == SUMMARY_OUTCOMES && entry->case_number != last_outcome) {
+                        counts->outcomes++;
+                        last_outcome = entry->case_number;
+                }
+                counts->is_about_team |= !delivery_is_to_assignee(entry) && section != SUMMARY_TOO_OLD;
+                if (entry->case_number == 0 || entry->case_number != first->case_number) {
+                        counts->overdue += line->is_overdue;
+                        counts->waiting += section <= SUMMARY_TOO_OLD && !line->is_overdue;
+                        counts->reviews += section == SUMMARY_REVIEWS;
+                        merged[counts->lines++] = *entry;
+                } else if (has_note) {
+                        first->merged_notes =
+                                text_trim(arena_join(tx->arena, first->merged_notes, TEXT(" "), entry->note));
+                } else if (entry->row > 0) {
+                        counts->has_merged_work |=
+                                entry->message != first->message ||
+                                (is_of_follow_up(entry->message) && entry->occurrence != first->occurrence);
+                        r = outbox_drop(tx, entry, TEXT("another line of the summary says the same"));
+                }
+        }
+        qsort(merged, (size_t)counts->lines, sizeof(Delivery), reading_order);
         return r;
 }
 
-int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_entries, SummaryCounts *ret_counts)
+static int line_store(Txn *tx, const Delivery *list, Delivery *line)
+{
+        line->channel = list->channel;
+        const int r = store_delivery_add(tx->store, line);
+        line->list = list->occurrence;
+        line->hold = HOLD_MORNING;
+        line->next_at = WALL_NONE;
+        return r <= 0 ? r : store_delivery_save(tx->store, line);
+}
+
+int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts)
 {
         SummaryDraft draft = { .list = list };
-        Delivery *rows;
-        const int count =
-                store_entries(tx->store, list->occurrence, true, (Page){ .limit = ENTRIES_MAX }, tx->arena, &rows);
-        if (count <= 0)
-                return count;
-        rows = entries_sort(rows, (size_t)count, tx->arena);
-        int r = 0;
-        for (int i = 0; i < count && r >= 0; i++)
-                r = entry_read(tx, &draft, &rows[i]);
-        while (!draft.is_needed && draft.count > 0 && r >= 0)
-                r = outbox_drop(tx, &draft.entries[--draft.count], TEXT("not worth a daily summary by itself"));
+        const int queued = entries_read(tx, &draft);
+        int r = MIN_OF(queued, 0);
+        for (size_t i = 0; i < draft.count && !draft.is_needed && r >= 0; i++)
+                if (!draft.lines[i].is_correction)
+                        r = outbox_drop(tx, &draft.lines[i].entry, TEXT("not worth a daily summary by itself"));
+        if (r < 0 || !draft.is_needed)
+                return r;
 
-        /* A single entry about the recipient's own work goes as its own message, which can be answered. */
-        const bool is_list = draft.count > 1 || (draft.count == 1 && draft.counts.is_about_team);
-        if (r >= 0 && is_list && count < ENTRIES_MAX)
-                r = overdue_work_carry_over(tx, &draft);
-        *ret_entries = entries_sort(draft.entries, draft.count, tx->arena);
-        *ret_counts = draft.counts;
-        return r < 0 ? r : (int)draft.count;
+        Delivery *computed;
+        r = summary_lines_compute(tx, list->recipient, &computed);
+        for (int i = 0; i < r; i++)
+                draft_add(tx, &draft, (SummaryLine){ computed[i], .is_overdue = true });
+        Delivery *lines = *ret_lines = arena_array(tx->arena, Delivery, draft.count);
+        if (r >= 0)
+                r = lines_merge(tx, &draft, lines, ret_counts);
+        int kept = 0, room = ENTRIES_MAX - queued;
+        for (int64_t i = 0; i < ret_counts->lines && r >= 0; i++) {
+                if (lines[i].row == 0 && room-- <= 0)
+                        continue;
+                r = lines[i].row == 0 ? line_store(tx, list, &lines[i]) : 0;
+                lines[kept++] = lines[i];
+        }
+        ret_counts->is_partial = queued == ENTRIES_MAX;
+        return r < 0 ? r : kept;
+}
+
+void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
+{
+        const Person *reader = txn_recipient(tx, line);
+        const FollowUp *work =
+                is_of_follow_up(line->message) ? follow_up_find(s->c.follow_ups, line->occurrence) : NULL;
+        const Person *assignee =
+                daily_summary_section(line) < SUMMARY_TOO_OLD ? recipient_assignee(tx, s, work).person : NULL;
+        if (!assignee || !reader)
+                return;
+        const WallTime back_at = absence_back_at(s->scene.absences, assignee->id,
+                                                 hours_next_open(&assignee->hours, assignee->zone, tx->now));
+        if (zone_day(assignee->zone, back_at) > zone_day(assignee->zone, tx->now))
+                s->occasion.back_at = back_at;
+        const Party substitute = absence_at(s->scene.absences, assignee->id, tx->now)
+                                         ? recipient_substitute(tx, assignee->id, TEXT_NONE, tx->now)
+                                         : (Party){ 0 };
+        s->occasion.substitute = party_is_somebody(substitute) ? party_name(substitute) : TEXT_NONE;
 }

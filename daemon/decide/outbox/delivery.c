@@ -7,6 +7,7 @@
 #include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "outbox/state.h"
 #include "outbox/team.h"
 #include "store/cases.h"
@@ -73,7 +74,7 @@ static int note_enqueue(Txn *tx, Text recipient, Message message, WallTime at, T
 
 int outbox_notify_operators(Txn *tx, Text text)
 {
-        const TextList operators = txn_operators(tx);
+        const TextList operators = recipient_operators(tx);
         int r = 0;
         for (size_t i = 0; i < operators.count && r >= 0; i++)
                 r = note_enqueue(tx, operators.texts[i], MESSAGE_OPERATOR, tx->now, text);
@@ -109,7 +110,8 @@ static int tell_nowhere(Txn *tx, Delivery *row)
         if (r <= 0)
                 return r;
         outbox_wake_escalation(tx, row);
-        return channel_problem_unreachable(tx, row);
+        r = channel_problem_unreachable(tx, row);
+        return r < 0 ? r : outbox_forward_failed(tx, row);
 }
 
 /* After an outage a thousand of them are late: people and receivers get them one after the other, the oldest first. */
@@ -177,6 +179,20 @@ static void morning_entry_schedule(const Txn *tx, const Case *before, Delivery *
         row->next_at = tx->now; /* a delegate's summary may leave before the recipient's */
 }
 
+/* Such a message is only stored, and dispatch_row() passes it on. An alert's owner has just been chosen. */
+static bool goes_elsewhere(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+{
+        if (is_owner_alert(row->message, row->why))
+                return absence_at(session_absences(tx->session), row->recipient, wall_later(row->due_at, tx->now));
+        Subject now = *s;
+        now.c = *c;
+        const WallTime at = outbox_sending_time(tx, &now, row);
+        const Person *reader = txn_recipient(tx, row);
+        if (reader && reader->covered_weekdays != 0 && wall_before(at, recipient_available_at(tx, row, s->policy, at)))
+                return true; /* it was planned for a delegate's hours */
+        return recipient_address(tx, &now, row, at).handling != HANDLING_SEND;
+}
+
 int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
 {
         Delivery row = *told;
@@ -206,13 +222,11 @@ int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
         if (r <= 0)
                 return r; /* 0: promise S4, it was decided before */
         /* An entry of a morning's list joins it now. At the start of the day, the list might leave first. */
-        const WallTime leaves_at = list_sending_time(&row, list_is_of_morning(kind) ? txn_recipient(tx, &row) : NULL, kind, tx->now);
-        bool is_away = absence_at(session_absences(tx->session), row.recipient, leaves_at) ||
-                       ladder_day_off_cover(&s->scene, &row, leaves_at).delegate;
-        r = (row.due_at.us <= tx->now.us || list_is_of_morning(kind)) && !is_away ? outbox_rate_limit(tx, s, c, &row) : 0;
+        const bool is_diverted = c && goes_elsewhere(tx, s, c, &row);
+        r = (row.due_at.us <= tx->now.us || list_is_of_morning(kind)) && !is_diverted ? outbox_rate_limit(tx, s, c, &row) : 0;
         if (r < 0 || row.list > 0)
                 return r;
-        bool is_now = row.next_at.us <= tx->now.us && !is_away && batch_room(tx->batch) > 0 &&
+        bool is_now = row.next_at.us <= tx->now.us && !is_diverted && batch_room(tx->batch) > 0 &&
                       channels_has_room(tx->channels, row.channel, tx->now);
         if (!is_now) {
                 channels_expect(tx->channels, row.channel, row.next_at);

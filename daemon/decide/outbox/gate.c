@@ -44,6 +44,11 @@ ListKind outbox_list_kind(const Txn *tx, const Subject *s, const Case *c, const 
         return daily_summary_list_kind(row, reader, c, s->policy);
 }
 
+WallTime outbox_sending_time(const Txn *tx, const Subject *s, const Delivery *row)
+{
+        return list_sending_time(row, txn_recipient(tx, row), outbox_list_kind(tx, s, subject_case(s), row), tx->now);
+}
+
 /* A system and a pager keep a ticket or an incident for each case, which a list would neither open nor end. */
 static ListKind gate_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row, bool is_bulk,
                           Backlog backlog)

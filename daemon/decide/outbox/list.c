@@ -8,6 +8,7 @@
 
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
 
@@ -20,7 +21,6 @@ typedef struct ListHead {
         SummaryCounts summary;
         int count;
         bool has_shrunk;   /* there was nothing more to say of some: it has to be read again */
-        bool is_diverted;  /* its reader is away, and some have another way to go */
         WallTime there_at; /* when the first of them may come */
 } ListHead;
 
@@ -31,7 +31,6 @@ static int head_entries_read(Txn *tx, const Delivery *list, ListHead *head)
         const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;
         const int shown_max = driver->is_mail || driver->is_system ? SUMMARY_SHOWN_IN_MAIL : driver->has_full_layout ? SUMMARY_SHOWN_IN_CHAT : LIST_SHOWN_MAX;
         const int count = daily_summary_collect(tx, list, &head->rows, &head->summary);
-        head->is_diverted = head->summary.reviews > 0 && absence_at(session_absences(tx->session), list->recipient, tx->now);
         return MIN_OF(count, shown_max);
 }
 
@@ -44,19 +43,19 @@ static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret
         for (int i = 0; i < ret->count && r >= 0; i++) {
                 Subject *s = &ret->subjects[i];
                 Delivery *row = &ret->rows[i];
-                r = subject_of_message(tx, row, memory, s);
-                if (r == -ENOENT || (r >= 0 && subject_case(s) && outbox_is_obsolete(tx, &s->c, row))) {
-                        ret->has_shrunk = true;
-                        r = outbox_drop(tx, row, TEXT_NONE);
-                } else if (r >= 0) {
-                        StepList others;
-                        ret->is_diverted |=
-                                subject_case(s) && ladder_divert(&s->scene, row, tx->arena, &others) != DIVERT_NOT;
-                        ret->there_at =
-                                wall_earlier(ret->there_at, recipient_available_at(tx, row, s->policy, tx->now));
-                }
+                Delivery carried = *row;
+                carried.channel = list->channel;
+                r = subject_of_message(tx, &carried, memory, s);
+                if (r == -ENOENT)
+                        r = outbox_drop(tx, row, TEXT_NONE) ?: 1;
+                else if (r >= 0 && ret->summary.lines == 0) /* a summary's lines have been checked */
+                        r = outbox_readdress(tx, s, row, tx->now);
+                else if (r >= 0)
+                        daily_summary_describe(tx, s, row);
+                ret->has_shrunk |= r > 0;
+                ret->there_at = wall_earlier(ret->there_at, recipient_available_at(tx, row, s->policy, tx->now));
         }
-        return r;
+        return MIN_OF(r, 0);
 }
 
 static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena *memory)
@@ -75,6 +74,8 @@ static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena 
                 row.channel = list->channel;
                 shown[i] = outbox_prepare(tx, &head->subjects[i], subject_case(&head->subjects[i]), &row);
         }
+        if (head->summary.lines > 0)
+                counts.pending = MAX_OF(head->summary.lines, head->summary.is_partial ? counts.pending : 0);
         *about = (AboutList){ counts, shown, (size_t)head->count, cases, (size_t)r, head->summary };
         outbox_send(tx, &(Subject){ .memory = memory, .list = about }, NULL, list);
         return 0;
@@ -91,16 +92,19 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
                 return r;
         if (is_growing || r >= 0) /* more of its entries may be on their way to it */
                 return outbox_postpone(tx, list, wall_add(tx->now, SPAN_SECOND));
+        const Person *reader = txn_recipient(tx, list);
+        const ListKind kind = list_kind(list, NULL);
+        /* When the clock is set back, retry times move with it. A daily list still leaves in the morning. */
+        if (reader && list_is_of_morning(kind) && !wall_is_set(list->first_tried_at) && wall_before(tx->now, list->due_at) &&
+            wall_before(tx->now, list_morning(kind, reader, list->next_at)))
+                return outbox_postpone(tx, list, list_morning(kind, reader, list->next_at));
         r = head_read(tx, list, memory, &head);
         if (r < 0)
                 return r;
-        if (head.count == 0) { /* a very long summary may have entries that were not read */
-                r = outbox_drop(tx, list, TEXT("nothing was left on it"));
-                return r < 0 || list_kind(list, NULL) != LIST_OF_SUMMARY ? r : outbox_sweep_request(tx, list, DELIVERY_PENDING);
-        }
-        if (head.is_diverted) {
-                r = outbox_drop(tx, list, arena_join(tx->arena, list->recipient, TEXT(" is away")));
-                return r < 0 ? r : outbox_sweep_request(tx, list, DELIVERY_PENDING);
+        if (head.count == 0) { /* entries of a summary may be unread, or wait for the next one */
+                ListCounts left;
+                r = outbox_drop(tx, list, TEXT("nothing was left on it")) ?: store_list_counts(tx->store, list->occurrence, &left);
+                return r < 0 || left.pending == 0 ? r : outbox_sweep_request(tx, list, DELIVERY_PENDING);
         }
         if (head.has_shrunk || head.there_at.us > tx->now.us)
                 return outbox_postpone(tx, list, head.has_shrunk ? tx->now : head.there_at);
@@ -108,7 +112,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
         r = outbox_list_admit(tx, list);
         if (r < 0 || list->next_at.us > tx->now.us)
                 return r < 0 ? r : outbox_postpone(tx, list, list->next_at);
-        if (head.count > 1 || !is_untried || head.summary.is_about_team)
+        if (head.count > 1 || !is_untried || head.summary.is_about_team || head.summary.has_merged_work)
                 return list_send(tx, list, &head, memory);
         r = outbox_entry_release(tx, head.rows, head.rows->hold); /* with all its words and buttons */
         return r < 0 ? r : outbox_drop(tx, list, TEXT("its only entry goes by itself"));

@@ -21,6 +21,13 @@ int outbox_postpone(Txn *tx, Delivery *row, WallTime until)
         return store_delivery_save(tx->store, row);
 }
 
+/* It is looked at daily, because they may return sooner. */
+int outbox_await_return(Txn *tx, Delivery *row)
+{
+        const WallTime back_at = absence_ends(session_absences(tx->session), row->recipient, tx->now);
+        return outbox_postpone(tx, row, wall_earlier(back_at, wall_add(tx->now, SPAN_DAY)));
+}
+
 /* What has waited longer than it should, during an outage or for its channel, does not come at night for that. */
 WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t)
 {

@@ -1,61 +1,522 @@
-/* recipient.c - whether a queued notification is still needed. */
+/* recipient.c - who gets this message, and why? A queued message names a person, but most are meant for a role, which
+ * may have passed to somebody else since. So four questions are asked whenever a message or summary line leaves:
+ *
+ *   1. Is it still true and needed?
+ *   2. Who has the role now, or substitutes for that person?
+ *   3. May they read what it quotes?
+ *   4. Which channel does it take?
+ *
+ * A review has no case, so reviewer.c answers question 2 for it.
+ * `when`, `why` and `deliveries` ask the same functions ahead of time. */
+#include "outbox/recipient.h"
+
+#include "access/link.h"
 #include "outbox/alert_failure.h"
 #include "outbox/customer.h"
+#include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "roster/person_label.h"
 
-/* It has ended or was rescheduled, somebody else keeps it now, or the keeper is back. */
-static bool follow_up_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
+static const FollowUp *work_of(const Case *c, const Delivery *row)
 {
-        const FollowUp *f = follow_up_find(c->follow_ups, row->occurrence);
-        if (!f || f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_REPLY)
-                return !f;
-        if (row->message == MESSAGE_RESOLUTION_DUE && f->asked > 0)
-                return true;
-        if ((row->message == MESSAGE_COMMITMENT_DUE || row->message == MESSAGE_UNRESOLVED) && f->asked == 0)
-                return true;
-        if (row->rung <= RUNG_OF_COVER && !absence_at(session_absences(tx->session), f->who, tx->now))
-                return true;
-        return delivery_is_to_keeper(row) && !owner_is_gone(tx, f->who) && !roster_group(&tx->config->roster, f->who) &&
-               !text_equal(f->who, row->instead_of.data ? row->instead_of : row->recipient);
+        return is_of_follow_up(row->message) ? follow_up_find(c->follow_ups, row->occurrence) : NULL;
 }
 
-/* Nothing more to say: the customer was reached, the case opened again or changed hands since it was decided, or what
- * is asked about was kept. It was with a transport then, or a crash has brought it back. */
-bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
+/* ---- 1. Is it still true and needed? ----------------------------------------------------------------------------- */
+
+static const char *work_drop_reason(const Txn *tx, const FollowUp *work, const Delivery *row)
+{
+        if (!work)
+                return "the work is done";
+        if (row->rung <= RUNG_OF_COVER && !absence_at(session_absences(tx->session), work->who, tx->now))
+                return "the assignee is back";
+        if (row->message == MESSAGE_RESOLUTION_DUE && work->asked > 0)
+                return "the deadline has passed";
+        const bool says_overdue = row->message == MESSAGE_COMMITMENT_DUE || row->message == MESSAGE_UNRESOLVED;
+        return says_overdue && work->asked == 0 && wall_before(tx->now, work->due_at) ? "the due time has changed"
+                                                                                      : NULL;
+}
+
+/* A later alert shows the response that a postscript is about. */
+static bool is_in_later_alert(const Case *c, const Delivery *row)
+{
+        return c->state == CASE_OPEN && row->epoch != c->epoch &&
+               (!wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
+                !text_equal(row->recipient, c->owner));
+}
+
+static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
+{
+        const Message kind = row->message;
+        if (is_postscript(kind))
+                return is_in_later_alert(c, row) ? "a later alert has said it" : NULL;
+        if (kind == MESSAGE_OUTCOME_QUESTIONED && row->occurrence > 0 &&
+            !follow_up_find(c->follow_ups, row->occurrence))
+                return "the outcome has been checked";
+        if ((kind == MESSAGE_HANDED_OVER && c->state != CASE_CONTACTED) ||
+            (kind == MESSAGE_SHIFT && c->state != CASE_OPEN))
+                return "the case was closed or reopened";
+        if (kind == MESSAGE_WIN_UNDONE ? text_is(c->outcome, outcome_text(OUTCOME_RECOVERED))
+                                       : delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))
+                return "the outcome has changed";
+        if (kind == MESSAGE_ALERT_FAILED && alert_failure_is_obsolete(tx, row))
+                return "the alert has been accepted, or will arrive as soon as this";
+        if (outlasts_contact(kind))
+                return NULL;
+        if (row->epoch != c->epoch)
+                return "the case was reassigned or reopened";
+        const bool is_request = kind == MESSAGE_HELP_NEEDED && row->rung < 0 && c->state == CASE_CONTACTED;
+        const bool needs_open_case = kind != MESSAGE_CONTACTED && kind != MESSAGE_CLOSED && !is_request;
+        return needs_open_case && c->state != CASE_OPEN ? "the customer was reached, or the case closed" : NULL;
+}
+
+const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
 {
         if (row->message == MESSAGE_SYNC)
-                return false;
+                return NULL;
         if (is_for_customer(row->message))
-                return customer_message_is_obsolete(tx, c, row);
+                return customer_message_is_obsolete(tx, c, row) ? "the case has changed" : NULL;
         if (case_is_forgotten(c) && row->sequence < c->sequence)
-                return true;
-        if (row->message == MESSAGE_ANSWER || row->changes.data)
-                return row->changes.data && outbox_edit_is_obsolete(tx, c, row);
-        if (is_of_follow_up(row->message))
-                return row->message != MESSAGE_COMMITMENT_SETTLED && follow_up_is_obsolete(tx, c, row);
-        if (is_postscript(row->message)) /* but for an alert since, which has said it */
-                return c->state == CASE_OPEN && row->epoch != c->epoch &&
-                       (!wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
-                        !text_equal(row->recipient, c->owner));
-        if (row->message == MESSAGE_OUTCOME_QUESTIONED)
-                return row->occurrence > 0 && !follow_up_find(c->follow_ups, row->occurrence);
-        if (row->message == MESSAGE_NOTE || row->message == MESSAGE_LOST || row->message == MESSAGE_OUTCOME_CHECK)
+                return "the customer was erased";
+        if (row->changes.data)
+                return outbox_edit_is_obsolete(tx, c, row) ? "a later edit replaces it" : NULL;
+        if (is_of_follow_up(row->message) && row->message != MESSAGE_COMMITMENT_SETTLED)
+                return work_drop_reason(tx, work_of(c, row), row);
+        return case_drop_reason(tx, c, row);
+}
+
+/* ---- 2. Who has the role now? ------------------------------------------------------------------------------------ */
+
+typedef struct KindRule {
+        Handling if_role_moved; /* HANDLING_SEND: it is for the person whom it names */
+        Handling if_away;
+} KindRule;
+
+#define WORK HANDLING_FORWARD, HANDLING_FORWARD
+#define NEWS HANDLING_SEND, HANDLING_DROP
+#define HAND_OVER HANDLING_DROP, HANDLING_FORWARD /* the new assignee has had a hand-over of their own */
+
+/* Kinds without a row, such as receipts and sign-in links, never go to anybody else. */
+/* clang-format off */
+static const KindRule RULES[MESSAGE_MAX] = {
+        [MESSAGE_ALERT]              = { HANDLING_DROP, HANDLING_DROP },
+        [MESSAGE_REOPENED]           = { HANDLING_DROP, HANDLING_DROP },
+        [MESSAGE_HELP_TOLD]          = { HANDLING_DROP, HANDLING_DROP },
+        [MESSAGE_SHIFT]              = { HANDLING_DROP, HANDLING_SEND },
+        [MESSAGE_DID_YOU_MEET]       = { HANDLING_DROP, HANDLING_WAIT },
+        [MESSAGE_HOW_IT_ENDED]       = { HANDLING_FORWARD, HANDLING_WAIT },
+        [MESSAGE_HANDED_OVER]        = { HAND_OVER },
+        [MESSAGE_APPOINTMENT]        = { HAND_OVER },
+        [MESSAGE_COMMITMENT]         = { HAND_OVER },
+        [MESSAGE_CLAIMED]            = { NEWS },
+        [MESSAGE_CONTACTED]          = { NEWS },
+        [MESSAGE_CLOSED]             = { NEWS },
+        [MESSAGE_COMMITMENT_SETTLED] = { NEWS },
+        [MESSAGE_REMINDER]           = { WORK },
+        [MESSAGE_ALERT_FAILED]       = { WORK },
+        [MESSAGE_HELP_NEEDED]        = { WORK },
+        [MESSAGE_WINDOW_MISSED]      = { WORK },
+        [MESSAGE_WAITING_LIST]       = { WORK },
+        [MESSAGE_TOO_OLD]            = { WORK },
+        [MESSAGE_JOINED]             = { WORK },
+        [MESSAGE_CHANGED]            = { WORK },
+        [MESSAGE_NO_SECOND_CALL]     = { WORK },
+        [MESSAGE_NOTE]               = { WORK },
+        [MESSAGE_UNANSWERED]         = { WORK },
+        [MESSAGE_COMMITMENT_DUE]     = { WORK },
+        [MESSAGE_RESOLUTION_DUE]     = { WORK },
+        [MESSAGE_UNRESOLVED]         = { WORK },
+        [MESSAGE_OUTCOME_QUESTIONED] = { WORK },
+        [MESSAGE_OUTCOME_CHECK]      = { WORK },
+        [MESSAGE_LOST]               = { WORK },
+};
+/* clang-format on */
+
+static bool is_system(const Delivery *row)
+{
+        return text_starts(row->recipient, TEXT("channel:"));
+}
+
+static bool is_for_superior(RecipientKind why)
+{
+        return why == RECIPIENT_MANAGER || why == RECIPIENT_DIRECTOR || why == RECIPIENT_CATCH_ALL;
+}
+
+Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work)
+{
+        bool is_owners = !work || work->kind == FOLLOW_UP_OUTCOME || work->kind == FOLLOW_UP_RESOLUTION;
+        if (work && work->kind == FOLLOW_UP_REPLY) { /* it returns to an owner who is back */
+                const Staff staff = txn_staff(tx);
+                is_owners = staff_is_free(&staff, roster_party(staff.roster, s->c.owner, tx->now));
+        }
+        const Party party = roster_owner(&tx->config->roster,
+                                         is_owners || owner_is_gone(tx, work->who) ? s->c.owner : work->who, tx->now);
+        return party_is_somebody(party) ? party : owner_successor(tx, s);
+}
+
+/* Whom the escalation step names today, except those whose own copy is still to be decided. */
+static StepList step_recipients(const LadderScene *scene, const Case *c, const Delivery *row, Arena *arena)
+{
+        StepList plan = ladder_plan(scene, arena), found = { plan.items, 0 };
+        for (size_t i = 0; i < plan.count; i++) {
+                const Step step = plan.items[i];
+                if (step.rung == row->rung && step.message == row->message &&
+                    (is_for_superior(step.why) || step.why == row->why))
+                        found.items[found.count++] = step;
+        }
+        for (size_t i = 0; i < c->steps.count; i++)
+                if (c->steps.items[i].rung == row->rung && c->steps.items[i].occurrence == row->occurrence)
+                        found = steps_without(found, c->steps.items[i].recipient);
+        return found;
+}
+
+/* False: `meant` still has the message's role, or the message is for them by name. Otherwise *ret has the role. */
+static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList *ret)
+{
+        if (RULES[row->message].if_role_moved == HANDLING_SEND)
                 return false;
-        if (row->message == MESSAGE_HANDED_OVER)
-                return c->state != CASE_CONTACTED ||
-                       !(c->owner_is_group ||
-                         text_equal(row->instead_of.data ? row->instead_of : row->recipient, c->owner));
-        if (row->message == MESSAGE_ALERT_FAILED && alert_failure_is_obsolete(tx, row))
+        const FollowUp *request =
+                row->message == MESSAGE_HELP_NEEDED ? follow_up_find(s->c.follow_ups, row->sequence) : NULL;
+        const bool is_employed = roster_person(&tx->config->roster, meant, tx->now);
+        const bool is_own = delivery_is_to_assignee(row) || row->message == MESSAGE_TOO_OLD;
+        /* A leaver's closed cases remain their manager's, and a request for help stays with the person who was asked. */
+        const bool is_named = !is_for_superior(row->why) || owner_is_gone(tx, s->c.owner) ||
+                              (request && request->kind == FOLLOW_UP_HELP);
+        if (!is_own && (is_employed ? is_named : row->rung < 0 && !is_for_superior(row->why)))
+                return false;
+
+        LadderScene scene = s->scene;
+        scene.now = tx->now;
+        scene.owner =
+                row->message == MESSAGE_TOO_OLD ? scene.catch_all : recipient_assignee(tx, s, work_of(&s->c, row));
+        const Text holder = is_own                          ? party_id(scene.owner)
+                            : row->why == RECIPIENT_MANAGER ? party_manager(scene.owner)
+                            : row->why == RECIPIENT_DIRECTOR && !is_of_follow_up(row->message)
+                                    ? party_director(scene.owner)
+                                    : TEXT_NONE;
+        if (is_employed && party_includes(roster_party(scene.roster, holder, tx->now), meant))
+                return false;
+        *ret = is_own           ? ladder_tell_owner(&scene, row->message, tx->arena)
+               : row->rung >= 0 ? step_recipients(&scene, &s->c, row, tx->arena)
+                                : ladder_tell_above(&scene, row->message, tx->arena);
+        bool has_moved = true;
+        for (size_t i = 0; i < ret->count; i++) {
+                has_moved &= !text_equal(ret->items[i].recipient, meant);
+                ret->items[i].why = is_own ? row->why : ret->items[i].why;
+        }
+        return has_moved;
+}
+
+/* ---- 2. ... or substitutes for that person? ---------------------------------------------------------------------- */
+
+CoverWhy recipient_cover(const Txn *tx, Text person, WallTime at)
+{
+        if (!roster_person(&tx->config->roster, person, tx->now))
+                return COVER_LEFT;
+        if (absence_at(session_absences(tx->session), person, at))
+                return COVER_AWAY;
+        return outbox_first_channel(tx, &(Delivery){ .recipient = person }) ? COVER_NONE : COVER_UNREACHABLE;
+}
+
+/* Somebody whom all their channels reject counts as absent, so that there is only one chain of substitutes. */
+static void absence_assume(Staff *staff, Text person, Arena *arena)
+{
+        AbsenceList all = { 0 };
+        for (size_t i = 0; i < staff->absences.count; i++)
+                absences_add(&all, &staff->absences.items[i], arena);
+        absences_add(&all, &(Absence){ person, staff->now, wall_add(staff->now, SPAN_SECOND) }, arena);
+        absences_sort(&all, staff->roster);
+        staff->absences = all;
+}
+
+Party recipient_substitute(Txn *tx, Text person, Text excluded, WallTime at)
+{
+        Staff staff = txn_staff(tx);
+        staff.now = at;
+        const Person *known = roster_person_last(staff.roster, person, tx->now) ?: roster_named(staff.roster, person);
+        const Party missing = { known ?: &(Person){ .id = person } };
+        for (;;) { /* each round rules out one person */
+                const Party found = staff_stand_in(&staff, missing, excluded, tx->arena).party;
+                if (!found.person || recipient_cover(tx, found.person->id, at) != COVER_UNREACHABLE)
+                        return found;
+                absence_assume(&staff, found.person->id, tx->arena);
+        }
+}
+
+/* The members of a party who can get messages, each with their next working time. */
+static StepList members_present(Txn *tx, Party party, WallTime at)
+{
+        const LadderScene scene = { .roster = &tx->config->roster, .owner = party, .now = at };
+        StepList all = ladder_tell_owner(&scene, MESSAGE_ALERT, tx->arena), present = { all.items, 0 };
+        for (size_t i = 0; i < all.count; i++)
+                if (recipient_cover(tx, all.items[i].recipient, all.items[i].due_at) == COVER_NONE)
+                        present.items[present.count++] = all.items[i];
+        return present;
+}
+
+static bool is_operator(const Txn *tx, Text person)
+{
+        return text_is_among(person, tx->config->operators, tx->config->operator_count);
+}
+
+TextList recipient_operators(Txn *tx)
+{
+        const Staff staff = txn_staff(tx);
+        TextList all = staff_with_delegates(&staff, tx->config->operators, tx->config->operator_count, tx->arena);
+        size_t capacity = all.count;
+        for (size_t i = 0; i < tx->config->operator_count; i++) {
+                const Delivery probe = { .recipient = all.texts[i] };
+                if (is_system(&probe) || outbox_first_channel(tx, &probe))
+                        continue;
+                const StepList others =
+                        members_present(tx, recipient_substitute(tx, probe.recipient, TEXT_NONE, tx->now), tx->now);
+                for (size_t j = 0; j < others.count; j++) {
+                        all.texts = arena_grow(tx->arena, all.texts, all.count, &capacity, sizeof(Text));
+                        if (!text_is_among(others.items[j].recipient, all.texts, all.count))
+                                all.texts[all.count++] = arena_text(tx->arena, others.items[j].recipient);
+                }
+        }
+        return all;
+}
+
+/* What becomes of a message whose recipient cannot get it. */
+static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
+{
+        const Handling if_away = RULES[row->message].if_away;
+        if (row->message == MESSAGE_OPERATOR && cover != COVER_AWAY) /* a delegate has a copy of their own */
+                return is_operator(tx, row->recipient) ? HANDLING_FORWARD : HANDLING_DROP;
+        if (cover == COVER_LEFT) /* if they had a role, it has moved */
+                return txn_recipient(tx, row) ? HANDLING_SEND : HANDLING_DROP;
+        /* The case of an owner who cannot be alerted escalates instead (L3). */
+        const bool is_owners_step = row->why == RECIPIENT_OWNER && row->rung >= 0;
+        if (if_away == HANDLING_SEND || (cover == COVER_UNREACHABLE && (if_away != HANDLING_FORWARD || is_owners_step)))
+                return HANDLING_SEND;
+        Staff staff = txn_staff(tx);
+        staff.now = at;
+        const Group *peers = row->why == RECIPIENT_OWNER       ? roster_group(staff.roster, s->c.owner)
+                             : row->why == RECIPIENT_CATCH_ALL ? staff.catch_all.group
+                                                               : NULL;
+        if (row->why == RECIPIENT_INFORM ||
+            (group_has(peers, row->recipient) && !staff_is_away(&staff, (Party){ .group = peers })))
+                return HANDLING_DROP;
+        return is_owner_alert(row->message, row->why) ? HANDLING_SEND : if_away;
+}
+
+static Addressing forward_to(Txn *tx, const Subject *s, const Delivery *row, StepList readers, Text instead_of,
+                             WallTime at)
+{
+        Addressing decision = { readers.count > 0 ? HANDLING_FORWARD : HANDLING_DROP,
+                                .copies = arena_array(tx->arena, Delivery, readers.count),
+                                .copy_count = readers.count };
+        for (size_t i = 0; i < readers.count; i++) {
+                Delivery *copy = &decision.copies[i];
+                *copy = *row;
+                delivery_restart(copy, at);
+                copy->row = copy->list = 0;
+                copy->hold = HOLD_UNASKED;
+                copy->channel = TEXT_NONE;
+                copy->recipient = readers.items[i].recipient;
+                copy->why = instead_of.data ? row->why : readers.items[i].why;
+                copy->instead_of = instead_of;
+                const ListKind kind = outbox_list_kind(tx, s, subject_case(s), copy);
+                if (kind == LIST_OF_SUMMARY) /* it still makes this morning's */
+                        copy->due_at = wall_earlier(row->due_at, tx->now);
+                else if (list_is_of_morning(kind)) /* today's list may just have left */
+                        copy->due_at = list_morning(kind, txn_recipient(tx, copy), wall_add(at, SPAN_SECOND));
+                else if (subject_case(s) && !is_postscript(row->message)) /* which a silence may hold */
+                        copy->due_at = recipient_available_at(tx, copy, s->policy, at);
+        }
+        return decision;
+}
+
+static Text cover_reason(const Txn *tx, Text person, CoverWhy cover)
+{
+        const char *state = cover == COVER_AWAY          ? "is away"
+                            : cover == COVER_DAY_OFF     ? "has a day off"
+                            : cover == COVER_UNREACHABLE ? "has no working channel"
+                            : cover == COVER_LEFT
+                                    ? person_gone_reason(&tx->config->roster, person, tx->now) ?: "is not in people.csv"
+                                    : "is no longer responsible";
+        return arena_textf(tx->arena, "%s" TEXT_F " %s", cover == COVER_LEFT ? "not sent: " : "", TEXT_ARG(person),
+                           state);
+}
+
+DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
+{
+        if (!subject_case(s) || delivery_is_to_assignee(row))
+                return (DayOffCover){ .at = WALL_NEVER };
+        Delivery original = *row;
+        LadderScene scene = s->scene;
+        original.recipient = meant;
+        scene.owner = recipient_assignee(tx, s, work_of(&s->c, row));
+        const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
+        return cover.delegate && recipient_cover(tx, cover.delegate->id, cover.at) == COVER_NONE
+                       ? cover
+                       : (DayOffCover){ .at = WALL_NEVER };
+}
+
+/* Without a substitute, the message goes to the absent person all the same. */
+static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, CoverWhy cover,
+                                     WallTime at)
+{
+        Delivery original = *row;
+        original.recipient = meant;
+        const Handling handling = cover_handling(tx, s, &original, cover, at);
+        if (handling != HANDLING_FORWARD)
+                return (Addressing){ handling };
+        /* Nobody gets an escalation about their own work. */
+        const Text excluded = subject_case(s) && !delivery_is_to_assignee(row)
+                                      ? party_id(recipient_assignee(tx, s, work_of(&s->c, row)))
+                                      : TEXT_NONE;
+        const Party substitute = recipient_substitute(tx, meant, excluded, at);
+        StepList readers = steps_without(members_present(tx, substitute, at), excluded);
+        for (size_t i = 0; row->message == MESSAGE_OPERATOR && i < tx->config->operator_count; i++)
+                readers = steps_without(readers, tx->config->operators[i]);
+        const bool stays = readers.count == 0 ? txn_recipient(tx, row) != NULL
+                                              : party_includes(substitute, row->recipient) &&
+                                                        recipient_cover(tx, row->recipient, at) == COVER_NONE;
+        return stays ? (Addressing){ HANDLING_SEND } : forward_to(tx, s, row, readers, meant, at);
+}
+
+Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, WallTime at)
+{
+        if (is_system(row) || is_for_customer(row->message) || (row->changes.data && txn_recipient(tx, row)))
+                return (Addressing){ HANDLING_SEND };
+        const Text meant = row->instead_of.data ? row->instead_of : row->recipient;
+        StepList holders = { &(Step){ .recipient = meant, .why = row->why }, 1 }, successors;
+        const bool has_moved = subject_case(s) && !row->changes.data && role_has_moved(tx, s, row, meant, &successors);
+        /* A substitute's copy is looked at again only when it leaves. Two people's summaries leave at different times, so
+         * looking ahead could pass it to and fro. */
+        if (!has_moved && row->instead_of.data && wall_before(tx->now, at) && txn_recipient(tx, row))
+                return (Addressing){ HANDLING_SEND };
+        if (has_moved)
+                holders = RULES[row->message].if_role_moved == HANDLING_FORWARD ? successors : (StepList){ 0 };
+
+        const DayOffCover day_off = has_moved ? (DayOffCover){ 0 } : recipient_day_off_cover(tx, s, row, meant, at);
+        if (day_off.delegate)
+                holders.items->recipient = day_off.delegate->id;
+        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_cover(tx, meant, at);
+        const bool needs_substitute = !has_moved && !day_off.delegate && cover != COVER_NONE;
+        for (size_t i = 0; i < holders.count && !needs_substitute; i++)
+                if (text_equal(holders.items[i].recipient, row->recipient))
+                        return (Addressing){ HANDLING_SEND };
+        Addressing decision = needs_substitute   ? substitute_address(tx, s, row, meant, cover, at)
+                              : day_off.delegate ? forward_to(tx, s, row, holders, meant, day_off.at)
+                                                 : forward_to(tx, s, row, holders, TEXT_NONE, tx->now);
+        decision.has_role_moved = has_moved;
+        if (decision.handling != HANDLING_SEND)
+                decision.reason = has_moved || cover != COVER_NONE ? cover_reason(tx, meant, cover)
+                                                                   : arena_join(tx->arena, meant, TEXT(" is back"));
+        for (size_t i = 0; i < decision.copy_count; i++)
+                decision.reason = arena_join(tx->arena, decision.reason, i == 0 ? TEXT(": it goes to ") : TEXT(", "),
+                                             decision.copies[i].recipient);
+        return decision;
+}
+
+/* ---- 3. May they read what it quotes? ---------------------------------------------------------------------------- */
+
+static bool may_read_case(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+{
+        /* The configuration has named them, or it is about their own reply or task. */
+        const bool is_step =
+                delivery_step(row) >= 0 || (daily_summary_is_computed(row) && !is_of_follow_up(row->message));
+        if (is_system(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
+            row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER ||
+            (row->message == MESSAGE_COMMITMENT_SETTLED && row->why == RECIPIENT_PERSON))
                 return true;
-        if (row->message == MESSAGE_WIN_UNDONE)
-                return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED));
-        if (delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))
+        Subject now = *s;
+        Txn reading = *tx;
+        now.c = *c;
+        subject_scene(&reading, &now, recipient_assignee(&reading, &now, NULL));
+        const RecipientKind role = access_role(&now, row->recipient);
+        if (role != RECIPIENT_INFORM && (role != RECIPIENT_DELEGATE || row->instead_of.data))
                 return true;
-        bool is_plea = row->message == MESSAGE_HELP_NEEDED && row->rung < 0 && c->state == CASE_CONTACTED;
-        bool is_news = row->message == MESSAGE_CONTACTED || row->message == MESSAGE_CLOSED || is_plea;
-        if (row->epoch != c->epoch || (c->state != CASE_OPEN && !is_news))
-                return true;
-        bool is_owners = row->why == RECIPIENT_OWNER && !is_news && row->message != MESSAGE_CLAIMED;
-        return is_owners && !c->owner_is_group &&
-               !text_equal(row->instead_of.data ? row->instead_of : row->recipient, c->owner);
+        const Principal reader = principal_at_work(tx->session, row->recipient, tx->now);
+        return access_decide(&reader, OPERATION_READ_CASES, c) == ACCESS_FULL;
+}
+
+Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+{
+        if (!text_equal(row->recipient, c->owner) && !may_read_case(tx, s, c, row))
+                return QUOTING_NONE;
+        return config_channel(tx->config, row->channel)->is_team ? QUOTING_WITHOUT_NOTES : QUOTING_ALL;
+}
+
+/* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */
+
+/* A list is as private as its entries, and a colleague's request for help is a note. */
+static Message channel_kind(const Delivery *row)
+{
+        if (row->message == MESSAGE_HELP_NEEDED && row->rung < 0)
+                return MESSAGE_NOTE;
+        return row->message == MESSAGE_LIST && list_kind(row, NULL) == LIST_OF_REVIEWS ? MESSAGE_REVIEW : row->message;
+}
+
+static bool channel_takes(const Channel *channel, Message kind)
+{
+        return !channel->is_shared && !(channel->is_team && message_has(kind, KIND_IS_PRIVATE)) &&
+               (kind != MESSAGE_DIGEST || channel->driver->takes_digests);
+}
+
+/* The usable channel that follows `after`, or the first if `after` is not the recipient's. The order is that of
+ * people.csv, but team channels come last for the kinds that are not meant for them. */
+static const Channel *channel_after(const Txn *tx, const Delivery *row, Text after)
+{
+        const Person *reader = txn_recipient(tx, row);
+        const Message kind = channel_kind(row);
+        bool is_past = !reader || !after.data || !text_is_among(after, reader->channels, reader->channel_count);
+        for (size_t i = 0; reader && i < 2 * reader->channel_count; i++) {
+                const Channel *channel = config_channel(tx->config, reader->channels[i % reader->channel_count]);
+                if (!channel ||
+                    (channel->is_team && !message_has(kind, KIND_FOR_TEAMS)) != (i >= reader->channel_count))
+                        continue;
+                if (is_past && channel_takes(channel, kind) &&
+                    !session_address_is_disabled(tx->session, channel->name, reader->id))
+                        return channel;
+                is_past |= text_equal(channel->name, after);
+        }
+        return NULL;
+}
+
+const Channel *outbox_first_channel(const Txn *tx, const Delivery *row)
+{
+        if (!is_system(row))
+                return channel_after(tx, row, TEXT_NONE);
+        const Text name = text_from_offset(row->recipient, sizeof("channel:") - 1);
+        return session_address_is_disabled(tx->session, name, row->recipient) ? NULL : config_channel(tx->config, name);
+}
+
+const Channel *outbox_next_channel(const Txn *tx, const Delivery *row)
+{
+        return channel_after(tx, row, row->channel);
+}
+
+const Channel *outbox_private_channel(const Txn *tx, Text person)
+{
+        return outbox_first_channel(tx, &(Delivery){ .recipient = person, .message = MESSAGE_REVIEW });
+}
+
+/* The recipient may have left a team channel, or their own channel may have become one. */
+static bool has_wrong_room(const Txn *tx, const Delivery *row)
+{
+        const Channel *channel = config_channel(tx->config, row->channel);
+        const Person *reader =
+                channel && channel->is_team && row->list == 0 && !row->changes.data ? txn_recipient(tx, row) : NULL;
+        return reader && !(channel_takes(channel, channel_kind(row)) &&
+                           text_is_among(channel->name, reader->channels, reader->channel_count));
+}
+
+Addressing recipient_decide(Txn *tx, const Subject *s, const Delivery *row, WallTime at)
+{
+        const char *reason = subject_case(s) ? recipient_drop_reason(tx, &s->c, row) : NULL;
+        if (reason)
+                return (Addressing){ HANDLING_DROP, text_from(reason) };
+        Addressing decision = recipient_address(tx, s, row, at);
+        if (decision.handling == HANDLING_SEND && has_wrong_room(tx, row)) {
+                decision =
+                        forward_to(tx, s, row, (StepList){ &(Step){ .recipient = row->recipient, .why = row->why }, 1 },
+                                   row->instead_of, at);
+                decision.reason = TEXT("the recipient's channels have changed");
+        }
+        return decision;
 }

@@ -11,6 +11,7 @@
 #include "outbox/customer_health.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "outbox/state.h"
 #include "outbox/sync.h"
 #include "store/cases.h"
@@ -163,6 +164,8 @@ int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
                 r = store_delivery_save(tx->store, row);
         if (r >= 0)
                 r = failure_report(tx, row, is_of_target);
+        if (r >= 0 && !has_ended)
+                r = outbox_forward_failed(tx, row);
         return r < 0 ? r : fate_pass_on(tx, row);
 }
 
@@ -283,7 +286,7 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
                 return 0;
         int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
         if (r >= 0)
-                *ret = outbox_is_obsolete(tx, &c, row);
+                *ret = recipient_drop_reason(tx, &c, row);
         return r == -ENOENT ? 0 : r;
 }
 
@@ -457,7 +460,7 @@ static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
                 r = store_delivery_come_back(tx->store, row);
         if (r < 0 || is_for_customer(row->message))
                 return r;
-        const bool has_ended = row->case_number > 0 && outbox_is_obsolete(tx, &c, row);
+        const bool has_ended = row->case_number > 0 && recipient_drop_reason(tx, &c, row);
         return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
 }
 

@@ -71,13 +71,6 @@ int outbox_retry(Session *session, int64_t delivery, WallTime now)
         return cluster_end(&tx, r);
 }
 
-/* The same notification on another channel. */
-static bool is_sibling(const Delivery *a, const Delivery *b)
-{
-        return a->case_number == b->case_number && a->epoch == b->epoch && a->rung == b->rung &&
-               a->occurrence == b->occurrence && text_equal(a->recipient, b->recipient);
-}
-
 /* Later pages need no sibling check: the query leaves out rows that have a pending one. */
 static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, RetryCounts *counts)
 {
@@ -93,7 +86,7 @@ static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, R
                         continue;
                 bool skips = !channel;
                 for (int j = 0; j < i; j++)
-                        skips |= rows[j].state == DELIVERY_PENDING && is_sibling(&rows[j], &pending);
+                        skips |= rows[j].state == DELIVERY_PENDING && delivery_is_sibling(&rows[j], &pending);
                 if (!skips)
                         r = delivery_has_ended(tx, &pending, &skips);
                 counts->skipped += skips;

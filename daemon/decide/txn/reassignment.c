@@ -58,6 +58,12 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
                      : r;
 }
 
+static bool takes_notes(const Txn *tx, const Delivery *row)
+{
+        const Channel *channel = config_channel(tx->config, row->channel);
+        return !channel || !channel->is_team;
+}
+
 /* The sentence for one appointment or commitment; absent: the notification's title says it all. */
 static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, Text *ret)
 {
@@ -110,7 +116,7 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
             text_equal(event->by, reader->id)) /* cover has its own wording */
                 return MIN_OF(r, 0);
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
-        const Text note = outside_words(tx->arena, event->note, NOTE_CHARACTERS);
+        const Text note = takes_notes(tx, row) ? outside_words(tx->arena, event->note, NOTE_CHARACTERS) : TEXT_NONE;
         const Text who = sender ? sender->name : text_from(phrase(language, PHRASE("an administrator")));
         const char *words = text_is(event->by, "policy")
                                     ? PHRASE("Reassigned to you because the customer is still waiting.")

@@ -47,6 +47,7 @@ static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row
         } else if (author && (e->kind == EVENT_NOTE || e->kind == EVENT_CLOSE || e->is_mark)) {
                 s->occasion.author = author->name;
         }
+        s->occasion.note = arena_text(s->memory, text_trim(e->note));
         return 0;
 }
 

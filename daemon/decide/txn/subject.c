@@ -21,10 +21,20 @@ Staff txn_staff(Txn *tx)
         return (Staff){ &tx->config->roster, session_absences(tx->session), txn_catch_all(tx), tx->now };
 }
 
-TextList txn_operators(Txn *tx)
+static Party successor_by_territory(Txn *tx, const Case *c)
 {
-        const Staff staff = txn_staff(tx);
-        return staff_with_delegates(&staff, tx->config->operators, tx->config->operator_count, tx->arena);
+        const Territory *row = roster_territory(&tx->config->roster, c->territory, tx->now);
+        return row ? roster_party(&tx->config->roster, row->owner, tx->now) : (Party){ 0 };
+}
+
+Party owner_successor(Txn *tx, const Subject *s)
+{
+        Routed routed = { 0 };
+        if (s->response)
+                route_resolve(&tx->config->routes, &tx->config->roster, s->response, s->c.severity, tx->now, tx->arena, &routed);
+        else
+                routed.owner = successor_by_territory(tx, &s->c);
+        return roster_can_tell(&tx->config->roster, routed.owner, tx->now) ? routed.owner : txn_catch_all(tx);
 }
 
 const Person *txn_recipient(const Txn *tx, const Delivery *row)

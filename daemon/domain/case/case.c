@@ -1020,7 +1020,7 @@ static const char *const outcome_texts[OUTCOME_MAX] = {
 DEFINE_TEXT(Outcome, outcome)
 DEFINE_PARSE(Outcome, outcome)
 
-static const char *const cover_why_texts[COVER_WHY_MAX] = { "none", "away", "left", "budget", "back", "day-off" };
+static const char *const cover_why_texts[COVER_WHY_MAX] = { "none", "away", "left", "budget", "back", "day-off", "unreachable" };
 DEFINE_TEXT(CoverWhy, cover_why)
 
 const FollowUp *follow_up_find(FollowUpList list, int32_t number)

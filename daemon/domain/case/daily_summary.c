@@ -51,7 +51,7 @@ static bool takes_case_message(const Delivery *d, const Case *c, const Policy *p
 {
         if (d->rung >= 0)
                 return is_daily_step_repeat(d, policy);
-        if (daily_summary_is_carried_over(d))
+        if (daily_summary_is_computed(d))
                 return true;
         if (d->message == MESSAGE_HELP_NEEDED) { /* about repeated appointments, or else a colleague's request */
                 const FollowUp *cause = follow_up_find(c->follow_ups, d->sequence);
@@ -72,25 +72,31 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
         return takes ? LIST_OF_SUMMARY : kind;
 }
 
-bool daily_summary_is_needed_for(const Delivery *entry, const Case *c, WallTime now)
+Message daily_summary_message(const FollowUp *work)
 {
-        if (entry->rung >= 0) /* an attempt or an appointment has paused the escalation since */
-                return !wall_before(now, c->paused_until);
-        if (entry->message == MESSAGE_OUTCOME_CHECK) /* a loss has had a message of its own */
-                return !case_is_lost(c);
-        return SECTIONS[entry->message] != SUMMARY_SETTLED && !daily_summary_is_carried_over(entry);
+        return work ? overdue_message(work->kind) : MESSAGE_WINDOW_MISSED;
 }
 
-void daily_summary_count(const Delivery *entry, const Case *c, WallTime now, SummaryCounts *counts)
+bool daily_summary_is_overdue(const Case *c, const FollowUp *work, WallTime now)
 {
-        const SummarySection section = daily_summary_section(entry);
-        const bool is_waiting =
-                section == SUMMARY_TOO_OLD || (section == SUMMARY_UNREACHED && !case_is_overdue(c, now));
-        counts->waiting += is_waiting;
-        counts->overdue += section < SUMMARY_TOO_OLD && !is_waiting;
-        counts->outcomes += section == SUMMARY_OUTCOMES;
-        counts->reviews += section == SUMMARY_REVIEWS;
-        const bool is_own =
-                is_of_follow_up(entry->message) ? delivery_is_to_keeper(entry) : entry->why == RECIPIENT_OWNER;
-        counts->is_about_team |= !is_own && section != SUMMARY_TOO_OLD;
+        return work ? overdue_applies(work->kind) && !wall_before(now, work->due_at) : case_is_overdue(c, now);
+}
+
+bool daily_summary_is_correction(const Case *c, WallTime recorded_at)
+{
+        return wall_is_set(c->contacted_at) && !wall_before(c->window_ends_at, c->contacted_at) &&
+               wall_before(c->window_ends_at, recorded_at);
+}
+
+WallTime daily_summary_of_miss(const Person *reader, WallTime missed_at, WallTime after)
+{
+        Person worker = *reader;
+        if (reader->hours.is_always) {
+                must(hours_parse(TEXT("Mo-Fr 00:00-24:00"), &worker.hours, &(size_t){ 0 }, &(const char *){ NULL }));
+                worker.hours.closures = reader->hours.closures;
+                worker.hours.closure_count = reader->hours.closure_count;
+        }
+        const int64_t first_day = zone_day(reader->zone, hours_next_open(&worker.hours, reader->zone, missed_at));
+        return list_morning(LIST_OF_SUMMARY, &worker,
+                            wall_later(zone_day_begins(reader->zone, first_day + 1), (WallTime){ after.us + 1 }));
 }

@@ -20,6 +20,11 @@ bool overdue_applies(FollowUpKind kind)
         return MESSAGES[kind].interval_days > 0;
 }
 
+Message overdue_message(FollowUpKind kind)
+{
+        return MESSAGES[kind].overdue;
+}
+
 Delay overdue_interval(const Policy *policy, FollowUpKind kind)
 {
         if (kind == FOLLOW_UP_RESOLUTION && policy->has_resolution)

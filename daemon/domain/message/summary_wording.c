@@ -1,6 +1,13 @@
 #include "message/summary_wording.h"
 
 #include "message/wording_names.h"
+#include "text/grapheme.h"
+#include "text/outside.h"
+
+enum {
+        OTHER_WORK_MAX = 4,
+        WORK_CHARACTERS = 80
+};
 
 static const char *const HEADINGS[SUMMARY_SECTION_MAX] = {
         [SUMMARY_UNREACHED] = PHRASE("Not reached yet"),
@@ -35,23 +42,73 @@ Text summary_wording_title(const SummaryCounts *counts, const Language *language
                                              { "more", part })
                                : part;
         }
+        if (!all.data)
+                all = text_from(phrase(language, HEADINGS[SUMMARY_SETTLED]));
         const char *whose = counts->is_about_team ? PHRASE("Your team") : PHRASE("Your day");
         return phrase_with(arena, language, PHRASE("%label%: %value%"), { "label", text_from(phrase(language, whose)) },
                            { "value", all });
 }
 
+static Text time_text(const Facts *entry, WallTime t, Arena *arena)
+{
+        return wording_time(arena, &(Reader){ entry->reader_zone, entry->language }, entry->now, t, DAY_NAMED);
+}
+
+static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text what, Arena *arena)
+{
+        const char *words = work->kind == FOLLOW_UP_REPLY           ? PHRASE("the answer was due %time%")
+                            : work->kind == FOLLOW_UP_RESOLUTION    ? PHRASE("was to be resolved by %time%")
+                            : wall_before(entry->now, work->due_at) ? PHRASE("due %time%: %what%")
+                                                                    : PHRASE("was due %time%: %what%");
+        return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
+}
+
+/* The case's other overdue work and open commitments, each with its assignee if that is somebody else. */
+static Text other_work_text(const Facts *entry, const Roster *roster, Arena *arena)
+{
+        const Case *c = entry->c;
+        const bool is_task = entry->follow_up && entry->follow_up->kind != FOLLOW_UP_RESOLUTION;
+        Text parts[OTHER_WORK_MAX + 1] = { 0 };
+        size_t count = 0;
+        for (size_t i = 0; i < c->follow_ups.count && count <= OTHER_WORK_MAX; i++) {
+                const FollowUp *work = &c->follow_ups.items[i];
+                if (work == entry->follow_up ||
+                    !(work->kind == FOLLOW_UP_COMMITMENT || daily_summary_is_overdue(c, work, entry->now)))
+                        continue;
+                Text text = work_text(entry, work, time_text(entry, work->due_at, arena),
+                                      grapheme_isolate(arena, outside_name(arena, work->what, WORK_CHARACTERS)), arena);
+                const Party who =
+                        roster_party(roster, work->kind == FOLLOW_UP_RESOLUTION ? c->owner : work->who, entry->now);
+                if (party_is_somebody(who) && !text_equal(party_id(who), is_task ? entry->follow_up->who : c->owner))
+                        text = arena_join(arena, text, TEXT(" ("), party_name(who), TEXT(")"));
+                parts[count] = count < OTHER_WORK_MAX ? text : TEXT("…");
+                count++;
+        }
+        return count > 0 ? wording_join(parts, count, arena) : TEXT_NONE;
+}
+
+static Text assignee_text(const Facts *entry, Text name, Arena *arena)
+{
+        const Occasion *o = &entry->occasion;
+        if (!wall_is_set(o->back_at))
+                return name;
+        return phrase_with(arena, entry->language,
+                           o->substitute.data ? PHRASE("%name%, covering for %who% until %time%")
+                                              : PHRASE("%who%, back %time%"),
+                           { "name", o->substitute }, { "who", name }, { "time", time_text(entry, o->back_at, arena) });
+}
+
 static Text state_text(const Facts *entry, const Text *values, Arena *arena)
 {
         const Language *language = entry->language;
-        if (entry->message == MESSAGE_UNANSWERED)
-                return phrase_with(arena, language, PHRASE("the answer was due %time%"),
-                                   { "time", values[WORDING_DUE] });
-        if (entry->message == MESSAGE_UNRESOLVED)
-                return phrase_with(arena, language, PHRASE("was to be resolved by %time%"),
-                                   { "time", values[WORDING_DUE] });
-        if (entry->message == MESSAGE_COMMITMENT_DUE)
-                return phrase_with(arena, language, PHRASE("was due %time%: %what%"), { "time", values[WORDING_DUE] },
-                                   { "what", values[WORDING_PROMISED] });
+        if (entry->follow_up)
+                return work_text(entry, entry->follow_up, values[WORDING_DUE], values[WORDING_PROMISED], arena);
+        if ((entry->message == MESSAGE_CONTACTED || entry->message == MESSAGE_CLOSED) &&
+            daily_summary_is_correction(entry->c, entry->now))
+                return wording_join((Text[]){ phrase_with(arena, language, PHRASE("contacted %time%, in time"),
+                                                          { "time", time_text(entry, entry->c->contacted_at, arena) }),
+                                              values[WORDING_OUTCOME] },
+                                    2, arena);
         if (entry->c->state == CASE_CLOSED)
                 return phrase_with(arena, language, PHRASE("outcome: %outcome%"),
                                    { "outcome", values[WORDING_OUTCOME] });
@@ -62,7 +119,8 @@ static Text state_text(const Facts *entry, const Text *values, Arena *arena)
         return phrase_with(arena, language, PHRASE("to be called by %time%"), { "time", values[WORDING_ENDS] });
 }
 
-static Text details_text(const Facts *entry, SummarySection section, const Text *values, Arena *arena)
+static Text details_text(const Facts *entry, SummarySection section, const Roster *roster, const Text *values,
+                         Arena *arena)
 {
         const bool is_own = entry->follow_up ? !values[WORDING_KEEPER].data : values[WORDING_TO_OWNER].data != NULL;
         const Text assignee = values[entry->follow_up ? WORDING_KEEPER : WORDING_OWNER];
@@ -70,9 +128,12 @@ static Text details_text(const Facts *entry, SummarySection section, const Text 
         const bool is_in_note = note.data && assignee.data && memmem(note.data, note.len, assignee.data, assignee.len);
         const Text reach = values[values[WORDING_PHONE].data ? WORDING_PHONE : WORDING_EMAIL];
         const Text parts[] = { section == SUMMARY_SETTLED ? TEXT_NONE : values[WORDING_SEVERE],
-                               is_own || is_in_note ? TEXT_NONE : assignee,
+                               is_own || is_in_note ? TEXT_NONE : assignee_text(entry, assignee, arena),
                                state_text(entry, values, arena),
                                section == SUMMARY_UNREACHED ? values[WORDING_ATTEMPT] : TEXT_NONE,
+                               section < SUMMARY_TOO_OLD && !entry->is_restricted
+                                       ? other_work_text(entry, roster, arena)
+                                       : TEXT_NONE,
                                is_own ? reach : values[WORDING_VALUE],
                                note,
                                entry->next_steps,
@@ -80,7 +141,7 @@ static Text details_text(const Facts *entry, SummarySection section, const Text 
         return wording_join(parts, COUNT_OF(parts), arena);
 }
 
-TableRow summary_wording_row(const Facts *entry, SummarySection section, Arena *arena)
+TableRow summary_wording_row(const Facts *entry, SummarySection section, const Roster *roster, Arena *arena)
 {
         Text values[WORDING_MAX];
         wording_values(entry, arena, values);
@@ -94,6 +155,6 @@ TableRow summary_wording_row(const Facts *entry, SummarySection section, Arena *
         values[WORDING_ACCOUNT] = TEXT_NONE;
         const bool shows_response = !entry->c || (section == SUMMARY_TOO_OLD && entry->response);
         row.value = shows_response ? wording_review_details(entry, values, arena)
-                                   : details_text(entry, section, values, arena);
+                                   : details_text(entry, section, roster, values, arena);
         return row;
 }

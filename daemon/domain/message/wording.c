@@ -235,6 +235,7 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
                 [COVER_LEFT] = PHRASE("You take over from %who%, who has left."),
                 [COVER_BUDGET] = PHRASE("You help out: %who% has had many cases this week."),
                 [COVER_BACK] = PHRASE("It is yours again: %who% covered while you were away."),
+                [COVER_UNREACHABLE] = PHRASE("You get this because messages to %who% cannot be delivered."),
         };
         if (cover.why == COVER_NONE || !reader)
                 return TEXT_NONE;

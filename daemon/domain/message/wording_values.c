@@ -73,7 +73,7 @@ static bool stands_for_owner(const Facts *facts)
 /* An alert to anybody but the owner only informs: two people would call otherwise. */
 bool wording_asks_to_act(const Facts *facts)
 {
-        if (facts->is_shared || facts->why == RECIPIENT_CHANNEL)
+        if (facts->is_shared || facts->is_restricted || facts->why == RECIPIENT_CHANNEL)
                 return false;
         if (stands_for_owner(facts) || facts->why == RECIPIENT_CATCH_ALL)
                 return true;

@@ -8,6 +8,7 @@
 #include "outbox/commands.h"
 #include "query/conversation.h"
 #include "query/query.h"
+#include "query/upcoming.h"
 #include "stats/shifts.h"
 #include "store/cases.h"
 #include "store/dead_letters.h"
@@ -62,16 +63,15 @@ static void events_write(Request *q, const char *key, const EventRow *newest, in
         json_close(&q->json, ']');
 }
 
-static int deliveries_write(Request *q, Session *session, const DeliveryFilter *filter)
+static int deliveries_write(Request *q, Session *session, const DeliveryFilter *filter, WallTime now)
 {
+        Txn tx = txn_new(session, q->arena, now);
         Delivery *rows;
         int count = store_deliveries(session_store(session), filter, q->arena, &rows);
         json_open(&q->json, '[');
         for (int i = 0; i < count; i++) {
-                Delivery list;
-                if (rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
-                    store_delivery_load(session_store(session), rows[i].list, q->arena, &list) >= 0)
-                        rows[i].next_at = list.next_at;
+                const int r = upcoming_explain(&tx, &rows[i]);
+                count = r < 0 ? r : count;
                 /* A CRM's error text may quote anything that the CRM holds. */
                 if (rows[i].message == MESSAGE_SYNC && rows[i].fate.code > 0 && q->principal.kind != PRINCIPAL_ADMINISTRATOR)
                         rows[i].detail = arena_textf(q->arena, "HTTP %d", rows[i].fate.code);
@@ -83,6 +83,8 @@ static int deliveries_write(Request *q, Session *session, const DeliveryFilter *
         json_close(&q->json, ']');
         return count;
 }
+
+static void upcoming_write(Request *q, Session *session, const CaseOutlook *outlook, WallTime now);
 
 static bool linked_write(Request *q, Session *session, const Case *c, WallTime now)
 {
@@ -153,7 +155,7 @@ void command_case(Request *q, const CaseArgs *a, Session *session, WallTime now)
         if (!store_answered(q, session, conversation_write(q, session, c.number, now)))
                 return;
         json_key(&q->json, "deliveries");
-        count = deliveries_write(q, session, &(DeliveryFilter){ .case_number = c.number, .limit = page.limit });
+        count = deliveries_write(q, session, &(DeliveryFilter){ .case_number = c.number, .limit = page.limit }, now);
         json_close(&q->json, '}');
         (void)!store_answered(q, session, count);
 }
@@ -237,6 +239,9 @@ void command_why(Request *q, const WhyArgs *a, Session *session, WallTime now)
         /* what people did: it may have handed the case over, or ended it */
         count = store_acts(session_store(session), c.number, (Page){ .limit = ACTS_MAX }, q->arena, &acts);
         events_write(q, "acts", acts, count);
+        CaseOutlook outlook;
+        if (outlook_take(q, number, session, now, &outlook))
+                upcoming_write(q, session, &outlook, now);
         json_close(&q->json, '}');
         (void)!store_answered(q, session, count);
 }
@@ -255,6 +260,8 @@ static Text step_reason(Request *q, const Policy *policy, const Step *s)
         };
         if (is_of_follow_up(s->message))
                 return text_from(FOLLOW_UPS[s->message]);
+        if (s->rung == RUNG_NONE && s->message == MESSAGE_WINDOW_MISSED)
+                return TEXT("the deadline has passed, and the escalation comes later");
         if (!policy || s->rung >= policy->rung_count)
                 return TEXT_NONE;
         const Rung *rung = &policy->ladder[s->rung];
@@ -272,18 +279,35 @@ static void step_write(Request *q, const Policy *policy, const Step *s)
         Text reason = step_reason(q, policy, s);
         json_object(&q->json, J_TIME("at", s->due_at), J_WORD("message", message_text(s->message)),
                     J_TEXT("recipient", s->recipient), J_WORD("why", recipient_kind_text(s->why)),
-                    J_INTEGER("rung", s->rung), J_INTEGER("occurrence", s->occurrence), J_TEXT("reason", reason));
+                    J_INTEGER("rung", s->rung), J_INTEGER("occurrence", s->occurrence), J_TEXT("reason", reason),
+                    J_BOOL("in_summary", s->is_in_summary));
 }
 
-/* What repeats is shown once: the next time. */
-static bool is_shown(const StepList *said, size_t index)
+/* A message that repeats is shown once. */
+static void steps_write(Request *q, const Policy *policy, const UpcomingStep *all, int count, bool are_queued)
 {
-        const Step *s = &said->items[index];
-        for (size_t i = 0; i < index; i++)
-                if (said->items[i].rung == s->rung && said->items[i].message == s->message &&
-                    text_equal(said->items[i].recipient, s->recipient))
-                        return true;
-        return false;
+        json_field_open(&q->json, are_queued ? "queued" : "steps", '[');
+        for (int i = 0; i < count; i++) {
+                const Step *s = &all[i].step;
+                bool is_wanted = all[i].is_queued == are_queued;
+                for (int j = 0; j < i; j++)
+                        is_wanted &= all[j].is_queued != are_queued || all[j].step.rung != s->rung ||
+                                     all[j].step.message != s->message || !text_equal(all[j].step.recipient, s->recipient);
+                if (is_wanted)
+                        step_write(q, policy, s);
+        }
+        json_close(&q->json, ']');
+}
+
+static void upcoming_write(Request *q, Session *session, const CaseOutlook *outlook, WallTime now)
+{
+        Txn tx = txn_new(session, q->arena, now);
+        UpcomingStep *all = NULL;
+        const Policy *policy = session_policy(session, outlook->c.policy_name, outlook->c.policy_version);
+        const int count = upcoming_steps(&tx, outlook, &all);
+        steps_write(q, policy, all, count, true);
+        steps_write(q, policy, all, count, false);
+        (void)!store_answered(q, session, count);
 }
 
 void command_when(Request *q, const WhenArgs *a, Session *session, WallTime now)
@@ -292,7 +316,6 @@ void command_when(Request *q, const WhenArgs *a, Session *session, WallTime now)
         if (!outlook_take(q, a->number, session, now, &outlook))
                 return;
         const Case c = outlook.c;
-        const Policy *policy = session_policy(session, c.policy_name, c.policy_version);
         json_open(&q->json, '{');
         json_members(&q->json, J_INTEGER("case", c.number), J_WORD("state", case_state_text(c.state)),
                      J_WORD("mode", case_mode_text(c.mode)), J_TIME("window_ends_at", c.window_ends_at),
@@ -311,22 +334,18 @@ void command_when(Request *q, const WhenArgs *a, Session *session, WallTime now)
                             J_TIME("until", outlook.silence->until), J_TEXT("author", outlook.silence->author),
                             J_TEXT("reason", outlook.silence->reason));
         }
-        json_field_open(&q->json, "steps", '[');
-        for (size_t i = 0; i < outlook.said.count; i++)
-                if (!is_shown(&outlook.said, i))
-                        step_write(q, policy, &outlook.said.items[i]);
-        json_close(&q->json, ']');
+        upcoming_write(q, session, &outlook, now);
         json_close(&q->json, '}');
 }
 
 /* ---- deliveries, dead letters ----------------------------------------------------------------------------------- */
 
-void command_deliveries(Request *q, const DeliveriesArgs *a, Session *session, WallTime now UNUSED)
+void command_deliveries(Request *q, const DeliveriesArgs *a, Session *session, WallTime now)
 {
         const DeliveryFilter filter = {
                 .only_failed = a->failed, .with_sync = true, .case_number = a->number, .list = a->list, .limit = limit_of(a->limit)
         };
-        (void)!store_answered(q, session, deliveries_write(q, session, &filter));
+        (void)!store_answered(q, session, deliveries_write(q, session, &filter, now));
 }
 
 void command_case_deliveries(Request *q, const CaseDeliveriesArgs *a, Session *session, WallTime now)

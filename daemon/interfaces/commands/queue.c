@@ -1,7 +1,7 @@
 /* queue.c - a person's work queue, for closedloopctl and the API. */
 #include "answers.h"
-#include "cases/review.h"
 #include "commands/page_view.h"
+#include "outbox/reviewer.h"
 #include "query/work_queue.h"
 #include "store/cases.h"
 

@@ -154,6 +154,10 @@ static const char CASE[] =
         "messages\n"
         "{*data.deliveries}" DELIVERY_LINE "{/}";
 
+#define STEP_LINE \
+        "  {at:time} {<13}" MESSAGE_NAME "{/} {recipient:person=8} {why:8} {?in_summary}in the daily summary{?reason}; {/}{/}" \
+        "{?reason}{reason:prose}{/}\n" MESSAGE_FOOTNOTE
+
 static const char WHEN[] =
         "{*data}case {case}, deadline {window_ends_at:time}\n"
         "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
@@ -161,9 +165,10 @@ static const char WHEN[] =
         "{?paused_until}  paused by an attempt until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
         "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; what follows then is not shown\n{/}"
+        "{?queued}  already queued\n{*queued}" STEP_LINE "{/}{/}"
         "{?steps}  each step waits for the recipient's working hours, unless marked any time\n"
-        "{*steps}  {at:time} {<13}" MESSAGE_NAME "{/} {recipient:person=8} {why:8} {reason:prose}\n" MESSAGE_FOOTNOTE "{/}"
-        "{;}  nothing"
+        "{*steps}" STEP_LINE "{/}"
+        "{;}  nothing{?queued} else{/}"
         "{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
         "{?state=open}{?mode=shadow}: a shadow case, nobody is notified{/}{?mode=unit}: a unit's case is not escalated{/}"
                 "{?mode=control}: a control case, nobody is notified{/}"
@@ -224,6 +229,8 @@ static const char WHY[] =
         "  rules\n" TRAIL("trail.rules", "{rule}", "{?note} [{note}]{/}")
         "  routes\n" ROUTES_TRAIL("trail.routes") "{/}{/}" PAGE
         "{?acts}actions\n{*acts}" EVENT_LINE "{/}{/}"
+        "{?queued}queued notifications\n{*queued}" STEP_LINE "{/}{/}"
+        "{?steps}next notifications\n{*steps}" STEP_LINE "{/}{/}"
 
         "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"
         "unhappy, in case {case}. Any duplicates with this id were ignored{/}{/}"

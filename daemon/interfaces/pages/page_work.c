@@ -1,5 +1,5 @@
 /* page_work.c - the data of "My work", and of the link that leads from one due item to the next. */
-#include "cases/review.h"
+#include "outbox/reviewer.h"
 #include "page_parts.h"
 #include "query/case_list.h"
 #include "query/work_queue.h"

@@ -1,7 +1,7 @@
 /* review_form.c - the button that opens a response's case, on a review list and in "My work". */
 #include <errno.h>
 
-#include "cases/review.h"
+#include "outbox/reviewer.h"
 #include "store/outbox.h"
 #include "store/reviews.h"
 #include "visit.h"

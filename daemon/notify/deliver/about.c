@@ -210,7 +210,7 @@ static bool is_of_ladder(const Delivery *d)
 Cover delivery_cover(const Delivery *d)
 {
         if (d->instead_of.data)
-                return (Cover){ COVER_AWAY, d->instead_of };
+                return (Cover){ d->about->cover ?: COVER_AWAY, d->instead_of };
         bool is_theirs = d->about->c && d->why == RECIPIENT_OWNER &&
                          (is_owner_alert(d->message, d->why) || d->about->c->cover.why == COVER_LEFT);
         return is_theirs ? d->about->c->cover : (Cover){ 0 };
@@ -276,6 +276,7 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .occasion = d->about->occasion,
                 .has_full_layout = d->about->channel->driver->has_full_layout,
                 .is_mail = d->about->channel->driver->is_mail,
+                .is_restricted = d->about->is_restricted,
                 .is_team = d->about->channel->is_team,
                 .takes_replies = takes_replies(d, link),
                 .takes_mail = takes_replies(d, link) && !d->about->channel->has_buttons,
@@ -328,7 +329,8 @@ static TableRow summary_row(const Delivery *d, Delivery entry, WallTime now, Are
         if (entry.case_number > 0) /* its link is valid as long as the summary's */
                 entry.due_at = d->due_at;
         const Facts facts = facts_of(&entry, now, arena);
-        TableRow row = summary_wording_row(&facts, daily_summary_section(&entry), arena);
+        TableRow row = summary_wording_row(&facts, daily_summary_section(&entry), &d->about->config->roster, arena);
+        row.value = wording_join((Text[]){ row.value, entry.merged_notes }, 2, arena);
         if (!driver->has_full_layout)
                 row.url = d->about->channel->is_team ? row.url : TEXT_NONE;
         else if (!driver->is_mail)

@@ -7,7 +7,7 @@ static bool asks_to_act(const Delivery *d)
         const Facts facts = {
                 .message = d->message, .c = d->about->c, .why = d->why, .reader_id = d->about->reader->id
         };
-        return wording_asks_to_act(&facts);
+        return !d->about->is_restricted && wording_asks_to_act(&facts);
 }
 
 bool delivery_links_to_team(const Delivery *d)

@@ -430,6 +430,41 @@ int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows)
         return rows_find(store->db, &SQL_WORK_WITH_FOLLOW_UPS, NULL, arena, ret_rows);
 }
 
+STATEMENT(SQL_SCAN_TASKS, SCAN,
+          "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_follow_up", "") " WHERE has_tasks = 1 AND mode IN (0, 2) AND is_drill = 0");
+
+int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata)
+{
+        return rows_visit(store->db, &SQL_SCAN_TASKS, NULL, visit_case, userdata);
+}
+
+STATEMENT(SQL_OVERDUE_OF_OWNER, SCAN,
+          "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
+          " AND state IN (1, 2) AND mode = 0 AND owner = ? AND is_drill = 0"
+          " AND CASE state WHEN 1 THEN coalesce(agreed_until, window_ends_at) ELSE resolve_by END < ?");
+
+int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store->db, &SQL_OVERDUE_OF_OWNER, VALUES(V_TEXT(owner), V_TIME(now)), arena, ret_rows);
+}
+
+ROW_TYPE(DEADLINE_KEY, "deadline_key", DeadlineKey, { OF(DeadlineKey, window_ends_at) }, { OF(DeadlineKey, number) });
+STATEMENT(SQL_UNESCALATED_CASES, SCAN,
+          "SELECT {deadline_key} FROM cases" EITHER(" INDEXED BY case_not_closed", "")
+          " WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at BETWEEN ?1 AND ?3 AND (window_ends_at > ?1 OR number > ?2)"
+          " AND NOT EXISTS (SELECT 1 FROM delivery AS d WHERE d.case_number = cases.number AND d.epoch = cases.epoch AND d.rung >= 0"
+          " AND d.why = 1 AND +d.state = 1 AND d.ended_at >= coalesce(agreed_until, window_ends_at))"
+          " ORDER BY window_ends_at, number LIMIT ?4", .rows = &DEADLINE_KEY);
+
+int store_unescalated_cases(Store *store, DeadlineKey after, WallTime now, size_t limit, Arena *arena,
+                            DeadlineKey **ret_rows)
+{
+        return rows_find(
+                store->db, &SQL_UNESCALATED_CASES,
+                VALUES(V_INTEGER(after.window_ends_at.us), V_INTEGER(after.number), V_TIME(now), V_INTEGER(limit)),
+                arena, ret_rows);
+}
+
 _Static_assert(EVENT_CLOSE == 6 && EVENT_REOPEN == 8 && EVENT_DECLINE == 20 && EVENT_AMEND == 21,
                "in the index case_event_outcome");
 STATEMENT(SQL_CASES_WITH_OUTCOME_EVENTS, SCAN,

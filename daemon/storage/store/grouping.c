@@ -74,7 +74,7 @@ int store_list_counts(Store *store, int64_t list, ListCounts *ret)
 ROW_TYPE(ENTRY_CASE, "entry_case", int64_t, { .name = "case_number", .kind = COLUMN_INTEGER });
 STATEMENT(SQL_LIST_CASES, KEYED,
           "SELECT {entry_case} FROM delivery WHERE list > 0 AND list = ? AND +state = 0 AND case_number <> 0 "
-          "ORDER BY rank, number LIMIT ?", .rows = &ENTRY_CASE);
+          "GROUP BY +case_number, case_number ORDER BY min(rank), min(number) LIMIT ?", .rows = &ENTRY_CASE);
 
 int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_rows)
 {
@@ -146,12 +146,13 @@ int store_sweep_end(Store *store, const SweepRow *sweep)
 _Static_assert(MESSAGE_WINDOW_MISSED == 4 && MESSAGE_WAITING_LIST == 5 && MESSAGE_COMMITMENT_DUE == 17 &&
                        MESSAGE_UNRESOLVED == 33 && MESSAGE_UNANSWERED == 44,
                "in the index delivery_overdue");
-STATEMENT(SQL_OVERDUE_NOTICES, KEYED,
+STATEMENT(SQL_ESCALATIONS, KEYED,
           "SELECT {delivery} FROM delivery WHERE recipient = ? AND due_at >= ? AND +state = 1 "
-          "AND (message = 4 OR message = 5 OR message = 17 OR message = 33 OR message = 44) ORDER BY due_at DESC LIMIT ?");
+          "AND (message = 4 OR message = 5 OR message = 17 OR message = 33 OR message = 44) AND rung >= 0 AND why > 1 "
+          "ORDER BY due_at DESC LIMIT ?");
 
-int store_overdue_notices(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows)
+int store_escalations(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows)
 {
-        return rows_find(store->db, &SQL_OVERDUE_NOTICES, VALUES(V_TEXT(recipient), V_TIME(since), V_INTEGER(limit)),
-                         arena, ret_rows);
+        return rows_find(store->db, &SQL_ESCALATIONS, VALUES(V_TEXT(recipient), V_TIME(since), V_INTEGER(limit)), arena,
+                         ret_rows);
 }

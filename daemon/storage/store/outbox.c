@@ -271,11 +271,10 @@ int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *re
 
 /* ---- lists ------------------------------------------------------------------------------------------------------ */
 
-/* but for those about commitments */
 STATEMENT(SQL_DELIVERIES_PENDING, KEYED,
-          "SELECT {number} FROM delivery WHERE case_number = ? AND message < 16 AND +state = 0");
+          "SELECT {delivery} FROM delivery WHERE case_number = ? AND +state = 0");
 
-int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, int64_t **ret_rows)
+int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows)
 {
         return rows_find(store->db, &SQL_DELIVERIES_PENDING, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }

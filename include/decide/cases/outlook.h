@@ -1,7 +1,7 @@
 /* outlook.h - a case with its upcoming notifications. */
 #pragma once
 
-#include "case/forecast.h"
+#include "cases/forecast.h"
 
 /* A case as it stands, with what the ladder knows only when it looks at it: whether the owner has been told, and what it
  * will say next if nobody does anything. -ENOENT. Texts in the arena. */

@@ -24,18 +24,12 @@ int follow_ups_heir(Txn *tx, const Case *c, Party *ret) MUST_CHECK;
 int follow_ups_cover(Txn *tx) MUST_CHECK;
 
 /* handover.c */
-/* Whom a new answer like this one would go to. */
-Party owner_successor(Txn *tx, const Subject *s);
 /* Has its owner left, are they away, or is `away` back, for whom they stand in? */
 bool handover_is_possible(Txn *tx, Text owner, Text away);
 /* Who would get it now, and why; nobody: it stays. */
 int handover_resolve(Txn *tx, Subject *s, CaseEvent *event, Party *ret) MUST_CHECK;
 /* Not done: it stays with whom it is, there is nobody better. */
 int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done) MUST_CHECK;
-/* A message waits for somebody who has left: it goes to whom its rung names today, and the case's events say so. */
-int handover_redirect(Txn *tx, Subject *s, const Delivery *row, Text note) MUST_CHECK;
-/* Likewise a postscript, to whom the routes name: no ladder would ever speak of it. */
-int handover_postscript(Txn *tx, Subject *s, const Delivery *row) MUST_CHECK;
 /* A ladder that begins with what the customer said then. */
 void event_start_escalation(Txn *tx, Subject *s, CaseMode mode, WallTime submitted, CaseEvent *event);
 

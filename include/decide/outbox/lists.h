@@ -12,6 +12,7 @@ enum {
 
 /* gate.c */
 ListKind outbox_list_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row); /* of a stored message */
+WallTime outbox_sending_time(const Txn *tx, const Subject *s, const Delivery *row); /* by itself, or with a daily list */
 /* A stored message that is due: row->list says afterwards whether it waits on one. */
 int outbox_rate_limit(Txn *tx, Subject *s, const Case *c, Delivery *row) MUST_CHECK;
 /* A list that is about to leave is counted; or list->next_at says afterwards that it is too early. */
@@ -25,9 +26,18 @@ int outbox_list_dispatch(Txn *tx, Delivery *list) MUST_CHECK;
 int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 
 /* daily_summary.c */
-/* Brings a summary that is about to leave up to date. Returns the number of its entries, in the order of their sections;
+/* Brings a summary that is about to leave up to date. Returns the number of its lines, in the order of their sections;
  * 0: none is worth a message. */
-int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_entries, SummaryCounts *ret_counts) MUST_CHECK;
+int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts) MUST_CHECK;
+void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line); /* adds the assignee's absence to s->occasion */
+
+/* summary_lines.c. The lines are not stored; the functions return their count. */
+int summary_lines_compute(Txn *tx, Text reader, Delivery **ret) MUST_CHECK; /* a case may have several */
+/* The lines that this case causes if it stays open and no step reports its missed deadline first. Each is due with a summary
+ * after `after`. Absences count as of `at`. */
+int summary_unreported_lines(Txn *tx, const Subject *s, WallTime after, WallTime at, Delivery **ret) MUST_CHECK;
+int summary_miss_is_reported(Txn *tx, const Case *c, Text reader) MUST_CHECK; /* 1 or 0; also to their substitute */
+bool summary_is_silenced(const Txn *tx, const Case *c, Message message);
 
 /* pending.c */
 typedef struct ListSight { /* of all its channels together */
@@ -37,6 +47,7 @@ typedef struct ListSight { /* of all its channels together */
 } ListSight;
 int outbox_drop(Txn *tx, Delivery *row, Text why) MUST_CHECK;
 int outbox_postpone(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
+int outbox_await_return(Txn *tx, Delivery *row) MUST_CHECK; /* of its absent recipient */
 /* The first moment from t on at which this message may come. policy: of its case; NULL: it has none. */
 WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t);
 int outbox_list_load(Txn *tx, int64_t number, ListSight *ret) MUST_CHECK;

@@ -21,8 +21,6 @@ const Channel *outbox_next_channel(const Txn *tx, const Delivery *row);
 int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told) MUST_CHECK;
 /* outbox_prepare()'s copy goes to the loop. */
 void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row);
-/* Nothing more to say: the customer was reached, the case opened again or changed hands since it was decided. */
-bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row);
 
 /* content.c */
 /* A copy with all that it is about, in the subject's memory; c NULL: it is about no case. */

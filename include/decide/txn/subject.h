@@ -64,7 +64,7 @@ int case_settled_by(Txn *tx, const Case *c, const CaseEvent **ret) MUST_CHECK;
 void subject_scene(Txn *tx, Subject *s, Party owner);
 Party txn_catch_all(Txn *tx);
 Staff txn_staff(Txn *tx);
-TextList txn_operators(Txn *tx); /* who is notified of problems: the operators, and the delegates of absent ones */
+Party owner_successor(Txn *tx, const Subject *s); /* whom a new response like this one would go to */
 const Person *txn_recipient(const Txn *tx, const Delivery *row); /* NULL: a channel, or they have left */
 bool owner_is_gone(const Txn *tx, Text owner);
 /* Lives as long as the batch's Config, or as the turn: a delivery, which holds the former, may point to it. */

@@ -127,6 +127,7 @@ typedef struct Step {
         Text recipient; /* a person's id, or "channel:NAME" */
         WallTime due_at; /* its own earliest time, in the reader's hours */
         WallTime again_at; /* in a DUE event: when the next occurrence would be; unset: does not repeat */
+        bool is_in_summary; /* in a forecast: it is a line of the daily summary */
 } Step;
 
 static inline bool step_is_escalation(const Step *s)
@@ -215,6 +216,7 @@ typedef enum CoverWhy {
         COVER_BUDGET, /* they have had their share of this week */
         COVER_BACK,   /* it has returned from who stood in */
         COVER_DAY_OFF, /* unlike after an absence, the case never returns */
+        COVER_UNREACHABLE, /* of a message only: all their channels reject them */
         COVER_WHY_MAX,
 } CoverWhy;
 const char *cover_why_text(CoverWhy why);

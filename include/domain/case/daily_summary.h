@@ -14,7 +14,7 @@ typedef enum SummarySection {
         SUMMARY_UNANSWERED,
         SUMMARY_UNRESOLVED,
         SUMMARY_TOO_OLD,
-        SUMMARY_OUTCOMES, /* from here on, no customer is waiting, and a team channel does not get the lines */
+        SUMMARY_OUTCOMES, /* from here on, no customer is waiting */
         SUMMARY_REVIEWS,
         SUMMARY_SETTLED,
         SUMMARY_SECTION_MAX,
@@ -22,8 +22,10 @@ typedef enum SummarySection {
 
 /* For the title. */
 typedef struct SummaryCounts {
-        int64_t overdue, waiting, outcomes, reviews;
+        int64_t lines, overdue, waiting, outcomes, reviews;
         bool is_about_team;
+        bool has_merged_work; /* a line stands for several messages */
+        bool is_partial;      /* not all queued entries were read */
 } SummaryCounts;
 
 /* list_kind(), or LIST_OF_SUMMARY if the summary takes the message. Every pointer but d may be NULL. */
@@ -31,12 +33,17 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
 bool daily_summary_takes_repeats(const Rung *step);
 SummarySection daily_summary_section(const Delivery *entry);
 
-/* The entry repeats overdue work that the recipient already knows of, so that the summary is complete. */
-static inline bool daily_summary_is_carried_over(const Delivery *entry)
+/* The entry follows from the state of its case, not from a step or an event. */
+static inline bool daily_summary_is_computed(const Delivery *entry)
 {
         return entry->rung <= RUNG_OF_SUMMARIES && entry->rung > RUNG_OF_CUSTOMERS;
 }
 
-/* False: the entry is shown beside others, but is not worth a message by itself. c is NULL for a review. */
-bool daily_summary_is_needed_for(const Delivery *entry, const Case *c, WallTime now);
-void daily_summary_count(const Delivery *entry, const Case *c, WallTime now, SummaryCounts *counts);
+/* In both, work NULL stands for the first contact. */
+Message daily_summary_message(const FollowUp *work);
+bool daily_summary_is_overdue(const Case *c, const FollowUp *work, WallTime now);
+/* The contact met the deadline, but was recorded after it. */
+bool daily_summary_is_correction(const Case *c, WallTime recorded_at);
+/* The first summary after `after` that a missed deadline may cause. One of the reader's working days must have ended
+ * since the miss, which leaves the escalation time to come first. Readers without hours count as Mo-Fr. */
+WallTime daily_summary_of_miss(const Person *reader, WallTime missed_at, WallTime after);

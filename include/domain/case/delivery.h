@@ -105,7 +105,7 @@ enum {
         OCCURRENCE_OWN = -1,
         RUNG_OF_DIGESTS = -3,
         RUNG_OF_SYNC = -4, /* in epoch 0, which no other message about a case has */
-        RUNG_OF_SUMMARIES = -(1 << 27), /* minus the day: see daily_summary_is_carried_over() */
+        RUNG_OF_SUMMARIES = -(1 << 27), /* minus the day: see daily_summary_is_computed() */
         RUNG_OF_CUSTOMERS = -(1 << 28), /* minus the Message */
         RUNG_OF_COVER = -(1 << 29), /* minus the first day of an absence: see daemon/decide/cases/cover.c */
         RUNG_OF_REPLIES = -(1 << 30),
@@ -162,6 +162,7 @@ struct Delivery {
         CaseId id; /* UUID, version 8, from its key: constant over retries and restored backups */
         const About *about;
         Text address; /* the reader's at the receiver, where that has to be asked for it */
+        Text merged_notes; /* a summary line: those of the case's other entries */
         Arena *memory;
         bool was_kept;      /* read back from the store: other channels may have been asked as well */
         size_t bytes;       /* of its memory, when it was handed out */
@@ -200,6 +201,19 @@ static inline int32_t delivery_step(const Delivery *d)
 static inline bool delivery_is_to_keeper(const Delivery *d)
 {
         return d->why == RECIPIENT_OWNER || d->why == RECIPIENT_PERSON;
+}
+
+/* The same for any message. */
+static inline bool delivery_is_to_assignee(const Delivery *d)
+{
+        return is_of_follow_up(d->message) ? delivery_is_to_keeper(d) : d->why == RECIPIENT_OWNER;
+}
+
+/* The same notification on another channel. */
+static inline bool delivery_is_sibling(const Delivery *a, const Delivery *b)
+{
+        return a->case_number == b->case_number && a->epoch == b->epoch && a->rung == b->rung &&
+               a->occurrence == b->occurrence && text_equal(a->recipient, b->recipient);
 }
 
 /* It is back, and still due. A list is withdrawn for one of its entries, and goes with the others. */

@@ -107,17 +107,6 @@ DayOffCover ladder_day_off_cover(const LadderScene *scene, const Delivery *d, Wa
 /* The delegate who gets a new case, because a day off leaves the owner less than least_notice before the deadline; or NULL. */
 const Person *ladder_day_off_owner(const LadderScene *scene, WallTime submitted_at);
 
-/* What becomes of a message that is due now, if its reader is away. What only informs is dropped; what asks for something
- * goes to who stands in, or waits if nobody else can answer it. Where nobody stands in it goes to them all the same.
- * scene->owner: nobody, if it is about no case. */
-typedef enum Diversion {
-        DIVERT_NOT,
-        DIVERT_DROP,
-        DIVERT_WAIT,
-        DIVERT_FORWARD, /* to *ret_readers, each in their hours */
-} Diversion;
-Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *arena, StepList *ret_readers);
-
 /* They are what waits from the event on. */
 void event_steps(CaseEvent *event, StepList steps);
 /* But for this recipient. */

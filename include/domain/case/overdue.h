@@ -15,6 +15,7 @@
 #include "case/ladder.h"
 
 bool overdue_applies(FollowUpKind kind);
+Message overdue_message(FollowUpKind kind);
 Delay overdue_interval(const Policy *policy, FollowUpKind kind);
 
 /* Starts the rule afresh for a commitment or resolution whose due_at is new. */

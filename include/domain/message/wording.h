@@ -36,9 +36,12 @@ typedef struct Occasion {
         EventKind kind; /* only if it is from the customer */
         bool is_from_customer;
         Text author;  /* of a colleague's note, or of a closing */
+        Text note;    /* of the event, as written */
         Text message; /* the customer's, as written */
         Text excerpt; /* of that message, as the note or the next steps quote it */
         FactTable earlier; /* complaints that the newest response would otherwise hide; without a text */
+        WallTime back_at;  /* a summary line: when the assignee returns; unset: they work today */
+        Text substitute;   /* who has their work until then; may be absent */
 } Occasion;
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
@@ -79,6 +82,7 @@ typedef struct Facts {
         Occasion occasion;
         bool has_full_layout; /* mail and chat; texts for systems, SMS, ntfy and pagers stay short */
         bool is_mail;
+        bool is_restricted; /* the reader has no access to the case */
         bool is_team; /* the link is a team channel's */
         bool takes_replies; /* by mail or button: no command lines either */
         bool takes_mail;    /* they come by mail, so they can be in the reader's own words */

@@ -143,6 +143,10 @@ static inline bool party_is_somebody(Party p)
 {
         return p.person || p.group;
 }
+static inline bool party_includes(Party p, Text person)
+{
+        return p.person ? text_equal(p.person->id, person) : group_has(p.group, person);
+}
 /* A person who is there, or a group with at least one member who is. */
 bool roster_can_tell(const Roster *roster, Party p, WallTime at);
 

@@ -32,7 +32,7 @@ typedef enum MessageProperty {
         KIND_IS_POSTSCRIPT = 1 << 11,     /* a later response that needs no call of its own; sent in any state of the case */
         KIND_OUTLASTS_CONTACT = 1 << 12,  /* a contact, a closing or a reassignment does not withdraw it */
         KIND_IS_PRIVATE = 1 << 13,        /* never goes to a team channel */
-        KIND_PREFERS_PRIVATE = 1 << 14,   /* a team link cannot answer it, so a private channel comes first */
+        KIND_FOR_TEAMS = 1 << 14,         /* other kinds go to a team channel only if no private one works */
         KIND_OF_RESPONSE = 1 << 15,       /* shows a response that has no case */
         KIND_IS_RELISTED = 1 << 16,       /* no escalation makes up for its failure, so it goes on the next list */
 } MessageProperty;
@@ -48,47 +48,47 @@ typedef struct MessageKind {
 /* X(constant, the members of MessageKind) */
 #define MESSAGE_KINDS(X) \
         X(ALERT, "alert", "alert", NULL, LIST_OF_ALERTS, \
-          KIND_ASKS_FOR_CALL | KIND_FOR_ROOMS) \
+          KIND_ASKS_FOR_CALL | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(REMINDER, "reminder", "reminder", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_CALL) \
+          KIND_ASKS_FOR_CALL | KIND_FOR_TEAMS) \
         X(HELP_NEEDED, "help-needed", "request for help", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE) \
+          KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_FOR_TEAMS) \
         X(HELP_TOLD, "help-told", "notice that the manager is asked to help", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_CALL) \
+          KIND_ASKS_FOR_CALL | KIND_FOR_TEAMS) \
         X(WINDOW_MISSED, "window-missed", "missed deadline", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_CALL | KIND_ASKS_ANY_RECIPIENT) \
+          KIND_ASKS_FOR_CALL | KIND_ASKS_ANY_RECIPIENT | KIND_FOR_TEAMS) \
         X(WAITING_LIST, "waiting-list", "daily list of waiting customers", NULL, LIST_OF_WAITING, \
-          0) \
+          KIND_FOR_TEAMS) \
         X(JOINED, "joined", "another complaint by the same customer", "case.updated", LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_CALL) \
+          KIND_ASKS_FOR_CALL | KIND_FOR_TEAMS) \
         X(REOPENED, "reopened", "alert for a reopened case", "case.reopened", LIST_OF_ALERTS, \
-          KIND_ASKS_FOR_CALL | KIND_SHOWS_NOTE) \
+          KIND_ASKS_FOR_CALL | KIND_SHOWS_NOTE | KIND_FOR_TEAMS) \
         X(CLAIMED, "claimed", "notice of a new owner", "case.updated", LIST_OF_UPDATES, \
-          KIND_IS_NEWS | KIND_FOR_ROOMS) \
+          KIND_IS_NEWS | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(CONTACTED, "contacted", "notice of the contact", "case.contacted", LIST_OF_UPDATES, \
-          KIND_IS_NEWS | KIND_FOR_ROOMS) \
+          KIND_IS_NEWS | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(CLOSED, "closed", "notice of the closing", "case.closed", LIST_OF_UPDATES, \
-          KIND_IS_NEWS | KIND_FOR_ROOMS) \
+          KIND_IS_NEWS | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(TOO_OLD, "too-old", "response that arrived too late for a deadline", "case.opened", LIST_OF_TOO_OLD, \
-          KIND_ASKS_FOR_CALL | KIND_ASKS_ANY_RECIPIENT | KIND_IS_RELISTED) \
+          KIND_ASKS_FOR_CALL | KIND_ASKS_ANY_RECIPIENT | KIND_IS_RELISTED | KIND_FOR_TEAMS) \
         X(OPERATOR, "operator", "message to operators", "operator", LIST_KIND_MAX, \
-          KIND_NO_CASE | KIND_SHOWS_NOTE) \
+          KIND_NO_CASE | KIND_SHOWS_NOTE | KIND_FOR_TEAMS) \
         X(TEST, "test", "test message", "test", LIST_KIND_MAX, \
-          KIND_NO_CASE | KIND_SHOWS_NOTE | KIND_FOR_ROOMS) \
+          KIND_NO_CASE | KIND_SHOWS_NOTE | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(DID_YOU_MEET, "did-you-meet", "question after a planned call", "case.reminded", LIST_KIND_MAX, \
-          KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP) \
+          KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP | KIND_FOR_TEAMS) \
         X(HOW_IT_ENDED, "how-it-ended", "request for the outcome", "case.reminded", LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP) \
+          KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP | KIND_FOR_TEAMS) \
         X(COMMITMENT, "commitment", "assigned commitment", "case.reminded", LIST_KIND_MAX, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
         X(COMMITMENT_DUE, "commitment-due", "commitment due", NULL, LIST_OF_COMMITMENTS, \
-          KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+          KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
         X(COMMITMENT_SETTLED, "commitment-settled", "update on a commitment", "case.updated", LIST_KIND_MAX, \
           KIND_SHOWS_NOTE | KIND_OF_FOLLOW_UP | KIND_OF_COMMITMENT | KIND_OUTLASTS_CONTACT) \
         X(LINK, "link", "sign-in link", "link", LIST_KIND_MAX, \
           KIND_NO_CASE | KIND_IS_PRIVATE) \
         X(ANSWER, "answer", "receipt for a reply", "case.updated", LIST_KIND_MAX, \
-          KIND_IS_NEWS | KIND_SHOWS_NOTE) \
+          KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(CHANGED, "changed", "changed response", NULL, LIST_OF_UPDATES, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_IS_POSTSCRIPT | KIND_OUTLASTS_CONTACT) \
         X(SIGNAL, "signal", "signal", "signal", LIST_KIND_MAX, \
@@ -98,29 +98,29 @@ typedef struct MessageKind {
         X(HANDED_ON, "handed-on", "notice to somebody who has left", "cases.handed-on", LIST_KIND_MAX, \
           KIND_NO_CASE) \
         X(LIST, "list", "grouped notification", NULL, LIST_KIND_MAX, \
-          KIND_NO_CASE | KIND_FOR_ROOMS) \
+          KIND_NO_CASE | KIND_FOR_ROOMS | KIND_FOR_TEAMS) \
         X(THANKS, "thanks", "promoter to thank", "promoter", LIST_OF_THANKS, \
           KIND_NO_CASE | KIND_OF_RESPONSE) \
         X(SHIFT, "shift", "rise in a unit's negative responses", "unit.shifted", LIST_KIND_MAX, \
-          KIND_IS_NEWS | KIND_SHOWS_NOTE) \
+          KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(DIGEST, "digest", "digest", "digest", LIST_KIND_MAX, \
           KIND_NO_CASE | KIND_HAS_HEADLINE | KIND_IS_PRIVATE) \
         X(WIN_UNDONE, "win-undone", "correction of an announced recovery", "case.updated", LIST_KIND_MAX, \
-          KIND_FOR_ROOMS) \
+          KIND_FOR_ROOMS | KIND_OUTLASTS_CONTACT) \
         X(APPOINTMENT, "appointment", "appointment taken over", "case.reminded", LIST_KIND_MAX, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP) \
+          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OUTLASTS_CONTACT | KIND_FOR_TEAMS) \
         X(IMPROVEMENT, "improvement", "improvement", "improvement", LIST_KIND_MAX, \
           KIND_NO_CASE | KIND_HAS_HEADLINE | KIND_IS_PRIVATE) \
         X(RESOLUTION_DUE, "resolution-due", "reminder of the resolution deadline", "case.reminded", LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP) \
+          KIND_ASKS_FOR_RESULT | KIND_OF_FOLLOW_UP | KIND_FOR_TEAMS) \
         X(UNRESOLVED, "unresolved", "missed resolution deadline", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP) \
+          KIND_ASKS_FOR_RESULT | KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_FOR_TEAMS) \
         X(OUTCOME_QUESTIONED, "outcome-questioned", "outcome to check", NULL, LIST_KIND_MAX, \
-          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(NOTE, "note", "note or customer's message", "case.updated", LIST_KIND_MAX, \
           KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(HANDED_OVER, "handed-over", "assignment of a contacted case", "case.updated", LIST_OF_ALERTS, \
-          KIND_OUTLASTS_CONTACT) \
+          KIND_OUTLASTS_CONTACT | KIND_FOR_TEAMS) \
         X(CUSTOMER_RECEIVED, "customer-received", "acknowledgement", "customer.received", LIST_KIND_MAX, \
           KIND_FOR_CUSTOMER | KIND_OUTLASTS_CONTACT) \
         X(CUSTOMER_TRIED, "customer-tried", "notice of an attempt", "customer.tried", LIST_KIND_MAX, \
@@ -136,17 +136,17 @@ typedef struct MessageKind {
         X(CUSTOMER_MESSAGE, "customer-message", "message from staff", "customer.message", LIST_KIND_MAX, \
           KIND_FOR_CUSTOMER | KIND_OUTLASTS_CONTACT) \
         X(UNANSWERED, "unanswered", "unanswered customer message", NULL, LIST_OF_UPDATES, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+          KIND_ASKS_ANY_RECIPIENT | KIND_OF_FOLLOW_UP | KIND_OUTLASTS_CONTACT) \
         X(SYNC, "sync", "the case's state, for a system", NULL, LIST_KIND_MAX, \
           KIND_OUTLASTS_CONTACT) \
         X(REVIEW, "review", "response to review", "review", LIST_OF_REVIEWS, \
           KIND_NO_CASE | KIND_OF_RESPONSE | KIND_IS_RELISTED | KIND_IS_PRIVATE) \
         X(LOST, "lost", "notice of a lost customer", "case.closed", LIST_KIND_MAX, \
-          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(OUTCOME_CHECK, "outcome-check", "outcome to check, in the daily summary", "case.updated", LIST_OF_SUMMARY, \
-          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT | KIND_PREFERS_PRIVATE) \
+          KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(ALERT_FAILED, "alert-failed", "notice that the owner's alert was not delivered", "case.escalated", LIST_OF_UPDATES, \
-          KIND_ASKS_ANY_RECIPIENT)
+          KIND_ASKS_ANY_RECIPIENT | KIND_FOR_TEAMS)
 
 #define MESSAGE_CONSTANT(constant, ...) MESSAGE_##constant,
 typedef enum Message {

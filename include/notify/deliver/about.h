@@ -46,6 +46,8 @@ struct About {
         Text handover;    /* who reassigned the case to the reader and why, as a sentence; absent: nobody */
         Text next_steps;  /* the appointment and commitments that come with a hand-over; absent: none */
         Occasion occasion;
+        CoverWhy cover;     /* why the delivery has an instead_of */
+        bool is_restricted; /* the reader has no access to the case */
         Text keeper_name; /* whose the follow-up is that the message asks about */
         const AboutCustomer *customer; /* NULL: the message is for staff */
         const AboutList *list; /* NULL: it is none */

@@ -124,3 +124,14 @@ int store_response_by_number(Store *store, int64_t number, Arena *arena, Respons
 /* Cases that staff have reopened or amended since then, closed as other than recovered or partly, or in which they have
  * declined a commitment; the latest first. Only the members that a work queue needs are read. */
 int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
+
+/* For daily summaries, without drills, shadow and control cases. */
+int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK; /* cases with pending follow-ups */
+int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows) MUST_CHECK; /* or unresolved */
+
+typedef struct DeadlineKey {
+        WallTime window_ends_at;
+        int64_t number;
+} DeadlineKey;
+/* Open live cases past their deadline, of which no step has reached a manager since; in the order of their keys. */
+int store_unescalated_cases(Store *store, DeadlineKey after, WallTime now, size_t limit, Arena *arena, DeadlineKey **ret_rows) MUST_CHECK;

@@ -42,5 +42,5 @@ int store_sweep_next(Store *store, SweepRow *ret) MUST_CHECK; /* -ENOENT */
 int store_sweep_entries(Store *store, const SweepRow *sweep, size_t limit, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 int store_sweep_end(Store *store, const SweepRow *sweep) MUST_CHECK;
 
-/* The messages about overdue work that have reached a person since then, the newest first. */
-int store_overdue_notices(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+/* The steps about missed deadlines that have reached a person since then, other than as owner or manager; newest first. */
+int store_escalations(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows) MUST_CHECK;

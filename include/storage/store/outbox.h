@@ -17,8 +17,7 @@ int store_delivery_save(Store *store, const Delivery *row) MUST_CHECK;
 int store_delivery_come_back(Store *store, const Delivery *row) MUST_CHECK;
 int store_delivery_load(Store *store, int64_t row, Arena *arena, Delivery *ret) MUST_CHECK; /* -ENOENT */
 
-/* The numbers of a case's pending ones. */
-int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, int64_t **ret_rows) MUST_CHECK;
+int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 /* A pending one becomes dropped; others stay as they are. */
 int store_delivery_drop(Store *store, int64_t row, WallTime now) MUST_CHECK;
 /* Pending ones for the same case, epoch, rung, occurrence and recipient on other channels become dropped: another

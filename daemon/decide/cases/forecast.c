@@ -1,12 +1,14 @@
-#include "case/forecast.h"
+#include "cases/forecast.h"
 
-#include "case/daily_summary.h"
+#include "outbox/lists.h"
+#include "outbox/recipient.h"
 
 enum {
         LOOKS_MAX = 256 /* of the clock: most say something */
 };
 
 typedef struct Outlook {
+        const Txn *tx;
         LadderScene scene;
         Case c;
         AlertState alert;
@@ -30,6 +32,7 @@ static void said_add(Outlook *o, const Delivery *d)
                 .message = d->message,
                 .recipient = arena_text(o->arena, d->recipient),
                 .due_at = wall_later(d->due_at, o->scene.now),
+                .is_in_summary = daily_summary_list_kind(d, txn_recipient(o->tx, d), &o->c, o->scene.policy) == LIST_OF_SUMMARY,
         };
         if (is_owner_alert(s->message, s->why) && o->alert != ALERT_ACCEPTED) {
                 o->alert = ALERT_ACCEPTED;
@@ -39,22 +42,19 @@ static void said_add(Outlook *o, const Delivery *d)
 
 static void said_divert(Outlook *o, Delivery d)
 {
-        StepList readers = { 0 };
-        LadderScene then = o->scene;
-        const Person *reader = roster_person(then.roster, d.recipient, then.now);
-        const ListKind kind = daily_summary_list_kind(&d, reader, &o->c, then.policy);
-        then.now = d.due_at = list_sending_time(&d, reader, kind, then.now);
-        Diversion way = ladder_divert(&then, &d, o->arena, &readers);
-        if (way == DIVERT_WAIT) {
-                const Person *p = roster_person(then.roster, d.recipient, then.now);
-                d.due_at = hours_next_open(&p->hours, p->zone, absence_ends(then.absences, p->id, then.now));
-        }
-        if (way == DIVERT_NOT || way == DIVERT_WAIT)
+        Txn then = *o->tx;
+        then.now = o->scene.now;
+        then.arena = o->arena;
+        const Subject s = { o->c, o->scene.response, o->scene.policy, o->scene, o->arena };
+        const Person *reader = txn_recipient(&then, &d);
+        const WallTime at = outbox_sending_time(&then, &s, &d);
+        const Addressing decision = recipient_address(&then, &s, &d, at);
+        d.due_at = decision.handling == HANDLING_WAIT ? absence_back_at(o->scene.absences, reader->id, at) : at;
+        if (decision.handling == HANDLING_SEND || decision.handling == HANDLING_WAIT)
                 said_add(o, &d);
-        for (size_t i = 0; i < readers.count; i++) {
-                d.recipient = readers.items[i].recipient;
-                d.due_at = readers.items[i].due_at;
-                said_add(o, &d);
+        for (size_t i = 0; i < decision.copy_count; i++) {
+                decision.copies[i].due_at = outbox_sending_time(&then, &s, &decision.copies[i]);
+                said_add(o, &decision.copies[i]);
         }
 }
 
@@ -82,10 +82,10 @@ static WallTime next_look(const Outlook *o)
         return o->alert == ALERT_PENDING ? wall_earlier(next, o->told_at) : next;
 }
 
-StepList forecast_make(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, WallTime until,
+StepList forecast_make(const Txn *tx, const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, WallTime until,
                        size_t max, Arena *arena)
 {
-        Outlook o = { .scene = *scene, .c = *c, .alert = alert, .told_at = told_at, .arena = arena };
+        Outlook o = { .tx = tx, .scene = *scene, .c = *c, .alert = alert, .told_at = told_at, .arena = arena };
         o.scene.holds = false;
         if (alert == ALERT_PENDING)
                 o.told_at = wall_later(told_at, scene->now);

@@ -1,0 +1,123 @@
+/* forward.c - carries out the decisions of recipient.c. A message for somebody else is a new delivery (S4). */
+#include "outbox/lists.h"
+#include "outbox/outbox.h"
+#include "outbox/recipient.h"
+#include "outbox/reviewer.h"
+#include "outbox/state.h"
+#include "store/outbox.h"
+
+enum {
+        ROWS_MAX = 256 /* the newest of a case; for older ones, the delivery's key prevents a duplicate */
+};
+
+/* Nobody gets a message twice. One that returns to an earlier recipient takes its old row, which has the same key. */
+static int copy_enqueue(Txn *tx, Delivery *copy)
+{
+        Delivery *rows = NULL, *dropped = NULL;
+        const Channel *channel = outbox_first_channel(tx, copy);
+        const DeliveryFilter filter = { .case_number = copy->case_number, .limit = ROWS_MAX };
+        const int count = copy->case_number > 0 ? store_deliveries(tx->store, &filter, tx->arena, &rows) : 0;
+        for (int i = 0; i < count; i++) {
+                if (!delivery_is_sibling(&rows[i], copy))
+                        continue;
+                if (rows[i].state <= DELIVERY_ACCEPTED)
+                        return 0;
+                if (channel && text_equal(rows[i].channel, channel->name))
+                        dropped = &rows[i];
+        }
+        if (!dropped)
+                return count < 0 ? count : outbox_enqueue_plain(tx, copy);
+        delivery_restart(dropped, tx->now);
+        return outbox_entry_release(tx, dropped, HOLD_UNASKED);
+}
+
+/* Whoever takes over a role is not notified of their own action. */
+static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decision)
+{
+        EventRow *cause = NULL;
+        const bool is_of_action =
+                decision->has_role_moved && message_has(row->message, KIND_SHOWS_NOTE) && row->rung < 0;
+        const int count =
+                is_of_action ? store_events_after(tx->store, row->case_number, row->sequence - 1, 1, tx->arena, &cause)
+                             : 0;
+        int r = MIN_OF(count, 0);
+        for (size_t i = 0; i < decision->copy_count && r >= 0; i++)
+                if (count == 0 || !text_equal(cause->event.by, decision->copies[i].recipient))
+                        r = copy_enqueue(tx, &decision->copies[i]);
+        return r;
+}
+
+static int decision_apply(Txn *tx, const Subject *s, Delivery *row, const Addressing *decision)
+{
+        int r;
+        if (decision->handling == HANDLING_SEND)
+                return 0;
+        if (s->c.is_held) /* its steps may be waiting for this message */
+                txn_wake_case(tx, s->c.number);
+        if (decision->handling == HANDLING_WAIT) {
+                row->detail = decision->reason;
+                row->list = 0;
+                row->hold = HOLD_UNASKED;
+                r = outbox_await_return(tx, row);
+        } else {
+                const Text last_result = row->attempts > 0 && row->detail.data
+                                                 ? arena_join(tx->arena, row->detail, TEXT("; "))
+                                                 : TEXT_NONE;
+                r = outbox_drop(tx, row, arena_join(tx->arena, last_result, decision->reason));
+        }
+        if (r >= 0)
+                r = copies_enqueue(tx, row, decision);
+        return r < 0 ? r : 1;
+}
+
+int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at)
+{
+        const int r = row->message == MESSAGE_REVIEW ? review_forward(tx, s, row) : 0;
+        if (r != 0)
+                return r;
+        const Addressing decision = recipient_decide(tx, s, row, at);
+        return decision_apply(tx, s, row, &decision);
+}
+
+int outbox_forward_failed(Txn *tx, const Delivery *row)
+{
+        Subject s = { 0 };
+        if (recipient_cover(tx, row->recipient, tx->now) == COVER_NONE)
+                return 0;
+        int r = row->case_number > 0 ? subject_load(tx, row->case_number, false, &s) : 0;
+        if (r < 0)
+                return r;
+        const Addressing decision = recipient_decide(tx, &s, row, tx->now);
+        r = copies_enqueue(tx, row, &decision);
+        subject_done(&s);
+        return r;
+}
+
+/* A message for the former owner must not wait for that person's working hours before it is forwarded. */
+int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
+{
+        Delivery *rows;
+        const bool has_new_owner = s->c.state != CASE_NEW && !text_equal(s->c.owner, outcome->next.owner);
+        if (!outcome->drops_queued && !has_new_owner)
+                return 0;
+        Subject now = *s;
+        now.c = outcome->next;
+        const int count = store_deliveries_pending(tx->store, now.c.number, tx->arena, &rows);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++) {
+                Delivery *row = &rows[i];
+                if (outbox_is_in_flight(tx, row->row))
+                        continue;
+                /* An undo may restore a follow-up, so its messages are dropped only when they leave. */
+                if (outcome->drops_queued && !outlasts_contact(row->message) && !is_of_follow_up(row->message)) {
+                        const char *reason = recipient_drop_reason(tx, &now.c, row) ?: "the case has changed";
+                        r = outbox_drop(tx, row, row->detail.data ? row->detail : text_from(reason));
+                } else if (has_new_owner) {
+                        const Addressing decision = recipient_decide(tx, &now, row, tx->now);
+                        for (size_t j = 0; j < decision.copy_count; j++) /* too late for this morning's summary */
+                                decision.copies[j].due_at = wall_later(decision.copies[j].due_at, tx->now);
+                        r = decision.has_role_moved ? decision_apply(tx, &now, row, &decision) : 0;
+                }
+        }
+        return MIN_OF(r, 0);
+}

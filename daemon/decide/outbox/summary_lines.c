@@ -1,0 +1,217 @@
+/* summary_lines.c - computes from the cases which overdue work a reader's daily summary lists: their own, that of their
+ * groups and direct reports, and what a step has escalated to them. A substitute gets the absent person's lines. */
+#include "outbox/lists.h"
+#include "outbox/recipient.h"
+#include "store/case_scan.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
+
+enum {
+        ESCALATIONS_MAX = 500,
+        ESCALATION_DAYS = 30, /* for a step that does not repeat, to somebody other than the owner's manager */
+        DELIVERIES_MAX = 256  /* the newest of a case */
+};
+
+static Delivery line_new(const Txn *tx, const Case *c, const FollowUp *work, Delivery address)
+{
+        return (Delivery){ .case_number = c->number,
+                           .epoch = c->epoch,
+                           .rung = RUNG_OF_SUMMARIES - (int32_t)zone_day(txn_recipient(tx, &address)->zone, tx->now),
+                           .occurrence = work ? work->number : 0,
+                           .sequence = c->sequence,
+                           .recipient = address.recipient,
+                           .instead_of = address.instead_of,
+                           .why = address.why,
+                           .message = daily_summary_message(work),
+                           .due_at = tx->now,
+                           .next_at = tx->now,
+                           .rank = list_rank(c, NULL) };
+}
+
+/* ---- a reader's lines -------------------------------------------------------------------------------------------- */
+
+typedef struct LineSearch {
+        Txn *tx;
+        Text reader;
+        Delivery *lines;
+        size_t count, capacity;
+} LineSearch;
+
+static void line_add(LineSearch *search, const Case *c, const FollowUp *work, Delivery address)
+{
+        Txn *tx = search->tx;
+        if (!daily_summary_is_overdue(c, work, tx->now) || summary_is_silenced(tx, c, daily_summary_message(work)))
+                return;
+        search->lines = arena_grow(tx->arena, search->lines, search->count, &search->capacity, sizeof(Delivery));
+        search->lines[search->count++] = line_new(tx, c, work, address);
+}
+
+static bool reads_for(const LineSearch *search, Text person, RecipientKind why, Text excluded, Delivery *ret)
+{
+        Txn *tx = search->tx;
+        const bool is_self = text_equal(person, search->reader);
+        *ret = (Delivery){ .recipient = search->reader, .why = why, .instead_of = is_self ? TEXT_NONE : person };
+        const Staff staff = txn_staff(tx);
+        const Party delegate = {
+                why == RECIPIENT_OWNER ? NULL
+                                       : staff_day_off_delegate(&staff, roster_person(staff.roster, person, tx->now))
+        };
+        return is_self || party_includes(delegate, search->reader) ||
+               (recipient_cover(tx, person, tx->now) != COVER_NONE &&
+                party_includes(recipient_substitute(tx, person, excluded, tx->now), search->reader));
+}
+
+/* Whether the assignee's work concerns the reader. *ret says in which role. */
+static bool concerns_reader(const LineSearch *search, Party assignee, Delivery *ret)
+{
+        Txn *tx = search->tx;
+        if (party_includes(assignee, search->reader))
+                return reads_for(search, search->reader, RECIPIENT_OWNER, TEXT_NONE, ret);
+        const LadderScene scene = { .roster = &tx->config->roster, .owner = assignee, .now = tx->now };
+        const StepList above = ladder_tell_above(&scene, MESSAGE_WINDOW_MISSED, tx->arena);
+        for (size_t i = 0; i < above.count; i++)
+                if (reads_for(search, above.items[i].recipient, above.items[i].why, party_id(assignee), ret))
+                        return true;
+        return absence_at(session_absences(tx->session), party_id(assignee), tx->now) &&
+               reads_for(search, party_id(assignee), RECIPIENT_OWNER, TEXT_NONE, ret);
+}
+
+static int owner_lines_add(LineSearch *search, Party owner)
+{
+        Delivery address;
+        Case *cases;
+        Txn *tx = search->tx;
+        const ArenaMark start = arena_mark(tx->arena);
+        const bool is_wanted = concerns_reader(search, owner, &address);
+        arena_rewind(tx->arena, start);
+        if (!is_wanted)
+                return 0;
+        CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
+        const int count = store_overdue_of_owner(tx->store, party_id(owner), tx->now, rows, &cases);
+        for (int i = 0; i < count; i++)
+                line_add(search, &cases[i],
+                         cases[i].state == CASE_OPEN ? NULL : follow_up_last(cases[i].follow_ups, FOLLOW_UP_RESOLUTION),
+                         address);
+        return MIN_OF(count, 0);
+}
+
+/* Commitments and answers have an assignee of their own, and outlast the closing. */
+static int task_lines_add(const void *row, void *userdata)
+{
+        LineSearch *search = userdata;
+        const Case *c = row;
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                const FollowUp *work = &c->follow_ups.items[i];
+                Delivery address;
+                if (work->kind != FOLLOW_UP_RESOLUTION && daily_summary_is_overdue(c, work, search->tx->now) &&
+                    concerns_reader(search, recipient_assignee(search->tx, &(Subject){ .c = *c }, work), &address))
+                        line_add(search, c, work, address);
+        }
+        return 0;
+}
+
+static int escalated_line_add(LineSearch *search, const Delivery *step)
+{
+        Subject s;
+        const int r = subject_load(search->tx, step->case_number, false, &s);
+        if (r < 0)
+                return r;
+        if (recipient_address(search->tx, &s, step, search->tx->now).handling == HANDLING_SEND)
+                line_add(search, &s.c, NULL, *step);
+        subject_done(&s);
+        return 0;
+}
+
+int summary_lines_compute(Txn *tx, Text reader, Delivery **ret)
+{
+        const Roster *roster = &tx->config->roster;
+        LineSearch search = { tx, reader };
+        Delivery *steps;
+        const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, ESCALATION_DAYS));
+        const int count = store_escalations(tx->store, reader, since, ESCALATIONS_MAX, tx->arena, &steps);
+        int r = count < 0 ? count : store_scan_tasks(tx->store, task_lines_add, &search);
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count && r >= 0; p++)
+                if (!wall_before(tx->now, p->from) && wall_before(tx->now, p->until))
+                        r = owner_lines_add(&search, (Party){ .person = p });
+        for (size_t i = 0; i < roster->group_count && r >= 0; i++)
+                r = owner_lines_add(&search, (Party){ .group = &roster->groups[i] });
+        for (int i = 0; i < count && r >= 0; i++)
+                r = escalated_line_add(&search, &steps[i]);
+        *ret = search.lines;
+        return r < 0 ? r : (int)search.count;
+}
+
+/* The customer was promised a commitment's date, so no silence holds it. */
+bool summary_is_silenced(const Txn *tx, const Case *c, Message message)
+{
+        return !is_of_commitment(message) &&
+               silence_find(session_silences(tx->session), &tx->config->roster, c, tx->now);
+}
+
+/* ---- a missed deadline that no escalation has reported (L6) ------------------------------------------------------ */
+
+/* The manager, if any step names them; otherwise the people in the first step that escalates. */
+static StepList escalation_readers(Txn *tx, const Subject *s)
+{
+        StepList plan = ladder_plan(&s->scene, tx->arena), found = { plan.items, 0 };
+        const Party manager = roster_party(s->scene.roster, party_manager(s->scene.owner), tx->now);
+        bool has_manager = false;
+        for (size_t i = 0; i < plan.count; i++)
+                has_manager |= step_is_escalation(&plan.items[i]) && party_includes(manager, plan.items[i].recipient);
+        for (size_t i = 0; i < plan.count; i++) {
+                const Step step = plan.items[i];
+                const bool is_reader = has_manager ? party_includes(manager, step.recipient)
+                                                   : step.why != RECIPIENT_CHANNEL && step.why != RECIPIENT_INFORM;
+                if (step_is_escalation(&step) && is_reader && (found.count == 0 || found.items[0].rung == step.rung))
+                        found.items[found.count++] = step;
+        }
+        return found;
+}
+
+int summary_miss_is_reported(Txn *tx, const Case *c, Text reader)
+{
+        Delivery *rows;
+        const int count =
+                store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = DELIVERIES_MAX }, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                const bool is_theirs = text_equal(row->recipient, reader) || text_equal(row->instead_of, reader);
+                const bool is_on_its_way = row->state == DELIVERY_PENDING && row->list == 0 && row->rung >= 0 &&
+                                           !wall_before(tx->now, row->due_at);
+                const bool has_arrived =
+                        row->state == DELIVERY_ACCEPTED && !wall_before(row->ended_at, case_call_by(c));
+                if (is_theirs && (is_on_its_way || has_arrived) &&
+                    (row->rung >= 0 || row->message == MESSAGE_WINDOW_MISSED))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
+int summary_unreported_lines(Txn *tx, const Subject *s, WallTime after, WallTime at, Delivery **ret)
+{
+        const Case *c = &s->c;
+        LineSearch found = { tx };
+        if (c->state != CASE_OPEN || c->mode != MODE_LIVE || c->is_drill)
+                return 0;
+        const WallTime missed_at = wall_later(wall_later(case_call_by(c), c->opened_at), c->silenced_until);
+        const StepList readers = escalation_readers(tx, s);
+        for (const Step *step = readers.items; step < readers.items + readers.count; step++) {
+                const int is_reported = summary_miss_is_reported(tx, c, step->recipient);
+                if (is_reported < 0)
+                        return is_reported;
+                Delivery own = line_new(tx, c, NULL, (Delivery){ .recipient = step->recipient, .why = step->why });
+                Addressing to = recipient_address(tx, s, &own, at);
+                if (to.handling == HANDLING_SEND)
+                        to = (Addressing){ .copies = &own, .copy_count = 1 };
+                for (size_t i = 0; i < to.copy_count && !is_reported; i++) {
+                        const Person *reader = txn_recipient(tx, &to.copies[i]);
+                        to.copies[i].due_at = daily_summary_of_miss(reader, missed_at, after);
+                        found.lines =
+                                arena_grow(tx->arena, found.lines, found.count, &found.capacity, sizeof(Delivery));
+                        if (reader->gets_daily_summary)
+                                found.lines[found.count++] = to.copies[i];
+                }
+        }
+        *ret = found.lines;
+        return (int)found.count;
+}
