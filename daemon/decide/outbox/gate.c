@@ -41,7 +41,9 @@ static bool is_gated(const Txn *tx, const Case *c, const Delivery *row, ListKind
 ListKind outbox_list_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         const Person *reader = tx->config->quiet.has_daily_summary ? txn_recipient(tx, row) : NULL;
-        return daily_summary_list_kind(row, reader, c, s->policy);
+        /* A webhook's receiver may keep a ticket open until it learns that the escalation is over. */
+        const Channel *first = reader && daily_summary_section(row) == SUMMARY_SETTLED ? outbox_first_channel(tx, row) : NULL;
+        return daily_summary_list_kind(row, first && first->driver->is_system ? NULL : reader, c, s->policy);
 }
 
 WallTime outbox_sending_time(const Txn *tx, const Subject *s, const Delivery *row)
