@@ -6,9 +6,12 @@
 #include <string.h>
 
 #include "outbox/customer.h"
+#include "outbox/outbox.h"
+#include "outbox/recipient.h"
 #include "query/query.h"
 #include "store/cases.h"
 #include "store/events.h"
+#include "store/outbox.h"
 #include "txn/situation.h"
 
 enum {
@@ -47,6 +50,12 @@ struct BehaviourChange {
         const char *text;
         const char *successor; /* for REPLACED; like subject */
 };
+
+static bool name_matches(Text name, const char *patterns, Arena *arena)
+{
+        const Text pattern = arena_textf(arena, "@(%s)", patterns);
+        return fnmatch(pattern.data, arena_text(arena, name).data, FNM_EXTMATCH) == 0;
+}
 
 /* ---- situations ------------------------------------------------------------------------------------------------- */
 
@@ -249,11 +258,78 @@ static bool lacks_calling_code(const Situation *s)
         return !customer_uses_email(config) && !config->customers.calling_code.data;
 }
 
+static bool is_in_new_summary(const Situation *s)
+{
+        return s->entry->is_in_new_summary;
+}
+
+static bool is_redacted(const Situation *s)
+{
+        return s->entry->is_redacted;
+}
+
+static bool has_loss(const Situation *s)
+{
+        for (int i = 1; i < s->count; i++)
+                if (s->events[i].event.outcome == OUTCOME_LOST)
+                        return true;
+        return false;
+}
+
+static bool has_delivery(const Situation *s, bool (*matches)(const Txn *tx, const Delivery *row))
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const Txn tx = txn_new(s->w->stage.session, arena, s->w->stage.now);
+        Delivery *rows;
+        const int count = store_deliveries(tx.store, &(DeliveryFilter){ s->entry->case_number }, arena, &rows);
+        for (int i = 0; i < count; i++)
+                if (matches(&tx, &rows[i]))
+                        return true;
+        return false;
+}
+
+static bool is_readdressed(const Txn *tx, const Delivery *row)
+{
+        return (row->instead_of.data && recipient_cover(tx, row->instead_of, tx->now) == COVER_UNREACHABLE) ||
+               (row->detail.data &&
+                name_matches(row->detail, "*no longer responsible*|not sent: *it goes to*|* is back: *", tx->arena));
+}
+
+static bool has_new_recipient(const Situation *s)
+{
+        return has_delivery(s, is_readdressed);
+}
+
+static bool avoids_team_channel(const Txn *tx, const Delivery *row)
+{
+        const Channel *usual = outbox_first_channel(tx, &(Delivery){ .recipient = row->recipient });
+        return usual && usual->is_team && usual != outbox_first_channel(tx, row);
+}
+
+static bool has_private_message(const Situation *s)
+{
+        return has_delivery(s, avoids_team_channel);
+}
+
+static bool escalates_to_webhook(const Txn *tx, const Delivery *row)
+{
+        const Channel *channel = config_channel(tx->config, row->channel);
+        return tx->config->quiet.has_daily_summary && channel && channel->driver->is_system &&
+               row->why != RECIPIENT_OWNER && txn_recipient(tx, row);
+}
+
+static bool has_webhook_manager(const Situation *s)
+{
+        return has_delivery(s, escalates_to_webhook);
+}
+
 /* ---- changes ---------------------------------------------------------------------------------------------------- */
 
 #define ESCALATION "reminder|help-needed|help-told|window-missed|waiting-list"
 #define SCHEDULE "state|policy|severity|window|due|paused|level|epoch|overdue"
 #define OVERDUE_RULE "the manager hears of overdue work once its assignee has had least_notice"
+#define LINES "window-missed|waiting-list|unanswered|unresolved|commitment-due|outcome-check|contacted|closed"
+#define NOTES "note|help-needed|changed|no-second-call|commitment-settled"
 #define TASKS "appointment|commitment"
 
 /* One row for each change that may fail a scenario which used to pass. Keep the situation as narrow as you can. */
@@ -297,12 +373,18 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", MOVED | DROPPED, "unanswered", has_customer_message, OVERDUE_RULE },
         { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_kept_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
-        { "0.5.0", ADDED, "operator", NULL, "the delegate of an absent operator is notified too" },
         { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
         { "0.6.0", MOVED, "review", is_moved_review, "a review moves with absences, departures and the customer's case" },
         { "0.6.0", DROPPED, "review", is_reassigned, "the owner of the customer's case is the reviewer" },
         { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also holds the reminders of contacted cases" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
+        { "0.6.0", ADDED | LISTED | REWORDED, LINES "|review|too-old", is_in_new_summary, "the daily summary has one line for each overdue case, and reports a held escalation" },
+        { "0.6.0", ADDED, "outcome-check", has_loss, "the manager hears of later actions in a lost case" },
+        { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_new_recipient, "a message goes to whoever has the role when it leaves" },
+        { "0.6.0", ADDED | DROPPED, NOTES, has_private_message, "notes prefer a private channel" },
+        { "0.6.0", REWORDED, NOTES "|lost|outcome-*|reopened|handed-over|commitment-due", is_redacted, "a message quotes only what its readers may see" },
+        { "0.6.0", ADDED | DROPPED, "contacted|closed|list", has_webhook_manager, "a manager's webhook learns at once that an escalation is over" },
+        { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
@@ -317,12 +399,6 @@ static bool is_older(const World *w, const BehaviourChange *change)
         if (!w->outdated || !w->release)
                 return w->outdated != NULL;
         return strcmp(w->release, CLOSEDLOOP_VERSION) != 0 && strverscmp(w->release, change->after) <= 0;
-}
-
-static bool name_matches(Text name, const char *patterns, Arena *arena)
-{
-        const Text pattern = arena_textf(arena, "@(%s)", patterns);
-        return fnmatch(pattern.data, arena_text(arena, name).data, FNM_EXTMATCH) == 0;
 }
 
 static bool is_about(World *w, const BehaviourChange *change, unsigned effects, Text name)

@@ -78,11 +78,17 @@ static Text cases_text(World *w, const AboutList *list)
 static ToldEntry *entries_make(World *w, const Delivery *d, size_t count)
 {
         ToldEntry *entries = arena_array(w->arena, ToldEntry, count);
+        bool is_new_summary = false;
         for (size_t i = 0; i < count; i++) {
                 const Delivery *e = d->about->list ? d->about->list->shown[i] : d;
                 entries[i] = (ToldEntry){ e->case_number, e->sequence, e->message, e->why, e->rung <= RUNG_OF_COVER };
                 entries[i].is_moved_review = e->message == MESSAGE_REVIEW && (e->epoch > 0 || e->about->linked);
+                entries[i].is_redacted = e->about->is_restricted || d->about->channel->is_team;
+                is_new_summary |= d->about->list && (daily_summary_is_computed(e) || d->about->list->summary.has_merged_work || e->merged_notes.data ||
+                        (e->about->c && daily_summary_section(e) == SUMMARY_SETTLED && daily_summary_is_correction(e->about->c, e->due_at)));
         }
+        for (size_t i = 0; i < count; i++)
+                entries[i].is_in_new_summary = is_new_summary;
         return entries;
 }
 

@@ -25,6 +25,8 @@ typedef struct ToldEntry {
         bool is_cover;    /* it goes to a delegate, and no event decided it */
         bool is_expected; /* by itself, as before it came in a list */
         bool is_moved_review; /* it was forwarded, or its customer has a case */
+        bool is_in_new_summary; /* whose lines are not just its queued entries */
+        bool is_redacted;       /* for a team channel or a reader without access */
 } ToldEntry;
 
 /* A message that was accepted by its receiver. */
