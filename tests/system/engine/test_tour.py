@@ -1,4 +1,4 @@
-"""The paths of one response and of one request in docs/architecture.md are walked in the real daemon with a debugger."""
+"""The paths of one response, one escalation and one request in docs/architecture.md are walked in the real daemon with a debugger."""
 
 from __future__ import annotations
 
@@ -22,14 +22,19 @@ def tour_steps(section: str) -> list[tuple[str, str]]:
     return module.tour(section)
 
 
-def test_a_response_and_a_request_take_the_documented_steps_in_their_order(env: Env):
-    response, request = ([function for _, function in tour_steps(f"The path of one {what}")] for what in ("response", "request"))
-    steps = response + request
+def test_a_response_an_escalation_and_a_request_take_the_documented_steps_in_their_order(env: Env):
+    response, escalation, request = ([function for _, function in tour_steps(f"The path of one {what}")]
+                                     for what in ("response", "escalation", "request"))
+    steps = response + escalation + request
     kafka = env.kafka()
     topic = env.topic(kafka)
     receivers = env.receivers()
     web, token = page(env), {"name": "crm", "token": secret_file(env, "crm", token_of("crm")), "scope": "act"}
-    daemon = env.daemon(env.config(kafka, topic, receivers, {"closedloopd.conf": {"web": web, "api": {"tokens": (token,)}}}))
+    policy = {"policy.window": "3 seconds", "policy.least_notice": "2 seconds", "policy.ladder": (
+        {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
+        {"after": "window", "tell": ["manager"], "message": "window-missed", "at": "any time", "repeat": "1 day"})}
+    daemon = env.daemon(env.config(kafka, topic, receivers, {
+        "policies.d/one-day.conf": policy, "closedloopd.conf": {"web": web, "api": {"tokens": (token,)}}}))
     daemon.program = ROOT / "build" / "tests" / "closedloopd"
     subprocess.run(["make", "-s", "QUICK=1", "build/tests/closedloopd"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
     daemon.start()
@@ -46,7 +51,7 @@ def test_a_response_and_a_request_take_the_documented_steps_in_their_order(env: 
         answer = answers(1)[0]
         answer["answers"] = {"nps": 1}
         kafka.produce(topic, [answer])
-        eventually(lambda: f"step {response[-1]}".encode() in walked.read_bytes(), "the answer has come to the last step")
+        eventually(lambda: walked.read_bytes().count(f"step {response[-1]}".encode()) >= 2, "the alert and the escalation have arrived")
         assert System(web["listen"], token_of("crm")).ask("cases/1/acts", {"act": "contact", "by": "ana"}).status == 200
     finally:
         debugger.send_signal(signal.SIGINT)
