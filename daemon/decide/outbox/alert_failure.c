@@ -36,6 +36,12 @@ static bool is_stuck(const Txn *tx, const Delivery *notice)
         return wall_is_set(carrier.first_tried_at) && !outbox_next_channel(tx, &carrier);
 }
 
+static bool is_same_host(const Txn *tx, const Delivery *a, const Delivery *b)
+{
+        const Channel *first = config_channel(tx->config, a->channel), *second = config_channel(tx->config, b->channel);
+        return first && second && text_equal(first->target, second->target);
+}
+
 bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice)
 {
         Delivery *rows;
@@ -44,9 +50,8 @@ bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice)
                 const Delivery *alert = &rows[i];
                 if (!is_owner_alert(alert->message, alert->why) || alert->epoch != notice->epoch)
                         continue;
-                const bool shares_channel =
-                        alert->state == DELIVERY_PENDING && text_equal(alert->channel, notice->channel);
-                if (alert->state == DELIVERY_ACCEPTED || (shares_channel && is_stuck(tx, notice)))
+                const bool shares_host = alert->state == DELIVERY_PENDING && is_same_host(tx, alert, notice);
+                if (alert->state == DELIVERY_ACCEPTED || (shares_host && is_stuck(tx, notice)))
                         return true;
         }
         return false;
