@@ -2,6 +2,7 @@
 #include "deliver/link.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "outbox/state.h"
 #include "roster/person_label.h"
 #include "store/id.h"
 #include "text/grapheme.h"
@@ -208,4 +209,15 @@ Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row)
                                  DAY_NAMED);
         return arena_capital(tx->arena, phrase_with(tx->arena, language, s->saying, { "who", who }, { "when", when },
                                                     { "what", s->note }));
+}
+
+void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+{
+        Delivery *d = outbox_prepare(tx, s, c, row);
+        Arena *memory = arena_ref(s->memory);
+        (void)config_ref(tx->config); /* both are given back by delivery_free() */
+        tx->batch->result.delivery_count++;
+        tx->batch->result.delivery_bytes += arena_weigh(memory);
+        d->bytes = arena_bytes(memory);
+        outbox_hand_over(tx, d);
 }

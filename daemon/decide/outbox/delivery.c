@@ -15,17 +15,6 @@
 #include "store/outbox.h"
 #include "txn/reassignment.h"
 
-void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
-{
-        Delivery *d = outbox_prepare(tx, s, c, row);
-        Arena *memory = arena_ref(s->memory);
-        (void)config_ref(tx->config); /* both are given back by delivery_free() */
-        tx->batch->result.delivery_count++;
-        tx->batch->result.delivery_bytes += arena_weigh(memory);
-        d->bytes = arena_bytes(memory);
-        outbox_hand_over(tx, d);
-}
-
 /* ---- operators -------------------------------------------------------------------------------------------------- */
 
 static int tell_nowhere(Txn *tx, Delivery *row);

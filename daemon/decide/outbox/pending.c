@@ -75,3 +75,10 @@ int outbox_sweep_request(Txn *tx, const Delivery *list, DeliveryState of)
         scheduler_hint(tx->writer->scheduler, JOB_SWEEP, tx->now);
         return store_sweep_save(tx->store, &(SweepRow){ .list = list->occurrence, .state = of });
 }
+
+/* The ladder waits for what becomes of it. */
+void outbox_wake_escalation(Txn *tx, const Delivery *row)
+{
+        if (is_owner_alert(row->message, row->why) && row->case_number > 0)
+                txn_wake_case(tx, row->case_number);
+}

@@ -56,13 +56,6 @@ static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
         return channel_problem_begin(tx, key, false);
 }
 
-/* The ladder waits for what becomes of it. */
-void outbox_wake_escalation(Txn *tx, const Delivery *row)
-{
-        if (is_owner_alert(row->message, row->why) && row->case_number > 0)
-                txn_wake_case(tx, row->case_number);
-}
-
 /* So do the entries of a list. And what was too old has no ladder: it is on the next list if nobody has heard of it. */
 static int fate_pass_on(Txn *tx, Delivery *row)
 {

@@ -55,3 +55,5 @@ int outbox_list_load(Txn *tx, int64_t number, ListSight *ret) MUST_CHECK;
 int outbox_entry_release(Txn *tx, Delivery *row, Hold hold) MUST_CHECK;
 /* Something became of this list: its entries in that state have to hear of it. */
 int outbox_sweep_request(Txn *tx, const Delivery *list, DeliveryState of) MUST_CHECK;
+
+void outbox_wake_escalation(Txn *tx, const Delivery *row); /* if it is the owner's alert, which the steps wait for */

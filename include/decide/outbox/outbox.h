@@ -13,18 +13,14 @@ int outbox_notify_operators(Txn *tx, Text text) MUST_CHECK;
 int outbox_notify_operators_daily(Txn *tx, const char *key, Text text) MUST_CHECK; /* the first of a day, per key */
 /* A title, a line feed, and words, for somebody who runs the programme. */
 int outbox_notify_person(Txn *tx, const Person *reader, WallTime at, Text text) MUST_CHECK;
-/* The first usable channel of a person or a system; NULL: none. */
-const Channel *outbox_first_channel(const Txn *tx, const Delivery *row);
-/* The reader's next channel; NULL: none. */
-const Channel *outbox_next_channel(const Txn *tx, const Delivery *row);
 /* Decides one message: a row on the reader's first channel that works, and a delivery if it is due. */
 int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told) MUST_CHECK;
-/* outbox_prepare()'s copy goes to the loop. */
-void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row);
 
 /* content.c */
 /* A copy with all that it is about, in the subject's memory; c NULL: it is about no case. */
 Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row);
+/* Such a copy goes to the loop. */
+void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row);
 Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row); /* in the recipient's language */
 
 /* result.c */
@@ -36,7 +32,6 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret) MUST_CHECK; /* o
 int outbox_defer(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 /* Its channel is no longer in the configuration. */
 int outbox_channel_removed(Txn *tx, Delivery *row) MUST_CHECK;
-void outbox_wake_escalation(Txn *tx, const Delivery *row); /* if it is the owner's alert, which the steps wait for */
 
 /* overtaken.c */
 int outbox_find_thread(Txn *tx, const Delivery *row, Text *ret) MUST_CHECK; /* see Subject.thread */
@@ -47,5 +42,10 @@ int outbox_edit_late(Txn *tx, const Delivery *sent, const Delivery *row) MUST_CH
 /* It would say what is no longer so; a later one has said how it is. */
 bool outbox_edit_is_obsolete(const Txn *tx, const Case *c, const Delivery *change);
 
+/* recipient.c */
+/* The first usable channel of a person or a system; NULL: none. */
+const Channel *outbox_first_channel(const Txn *tx, const Delivery *row);
+/* The reader's next channel; NULL: none. */
+const Channel *outbox_next_channel(const Txn *tx, const Delivery *row);
 /* The first of the person's channels that works and is no team channel. NULL: there is none. */
 const Channel *outbox_private_channel(const Txn *tx, Text person);
