@@ -422,7 +422,7 @@ static bool may_read_case(const Txn *tx, const Subject *s, const Case *c, const 
                 delivery_step(row) >= 0 || (daily_summary_is_computed(row) && !is_of_follow_up(row->message));
         if (is_system(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
             row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER ||
-            (row->message == MESSAGE_COMMITMENT_SETTLED && row->why == RECIPIENT_PERSON))
+            (is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON && !row->instead_of.data))
                 return true;
         Subject now = *s;
         Txn reading = *tx;
