@@ -195,6 +195,33 @@ static int line_store(Txn *tx, const Delivery *list, Delivery *line)
         return r <= 0 ? r : store_delivery_save(tx->store, line);
 }
 
+static bool is_news(const Delivery *line)
+{
+        return line->row > 0 && line->rung < 0 && daily_summary_section(line) != SUMMARY_SETTLED;
+}
+
+/* Stores up to `room` computed lines, and moves those that the message shows to the front. Returns their count.
+ * Half of the message is reserved for news, which a long backlog would otherwise hide. */
+static int lines_finish(Txn *tx, const Delivery *list, Delivery *lines, int count, int room)
+{
+        const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;
+        const int shown_max = driver->is_mail || driver->is_system ? SUMMARY_SHOWN_IN_MAIL
+                              : driver->has_full_layout            ? SUMMARY_SHOWN_IN_CHAT
+                                                                   : LIST_SHOWN_MAX;
+        int shown = 0, reserved = 0, r = 0;
+        for (int i = 0; i < count && reserved < shown_max / 2; i++)
+                reserved += is_news(&lines[i]);
+        for (int i = 0; i < count && r >= 0; i++) {
+                reserved -= reserved > 0 && is_news(&lines[i]);
+                if (lines[i].row == 0 && room-- <= 0)
+                        continue;
+                r = lines[i].row == 0 ? line_store(tx, list, &lines[i]) : 0;
+                if (shown + reserved < shown_max)
+                        lines[shown++] = lines[i];
+        }
+        return r < 0 ? r : shown;
+}
+
 int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts)
 {
         SummaryDraft draft = { .list = list };
@@ -213,15 +240,8 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
         Delivery *lines = *ret_lines = arena_array(tx->arena, Delivery, draft.count);
         if (r >= 0)
                 r = lines_merge(tx, &draft, lines, ret_counts);
-        int kept = 0, room = ENTRIES_MAX - queued;
-        for (int64_t i = 0; i < ret_counts->lines && r >= 0; i++) {
-                if (lines[i].row == 0 && room-- <= 0)
-                        continue;
-                r = lines[i].row == 0 ? line_store(tx, list, &lines[i]) : 0;
-                lines[kept++] = lines[i];
-        }
         ret_counts->is_partial = queued == ENTRIES_MAX;
-        return r < 0 ? r : kept;
+        return r < 0 ? r : lines_finish(tx, list, lines, (int)ret_counts->lines, ENTRIES_MAX - queued);
 }
 
 void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)

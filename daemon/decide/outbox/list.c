@@ -28,10 +28,7 @@ static int head_entries_read(Txn *tx, const Delivery *list, ListHead *head)
 {
         if (list_kind(list, NULL) != LIST_OF_SUMMARY)
                 return store_entries(tx->store, list->occurrence, true, (Page){ .limit = LIST_SHOWN_MAX }, tx->arena, &head->rows);
-        const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;
-        const int shown_max = driver->is_mail || driver->is_system ? SUMMARY_SHOWN_IN_MAIL : driver->has_full_layout ? SUMMARY_SHOWN_IN_CHAT : LIST_SHOWN_MAX;
-        const int count = daily_summary_collect(tx, list, &head->rows, &head->summary);
-        return MIN_OF(count, shown_max);
+        return daily_summary_collect(tx, list, &head->rows, &head->summary);
 }
 
 static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret)

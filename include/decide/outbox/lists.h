@@ -26,7 +26,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list) MUST_CHECK;
 int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 
 /* daily_summary.c */
-/* Brings a summary that is about to leave up to date. Returns the number of its lines, in the order of their sections;
+/* Brings a summary that is about to leave up to date. Returns the number of lines to show, in the order of their sections;
  * 0: none is worth a message. */
 int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts) MUST_CHECK;
 void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line); /* adds the assignee's absence to s->occasion */
