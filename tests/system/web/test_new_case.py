@@ -154,7 +154,8 @@ def test_complaints_stay_with_their_author_when_ids_change(env: Env) -> None:
     company.configure()
     company.ctl("reload", "--yes")
     Page(f"{company.url}/").submit(email="nora@example.com")
-    sent = eventually(lambda: [record["body"] for record in company.receivers.records("http") if "Nora Vik" in record["body"]], "her link")
+    sent = eventually(lambda: [record["body"] for record in company.receivers.records("http")
+                               if "Nora Vik" in record["body"] and "/me/" in record["body"]], "her link")
     assert "Marta" not in Page(re.search(r"http[^\"]+?/me/[-\w]+", sent[0])[0]).follow("New case").text
     assert "Olga" in company.page("pam", "new").text
     case = company.page("ana").follow("Marta").text
