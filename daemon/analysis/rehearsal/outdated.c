@@ -389,6 +389,7 @@ static const BehaviourChange CHANGES[] = {
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment and all contact details" };
+static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
 /* clang-format on */
 
@@ -610,9 +611,24 @@ const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
                                                                : outdated_field(w, -1, TEXT("unanswered"));
 }
 
+static Text without_overdue_marks(World *w, Text said, Arena *arena)
+{
+        const Text recipient = w->told_count > 0 ? w->told[w->last_expected].recipient : TEXT_NONE;
+        const Person *reader = roster_person_last(&w->stage.config->roster, recipient, w->stage.now);
+        const Text mark =
+                arena_textf(arena, " %s", phrase(reader ? language_find(reader->language) : NULL, OVERDUE_MARK));
+        for (const char *at; said.data && (at = memmem(said.data, said.len, mark.data, mark.len));) {
+                const Text before = { said.data, (size_t)(at - said.data) };
+                said = arena_join(arena, before, text_from_offset(said, before.len + mark.len));
+        }
+        return said;
+}
+
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        if (is_older(w, &OVERDUE) && !contains(said, quote) && contains(without_overdue_marks(w, said, arena), quote))
+                return &OVERDUE;
         for (size_t i = 0; i < w->record_count; i++)
                 if (contains(w->records[i].value, quote)) /* the customer's words are not ours */
                         return w->divergence;

@@ -333,8 +333,9 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
 {
         const FollowUp *kept = follow_up_find(back->follow_ups, undone->keeps);
         if (undone->kind == EVENT_RESCHEDULE || undone->kind == EVENT_DECLINE) {
-                subject_say(s, PHRASE("Undone by %who%; it is due %when% again: %what%"), act->by,
-                            kept ? kept->what : TEXT(""));
+                subject_say(s, kept && !wall_before(s->scene.now, kept->due_at) ? PHRASE("Undone by %who%; it has been overdue since %when%: %what%")
+                                                                                : PHRASE("Undone by %who%; it is due %when% again: %what%"),
+                            act->by, kept ? kept->what : TEXT(""));
                 s->when = kept ? kept->due_at : WALL_NONE;
         } else if (undone->kind == EVENT_CANCEL) {
                 subject_say(s, PHRASE("%who% has undone the cancellation. The appointment of %when% stands."), act->by, TEXT_NONE);

@@ -28,8 +28,10 @@ static int person_notify(Txn *tx, const Improvement *m, const Person *reader, co
                          const char *body)
 {
         const Language *language = language_find(reader->language);
-        const Text title = grapheme_isolate(tx->arena, m->title),
-                   due = wording_full_date(tx->arena, language, m->due_day);
+        const Text title = grapheme_isolate(tx->arena, m->title);
+        Text due = wording_full_date(tx->arena, language, m->due_day);
+        if (m->due_day < zone_day(reader->zone, hours_next_open(&reader->hours, reader->zone, tx->now)))
+                due = arena_join(tx->arena, due, TEXT(" "), text_from(phrase(language, OVERDUE_MARK)));
         Text text = phrase_with(tx->arena, language, body, { "day", due });
         if (request.data)
                 text = arena_join(tx->arena, request, TEXT(" "), text);

@@ -74,8 +74,10 @@ static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Read
         const char *words = !f->is_appointment ? PHRASE("Commitment, due %when%: %what%")
                             : what.data        ? PHRASE("Appointment %when%: %what%")
                                                : PHRASE("Appointment %when%.");
-        *ret = phrase_with(tx->arena, reader->language, words, { "what", what },
-                           { "when", wording_time(tx->arena, reader, tx->now, f->due_at, DAY_NAMED) });
+        const Reader dated = { reader->zone, reader->language, .dates_past = true };
+        const Text when = f->is_appointment ? wording_time(tx->arena, &dated, tx->now, f->due_at, DAY_NAMED)
+                                            : wording_deadline(tx->arena, reader, tx->now, f->due_at);
+        *ret = phrase_with(tx->arena, reader->language, words, { "what", what }, { "when", when });
         return MIN_OF(count, 0);
 }
 

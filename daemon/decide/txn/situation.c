@@ -57,6 +57,7 @@ static bool asks_about_customer(const Case *c, const Delivery *row)
         if (row->why == RECIPIENT_INFORM || row->changes.data)
                 return false;
         return m == MESSAGE_UNANSWERED || (m == MESSAGE_NOTE && row->occurrence > 0) ||
+               (m == MESSAGE_HANDED_OVER && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)) ||
                (c->state == CASE_OPEN && (m <= MESSAGE_JOINED || m == MESSAGE_REOPENED));
 }
 
@@ -155,6 +156,13 @@ static bool may_have_wish(const Case *c)
         return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->sequence >= 4;
 }
 
+/* An entry leaves on its list's channel, which may differ from its own. */
+static bool may_reach_team(const Txn *tx, const Delivery *row)
+{
+        const Channel *channel = config_channel(tx->config, row->channel);
+        return row->list > 0 || !channel || channel->is_team;
+}
+
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
 {
         s->occasion = (Occasion){ 0 };
@@ -170,10 +178,14 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
                 return r;
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
-        if (row->message == MESSAGE_NOTE && reply)
-                sentence_add(tx, s, &reader, PHRASE("Please answer by %when%."), reply->due_at);
-        if (may_have_wish(c) && !s->occasion.is_from_customer) /* else the note has their words */
+        const bool is_handover = row->message == MESSAGE_HANDED_OVER;
+        if (is_handover && may_reach_team(tx, row))
+                sentence_add(tx, s, &reader, PHRASE("A message from the customer is waiting."), WALL_NONE);
+        else if (may_have_wish(c) && !s->occasion.is_from_customer) /* else the note has their words */
                 r = wish_describe(tx, s, c, &reader);
+        if (reply && (is_handover || row->message == MESSAGE_NOTE))
+                situation_add(s, phrase_with(tx->arena, reader.language, PHRASE("Please answer by %when%."),
+                                             { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
         if (with_planned_call && call && wall_before(tx->now, call->due_at))
                 sentence_add(tx, s, &reader,
                              call->is_appointment ? PHRASE("Appointment %when%.") : PHRASE("Call planned %when%."),

@@ -132,6 +132,17 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
                            { "time", time });
 }
 
+static Text overdue_mark(const Language *language, WallTime now, WallTime deadline)
+{
+        return wall_is_set(deadline) && !wall_before(now, deadline) ? text_from(phrase(language, OVERDUE_MARK)) : TEXT_NONE;
+}
+
+Text wording_deadline(Arena *arena, const Reader *reader, WallTime now, WallTime t)
+{
+        const Text time = wording_time(arena, reader, now, t, DAY_NAMED), mark = overdue_mark(reader->language, now, t);
+        return mark.data ? arena_join(arena, time, TEXT(" "), mark) : time;
+}
+
 static Text time_text(const Values *v, WallTime t, bool says_tomorrow)
 {
         /* These two messages have no tense that tells last Tuesday from the next. */
@@ -213,6 +224,9 @@ static void times_put(Values *v)
         v->texts[WORDING_NEXT] = time_text(v, v->facts->next_at, true);
         v->texts[WORDING_REACHED] = time_text(v, v->c->contacted_at, false);
         v->texts[WORDING_RESOLVE_BY] = time_text(v, v->c->resolve_by, false);
+        const FollowUp *f = v->facts->follow_up;
+        const bool has_own_deadline = f && (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY);
+        v->texts[WORDING_OVERDUE] = overdue_mark(v->language, v->facts->now, has_own_deadline ? f->due_at : v->c->resolve_by);
         if (wall_is_set(v->c->silenced_until) && v->c->silence == 0)
                 v->texts[WORDING_SILENCED] = say_with(v, PHRASE("It was held back on purpose until %time%."),
                                                       { "time", time_text(v, v->c->silenced_until, false) });

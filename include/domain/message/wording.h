@@ -152,6 +152,8 @@ typedef struct Reader {
         bool dates_past; /* past days carry their date, so a weekday alone is always the coming one */
 } Reader;
 Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, WordingDay day);
+#define OVERDUE_MARK PHRASE("(overdue)")
+Text wording_deadline(Arena *arena, const Reader *reader, WallTime now, WallTime t); /* "Mon 10:00 (overdue)" once it has passed */
 Text wording_score(Arena *arena, const Language *language, Response *response);        /* "2 of 10"; absent: none */
 Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c); /* "voicemail 10:05"; absent: none */
 

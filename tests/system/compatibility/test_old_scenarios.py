@@ -141,3 +141,10 @@ def test_an_outdated_scenario_warns_and_still_guards_reloads(env: Env) -> None:
         (folder / name).write_text(original)
         check(0, "warning: stories.d/leaver.scn expects what an earlier release did")
     assert "failing scenario tests" not in env.logs()
+
+
+def test_a_scenario_may_quote_a_deadline_without_the_overdue_mark() -> None:
+    start = f"release 0.6.0\n{CONTACTED}anything may happen\nat 2026-11-25 09:00\nana assigns to ben\nexpect ben gets handed-over\n"
+    stories = {f"stories.d/{day}.scn": f'{start}expect it says "by {day} 12:00."' for day in ("Tue", "Wed")}
+    results = play(RUNNER, settings_of(recordings()["9ae739c9"]["resolution"]) | stories)
+    assert [result["passed"] for result in results.values()] == [True, False], results
