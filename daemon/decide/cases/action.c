@@ -494,7 +494,9 @@ static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
                         return false;
         if (act->has_amount && (!known->has_amount || act->amount < known->amount || act->amount > known->amount))
                 return false;
-        return (kind == known->kind || act->kind == known->kind) &&
+        /* "I take it" claims a group's case, so a repetition of that reply finds a personal owner and assigns. */
+        const bool repeats_claim = known->kind == EVENT_CLAIM && kind == EVENT_ASSIGN && text_equal(act->to, known->by);
+        return (kind == known->kind || act->kind == known->kind || repeats_claim) &&
                (act->omits_outcome || act->outcome == known->outcome);
 }
 

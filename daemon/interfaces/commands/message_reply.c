@@ -11,6 +11,7 @@
 #include "reply/reply_pattern.h"
 #include "reply/reply_time.h"
 #include "store/events.h"
+#include "store/outbox.h"
 
 static void request_start(MessageReply *r, void (*answered)(Request *q))
 {
@@ -78,6 +79,29 @@ static int former_owner_check(MessageReply *r, Store *store, int64_t case_number
         return MIN_OF(count, 0);
 }
 
+/* An escalation for a missing call is over once the customer has been reached. */
+static bool is_escalation(const Case *c, const Delivery *row)
+{
+        const Message m = row->message;
+        if (row->why == RECIPIENT_OWNER || row->why == RECIPIENT_INFORM || row->state == DELIVERY_DROPPED)
+                return false;
+        if (m == MESSAGE_UNRESOLVED || m == MESSAGE_UNANSWERED)
+                return true;
+        return c->state == CASE_OPEN && (m == MESSAGE_WINDOW_MISSED || m == MESSAGE_HELP_NEEDED ||
+                                         m == MESSAGE_WAITING_LIST || m == MESSAGE_ALERT_FAILED);
+}
+
+static int takeover_check(MessageReply *r, Store *store, const Case *c)
+{
+        Delivery *rows;
+        if (c->owner_is_group && c->state == CASE_OPEN) /* it can be claimed */
+                return 0;
+        const int count = store_deliveries(store, &(DeliveryFilter){ .case_number = c->number }, r->arena, &rows);
+        for (int i = 0; i < count; i++)
+                r->may_take_over |= text_equal(rows[i].recipient, r->person->id) && is_escalation(c, &rows[i]);
+        return MIN_OF(count, 0);
+}
+
 static void case_find(Request *q, Session *session, WallTime now)
 {
         MessageReply *reply = q->userdata;
@@ -93,6 +117,8 @@ static void case_find(Request *q, Session *session, WallTime now)
                                       &reply->is_theirs);
         if (r >= 0)
                 times_take(reply, &s.outlook.c, now);
+        if (r >= 0)
+                r = takeover_check(reply, session_store(session), &s.outlook.c);
         if (r >= 0 && !reply->is_theirs && wall_is_set(reply->sent_at))
                 r = former_owner_check(reply, session_store(session), link.case_number);
         reply->case_number = r < 0 ? 0 : link.case_number;
@@ -196,10 +222,10 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
         request_start(r, then);
         r->q.told_at = r->sent_at;
         r->q.case_id = r->case_id;
-        const bool assigns = kind == REPLY_NOT_MINE && r->assignee;
+        const Person *assignee = kind == REPLY_NOT_MINE ? r->assignee : kind == REPLY_CLAIM && r->may_take_over ? r->person : NULL;
         const bool amends = ACTS[kind].command == COMMAND_CLOSE && reports_later_loss(r);
-        ActionArgs *a = arguments_begin(&r->q, command_get(assigns ? COMMAND_ASSIGN : amends ? COMMAND_AMEND : ACTS[kind].command));
-        a->to = assigns ? r->assignee->id : TEXT_NONE;
+        ActionArgs *a = arguments_begin(&r->q, command_get(assignee ? COMMAND_ASSIGN : amends ? COMMAND_AMEND : ACTS[kind].command));
+        a->to = assignee ? assignee->id : TEXT_NONE;
         a->number = r->case_number;
         if (kind == REPLY_SPOKE && wall_is_set(r->called_at))
                 a->at = wall_format(r->called_at, arena_array(r->arena, char, ISO8601_BYTES));

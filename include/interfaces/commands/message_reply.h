@@ -44,6 +44,7 @@ struct MessageReply {
         const char *outcome; /* to close the case with; NULL: none */
         const Person *assignee; /* whom the reply names as the new owner; NULL: nobody */
         bool may_assign;
+        bool may_take_over; /* the case was escalated to this person, so "I take it" assigns it to them */
         const char *refusal;
         bool is_theirs;
         bool is_delegate; /* of the owner */

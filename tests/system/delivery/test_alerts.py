@@ -128,3 +128,23 @@ def test_with_only_an_inbox_every_question_can_be_answered_by_mail(env: Env):
         team.daemon.ctl("refer", 1, "--by", "ben", "--to", "ana", "--what", task, "--due", "3d")
     team.pipe(tap(team.mail(1, "New invoice"), "It is done"))
     assert "Refund" not in team.mail(1, "Done, says Ana Lima: New invoice", "ben").get_body(("plain",)).get_content()
+
+
+def test_a_manager_takes_an_escalated_case_by_reply(env: Env):
+    team = Team(env, {"inbox": {"address": ADDRESS}})
+    for number in team.open_case(), team.open_case():
+        team.mail(number)
+        team.daemon.ctl("escalate", number, "--by", "ana", "--note", "I am on the road")
+    reply = reply_to(team.mail(1, who="joe"), "I take it")
+    for _ in range(2):
+        team.pipe(reply)
+        assert team.case(1)["owner"] == "joe"
+    assert team.mail(1, "you have it now", "joe") and team.mail(1, "has taken it")
+    assert "note" not in [event["kind"] for event in team.daemon.ctl("case", 1)["events"]], "the repeated mail changes nothing"
+    team.pipe(reply_to(team.mail(1), "I take it"))
+    assert team.case(1)["owner"] == "joe"
+
+    escalation = team.mail(2, who="joe")
+    team.daemon.ctl("contact", 2, "--by", "ana")
+    team.pipe(reply_to(escalation, "I take it"))
+    assert team.mail(2, "reached already", "joe") and team.case(2)["owner"] == "ana"
