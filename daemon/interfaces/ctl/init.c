@@ -48,6 +48,12 @@ static bool is_hours(Text text)
                                            hours_parse(text, &(Hours){ 0 }, &(size_t){ 0 }, &(const char *){ NULL }));
 }
 
+static bool is_window(Text text)
+{
+        Delay window;
+        return delay_parse(text, false, true, &window) && delay_nominal(window).us > 0;
+}
+
 static bool is_signature(Text text)
 {
         return choices_have(WEBHOOK_SIGNATURES "|none", text);
@@ -59,6 +65,8 @@ static const InitQuestion TOPIC = { "topic", "Topic with the survey responses", 
 static const InitQuestion TIME_ZONE = { "time-zone", "Time zone", is_zone, "a time zone such as Europe/Berlin" };
 static const InitQuestion HOURS = { "hours", "Working hours, in which reminders and escalations are sent", is_hours,
                                     "hours such as \"Mo-Fr 09:00-17:00\", or always" };
+static const InitQuestion WINDOW = { "window", "Deadline for contacting the customer", is_window,
+                                     "a duration such as 24 hours or 8 working hours" };
 static const InitQuestion WEBHOOK = { "webhook",
                                       "Receive responses by webhook, with this signature (" WEBHOOK_SIGNATURES "|none)",
                                       is_signature, "one of " WEBHOOK_SIGNATURES "|none" };
@@ -165,6 +173,27 @@ static bool hours_ask(InitRun *x)
         return true;
 }
 
+static bool window_ask(InitRun *x)
+{
+        if (!x->prompt.is_interactive || x->args->window.data)
+                return true;
+        const WallTime friday = { span_times(SPAN_HOUR, 24 + 15).us }; /* 2 January 1970, 15:00 */
+        Hours hours;
+        if (hours_parse(x->answers.hours, &hours, &(size_t){ 0 }, &(const char *){ NULL })) { /* not "always" */
+                const Civil due = zone_local(&ZONE_UTC, hours_add(&hours, &ZONE_UTC, friday, span_times(SPAN_HOUR, 8)));
+                static const char *const DAYS[] = { "Monday", "Tuesday",  "Wednesday", "Thursday",
+                                                    "Friday", "Saturday", "Sunday" };
+                fprintf(x->prompt.out,
+                        "A case escalates if nobody reaches the customer in time. For a complaint on Friday at 15:00:\n"
+                        "  24 hours         due on Saturday at 15:00, even if nobody works then\n"
+                        "  8 working hours  due on %s at %02d:%02d; only working hours count\n",
+                        DAYS[(int)due.weekday], due.hour, due.minute);
+        } else {
+                fprintf(x->prompt.out, "With 24 hours, a complaint on Friday at 15:00 is due on Saturday at 15:00.\n");
+        }
+        return prompt_ask(&x->prompt, &WINDOW, TEXT_NONE, &x->answers.window);
+}
+
 /* Asked only where nothing has filled the topic yet. */
 static bool webhook_ask(InitRun *x)
 {
@@ -259,7 +288,7 @@ static void notes_print(InitRun *x)
                 fprintf(x->prompt.out, "Without working hours (--hours), reminders are also sent at night%s.\n",
                         strstr(x->answers.window.data, "working") ? ", and the deadline includes nights and weekends"
                                                                   : "");
-        else if (!x->args->window.data)
+        else if (!x->args->window.data && !x->prompt.is_interactive)
                 fprintf(x->prompt.out,
                         "The 24-hour deadline also runs on days off, so Friday's complaints are overdue on Monday. "
                         "To avoid that, set window = \"8 working hours\" in the policy.\n");
@@ -442,8 +471,8 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
         Text files;
         if (init_directory_is_free(q, a->directory, a->people.data != NULL) && kafka_ask(&x) && source_ask(&x) &&
             init_people_ask(&x.prompt, x.config, &x.answers) && init_channel_ask(&x.prompt, &x.answers) &&
-            hours_ask(&x) && init_web_ask(&x.prompt, &x.answers) && webhook_ask(&x) && preview_confirm(&x) &&
-            init_files_write(q, &x.answers, &files))
+            hours_ask(&x) && window_ask(&x) && init_web_ask(&x.prompt, &x.answers) && webhook_ask(&x) &&
+            preview_confirm(&x) && init_files_write(q, &x.answers, &files))
                 result_print(&x, files);
         (void)fflush(x.prompt.out);
         (void)config_unref(x.config);

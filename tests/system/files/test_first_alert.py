@@ -101,7 +101,7 @@ def test_a_failed_test_is_corrected_and_the_chat_alert_records_a_call(env: Env) 
     answer(terminal, ("Send alerts by", "telegram"), ("Send alerts by", "Slack"), ("(not shown)", "sales"),
            ("(not shown)", site.receivers.url("/wrong")), ("Send a test", ""), ("no_service", None), ("Change where", ""), ("[slack]", ""),
            ("(not shown)", site.receivers.url("/hunter2")), ("Send a test", ""), ("accepted the test", None),
-           ("Working hours", ""), ("URL of the web pages", site.url), ("Write", ""))
+           ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", site.url), ("Write", ""))
     assert terminal.process.wait(60) == 0 and "hunter2" not in site.main.read_text()
     assert ["[TEST]" in post["body"] for post in site.receivers.records("http", "/hunter2")] == [True]
     daemon = site.start()
@@ -120,7 +120,7 @@ def test_each_chat_service_gets_the_test_in_a_team_channel(env: Env) -> None:
         site.receivers.http(chat.path, chat.yes)
         file.write_text(chat.url(site.receivers).replace("127.0.0.1", "localhost") + "\n")
         terminal = Terminal(env, "init", env.folder / name, *site.flags, "--notify", name, "--notify-url-file", file, "--url", site.url)
-        answer(terminal, ("Send a test", ""), ("accepted the test", None), ("Working hours", ""), ("Write", ""))
+        answer(terminal, ("Send a test", ""), ("accepted the test", None), ("Working hours", ""), ("Deadline", ""), ("Write", ""))
         assert terminal.process.wait(60) == 0
         main = (env.folder / name / "closedloopd.conf").read_text()
         assert "team = true;" in main and 'compatibility = "0.6";' in main and "smtp" not in main
@@ -171,7 +171,7 @@ def test_the_proposed_link_has_a_private_address_and_records_a_call(env: Env) ->
             ("both", {"eth0": "1.2.3.4", "eth1": "10.0.0.5"}, (private, ("Listen on [10.0.0.5:8080]", ""))),
             ("etc", {"eth0": "10.0.0.5"}, (private, ("Listen on [0.0.0.0:8080]", ""), ("not encrypted", None), ("add HTTPS", None)))):
         terminal = Terminal(env, "init", env.folder / folder, *site.flags, "--smtp", site.smtp, wrapper=network(**interfaces))
-        answer(terminal, ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Working hours", ""), *dialogue, ("Write", ""))
+        answer(terminal, ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Working hours", ""), ("Deadline", ""), *dialogue, ("Write", ""))
         assert terminal.process.wait(60) == 0
     site.edit("0.0.0.0:8080", f"127.0.0.1:{site.port}")
     daemon = site.start()
@@ -184,7 +184,8 @@ def test_the_proposed_link_has_a_private_address_and_records_a_call(env: Env) ->
 def test_the_manuals_trial_escalates_outside_working_hours(env: Env) -> None:
     site, other_day = Installation(env), f"{datetime.now(UTC) + timedelta(days=3):%a}"[:2]
     terminal = Terminal(env, "init", site.etc, *site.flags, "--url", site.url, "--hours", f"{other_day} 09:00-17:00")
-    answer(terminal, ("[email]", ""), ("Mail server", site.smtp), ("User name", ""), ("Sender", ""), ("Send a test", ""), ("Write", ""))
+    answer(terminal, ("[email]", ""), ("Mail server", site.smtp), ("User name", ""), ("Sender", ""), ("Send a test", ""), ("Deadline", ""),
+           ("Write", ""))
     assert terminal.process.wait(60) == 0 and site.mails("ana", "[TEST]")
     daemon = site.start()
     recipe_run(site, daemon, "Try an escalation")

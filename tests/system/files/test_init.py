@@ -70,7 +70,7 @@ class Terminal:
     def accept_mail_without_pages(self) -> None:
         for prompt in "the rep", "manager", "Send alerts by", "Mail server", "User name", "Sender":
             self.expect(prompt, "")
-        for prompt, answer in ("Send a test", "no"), ("Time zone", "UTC"), ("Working hours", ""), ("URL of the web pages", "none"):
+        for prompt, answer in ("Send a test", "no"), ("Time zone", "UTC"), ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", "none"):
             self.expect(prompt, answer)
 
 
@@ -140,7 +140,7 @@ def test_init_asks_when_two_fields_could_be_the_score(env: Env) -> None:
     for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which is", "7"), ("Which is", "2"), ("[1-5]", ""), ("[2]", ""),
                            ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Send alerts by", ""),
                            ("Mail server", ""), ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Time zone", "europe/berlin"),
-                           ("Working hours", "9 to 5"), ("Working hours", ""), ("URL of the web pages", "none"), ("Write", "y")):
+                           ("Working hours", "9 to 5"), ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", "none"), ("Write", "y")):
         terminal.expect(prompt, answer)
     assert terminal.process.wait(60) == 0
     assert ctl("map", "test", "-c", etc, "survey", file)["owner"] == "ana"
@@ -160,6 +160,19 @@ def test_init_shows_the_score_first_and_asks_whether_recent_responses_alert(env:
     terminal.expect("Only new responses will alert")
     terminal.expect("Write", "y")
     assert terminal.process.wait(60) == 0 and 'start = "latest"' in (env.folder / "etc/sources.d/survey.conf").read_text()
+
+
+def test_init_explains_the_deadline_and_asks_for_it(env: Env) -> None:
+    for hours, due, answer in (("Mo-Fr 09:00-17:00", "Monday at 15:00", "8 working hours"), ("Su-Th 08:00-18:00", "Sunday at 16:00", ""),
+                               ("always", "Deadline", "")):
+        etc = env.folder / hours[:2]
+        terminal = Terminal(env, "init", etc, "--sample", sample(env, *responses()), "--hours", hours, "--time-zone", "Asia/Tokyo")
+        for prompt in "brokers", "Topic", "[0-10]", "[6]", "the rep", "manager", "Send alerts by", "Mail server", "User name", "Sender":
+            terminal.expect(prompt, "")
+        for prompt, reply in (("Send a test", "no"), ("Saturday at 15:00", None), (due, None), ("[24 hours]", "soon"), ("[24 hours]", answer),
+                              ("URL of the web pages", "none"), ("Write", "y")):
+            terminal.expect(prompt, reply)
+        assert terminal.process.wait(60) == 0 and f'window = "{answer or "24 hours"}"' in (etc / "closedloopd.conf").read_text()
 
 
 def test_init_sets_up_each_kind_of_webhook(env: Env) -> None:
