@@ -61,7 +61,8 @@ static CaseId id_of_row(const Delivery *row, const About *about)
         if (row->message == MESSAGE_SYNC) /* after a restore, the same occurrence is another change */
                 return id_of_delivery(said, (int32_t)(row->due_at.us & INT32_MAX), row->rung, occurrence,
                                       row->recipient, row->channel);
-        return id_of_delivery(said, row->epoch, row->rung, occurrence, row->recipient, row->channel);
+        return id_of_delivery(said, row->epoch + (about->list ? row->sequence : 0), row->rung, occurrence,
+                              row->recipient, row->channel);
 }
 
 /* The case is found by it, and whose answer it is. */

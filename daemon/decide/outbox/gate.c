@@ -123,6 +123,8 @@ static int list_begin(Txn *tx, GateRow *gate, const Delivery *first, WallTime du
                 .epoch = EPOCH_OF_LISTS,
                 .rung = -1,
                 .occurrence = OCCURRENCE_OWN,
+                /* part of its ID: after a clock that ran ahead, the same morning comes twice */
+                .sequence = list_is_of_morning(gate->kind) ? first->sequence : 0,
                 .recipient = gate->recipient,
                 .channel = gate->channel,
                 .why = first->why,
