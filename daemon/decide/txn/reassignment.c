@@ -65,11 +65,12 @@ static bool takes_notes(const Txn *tx, const Delivery *row)
 }
 
 /* The sentence for one appointment or commitment; absent: the notification's title says it all. */
-static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, Text *ret)
+static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, bool with_note, Text *ret)
 {
         EventRow *row = NULL;
-        const int count =
-                f->is_appointment ? store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row) : 0;
+        const int count = f->is_appointment && with_note
+                                  ? store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row)
+                                  : 0;
         const Text what = outside_words(tx->arena, count > 0 ? row->event.note : f->what, STEP_CHARACTERS);
         const char *words = !f->is_appointment ? PHRASE("Commitment, due %when%: %what%")
                             : what.data        ? PHRASE("Appointment %when%: %what%")
@@ -90,7 +91,7 @@ static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Deliver
                 Text words;
                 if (!is_listed || !(f->is_appointment || f->kind == FOLLOW_UP_COMMITMENT))
                         continue;
-                const int r = next_step_words(tx, c, f, reader, &words);
+                const int r = next_step_words(tx, c, f, reader, takes_notes(tx, row), &words);
                 if (r < 0)
                         return r;
                 situation_add(s, words);

@@ -47,8 +47,14 @@ static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row
         } else if (author && (e->kind == EVENT_NOTE || e->kind == EVENT_CLOSE || e->is_mark)) {
                 s->occasion.author = author->name;
         }
+        /* The notice of an undo repeats the undone note. */
+        const int r = e->kind == EVENT_UNDO
+                              ? store_events_after(tx->store, c->number, e->undoes - 1, 1, tx->arena, &found)
+                              : 0;
+        if (r > 0 && found->event.kind >= EVENT_PLAN && found->event.keeps == 0)
+                e = &found->event;
         s->occasion.note = arena_text(s->memory, text_trim(e->note));
-        return 0;
+        return MIN_OF(r, 0);
 }
 
 static bool asks_about_customer(const Case *c, const Delivery *row)
