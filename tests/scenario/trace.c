@@ -1,6 +1,7 @@
 /* trace.c - scenario --trace prints the cases' events and the accepted messages, in order, for tests/scenario/staffing.
  * It leaves out why a recipient was chosen, because the oracle must work that out by itself. */
 #include <stdio.h>
+#include <sys/time.h>
 
 #include "../../daemon/interfaces/pages/team.h"
 #include "channels/drivers.h"
@@ -8,7 +9,8 @@
 #include "venue.h"
 
 enum {
-        CASES_MAX = 256
+        CASES_MAX = 256,
+        CPU_SECONDS_MAX = 2, /* without a statement or message; then SIGPROF ends what must be an endless loop */
 };
 
 static int32_t printed_sequences[CASES_MAX]; /* by case number */
@@ -31,6 +33,7 @@ static void event_print(const World *w, const Case *c, const CaseEvent *event, A
 
 void trace_events(World *w)
 {
+        must(setitimer(ITIMER_PROF, &(struct itimerval){ .it_value = { CPU_SECONDS_MAX } }, NULL) == 0);
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         const CaseList list = cases_read(w, arena);
         for (size_t i = 0; i < list.count; i++) {

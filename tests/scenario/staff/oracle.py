@@ -28,11 +28,11 @@ class Fault:
 
 
 def summary_lines(body):
-    """Yields the section and case number of each line."""
+    """Yields the section and case number of each line. Mail has headings, and in chat each line begins with its section."""
     section = ""
     for line in body.splitlines():
-        if found := re.match(r"• #(\d+)", line):
-            yield section, int(found[1])
+        if found := re.match(r"(?:•|([^:•]+):) #(\d+)", line):
+            yield found[1] or section, int(found[2])
         elif line[:1].isalpha():
             section = line
 
@@ -113,7 +113,11 @@ class Oracle:
         return {other for who in self.responsible(case, kind) for other in self.roles.acting_for(who)}
 
     def managers(self, case, kind=None):
-        return {other for who in self.responsible(case, kind) for other in self.roles.managers_of(who)}
+        """A customer's message to an absent owner becomes the substitute's own work."""
+        holders = self.responsible(case, kind)
+        if kind == "answer" and self.roles.is_absent(case.owner):
+            holders |= self.workers(case) - {None}
+        return {other for who in holders for other in self.roles.managers_of(who)}
 
     def readers(self, case, text_kind):
         """The access table of docs/start/web.md. Open commitments need only summary access, and the other texts full access."""
@@ -135,7 +139,7 @@ class Oracle:
             self.check_quotation(message, text)
 
     def check_channel(self, message, text_kind):
-        is_private = text_kind in ("note", "review") or (
+        is_private = text_kind in ("note", "request", "review") or (
             message["kind"] in PREFER_PRIVATE and self.roles.has_private_channel(message["to"]))
         if message["channel"] == ROOM and is_private:
             self.fault(f"S11: the team channel reads the {text_kind} in {message['kind']}", message)

@@ -44,11 +44,11 @@ class Roles:
                       and self.last_rows[person.delegate].works_on(self.now) and not self.is_absent(person.delegate))
         return person.delegate if is_covered else None
 
-    def chain(self, who):
+    def chain(self, who, but=None):
         """The person, then their substitutes: the delegates, the manager, the director and the catch-all."""
         found, person = [], self.last_rows[who]
         for head in (who, person.manager, person.director, CATCH_ALL):
-            while head and head not in found and (head == who or not self.has_left(head)):
+            while head and head not in (*found, but) and (head == who or not self.has_left(head)):
                 found.append(head)
                 head = self.last_rows[head].delegate
         return found
@@ -58,9 +58,9 @@ class Roles:
         found = set()
         if who == GROUP:
             found = {other for member in MEMBERS for other in self.acting_for(member)}
-        for other in self.chain(who):
+        for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
-            if other != but and not self.is_absent(other) and not self.is_rejected(other):
+            if not self.is_absent(other) and not self.is_rejected(other):
                 break
         return found | ({CATCH_ALL} if self.has_left(who) else set())
 
@@ -75,8 +75,8 @@ class Roles:
     def escalation_reader(self, who):
         """The one person who must get an escalation of this person's work today, if there is one."""
         manager = self.last_rows[who].manager
-        for other in self.chain(manager) if manager else ():
-            if other != who and not self.is_absent(other) and not self.is_rejected(other):
+        for other in self.chain(manager, but=who) if manager else ():
+            if not self.is_absent(other) and not self.is_rejected(other):
                 delegate = self.day_off_delegate(other)
                 return delegate if delegate not in (None, who) else other
         return None
