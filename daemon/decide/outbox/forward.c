@@ -27,8 +27,10 @@ static int copy_enqueue(Txn *tx, Delivery *copy)
         }
         if (!dropped)
                 return count < 0 ? count : outbox_enqueue_plain(tx, copy);
+        /* The pause keeps a message that is passed to and fro from occupying the writer. */
+        const WallTime at = wall_later(tx->now, wall_add(wall_earlier(dropped->ended_at, tx->now), SPAN_MINUTE));
         delivery_restart(dropped, tx->now);
-        return outbox_entry_release(tx, dropped, HOLD_UNASKED);
+        return outbox_entry_release(tx, dropped, HOLD_UNASKED) ?: outbox_postpone(tx, dropped, at);
 }
 
 /* Whoever takes over a role is not notified of their own action. */

@@ -378,6 +378,25 @@ static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *
         return stays ? (Addressing){ HANDLING_SEND } : forward_to(tx, s, row, readers, meant, at);
 }
 
+/* The role has passed to somebody for whom the recipient substitutes, so the message would only come back. */
+static bool comes_back(Txn *tx, const Subject *s, const Delivery *row, const Addressing *decision, WallTime at)
+{
+        for (size_t i = 0; i < decision->copy_count; i++) {
+                const Delivery *copy = &decision->copies[i];
+                const CoverWhy cover = recipient_cover(tx, copy->recipient, at);
+                const Addressing next = cover == COVER_NONE
+                                                ? (Addressing){ 0 }
+                                                : substitute_address(tx, s, copy, copy->recipient, cover, at);
+                const Party delegate = { recipient_day_off_cover(tx, s, copy, copy->recipient, at).delegate };
+                bool is_back = party_includes(delegate, row->recipient);
+                for (size_t j = 0; j < next.copy_count; j++)
+                        is_back |= text_equal(next.copies[j].recipient, row->recipient);
+                if (is_back)
+                        return true;
+        }
+        return false;
+}
+
 Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, WallTime at)
 {
         if (is_system(row) || is_for_customer(row->message) || (row->changes.data && txn_recipient(tx, row)))
@@ -403,6 +422,8 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
         Addressing decision = needs_substitute   ? substitute_address(tx, s, row, meant, cover, at)
                               : day_off.delegate ? forward_to(tx, s, row, holders, meant, day_off.at)
                                                  : forward_to(tx, s, row, holders, TEXT_NONE, tx->now);
+        if (has_moved && comes_back(tx, s, row, &decision, at))
+                return (Addressing){ HANDLING_SEND };
         decision.has_role_moved = has_moved;
         if (decision.handling != HANDLING_SEND)
                 decision.reason = has_moved || cover != COVER_NONE ? cover_reason(tx, meant, cover)
