@@ -147,20 +147,34 @@ typedef struct Asked {
         Buffer trail;
 } Asked;
 
+/* With cover_days_off: one of their days off comes before their next working time. */
+static bool has_day_off_ahead(const Staff *staff, const Person *p)
+{
+        if (!p || p->covered_weekdays == 0)
+                return false;
+        const WallTime start = hours_next_open(&p->hours, p->zone, staff->now);
+        for (int64_t day = zone_day(p->zone, staff->now); day < zone_day(p->zone, start); day++)
+                if (p->covered_weekdays & 1 << zone_local(p->zone, zone_day_begins(p->zone, day)).weekday)
+                        return true;
+        return false;
+}
+
 /* The first who is free of this one and their delegates. */
 static Party chain_follow(const Staff *staff, Text id, Asked *asked)
 {
         size_t before = asked->count;
         while (asked->count < COUNT_OF(asked->ids) && !text_is_among(id, asked->ids, asked->count)) {
                 Party p = roster_party(staff->roster, id, staff->now);
-                if (!party_is_somebody(p) || has_anybody(staff, p, asked->ids[0], true))
+                const bool is_off = asked->count > before && has_day_off_ahead(staff, p.person); /* only a delegate */
+                if (!party_is_somebody(p) || (!is_off && has_anybody(staff, p, asked->ids[0], true)))
                         return p.person && p.person->channel_count == 0 ? (Party){ 0 } : p;
-                buffer_putf(&asked->trail, "%s" TEXT_F " is away", asked->trail.len > 0 ? ", " : "", TEXT_ARG(id));
+                buffer_putf(&asked->trail, "%s" TEXT_F " %s", asked->trail.len > 0 ? ", " : "", TEXT_ARG(id),
+                            is_off ? "has a day off" : "is away");
                 asked->ids[asked->count++] = id;
                 const Absence *a = p.person ? absence_ahead(staff, p.person) : NULL;
-                id = !a                                                   ? TEXT_NONE
-                     : roster_has(staff->roster, a->delegate, staff->now) ? a->delegate
-                                                                          : p.person->delegate;
+                id = a && roster_has(staff->roster, a->delegate, staff->now) ? a->delegate
+                     : p.person                                              ? p.person->delegate
+                                                                             : TEXT_NONE;
         }
         if (text_is_among(id, asked->ids + before, asked->count - before))
                 buffer_put_literal(&asked->trail, ", the delegates go round in a circle");
