@@ -72,7 +72,9 @@ static int tasks_load(QueueBuild *b)
                         t.owner = party_or(&b->staff, t.c->owner, b->staff.catch_all);
                         t.keeper = party_or(&b->staff, t.follow_up->who,
                                             t.follow_up->kind == FOLLOW_UP_HELP
-                                                    ? party_or(&b->staff, party_manager(t.owner), b->staff.catch_all)
+                                                    ? party_or(&b->staff,
+                                                               roster_manager(b->staff.roster, t.owner, b->staff.now),
+                                                               b->staff.catch_all)
                                                     : t.owner);
                         if (staff_is_away(&b->staff, t.keeper))
                                 t.stand_in = staff_stand_in(&b->staff, t.keeper, TEXT_NONE, b->scratch).party;

@@ -268,6 +268,21 @@ static bool is_redacted(const Situation *s)
         return s->entry->is_redacted;
 }
 
+static bool has_vacant_manager(const Situation *s)
+{
+        const Roster *roster = &s->w->stage.config->roster;
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                const Party owner =
+                        roster_party(roster, e->cover.why == COVER_AWAY ? e->cover.of : e->owner, s->w->stage.now);
+                const Text manager =
+                        party_is_somebody(owner) ? roster_manager(roster, owner, s->w->stage.now) : TEXT_NONE;
+                if (manager.data && !text_equal(manager, party_manager(owner)))
+                        return true;
+        }
+        return false;
+}
+
 static bool has_loss(const Situation *s)
 {
         for (int i = 1; i < s->count; i++)
@@ -379,6 +394,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also holds the reminders of contacted cases" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
         { "0.6.0", ADDED | LISTED | REWORDED, LINES "|review|too-old", is_in_new_summary, "the daily summary has one line for each overdue case, and reports a held escalation" },
+        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|list|lost|outcome-questioned|owner", has_vacant_manager, "a manager who has left is replaced by their own manager" },
         { "0.6.0", ADDED, "outcome-check", has_loss, "the manager hears of later actions in a lost case" },
         { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_new_recipient, "a message goes to whoever has the role when it leaves" },
         { "0.6.0", ADDED | DROPPED, NOTES, has_private_message, "notes prefer a private channel" },

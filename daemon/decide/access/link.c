@@ -74,7 +74,7 @@ RecipientKind access_role(const Subject *s, Text person)
                 RecipientKind role;
         } roles[] = {
                 { text_equal(party_id(owner), person) || group_has(owner.group, person), RECIPIENT_OWNER },
-                { acts_for(s, person, party_manager(owner)), RECIPIENT_MANAGER },
+                { acts_for(s, person, roster_manager(s->scene.roster, owner, s->scene.now)), RECIPIENT_MANAGER },
                 { acts_for(s, person, party_director(owner)), RECIPIENT_DIRECTOR },
                 { owner.person && text_equal(owner.person->delegate, person), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), person) || group_has(catch_all.group, person), RECIPIENT_CATCH_ALL },

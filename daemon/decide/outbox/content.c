@@ -14,7 +14,8 @@ enum {
 /* Nobody is their own helper. */
 static Text manager_name(const Txn *tx, const LadderScene *scene)
 {
-        const Person *manager = roster_person(scene->roster, party_manager(scene->owner), tx->now);
+        const Person *manager =
+                roster_person(scene->roster, roster_manager(scene->roster, scene->owner, tx->now), tx->now);
         if (manager && manager == scene->owner.person) {
                 const StepList above = ladder_tell_above(scene, MESSAGE_HELP_NEEDED, tx->arena);
                 manager = above.count > 0 ? roster_person(scene->roster, above.items[0].recipient, tx->now) : NULL;

@@ -46,7 +46,8 @@ static void request_address(Txn *tx, Party owner, Delivery *request)
                 staff.now = list_time(tx, owner.person, request);
         const bool is_away = staff_is_away(&staff, owner);
         const Party candidates[] = { is_away ? staff_stand_in(&staff, owner, TEXT_NONE, tx->arena).party : owner,
-                                     roster_party(staff.roster, party_manager(owner), tx->now), staff.catch_all };
+                                     roster_party(staff.roster, roster_manager(staff.roster, owner, tx->now), tx->now),
+                                     staff.catch_all };
         const Person *reviewer = NULL;
         for (size_t i = 0; i < COUNT_OF(candidates) && !reviewer; i++)
                 reviewer = member_choose(tx, candidates[i], request, true);

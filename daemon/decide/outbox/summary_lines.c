@@ -154,7 +154,8 @@ bool summary_is_silenced(const Txn *tx, const Case *c, Message message)
 static StepList escalation_readers(Txn *tx, const Subject *s)
 {
         StepList plan = ladder_plan(&s->scene, tx->arena), found = { plan.items, 0 };
-        const Party manager = roster_party(s->scene.roster, party_manager(s->scene.owner), tx->now);
+        const Party manager =
+                roster_party(s->scene.roster, roster_manager(s->scene.roster, s->scene.owner, tx->now), tx->now);
         bool has_manager = false;
         for (size_t i = 0; i < plan.count; i++)
                 has_manager |= step_is_escalation(&plan.items[i]) && party_includes(manager, plan.items[i].recipient);

@@ -165,7 +165,7 @@ static bool plan_id(Plan *p, Text id, Step step)
 static void plan_above(Plan *p, RecipientKind from, Step step)
 {
         const LadderScene *scene = p->scene;
-        if (from == RECIPIENT_MANAGER && plan_id(p, party_manager(scene->owner), step))
+        if (from == RECIPIENT_MANAGER && plan_id(p, roster_manager(scene->roster, scene->owner, scene->now), step))
                 return;
         step.why = RECIPIENT_DIRECTOR;
         if (from != RECIPIENT_CATCH_ALL && plan_id(p, party_director(scene->owner), step))
@@ -617,7 +617,7 @@ static bool is_outdated(const LadderScene *scene, const Step *s)
                 return !group_has(scene->owner.group, s->recipient);
         if (s->why != RECIPIENT_MANAGER && s->why != RECIPIENT_DIRECTOR)
                 return false;
-        const Text id = s->why == RECIPIENT_MANAGER ? party_manager(scene->owner) : party_director(scene->owner);
+        const Text id = s->why == RECIPIENT_MANAGER ? roster_manager(scene->roster, scene->owner, scene->now) : party_director(scene->owner);
         return !text_equal(id, s->recipient) && !group_has(roster_group(scene->roster, id), s->recipient);
 }
 

@@ -209,7 +209,8 @@ TextList staff_with_delegates(const Staff *staff, const Text *ids, size_t count,
 StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena)
 {
         static const char *const as[] = { "delegate", "manager", "director", "catch-all" };
-        const Text heads[] = { party_id(away), party_manager(away), party_director(away), party_id(staff->catch_all) };
+        const Text heads[] = { party_id(away), roster_manager(staff->roster, away, staff->now), party_director(away),
+                               party_id(staff->catch_all) };
         Asked asked = { .ids = { but }, .count = 1, .trail = buffer_in(arena) };
         for (size_t i = 0; i < COUNT_OF(heads); i++) {
                 Party p = chain_follow(staff, heads[i], &asked);

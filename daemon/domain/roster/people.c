@@ -374,6 +374,18 @@ Party roster_owner(const Roster *roster, Text id, WallTime at)
         return roster_can_tell(roster, party, at) ? party : (Party){ 0 };
 }
 
+Text roster_manager(const Roster *roster, Party p, WallTime at)
+{
+        Text id = party_manager(p);
+        if (roster_has(roster, id, at) || roster_has(roster, party_director(p), at))
+                return id;
+        for (size_t i = 0; i < roster->person_count && id.data && !roster_has(roster, id, at); i++) {
+                const Person *leaver = roster_named(roster, id);
+                id = leaver ? leaver->manager : TEXT_NONE;
+        }
+        return id;
+}
+
 Party roster_catch_all(const Roster *roster, Text id, WallTime at)
 {
         Party party = roster_party(roster, id, at);

@@ -165,6 +165,8 @@ const Hours *party_hours(Party p);
 const Zone *party_zone(Party p);
 Text party_manager(Party p);
 Text party_director(Party p);
+/* party_manager(); but if that post is vacant and there is no director, the leaver's own manager. */
+Text roster_manager(const Roster *roster, Party p, WallTime at);
 
 /* A person's; of a group the one that all of its members have. Absent: none, or nobody. */
 Text party_unit(const Roster *roster, Party p, WallTime at);
