@@ -541,7 +541,7 @@
           "permission, then reload; a systemd credential needs a restart.") \
         X(PERSON_UNREACHABLE, ERR, "7429a5384ece4e4c8dd6e792badea070", \
           "a person cannot be notified on any channel", \
-          "The person has no channel, or all of their addresses are disabled. Their cases escalate at once.", \
+          "The person has no channel, or all of their addresses are disabled. Their manager hears of each undelivered alert.", \
           "Correct their row in people.csv and reload, then confirm it with closedloopctl notify test CHANNEL " \
           "PERSON.") \
         X(DIGEST_UNDELIVERABLE, NOTICE, "58535d1866454ff09a5dc8ab4b69abce", \
