@@ -13,6 +13,7 @@ from .company import DAY
 class Work:
     due: datetime
     assignee: str = ""  # empty: the case's owner
+    substitutes: set = field(default_factory=set)  # who acted for the owner when the customer wrote
     informed: set = field(default_factory=set)  # the managers who have heard that it is overdue, in person or through a substitute
     mornings: Counter = field(default_factory=Counter)  # for each reader, the working days that have begun without that news
 
@@ -25,7 +26,7 @@ class Case:
     owner: str = ""
     is_closed: bool = False
     work: dict = field(default_factory=dict)  # by kind: call, resolution, answer, task
-    unmet_deadline: datetime | None = None  # a no resumes it, if the case was closed without a contact
+    unmet_call: Work | None = None  # a no resumes it, if the case was closed without a contact
     task_parties: set = field(default_factory=set)  # who has referred the task, or has had it
     askers: set = field(default_factory=set)  # who has asked for help
     helpers: set = field(default_factory=set)  # who has got a colleague's request for help
@@ -46,13 +47,15 @@ class Case:
     def apply(self, action):
         match action.verb:
             case "complaint" | "reject":
-                resumed = self.unmet_deadline if action.verb == "reject" else None
-                self.unmet_deadline = self.work.setdefault("call", Work(resumed or action.at + DAY)).due
+                resumed = self.unmet_call if action.verb == "reject" else None
+                self.unmet_call = self.work.setdefault("call", resumed or Work(action.at + DAY))
+                if self.is_closed:
+                    self.unmet_call.mornings.clear()
                 self.is_closed = False
             case "escalate":
                 self.askers.add(action.who)
             case "contact":
-                self.unmet_deadline = None
+                self.unmet_call = None
                 self.finish("call", "answer")
             case "close":
                 self.is_closed = True

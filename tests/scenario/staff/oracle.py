@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from .cases import Case
-from .company import CATCH_ALL, DAY, HOUR, MINUTE, ROOM, START
+from .company import CATCH_ALL, DAY, HOUR, MINUTE, NEVER, ROOM, START
 from .roles import Roles
 
 TEXT = re.compile(r"\b(comment|review|message|no|task|request|note|address)(\d+)\b")
@@ -92,6 +92,8 @@ class Oracle:
             case.assign(record["owner"])
         if action and action.customer:
             case.apply(action)
+            if action.verb == "write":
+                case.work["answer"].substitutes |= self.workers(case)
             self.case_of_text.setdefault(action.text, []).append(case)
         case.resolve_by(record["resolve_by"] and datetime.fromisoformat(record["resolve_by"]))
 
@@ -116,7 +118,7 @@ class Oracle:
         """A customer's message to an absent owner becomes the substitute's own work."""
         holders = self.responsible(case, kind)
         if kind == "answer" and self.roles.is_absent(case.owner):
-            holders |= self.workers(case) - {None}
+            holders |= (self.workers(case) | case.work[kind].substitutes) - {None}
         return {other for who in holders for other in self.roles.managers_of(who)}
 
     def readers(self, case, text_kind):
@@ -160,7 +162,8 @@ class Oracle:
         found = set()
         for owner in owners or [review.to]:
             acting = self.roles.acting_for(owner) - {None}
-            found |= acting if all(map(self.roles.has_private_channel, acting)) else acting | set(self.roles.chain(owner))
+            can_review = all(self.roles.has_private_channel(who) and self.roles.last_rows[who].leaves == NEVER for who in acting)
+            found |= acting if can_review else acting | set(self.roles.chain(owner))
         return found
 
     def check_request(self, message, case):

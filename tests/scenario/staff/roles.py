@@ -60,21 +60,26 @@ class Roles:
             found = {other for member in MEMBERS for other in self.acting_for(member)}
         for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
-            if not self.is_absent(other) and not self.is_rejected(other):
+            is_skipped = other != who and self.company.covers_days_off and not self.last_rows[other].works_on(self.now)
+            if not (is_skipped or self.is_absent(other) or self.is_rejected(other)):
                 break
         return found | ({CATCH_ALL} if self.has_left(who) else set())
 
-    def managers_of(self, who):
-        """Everybody who may get an escalation of this person's work."""
+    def manager(self, who):
+        """The post of a manager who has left is filled by the director, or else by the leaver's own manager."""
         person = self.last_rows[who]
-        found = self.acting_for(person.manager, but=who) if person.manager else set()
-        if not person.manager or self.has_left(person.manager):
-            found |= self.acting_for(person.director or CATCH_ALL, but=who)
-        return found
+        if person.manager and self.has_left(person.manager):
+            return person.director or self.last_rows[person.manager].manager
+        return person.manager
+
+    def managers_of(self, who):
+        """Everybody who may get an escalation of this person's work. That includes the substitute of a manager who has left."""
+        return {other for manager in (self.manager(who), self.last_rows[who].manager)
+                for other in self.acting_for(manager or CATCH_ALL, but=who)}
 
     def escalation_reader(self, who):
         """The one person who must get an escalation of this person's work today, if there is one."""
-        manager = self.last_rows[who].manager
+        manager = self.manager(who)
         for other in self.chain(manager, but=who) if manager else ():
             if not self.is_absent(other) and not self.is_rejected(other):
                 delegate = self.day_off_delegate(other)
