@@ -6,11 +6,11 @@
 /* Where our sentences name a person. % is that person, @ any person or group, * any word, and # a case number. */
 static const char *const PERSON_PHRASES[] = {
         "% is away|back|next|least|first",
-        "% is not in",
+        "% is not|no in|longer",
         "% was alerted",
         "% has a day",
         "% has planned|given|had|done|accepted|left",
-        "% has no|not usable|started",
+        "% has no|not usable|started|working",
         "% stands|takes in|it|over",
         "% over *",
         "% named @",
