@@ -65,7 +65,8 @@ def test_a_fortnight_that_can_be_counted_by_hand(env: Env) -> None:
     assert column(f, "escalations") == {"joe": 2}, "on Saturday and on Sunday"
     assert column(f, "stood_in") == {"ben": 1} and column(f, "off_hours") == {"ana": 2, "ben": 2, "joe": 2}
     assert f["holidays"] == [{"name": "<Founders>", "cases": 1, "missed": 1}] and (f["absences"]["cases"], f["absences"]["missed"]) == (1, 0)
-    assert {p["label"]: p["value"] for p in f["hours"]["points"] if p["value"]} == {"04:00": 1, "10:00": 6, "16:00": 1, "22:00": 1}
+    assert {p["label"]: p["value"] for p in f["hours"]["points"] if p["value"]} == {"04:00": 1, "09:00": 1, "10:00": 6, "16:00": 1, "22:00": 1}, \
+        "on Monday at nine, Joe's webhook hears of the contact"
     assert [f["totals"][key]["value"] for key in ("in_time", "per_week", "work", "most", "escalated")] == [0.8, 1.25, 1.25 * 1800, 2, 1]
     text, page, table = (said(env, given, *options, *form) for form in ([], ["--html"], ["--csv"]))
     assert all("80 %" in form and "100 % of the alerts" in form for form in (text, page)) and "&lt;Founders" in page and "<svg" in page
