@@ -69,8 +69,8 @@ int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows
 }
 
 STATEMENT(SQL_REVIEWS_UNOPENED, KEYED,
-          "SELECT {review} FROM review WHERE submitted_at > ? AND NOT EXISTS (SELECT 1 FROM response "
-          "WHERE response.source = review.source AND response.response_id = review.response_id) "
+          "SELECT {review} FROM review WHERE submitted_at > ? AND (SELECT 1 FROM response "
+          "WHERE response.source = review.source AND response.response_id = review.response_id) IS NULL "
           "ORDER BY submitted_at DESC, number DESC LIMIT ?");
 
 int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows)
