@@ -158,6 +158,8 @@ static const char CASE[] =
         "  {at:time} {<13}" MESSAGE_NAME "{/} {recipient:person=8} {why:8} {?in_summary}in the daily summary{?reason}; {/}{/}" \
         "{?reason}{reason:prose}{/}\n" MESSAGE_FOOTNOTE
 
+#define BRIEF_STEP_LINE "  {at:time} {~}" MESSAGE_NAME " to {recipient:person} ({why}){?in_summary}, in the daily summary{/}{/}\n"
+
 static const char WHEN[] =
         "{*data}case {case}, deadline {window_ends_at:time}\n"
         "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
@@ -229,8 +231,8 @@ static const char WHY[] =
         "  rules\n" TRAIL("trail.rules", "{rule}", "{?note} [{note}]{/}")
         "  routes\n" ROUTES_TRAIL("trail.routes") "{/}{/}" PAGE
         "{?acts}actions\n{*acts}" EVENT_LINE "{/}{/}"
-        "{?queued}queued notifications\n{*queued}" STEP_LINE "{/}{/}"
-        "{?steps}next notifications\n{*steps}" STEP_LINE "{/}{/}"
+        "{?queued}queued notifications\n{*queued}" BRIEF_STEP_LINE "{/}{/}"
+        "{?steps}next notifications\n{*steps}" BRIEF_STEP_LINE "{/}{/}"
 
         "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"
         "unhappy, in case {case}. Any duplicates with this id were ignored{/}{/}"
