@@ -46,9 +46,11 @@ def test_notifications_and_backups_are_described_in_true_words(env: Env):
                           for made, territory in zip(answers(2), ("UKI", "EMEA-1"))])
     eventually(lambda: len(daemon.ctl("cases")) == 2 and daemon.is_settled(), "the cases are open")
     daemon.ctl("assign", 1, "--to", "joe", "--by", "ines")
-    eventually(lambda: {"claimed", "window-missed"} <= {row["message"] for row in daemon.ctl("deliveries")}, "JSON keeps its words")
+    eventually(lambda: {"claimed", "alert-failed"} <= {row["message"] for row in daemon.ctl("deliveries")}, "JSON keeps its words")
     for shown in ctl(env, "deliveries"), ctl(env, "case", 1) + ctl(env, "case", 2):
-        assert "owner-changed" in shown and " escalation " in shown and not re.search("claimed|window-missed", shown), shown
+        assert "owner-changed" in shown and " alert-failed " in shown and not re.search("claimed|window-missed", shown), shown
+    [body] = eventually(lambda: [record["body"] for record in receivers.records("http") if "alert-failed" in record["body"]], "the notice")
+    assert '"case.escalated"' in body and '"rung"' in body, "receivers of earlier releases read it as an escalation"
 
     advised = re.search(r"Name a file in (\S+) and move it", ctl(env, "backup", "/nowhere/x.db", code=73))[1]
     ctl(env, "backup", copy := Path(advised) / "x.db")
