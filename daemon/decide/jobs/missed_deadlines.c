@@ -8,13 +8,13 @@
 #define CHECKED_UNTIL "missed deadlines checked until"
 
 enum {
-        CASES_AT_ONCE = 64
+        CASES_AT_ONCE = 256
 };
 
 /* One pass over the overdue cases, for the working days that began in (after, until]. All zeros: one may be due. */
 typedef struct DeadlineRound {
         WallTime due_at, after, until;
-        DeadlineKey last;
+        MissedDeadline last;
 } DeadlineRound;
 
 static WallTime next_morning(const Txn *tx, WallTime after)
@@ -27,11 +27,15 @@ static WallTime next_morning(const Txn *tx, WallTime after)
         return next;
 }
 
-static int case_check(Txn *tx, const DeadlineRound *round, int64_t number)
+static int case_check(Txn *tx, const DeadlineRound *round, const MissedDeadline *miss)
 {
+        const Party owner = roster_party(&tx->config->roster, miss->owner, tx->now);
+        if (miss->notified_manager.data && party_is_somebody(owner) &&
+            text_equal(miss->notified_manager, party_manager(owner)))
+                return 0; /* the usual result, without loading the case */
         Subject s;
         Delivery *lines;
-        int r = subject_load(tx, number, false, &s);
+        int r = subject_load(tx, miss->number, false, &s);
         if (r < 0)
                 return r;
         const int count = summary_unreported_lines(tx, &s, round->after, tx->now, &lines);
@@ -73,13 +77,13 @@ static int missed_deadlines_run(Txn *tx, void *state)
         int r = wall_is_set(round->until) ? 0 : round_begin(tx, round);
         if (r < 0 || !wall_is_set(round->until))
                 return r;
-        DeadlineKey *cases;
+        MissedDeadline *cases;
         const int count =
-                store_unescalated_cases(tx->store, round->last, round->until, CASES_AT_ONCE, tx->arena, &cases);
+                store_missed_deadlines(tx->store, round->last, round->until, CASES_AT_ONCE, tx->arena, &cases);
         r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
-                round->last = cases[i];
-                r = case_check(tx, round, cases[i].number);
+                round->last = (MissedDeadline){ cases[i].window_ends_at, cases[i].number };
+                r = case_check(tx, round, &cases[i]);
         }
         tx->effects.has_backlog = count == CASES_AT_ONCE;
         tx->batch->result.has_more |= tx->effects.has_backlog;

@@ -191,7 +191,7 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
                 row->message == MESSAGE_TOO_OLD ? scene.catch_all : recipient_assignee(tx, s, work_of(&s->c, row));
         const Text holder = is_own                          ? party_id(scene.owner)
                             : row->why == RECIPIENT_MANAGER ? party_manager(scene.owner)
-                            : row->why == RECIPIENT_DIRECTOR && !is_of_follow_up(row->message)
+                            : row->why == RECIPIENT_DIRECTOR && row->rung < 0 && !is_of_follow_up(row->message)
                                     ? party_director(scene.owner)
                                     : TEXT_NONE;
         if (is_employed && party_includes(roster_party(scene.roster, holder, tx->now), meant))

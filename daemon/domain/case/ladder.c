@@ -608,6 +608,17 @@ StepList ladder_tell_alert_failed(const LadderScene *scene, StepList waiting, Ar
         return notices;
 }
 
+/* The step is for the manager, and was planned for somebody else while that post was vacant. */
+static bool replaces_manager(const LadderScene *scene, const Step *s)
+{
+        const Rung *rung = s->rung < scene->policy->rung_count ? &scene->policy->ladder[s->rung] : NULL;
+        unsigned kinds = 0;
+        for (size_t i = 0; rung && i < rung->tell_count; i++)
+                kinds |= 1U << rung->tell[i].kind;
+        return (s->why == RECIPIENT_DIRECTOR || s->why == RECIPIENT_CATCH_ALL) && kinds & 1U << RECIPIENT_MANAGER &&
+               !(kinds & 1U << s->why);
+}
+
 /* Its recipient has left, or is no longer the owner's manager or director, or a member of the group that owns the case. */
 static bool is_outdated(const LadderScene *scene, const Step *s)
 {
@@ -615,6 +626,8 @@ static bool is_outdated(const LadderScene *scene, const Step *s)
                 return true;
         if (s->why == RECIPIENT_OWNER && scene->owner.group)
                 return !group_has(scene->owner.group, s->recipient);
+        if (replaces_manager(scene, s) && roster_has(scene->roster, party_manager(scene->owner), scene->now))
+                return true;
         if (s->why != RECIPIENT_MANAGER && s->why != RECIPIENT_DIRECTOR)
                 return false;
         const Text id = s->why == RECIPIENT_MANAGER ? roster_manager(scene->roster, scene->owner, scene->now) : party_director(scene->owner);

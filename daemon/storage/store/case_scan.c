@@ -448,19 +448,22 @@ int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena,
         return rows_find(store->db, &SQL_OVERDUE_OF_OWNER, VALUES(V_TEXT(owner), V_TIME(now)), arena, ret_rows);
 }
 
-ROW_TYPE(DEADLINE_KEY, "deadline_key", DeadlineKey, { OF(DeadlineKey, window_ends_at) }, { OF(DeadlineKey, number) });
-STATEMENT(SQL_UNESCALATED_CASES, SCAN,
-          "SELECT {deadline_key} FROM cases" EITHER(" INDEXED BY case_not_closed", "")
-          " WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at BETWEEN ?1 AND ?3 AND (window_ends_at > ?1 OR number > ?2)"
-          " AND NOT EXISTS (SELECT 1 FROM delivery AS d WHERE d.case_number = cases.number AND d.epoch = cases.epoch AND d.rung >= 0"
-          " AND d.why = 1 AND +d.state = 1 AND d.ended_at >= coalesce(agreed_until, window_ends_at))"
-          " ORDER BY window_ends_at, number LIMIT ?4", .rows = &DEADLINE_KEY);
+ROW_TYPE(
+        MISSED_DEADLINE, "missed_deadline", MissedDeadline, { OF(MissedDeadline, window_ends_at) },
+        { OF(MissedDeadline, number) }, { OF(MissedDeadline, owner) },
+        { AS("(SELECT min(recipient) FROM delivery AS d WHERE d.case_number = cases.number AND d.epoch = cases.epoch "
+             "AND d.rung >= 0 AND d.why = 1 AND +d.state = 1 AND d.ended_at >= coalesce(agreed_until, window_ends_at))",
+             MissedDeadline, notified_manager) });
+STATEMENT(SQL_MISSED_DEADLINES, SCAN,
+          "SELECT {missed_deadline} FROM cases" EITHER(" INDEXED BY case_not_closed", "")
+          " WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at BETWEEN ?1 AND ?3"
+          " AND (window_ends_at > ?1 OR number > ?2) ORDER BY window_ends_at, number LIMIT ?4", .rows = &MISSED_DEADLINE);
 
-int store_unescalated_cases(Store *store, DeadlineKey after, WallTime now, size_t limit, Arena *arena,
-                            DeadlineKey **ret_rows)
+int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena,
+                           MissedDeadline **ret_rows)
 {
         return rows_find(
-                store->db, &SQL_UNESCALATED_CASES,
+                store->db, &SQL_MISSED_DEADLINES,
                 VALUES(V_INTEGER(after.window_ends_at.us), V_INTEGER(after.number), V_TIME(now), V_INTEGER(limit)),
                 arena, ret_rows);
 }

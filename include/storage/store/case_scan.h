@@ -129,9 +129,11 @@ int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, 
 int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK; /* cases with pending follow-ups */
 int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows) MUST_CHECK; /* or unresolved */
 
-typedef struct DeadlineKey {
+typedef struct MissedDeadline {
         WallTime window_ends_at;
         int64_t number;
-} DeadlineKey;
-/* Open live cases past their deadline, of which no step has reached a manager since; in the order of their keys. */
-int store_unescalated_cases(Store *store, DeadlineKey after, WallTime now, size_t limit, Arena *arena, DeadlineKey **ret_rows) MUST_CHECK;
+        Text owner;
+        Text notified_manager; /* one whom a step has reached since the deadline; may be absent */
+} MissedDeadline;
+/* Open live cases past their deadline, by deadline and number. */
+int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena, MissedDeadline **ret_rows) MUST_CHECK;
