@@ -255,7 +255,8 @@ void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
                 return;
         const WallTime back_at = absence_back_at(s->scene.absences, assignee->id,
                                                  hours_next_open(&assignee->hours, assignee->zone, tx->now));
-        if (zone_day(assignee->zone, back_at) > zone_day(assignee->zone, tx->now))
+        if (zone_day(assignee->zone, back_at) > zone_day(assignee->zone, tx->now) &&
+            wall_before(back_at, assignee->until))
                 s->occasion.back_at = back_at;
         const Party substitute = absence_at(s->scene.absences, assignee->id, tx->now)
                                          ? recipient_substitute(tx, assignee->id, TEXT_NONE, tx->now)

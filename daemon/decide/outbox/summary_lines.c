@@ -103,8 +103,13 @@ static int task_lines_add(const void *row, void *userdata)
         for (size_t i = 0; i < c->follow_ups.count; i++) {
                 const FollowUp *work = &c->follow_ups.items[i];
                 Delivery address;
-                if (work->kind != FOLLOW_UP_RESOLUTION && daily_summary_is_overdue(c, work, search->tx->now) &&
-                    concerns_reader(search, recipient_assignee(search->tx, &(Subject){ .c = *c }, work), &address))
+                if (work->kind == FOLLOW_UP_RESOLUTION || !daily_summary_is_overdue(c, work, search->tx->now))
+                        continue;
+                const Subject s = { .c = *c };
+                /* An answer still concerns the owner's team while a substitute has to give it. */
+                if (concerns_reader(search, recipient_assignee(search->tx, &s, work), &address) ||
+                    (work->kind == FOLLOW_UP_REPLY &&
+                     concerns_reader(search, recipient_assignee(search->tx, &s, NULL), &address)))
                         line_add(search, c, work, address);
         }
         return 0;
