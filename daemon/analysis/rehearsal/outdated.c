@@ -305,7 +305,8 @@ static bool has_delivery(const Situation *s, bool (*matches)(const Txn *tx, cons
 
 static bool is_readdressed(const Txn *tx, const Delivery *row)
 {
-        return (row->instead_of.data && recipient_cover(tx, row->instead_of, tx->now) == COVER_UNREACHABLE) ||
+        return (row->instead_of.data &&
+                recipient_message_cover(tx, row, row->instead_of, tx->now) == COVER_UNREACHABLE) ||
                (row->detail.data &&
                 name_matches(row->detail, "*no longer responsible*|not sent: *it goes to*|* is back: *", tx->arena));
 }

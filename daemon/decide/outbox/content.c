@@ -179,8 +179,9 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         d->detail = d->receipt = TEXT_NONE;
         d->merged_notes =
                 row->merged_notes.data ? grapheme_clean(memory, row->merged_notes, MERGED_NOTES_BYTES) : TEXT_NONE;
-        about->cover =
-                row->instead_of.data ? recipient_cover(tx, row->instead_of, tx->now) ?: COVER_DAY_OFF : COVER_NONE;
+        about->cover = row->instead_of.data
+                               ? recipient_message_cover(tx, row, row->instead_of, tx->now) ?: COVER_DAY_OFF
+                               : COVER_NONE;
         const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
         if (quoting != QUOTING_ALL)
                 quotations_remove(d, about, quoting);

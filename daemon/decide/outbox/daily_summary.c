@@ -259,7 +259,7 @@ void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
             wall_before(back_at, assignee->until))
                 s->occasion.back_at = back_at;
         const Party substitute = absence_at(s->scene.absences, assignee->id, tx->now)
-                                         ? recipient_substitute(tx, assignee->id, TEXT_NONE, tx->now)
+                                         ? recipient_substitute(tx, NULL, assignee->id, TEXT_NONE, tx->now)
                                          : (Party){ 0 };
         s->occasion.substitute = party_is_somebody(substitute) ? party_name(substitute) : TEXT_NONE;
 }

@@ -4,6 +4,7 @@
 #include "outbox/recipient.h"
 #include "outbox/reviewer.h"
 #include "outbox/state.h"
+#include "store/grouping.h"
 #include "store/outbox.h"
 
 enum {
@@ -81,11 +82,9 @@ int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at)
         return decision_apply(tx, s, row, &decision);
 }
 
-int outbox_forward_failed(Txn *tx, const Delivery *row)
+static int failure_forward(Txn *tx, const Delivery *row)
 {
         Subject s = { 0 };
-        if (recipient_cover(tx, row->recipient, tx->now) == COVER_NONE)
-                return 0;
         int r = row->case_number > 0 ? subject_load(tx, row->case_number, false, &s) : 0;
         if (r < 0)
                 return r;
@@ -93,6 +92,33 @@ int outbox_forward_failed(Txn *tx, const Delivery *row)
         r = copies_enqueue(tx, row, &decision);
         subject_done(&s);
         return r;
+}
+
+int outbox_forward_failed(Txn *tx, const Delivery *row)
+{
+        if (recipient_cover(tx, row->recipient, tx->now) != COVER_NONE)
+                return failure_forward(tx, row);
+        if (row->fate.kind != FATE_PERMANENT || outbox_next_channel(tx, row))
+                return 0;
+        if (row->message != MESSAGE_LIST)
+                return failure_forward(tx, row);
+
+        ListSight list;
+        Delivery *entries;
+        int r = outbox_list_load(tx, row->occurrence, &list);
+        if (r < 0 || list.state != DELIVERY_FAILED || list_kind(row, NULL) != LIST_OF_SUMMARY)
+                return r;
+        const int count = r =
+                store_entries(tx->store, row->occurrence, true, (Page){ .limit = ROWS_MAX }, tx->arena, &entries);
+        for (int i = 0; i < count && r >= 0; i++) {
+                Delivery *line = &entries[i];
+                if (delivery_is_to_assignee(line) || daily_summary_section(line) >= SUMMARY_TOO_OLD)
+                        continue; /* it goes into the next summary */
+                line->detail = TEXT("its summary was rejected");
+                delivery_end(line, DELIVERY_FAILED, tx->now);
+                r = store_delivery_save(tx->store, line) ?: failure_forward(tx, line);
+        }
+        return MIN_OF(r, 0);
 }
 
 /* A message for the former owner must not wait for that person's working hours before it is forwarded. */

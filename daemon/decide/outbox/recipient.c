@@ -16,6 +16,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "roster/person_label.h"
+#include "store/outbox.h"
 
 static const FollowUp *work_of(const Case *c, const Delivery *row)
 {
@@ -229,7 +230,27 @@ static void absence_assume(Staff *staff, Text person, Arena *arena)
         staff->absences = all;
 }
 
-Party recipient_substitute(Txn *tx, Text person, Text excluded, WallTime at)
+/* Whether this message for a superior has failed on all the person's channels, although none of them is disabled. */
+static bool was_rejected(const Txn *tx, const Delivery *row, Text person)
+{
+        if (!row || row->case_number == 0 || delivery_is_to_assignee(row) ||
+            (row->state != DELIVERY_FAILED && !row->instead_of.data))
+                return false;
+        Delivery theirs = *row, *rows;
+        bool has_state[DELIVERY_STATE_MAX] = { false };
+        theirs.recipient = person;
+        const int count = store_deliveries(tx->store, &(DeliveryFilter){ row->case_number }, tx->arena, &rows);
+        for (int i = 0; i < count; i++)
+                has_state[rows[i].state] |= delivery_is_sibling(&rows[i], &theirs);
+        return has_state[DELIVERY_FAILED] && !has_state[DELIVERY_PENDING] && !has_state[DELIVERY_ACCEPTED];
+}
+
+CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at)
+{
+        return recipient_cover(tx, person, at) ?: was_rejected(tx, row, person) ? COVER_UNREACHABLE : COVER_NONE;
+}
+
+Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at)
 {
         Staff staff = txn_staff(tx);
         staff.now = at;
@@ -237,7 +258,7 @@ Party recipient_substitute(Txn *tx, Text person, Text excluded, WallTime at)
         const Party missing = { known ?: &(Person){ .id = person } };
         for (;;) { /* each round rules out one person */
                 const Party found = staff_stand_in(&staff, missing, excluded, tx->arena).party;
-                if (!found.person || recipient_cover(tx, found.person->id, at) != COVER_UNREACHABLE)
+                if (!found.person || recipient_message_cover(tx, row, found.person->id, at) != COVER_UNREACHABLE)
                         return found;
                 absence_assume(&staff, found.person->id, tx->arena);
         }
@@ -268,8 +289,8 @@ TextList recipient_operators(Txn *tx)
                 const Delivery probe = { .recipient = all.texts[i] };
                 if (is_system(&probe) || outbox_first_channel(tx, &probe))
                         continue;
-                const StepList others =
-                        members_present(tx, recipient_substitute(tx, probe.recipient, TEXT_NONE, tx->now), tx->now);
+                const StepList others = members_present(
+                        tx, recipient_substitute(tx, NULL, probe.recipient, TEXT_NONE, tx->now), tx->now);
                 for (size_t j = 0; j < others.count; j++) {
                         all.texts = arena_grow(tx->arena, all.texts, all.count, &capacity, sizeof(Text));
                         if (!text_is_among(others.items[j].recipient, all.texts, all.count))
@@ -350,7 +371,7 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
         original.recipient = meant;
         scene.owner = recipient_assignee(tx, s, work_of(&s->c, row));
         const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
-        return cover.delegate && recipient_cover(tx, cover.delegate->id, cover.at) == COVER_NONE
+        return cover.delegate && recipient_message_cover(tx, row, cover.delegate->id, cover.at) == COVER_NONE
                        ? cover
                        : (DayOffCover){ .at = WALL_NEVER };
 }
@@ -368,7 +389,7 @@ static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *
         const Text excluded = subject_case(s) && !delivery_is_to_assignee(row)
                                       ? party_id(recipient_assignee(tx, s, work_of(&s->c, row)))
                                       : TEXT_NONE;
-        const Party substitute = recipient_substitute(tx, meant, excluded, at);
+        const Party substitute = recipient_substitute(tx, row, meant, excluded, at);
         StepList readers = steps_without(members_present(tx, substitute, at), excluded);
         for (size_t i = 0; row->message == MESSAGE_OPERATOR && i < tx->config->operator_count; i++)
                 readers = steps_without(readers, tx->config->operators[i]);
@@ -414,7 +435,7 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
         const DayOffCover day_off = has_moved ? (DayOffCover){ 0 } : recipient_day_off_cover(tx, s, row, meant, at);
         if (day_off.delegate)
                 holders.items->recipient = day_off.delegate->id;
-        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_cover(tx, meant, at);
+        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover(tx, row, meant, at);
         const bool needs_substitute = !has_moved && !day_off.delegate && cover != COVER_NONE;
         for (size_t i = 0; i < holders.count && !needs_substitute; i++)
                 if (text_equal(holders.items[i].recipient, row->recipient))

@@ -58,7 +58,7 @@ static bool reads_for(const LineSearch *search, Text person, RecipientKind why, 
         };
         return is_self || party_includes(delegate, search->reader) ||
                (recipient_cover(tx, person, tx->now) != COVER_NONE &&
-                party_includes(recipient_substitute(tx, person, excluded, tx->now), search->reader));
+                party_includes(recipient_substitute(tx, NULL, person, excluded, tx->now), search->reader));
 }
 
 /* Whether the assignee's work concerns the reader. *ret says in which role. */

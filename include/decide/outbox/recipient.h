@@ -40,8 +40,9 @@ Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const 
 Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work);
 /* Why somebody else gets this person's messages; COVER_NONE: nobody does. */
 CoverWhy recipient_cover(const Txn *tx, Text person, WallTime at);
-/* Who gets them then; it may be nobody. `excluded` may be absent. */
-Party recipient_substitute(Txn *tx, Text person, Text excluded, WallTime at);
+CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at); /* or just this one */
+/* Who gets them then; it may be nobody. `row` may be NULL, and `excluded` absent. */
+Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at);
 /* Who takes this escalation from `at` on, because `meant` has a day off. */
 DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at);
 TextList recipient_operators(Txn *tx); /* with their substitutes */
@@ -50,7 +51,7 @@ TextList recipient_operators(Txn *tx); /* with their substitutes */
 
 /* Decides about a stored message, and drops, postpones or forwards it. Returns 1 then, and 0 if it is to be sent. */
 int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at) MUST_CHECK;
-/* Passes a failed message to the substitute, if its recipient has no channel left. */
+/* Passes a failed message to the substitute, if its recipient has no channel left. Of a summary, the overdue lines. */
 int outbox_forward_failed(Txn *tx, const Delivery *row) MUST_CHECK;
 /* Updates the queued messages of a case after an event. s->c is the case before it. */
 int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome) MUST_CHECK;
