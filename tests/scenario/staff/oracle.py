@@ -18,6 +18,8 @@ PREFER_PRIVATE = ("note", "unanswered", "commitment", "commitment-due", "commitm
 OVERDUE_SECTIONS = ("Not reached yet", "Waiting for an answer", "Unresolved, or a commitment is overdue")
 # By the start of which working day a manager must have heard. L5 allows for the least_notice of a rep who works two days a week.
 MORNINGS = {"call": ("L6", 2), "answer": ("L5", 6), "resolution": ("L5", 6), "task": ("L5", 6)}
+# A rejected escalation waits for the substitute's next working day, and may arrive after the repair. That grants no quotation.
+FORWARDING = 7 * DAY
 
 
 @dataclass(frozen=True)
@@ -114,12 +116,12 @@ class Oracle:
     def workers(self, case, kind=None):
         return {other for who in self.responsible(case, kind) for other in self.roles.acting_for(who)}
 
-    def managers(self, case, kind=None):
+    def managers(self, case, kind=None, since=0 * DAY):
         """A customer's message to an absent owner becomes the substitute's own work."""
         holders = self.responsible(case, kind)
         if kind == "answer" and self.roles.is_absent(case.owner):
             holders |= (self.workers(case) | case.work[kind].substitutes) - {None}
-        return {other for who in holders for other in self.roles.managers_of(who)}
+        return {other for who in holders for other in self.roles.managers_of(who, since)}
 
     def readers(self, case, text_kind):
         """The access table of docs/start/web.md. Open commitments need only summary access, and the other texts full access."""
@@ -173,7 +175,7 @@ class Oracle:
             case.helpers.add(reader)
         if work and work not in case.work:
             self.fault(f"S11: {kind} asks for work that is done", message)
-        elif work and reader not in self.workers(case, work) | (self.managers(case, work) if kind in ESCALATIONS else set()):
+        elif work and reader not in self.workers(case, work) | (self.managers(case, work, FORWARDING) if kind in ESCALATIONS else set()):
             self.fault(f"S11: {kind} asks somebody who does not have the work", message)
         elif (kind in ("window-missed", "unresolved") and work not in overdue) or ("deadline was" in message["body"] and not overdue):
             self.fault(f"L6: {kind} comes before the deadline", message)
@@ -195,7 +197,7 @@ class Oracle:
             elif section == OVERDUE_SECTIONS[0] and self.is_silenced(case):
                 self.fault("summary: a silenced case is listed", message)
             elif section in (*OVERDUE_SECTIONS, "Outcomes to check") and not any(
-                    reader in self.workers(case, kind) | self.managers(case, kind) for kind in kinds):
+                    reader in self.workers(case, kind) | self.managers(case, kind, FORWARDING) for kind in kinds):
                 self.fault(f"S11: a summary lists another team's case under \"{section}\"", message)
         for number in listed:
             self.hear(reader, self.cases[number])

@@ -53,7 +53,7 @@ class Roles:
                 head = self.last_rows[head].delegate
         return found
 
-    def acting_for(self, who, but=None):
+    def acting_for(self, who, but=None, since=0 * HOUR):
         """Everybody who may get a message for this person or group. `but` does not stand in: the message is about their work."""
         found = set()
         if who == GROUP:
@@ -61,7 +61,7 @@ class Roles:
         for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
             is_skipped = other != who and self.company.covers_days_off and not self.last_rows[other].works_on(self.now)
-            if not (is_skipped or self.is_absent(other) or self.is_rejected(other)):
+            if not (is_skipped or self.is_absent(other) or self.is_rejected(other, since)):
                 break
         return found | ({CATCH_ALL} if self.has_left(who) else set())
 
@@ -72,10 +72,10 @@ class Roles:
             return person.director or self.last_rows[person.manager].manager
         return person.manager
 
-    def managers_of(self, who):
+    def managers_of(self, who, since):
         """Everybody who may get an escalation of this person's work. That includes the substitute of a manager who has left."""
         return {other for manager in (self.manager(who), self.last_rows[who].manager)
-                for other in self.acting_for(manager or CATCH_ALL, but=who)}
+                for other in self.acting_for(manager or CATCH_ALL, but=who, since=since)}
 
     def escalation_reader(self, who):
         """The one person who must get an escalation of this person's work today, if there is one."""
