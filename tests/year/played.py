@@ -60,8 +60,8 @@ class Played:
             return store.execute(sql).fetchall()
 
     def notes(self) -> list[tuple[int, str]]:
-        """The operator's notifications, with their times."""
-        return self.rows("SELECT due_at / 1000000, note FROM delivery WHERE recipient = 'ines' AND case_number = 0 AND note IS NOT NULL")
+        """The operator's notifications, with their times; not the daily summaries that she gets as a manager."""
+        return self.rows("SELECT due_at / 1000000, note FROM delivery WHERE recipient = 'ines' AND case_number = 0 AND note <> 'summary'")
 
 
 def run_all(program: str, seed_try: Callable[[int, Path], tuple[bool, str]], seeds: list[int],
