@@ -86,14 +86,14 @@ static Text reply_address(const Txn *tx, const Delivery *row, const About *about
 }
 
 /* The note is stored as one sentence that ends with the quotation. */
-static Text note_without_text(const Delivery *d, Text text)
+static Text note_without_text(const Delivery *d, Text quoted)
 {
         const Text note = d->note;
         const char *quote = memmem(note.data, note.len, "“", sizeof("“") - 1);
-        const size_t kept = text.len > 0 && text_ends(note, text) ? note.len - text.len
-                            : quote                               ? (size_t)(quote - note.data)
-                            : text.len > 0                        ? 0
-                                                                  : note.len;
+        const size_t kept = quoted.len > 0 && text_ends(note, quoted) ? note.len - quoted.len
+                            : quote                                   ? (size_t)(quote - note.data)
+                            : quoted.len > 0                          ? 0
+                                                                      : note.len;
         return kept == note.len
                        ? note
                        : arena_join(d->memory, (Text){ note.data, kept },

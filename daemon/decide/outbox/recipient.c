@@ -508,7 +508,8 @@ static const Channel *channel_after(const Txn *tx, const Delivery *row, Text aft
         const Message kind = channel_kind(row);
         bool is_past = !reader || !after.data || !text_is_among(after, reader->channels, reader->channel_count);
         for (size_t i = 0; reader && i < 2 * reader->channel_count; i++) {
-                const Channel *channel = config_channel(tx->config, reader->channels[i % reader->channel_count]);
+                const Channel *channel = config_channel(
+                        tx->config, reader->channels[i < reader->channel_count ? i : i - reader->channel_count]);
                 if (!channel ||
                     (channel->is_team && !message_has(kind, KIND_FOR_TEAMS)) != (i >= reader->channel_count))
                         continue;
