@@ -448,12 +448,12 @@ int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena,
         return rows_find(store->db, &SQL_OVERDUE_OF_OWNER, VALUES(V_TEXT(owner), V_TIME(now)), arena, ret_rows);
 }
 
-ROW_TYPE(
-        MISSED_DEADLINE, "missed_deadline", MissedDeadline, { OF(MissedDeadline, window_ends_at) },
-        { OF(MissedDeadline, number) }, { OF(MissedDeadline, owner) },
-        { AS("(SELECT min(recipient) FROM delivery AS d WHERE d.case_number = cases.number AND d.epoch = cases.epoch "
-             "AND d.rung >= 0 AND d.why = 1 AND +d.state = 1 AND d.ended_at >= coalesce(agreed_until, window_ends_at))",
-             MissedDeadline, notified_manager) });
+ROW_TYPE(MISSED_DEADLINE, "missed_deadline", MissedDeadline, { OF(MissedDeadline, window_ends_at) },
+         { OF(MissedDeadline, number) }, { OF(MissedDeadline, owner) },
+         { AS("(SELECT min(recipient) FROM delivery AS d WHERE d.case_number = cases.number AND d.epoch = cases.epoch "
+              "AND d.rung >= 0 AND d.why = 1 AND ((+d.state = 0 AND d.list = 0) "
+              "OR (+d.state = 1 AND d.ended_at >= coalesce(agreed_until, window_ends_at))))",
+              MissedDeadline, notified_manager) });
 STATEMENT(SQL_MISSED_DEADLINES, SCAN,
           "SELECT {missed_deadline} FROM cases" EITHER(" INDEXED BY case_not_closed", "")
           " WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at BETWEEN ?1 AND ?3"

@@ -133,7 +133,7 @@ typedef struct MissedDeadline {
         WallTime window_ends_at;
         int64_t number;
         Text owner;
-        Text notified_manager; /* one whom a step has reached since the deadline; may be absent */
+        Text notified_manager; /* one whom a step has reached since the deadline, or is about to; may be absent */
 } MissedDeadline;
 /* Open live cases past their deadline, by deadline and number. */
 int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena, MissedDeadline **ret_rows) MUST_CHECK;
