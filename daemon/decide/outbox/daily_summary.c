@@ -150,7 +150,7 @@ static int reading_order(const void *left, const void *right)
         return keys_compare(keys, COUNT_OF(keys));
 }
 
-/* An entry that has a note stays on the list, and the case's line shows the note. */
+/* An entry with a note, or about other work, stays on the list, because the case's line shows that too. */
 static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCounts *counts)
 {
         int r = 0;
@@ -174,10 +174,10 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
                 } else if (has_note) {
                         first->merged_notes =
                                 text_trim(arena_join(tx->arena, first->merged_notes, TEXT(" "), entry->note));
+                } else if (entry->row > 0 && is_of_follow_up(entry->message) &&
+                           (entry->message != first->message || entry->occurrence != first->occurrence)) {
+                        counts->has_merged_work = true;
                 } else if (entry->row > 0) {
-                        counts->has_merged_work |=
-                                entry->message != first->message ||
-                                (is_of_follow_up(entry->message) && entry->occurrence != first->occurrence);
                         r = outbox_drop(tx, entry, TEXT("another line of the summary says the same"));
                 }
         }
