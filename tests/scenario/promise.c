@@ -2,6 +2,7 @@
 #include "venue.h"
 
 #include "audit/consistency.h"
+#include "outbox/outbox.h"
 #include "query/query.h"
 #include "store/cases.h"
 #include "store/events.h"
@@ -499,6 +500,15 @@ static void promise_list(World *w, const Delivery *d)
         }
 }
 
+static bool has_channels(World *w, Party party)
+{
+        const Txn tx = txn_new(w->stage.session, w->arena, w->stage.now);
+        for (size_t i = 0; party.group && i < party.group->member_count; i++)
+                if (!outbox_first_channel(&tx, &(Delivery){ .recipient = party.group->members[i] }))
+                        return false;
+        return party.group || (party.person && outbox_first_channel(&tx, &(Delivery){ .recipient = party.person->id }));
+}
+
 /* S3, L2: never early, never at night, and none about a case that is over. */
 void promise_message(World *w, const Delivery *d)
 {
@@ -536,7 +546,7 @@ void promise_message(World *w, const Delivery *d)
         const Staff staff = query_staff(w->stage.session, w->stage.now);
         const Party reader = { d->about->reader };
         if (!w->in_doubt && staff_is_away(&staff, reader) &&
-            party_is_somebody(
+            has_channels(w,
                     staff_stand_in(&staff, reader,
                                    text_equal(d->recipient, d->about->c->owner) ? TEXT_NONE : d->about->c->owner,
                                    d->memory)
