@@ -95,7 +95,11 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
         if (reader && list_is_of_morning(kind) && !wall_is_set(list->first_tried_at) && wall_before(tx->now, list->due_at) &&
             wall_before(tx->now, list_morning(kind, reader, list->next_at)))
                 return outbox_postpone(tx, list, list_morning(kind, reader, list->next_at));
-        r = head_read(tx, list, memory, &head);
+        /* Hundreds of summaries are due in the same second, and an alert must not wait for them all. */
+        const bool has_queue = kind == LIST_OF_SUMMARY && wall_since(tx->now, list->next_at).us > SPAN_SECOND.us / 5;
+        r = has_queue ? store_lists_requeue(tx->store, list, tx->now) : 0;
+        if (r >= 0)
+                r = head_read(tx, list, memory, &head);
         if (r < 0)
                 return r;
         if (head.count == 0) { /* entries of a summary may be unread, or wait for the next one */

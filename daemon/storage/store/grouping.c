@@ -57,6 +57,16 @@ int store_list(Store *store, int64_t list, Arena *arena, Delivery **ret_rows)
         return rows_find(store->db, &SQL_LIST, VALUES(V_INTEGER(list)), arena, ret_rows);
 }
 
+STATEMENT(SQL_LISTS_REQUEUE, KEYED,
+          "UPDATE delivery SET next_at = ?1 WHERE number" AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ?2 AND next_at < ?1 "
+          "AND first_tried_at IS NULL AND note = ?3 ORDER BY next_at LIMIT 2000"));
+
+int store_lists_requeue(Store *store, const Delivery *list, WallTime now)
+{
+        return statement_run(store->db, &SQL_LISTS_REQUEUE, NULL,
+                             VALUES(V_INTEGER(now.us), V_TEXT(list->channel), V_TEXT(list->note)));
+}
+
 ROW_TYPE(LIST_COUNTS, "list_counts", ListCounts, { AS("count(*)", ListCounts, entries) },
          { AS("count(*) FILTER (WHERE state = 0)", ListCounts, pending) },
          /* a plain 0 would let PostgreSQL go through all that is pending */

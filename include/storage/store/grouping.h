@@ -44,3 +44,6 @@ int store_sweep_end(Store *store, const SweepRow *sweep) MUST_CHECK;
 
 /* The steps about missed deadlines that have reached a person since then, other than as owner or manager; newest first. */
 int store_escalations(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+
+/* Moves the due lists of this one's kind behind the other messages that wait for its channel. */
+int store_lists_requeue(Store *store, const Delivery *list, WallTime now) MUST_CHECK;
