@@ -12,6 +12,11 @@
 #include "store/grouping.h"
 #include "store/outbox.h"
 
+enum {
+        SUMMARY_LINES_AT_ONCE = 1500, /* about 0.1 s, which an alert may have to wait */
+        SUMMARY_BASE_LINES = 20       /* what the search for a reader's lines costs */
+};
+
 /* ---- it leaves -------------------------------------------------------------------------------------------------- */
 
 /* The head of a list as it is now. */
@@ -75,6 +80,9 @@ static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena 
                 counts.pending = MAX_OF(head->summary.lines, head->summary.is_partial ? counts.pending : 0);
         *about = (AboutList){ counts, shown, (size_t)head->count, cases, (size_t)r, head->summary };
         outbox_send(tx, &(Subject){ .memory = memory, .list = about }, NULL, list);
+        tx->effects.summary_lines += head->summary.lines > 0 ? head->summary.lines + SUMMARY_BASE_LINES : 0;
+        if (tx->effects.summary_lines >= SUMMARY_LINES_AT_ONCE)
+                tx->batch->deliveries_wanted = tx->batch->result.delivery_count;
         return 0;
 }
 

@@ -12,6 +12,7 @@ typedef struct TxnEffects {
         bool has_dead_letters; /* they may exceed their size limit */
         bool has_undelivered;  /* a message that staff wrote to the customer of a woken case has ended unsent */
         bool has_backlog;      /* more steps are due than this transaction takes */
+        int64_t summary_lines; /* computed so far */
 } TxnEffects;
 
 typedef struct Txn {
