@@ -387,6 +387,14 @@ static int entries_find(const PageView *p, size_t skip, Delivery **ret_rows)
         return store_entries(store, p->link.sequence, false, (Page){ skip, SHOWN_MAX + 1 }, p->q->arena, ret_rows);
 }
 
+static bool case_is_listed(const Delivery *rows, int index)
+{
+        for (int i = 0; i < index; i++)
+                if (rows[i].case_number > 0 && rows[i].case_number == rows[index].case_number && rows[i].hold == HOLD_MORNING)
+                        return true;
+        return false;
+}
+
 int list_page(const PageView *p)
 {
         Request *q = p->q;
@@ -400,7 +408,7 @@ int list_page(const PageView *p)
         json_members(&q->json, J_INTEGER("more", count > SHOWN_MAX ? skip + SHOWN_MAX : 0));
         json_field_open(&q->json, "entries", '[');
         for (int i = 0; i < MIN_OF(count, (int)SHOWN_MAX) && (r >= 0 || r == -ENOENT); i++)
-                if (text_equal(rows[i].recipient, p->reader->id))
+                if (text_equal(rows[i].recipient, p->reader->id) && !case_is_listed(rows, i))
                         r = rows[i].message == MESSAGE_THANKS ? promoter_write(p, &rows[i])
                             : rows[i].message == MESSAGE_REVIEW ? review_write(p, &rows[i])
                                                                 : entry_write(p, &rows[i]);
