@@ -106,11 +106,16 @@ static void quotations_remove(Delivery *d, About *about, Quoting quoting)
         const Occasion *occasion = &about->occasion;
         const bool has_note = d->note.data && d->rung < 0 && message_has(d->message, KIND_SHOWS_NOTE) &&
                               d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
-        if (has_note && (quoting == QUOTING_NONE || !occasion->is_from_customer))
+        if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
                 d->note = note_without_text(d, occasion->note);
         d->merged_notes = TEXT_NONE;
-        if (quoting != QUOTING_NONE)
+        if (quoting == QUOTING_WITHOUT_NOTES)
                 return;
+        const FollowUpList work = about->c->follow_ups; /* the message's own copy */
+        for (size_t i = 0; i < work.count && quoting == QUOTING_NONE; i++)
+                if (work.items[i].what.data)
+                        work.items[i].what =
+                                text_from(phrase(delivery_language(d), PHRASE("(The text is not shown here.)")));
         about->is_restricted =
                 d->message != MESSAGE_CLAIMED; /* whose webhook may need the customer's ID to close a task */
         about->occasion = (Occasion){ .author = occasion->author,

@@ -457,7 +457,7 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
 
 /* ---- 3. May they read what it quotes? ---------------------------------------------------------------------------- */
 
-static bool may_read_case(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         /* The configuration has named them, or it is about their own reply or task. */
         const bool is_step =
@@ -465,23 +465,27 @@ static bool may_read_case(const Txn *tx, const Subject *s, const Case *c, const 
         if (is_system(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
             row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER ||
             (is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON && !row->instead_of.data))
-                return true;
+                return QUOTING_ALL;
         Subject now = *s;
         Txn reading = *tx;
         now.c = *c;
         subject_scene(&reading, &now, recipient_assignee(&reading, &now, NULL));
         const RecipientKind role = access_role(&now, row->recipient);
-        if (role != RECIPIENT_INFORM && (role != RECIPIENT_DELEGATE || row->instead_of.data))
-                return true;
+        if (role != RECIPIENT_INFORM &&
+            (role != RECIPIENT_DELEGATE || (row->instead_of.data && delivery_is_to_assignee(row))))
+                return QUOTING_ALL;
         const Principal reader = principal_at_work(tx->session, row->recipient, tx->now);
-        return access_decide(&reader, OPERATION_READ_CASES, c) == ACCESS_FULL;
+        if (access_decide(&reader, OPERATION_READ_CASES, c) == ACCESS_FULL)
+                return QUOTING_ALL;
+        return delivery_is_to_assignee(row) || access_decide(&reader, OPERATION_SETTLE, c) != ACCESS_NONE
+                       ? QUOTING_COMMITMENTS
+                       : QUOTING_NONE;
 }
 
 Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
-        if (!text_equal(row->recipient, c->owner) && !may_read_case(tx, s, c, row))
-                return QUOTING_NONE;
-        return config_channel(tx->config, row->channel)->is_team ? QUOTING_WITHOUT_NOTES : QUOTING_ALL;
+        const Quoting own = text_equal(row->recipient, c->owner) ? QUOTING_ALL : reader_quoting(tx, s, c, row);
+        return own == QUOTING_ALL && config_channel(tx->config, row->channel)->is_team ? QUOTING_WITHOUT_NOTES : own;
 }
 
 /* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */

@@ -32,7 +32,8 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
 typedef enum Quoting {
         QUOTING_ALL,
         QUOTING_WITHOUT_NOTES,
-        QUOTING_NONE, /* neither notes, nor the customer's words, contact details and value */
+        QUOTING_COMMITMENTS, /* neither notes, nor the customer's words, contact details and value */
+        QUOTING_NONE,
 } Quoting;
 Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row); /* step 3; c replaces s->c */
 
