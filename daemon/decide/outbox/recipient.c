@@ -493,9 +493,10 @@ Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const 
 /* A list is as private as its entries, and a colleague's request for help is a note. */
 static Message channel_kind(const Delivery *row)
 {
-        if (row->message == MESSAGE_HELP_NEEDED && row->rung < 0)
+        const ListKind list = row->message == MESSAGE_LIST ? list_kind(row, NULL) : LIST_KIND_MAX;
+        if (list == LIST_OF_SUMMARY || (row->message == MESSAGE_HELP_NEEDED && row->rung < 0))
                 return MESSAGE_NOTE;
-        return row->message == MESSAGE_LIST && list_kind(row, NULL) == LIST_OF_REVIEWS ? MESSAGE_REVIEW : row->message;
+        return list == LIST_OF_REVIEWS ? MESSAGE_REVIEW : row->message;
 }
 
 static bool channel_takes(const Channel *channel, Message kind)
