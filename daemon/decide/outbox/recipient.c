@@ -181,7 +181,8 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
         const bool is_employed = roster_person(&tx->config->roster, meant, tx->now);
         const bool is_own = delivery_is_to_assignee(row) || row->message == MESSAGE_TOO_OLD;
         /* A leaver's closed cases remain their manager's, and a request for help stays with the person who was asked. */
-        const bool is_named = !is_for_superior(row->why) || owner_is_gone(tx, s->c.owner) ||
+        const bool is_named = !is_for_superior(row->why) ||
+                              (!is_of_follow_up(row->message) && owner_is_gone(tx, s->c.owner)) ||
                               (request && request->kind == FOLLOW_UP_HELP);
         if (!is_own && (is_employed ? is_named : row->rung < 0 && !is_for_superior(row->why)))
                 return false;

@@ -186,7 +186,7 @@ int summary_miss_is_reported(Txn *tx, const Case *c, Text reader)
                                            !wall_before(tx->now, row->due_at);
                 const bool has_arrived =
                         row->state == DELIVERY_ACCEPTED && !wall_before(row->ended_at, case_call_by(c));
-                if (is_theirs && (is_on_its_way || has_arrived) &&
+                if (is_theirs && row->why != RECIPIENT_OWNER && (is_on_its_way || has_arrived) &&
                     (row->rung >= 0 || row->message == MESSAGE_WINDOW_MISSED))
                         return 1;
         }
