@@ -25,9 +25,10 @@ static void event_print(const World *w, const Case *c, const CaseEvent *event, A
 {
         Buffer b = buffer_in(arena);
         JsonWriter json = json_writer(&b);
+        const FollowUp *task = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
         json_object(&json, J_TIME("at", event->at), J_INTEGER("line", w->line), J_INTEGER("case", c->number),
                     J_WORD("event", event_kind_text(event->kind)), J_TEXT("owner", event->owner),
-                    J_TIME("resolve_by", c->resolve_by));
+                    J_TIME("resolve_by", c->resolve_by), J_TEXT("task_assignee", task ? task->who : TEXT_NONE));
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
 }
 

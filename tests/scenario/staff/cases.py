@@ -1,6 +1,7 @@
 """The work that a case holds, derived from the history's actions.
 
-The trace says which actions were accepted, who became the owner, and the resolution deadline, which tests/scenario/resolutions checks."""
+The trace says which actions were accepted, who has the case and its task, and the resolution deadline, which
+tests/scenario/resolutions checks."""
 
 from collections import Counter
 from dataclasses import dataclass, field
@@ -38,11 +39,11 @@ class Case:
         for kind in kinds:
             self.work.pop(kind, None)
 
-    def assign(self, owner):
-        if "task" in self.work and self.work["task"].assignee == self.owner:
-            self.work["task"].assignee = owner
-            self.task_parties.add(owner)
-        self.owner = owner
+    def assign(self, owner, task_assignee):
+        self.owner = owner or self.owner
+        if "task" in self.work and task_assignee:
+            self.work["task"].assignee = task_assignee
+            self.task_parties.add(task_assignee)
 
     def apply(self, action):
         match action.verb:

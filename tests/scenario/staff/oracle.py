@@ -90,8 +90,7 @@ class Oracle:
         if number not in self.cases:
             self.cases[number] = Case(number, action.customer, action.to)
         case = self.cases[number]
-        if record["owner"]:
-            case.assign(record["owner"])
+        case.assign(record["owner"], record["task_assignee"])
         if action and action.customer:
             case.apply(action)
             if action.verb == "write":
@@ -114,7 +113,11 @@ class Oracle:
         return {who, case.territory, CATCH_ALL} if self.roles.has_left(who) else {who}
 
     def workers(self, case, kind=None):
-        return {other for who in self.responsible(case, kind) for other in self.roles.acting_for(who)}
+        """A substitute keeps a customer's message until the owner is back."""
+        holders = self.responsible(case, kind)
+        if kind == "answer" and kind in case.work and self.roles.is_absent(case.owner):
+            holders |= case.work[kind].substitutes - {None}
+        return {other for who in holders for other in self.roles.acting_for(who)}
 
     def managers(self, case, kind=None, since=0 * DAY):
         """A customer's message to an absent owner becomes the substitute's own work."""
@@ -125,7 +128,7 @@ class Oracle:
 
     def readers(self, case, text_kind):
         """The access table of docs/start/web.md. Open commitments need only summary access, and the other texts full access."""
-        found = self.workers(case) | self.managers(case) | self.workers(case, "task") | case.helpers
+        found = self.workers(case, "answer") | self.managers(case) | self.workers(case, "task") | case.helpers
         found |= {CATCH_ALL, self.roles.last_rows[case.owner].director}
         return found | self.managers(case, "task") if text_kind == "task" else found
 

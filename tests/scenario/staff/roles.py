@@ -47,7 +47,7 @@ class Roles:
     def chain(self, who, but=None):
         """The person, then their substitutes: the delegates, the manager, the director and the catch-all."""
         found, person = [], self.last_rows[who]
-        for head in (who, person.manager, person.director, CATCH_ALL):
+        for head in (who, self.manager(who), person.director, CATCH_ALL):
             while head and head not in (*found, but) and (head == who or not self.has_left(head)):
                 found.append(head)
                 head = self.last_rows[head].delegate
@@ -60,7 +60,8 @@ class Roles:
             found = {other for member in MEMBERS for other in self.acting_for(member)}
         for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
-            is_skipped = other != who and self.company.covers_days_off and not self.last_rows[other].works_on(self.now)
+            works = all(map(self.last_rows[other].works_on, (self.now, self.now + 7 * HOUR)))  # after 17:00, tomorrow counts too
+            is_skipped = other != who and self.company.covers_days_off and not works
             if not (is_skipped or self.is_absent(other) or self.is_rejected(other, since)):
                 break
         return found | ({CATCH_ALL} if self.has_left(who) else set())
