@@ -148,3 +148,15 @@ def test_a_manager_takes_an_escalated_case_by_reply(env: Env):
     team.daemon.ctl("contact", 2, "--by", "ana")
     team.pipe(reply_to(escalation, "I take it"))
     assert team.mail(2, "reached already", "joe") and team.case(2)["owner"] == "ana"
+
+
+def test_a_manager_takes_a_case_that_has_missed_its_deadline(env: Env):
+    team = Team(env, {"inbox": {"address": ADDRESS}})
+    (env.folder / "etc/policies.d/one-day.conf").write_text("""policy = {
+      name = "one-day"; version = 2; window = "1 second"; least_notice = "0 minutes";
+      ladder = ( { after = "0 minutes"; tell = [ "owner" ]; message = "alert"; at = "any time"; },
+                 { after = "window"; tell = [ "manager" ]; message = "window-missed"; at = "any time"; repeat = "1 day"; } ); };
+    """, encoding="utf-8")
+    team.daemon.ctl("reload", "--yes")
+    team.pipe(reply_to(team.mail(team.open_case(), "The deadline was", "joe"), "I take it"))
+    assert team.case(1)["owner"] == "joe"
