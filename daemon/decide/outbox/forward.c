@@ -14,7 +14,7 @@ enum {
 /* Nobody gets a message twice. One that returns to an earlier recipient takes its old row, which has the same key. */
 static int copy_enqueue(Txn *tx, Delivery *copy)
 {
-        Delivery *rows = NULL, *dropped = NULL;
+        Delivery *rows = NULL, *dropped = NULL, *fallback = NULL;
         const Channel *channel = outbox_first_channel(tx, copy);
         const DeliveryFilter filter = { .case_number = copy->case_number, .limit = ROWS_MAX };
         const int count = copy->case_number > 0 ? store_deliveries(tx->store, &filter, tx->arena, &rows) : 0;
@@ -23,8 +23,10 @@ static int copy_enqueue(Txn *tx, Delivery *copy)
                         continue;
                 if (rows[i].state <= DELIVERY_ACCEPTED)
                         return 0;
-                if (channel && text_equal(rows[i].channel, channel->name))
-                        dropped = &rows[i];
+                if (channel && text_equal(rows[i].channel, channel->name)) /* if that has failed, its fallback counts */
+                        dropped = rows[i].state == DELIVERY_DROPPED ? &rows[i] : fallback;
+                else if (rows[i].state == DELIVERY_DROPPED)
+                        fallback = &rows[i];
         }
         if (!dropped)
                 return count < 0 ? count : outbox_enqueue_plain(tx, copy);

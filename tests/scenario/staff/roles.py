@@ -64,7 +64,9 @@ class Roles:
             is_skipped = other != who and self.company.covers_days_off and not works
             if not (is_skipped or self.is_absent(other) or self.is_rejected(other, since)):
                 break
-        return found | ({CATCH_ALL} if self.has_left(who) else set())
+        # A scenario does not remember removed rows, so it cannot know a removed manager's own manager.
+        lacks_manager = self.is_absent(who) and self.last_rows[who].manager not in self.company.people
+        return found | ({CATCH_ALL} if self.has_left(who) or lacks_manager else set())
 
     def manager(self, who):
         """The post of a manager who has left is filled by the director, or else by the leaver's own manager."""
