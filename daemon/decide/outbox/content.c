@@ -25,7 +25,7 @@ static Text manager_name(const Txn *tx, const LadderScene *scene)
 
 static Text keeper_name(const Subject *s, const Case *c, const Delivery *row)
 {
-        const FollowUp *f = is_of_follow_up(row->message) ? follow_up_find(c->follow_ups, row->occurrence) : NULL;
+        const FollowUp *f = delivery_follow_up(c, row);
         Party keeper = f ? roster_party(s->scene.roster, f->who, s->scene.now) : (Party){ 0 };
         return party_is_somebody(keeper) ? party_name(keeper) : TEXT_NONE;
 }

@@ -76,7 +76,7 @@ static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
         int r = outbox_readdress(tx, s, row, tx->now);
         if (r != 0)
                 return MIN_OF(r, 0);
-        const FollowUp *work = is_of_follow_up(row->message) ? follow_up_find(c->follow_ups, row->occurrence) : NULL;
+        const FollowUp *work = delivery_follow_up(c, row);
         const SummaryLine line = { *row, section < SUMMARY_TOO_OLD && daily_summary_is_overdue(c, work, tx->now),
                                    section == SUMMARY_SETTLED && daily_summary_is_correction(c, row->due_at) };
         if (section < SUMMARY_TOO_OLD && summary_is_silenced(tx, c, row->message))
@@ -247,8 +247,7 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
 void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
 {
         const Person *reader = txn_recipient(tx, line);
-        const FollowUp *work =
-                is_of_follow_up(line->message) ? follow_up_find(s->c.follow_ups, line->occurrence) : NULL;
+        const FollowUp *work = delivery_follow_up(&s->c, line);
         const Person *assignee =
                 daily_summary_section(line) < SUMMARY_TOO_OLD ? recipient_assignee(tx, s, work).person : NULL;
         if (!assignee || !reader)

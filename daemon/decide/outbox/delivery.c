@@ -162,7 +162,7 @@ static bool is_relief(const Case *before, const Case *c)
 
 static void morning_entry_schedule(const Txn *tx, const Case *before, Delivery *row)
 {
-        const FollowUp *work = is_of_follow_up(row->message) ? follow_up_find(before->follow_ups, row->occurrence) : NULL;
+        const FollowUp *work = delivery_follow_up(before, row);
         if (work && wall_is_set(work->next_at)) /* after an outage, it belongs to the list that was missed */
                 row->due_at = wall_earlier(row->due_at, work->next_at);
         row->next_at = tx->now; /* a delegate's summary may leave before the recipient's */

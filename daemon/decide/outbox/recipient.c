@@ -18,11 +18,6 @@
 #include "roster/person_label.h"
 #include "store/outbox.h"
 
-static const FollowUp *work_of(const Case *c, const Delivery *row)
-{
-        return is_of_follow_up(row->message) ? follow_up_find(c->follow_ups, row->occurrence) : NULL;
-}
-
 /* ---- 1. Is it still true and needed? ----------------------------------------------------------------------------- */
 
 static const char *work_drop_reason(const Txn *tx, const FollowUp *work, const Delivery *row)
@@ -82,7 +77,7 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
         if (row->changes.data)
                 return outbox_edit_is_obsolete(tx, c, row) ? "a later edit replaces it" : NULL;
         if (is_of_follow_up(row->message) && row->message != MESSAGE_COMMITMENT_SETTLED)
-                return work_drop_reason(tx, work_of(c, row), row);
+                return work_drop_reason(tx, delivery_follow_up(c, row), row);
         return case_drop_reason(tx, c, row);
 }
 
@@ -189,8 +184,8 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
 
         LadderScene scene = s->scene;
         scene.now = tx->now;
-        scene.owner =
-                row->message == MESSAGE_TOO_OLD ? scene.catch_all : recipient_assignee(tx, s, work_of(&s->c, row));
+        scene.owner = row->message == MESSAGE_TOO_OLD ? scene.catch_all
+                                                      : recipient_assignee(tx, s, delivery_follow_up(&s->c, row));
         const Text holder = is_own                          ? party_id(scene.owner)
                             : row->why == RECIPIENT_MANAGER ? party_manager(scene.owner)
                             : row->why == RECIPIENT_DIRECTOR && row->rung < 0 && !is_of_follow_up(row->message)
@@ -370,7 +365,7 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
         Delivery original = *row;
         LadderScene scene = s->scene;
         original.recipient = meant;
-        scene.owner = recipient_assignee(tx, s, work_of(&s->c, row));
+        scene.owner = recipient_assignee(tx, s, delivery_follow_up(&s->c, row));
         const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
         return cover.delegate && recipient_message_cover(tx, row, cover.delegate->id, cover.at) == COVER_NONE
                        ? cover
@@ -388,7 +383,7 @@ static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *
                 return (Addressing){ handling };
         /* Nobody gets an escalation about their own work. */
         const Text excluded = subject_case(s) && !delivery_is_to_assignee(row)
-                                      ? party_id(recipient_assignee(tx, s, work_of(&s->c, row)))
+                                      ? party_id(recipient_assignee(tx, s, delivery_follow_up(&s->c, row)))
                                       : TEXT_NONE;
         const Party substitute = recipient_substitute(tx, row, meant, excluded, at);
         StepList readers = steps_without(members_present(tx, substitute, at), excluded);

@@ -197,6 +197,12 @@ static inline int32_t delivery_step(const Delivery *d)
         return d->message == MESSAGE_ALERT_FAILED ? d->occurrence : d->rung;
 }
 
+/* The follow-up that the message is about. NULL: it is about none, or that has ended. */
+static inline const FollowUp *delivery_follow_up(const Case *c, const Delivery *d)
+{
+        return is_of_follow_up(d->message) ? follow_up_find(c->follow_ups, d->occurrence) : NULL;
+}
+
 /* Of a message about a follow-up: it is for the person responsible, not for their manager. */
 static inline bool delivery_is_to_keeper(const Delivery *d)
 {
