@@ -184,7 +184,7 @@ static int fact_put(const Fact *f, void *b)
                                      f->reached_at.us, f->closed_at.us, f->second_at.us, f->waits_until.us,
                                      f->outcome,       f->our_delay.us, f->confirmation };
         const Text texts[] = { f->owner, f->rep, f->unit, f->department, f->territory, f->rule, f->source, f->cause };
-        const Real reals[] = { f->worth, f->worked, f->score, f->second_score };
+        const Real reals[] = { f->value, f->amount, f->worked, f->score, f->second_score };
         buffer_put(b, (Text){ (const char *)integers, sizeof(integers) });
         for (size_t i = 0; i < COUNT_OF(texts); i++) {
                 buffer_put(b, texts[i].data ? texts[i] : TEXT("absent"));

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/beside.h"
+#include "stats/ledger.h"
 #include "store/accounts.h"
 #include "text/mask.h"
 #include "values/customer_id.h"
@@ -16,17 +17,19 @@ enum {
 
 typedef struct OwnerAccess {
         Text owner;
-        bool sees_value;
+        bool sees_case, sees_value;
 } OwnerAccess;
 
 typedef struct AccountScan {
         const CaseQuery *query;
         Arena *arena;
         AccountList list;
-        uint32_t *slots;     /* by key, twice `capacity` of them: 1 + the index in `list`; 0: free */
+        Account account;     /* of the group at hand; without a key while it has only erased cases */
+        Ledger group;        /* its cases so far */
+        Ledger unlinked;     /* sorted; see store_unlinked_losses() */
         AccountCase *cases;  /* kept only for a single account */
         OwnerAccess *owners; /* by hash */
-        size_t capacity, case_capacity, rows;
+        size_t capacity, case_capacity, rows, next_unlinked;
 } AccountScan;
 
 static void owner_add(Account *account, Text owner, Arena *arena)
@@ -39,130 +42,130 @@ static void owner_add(Account *account, Text owner, Arena *arena)
                 account->owners[account->owner_count++] = arena_text(arena, owner);
 }
 
-/* A lost account keeps its status and value, until it has a new case after the loss has expired. */
-static void account_follow(Account *account, const Fact *f)
-{
-        Standing *s = &account->standing;
-        const bool is_new = s->has_loss && wall_before(account->lost_at, f->asked_at);
-        if (is_new && fact_value_class(f) < VALUE_CLASS_MAX &&
-            !wall_before(f->asked_at, loss_expires_at(account->lost_at)))
-                *s = (Standing){ .value = s->value };
-        if (!s->has_loss)
-                account->lost = account->lost_erased = 0;
-        if (fact_is_lost(f))
-                account->lost += f->lost_amount.is_known ? f->lost_amount.number : INFINITY;
-        if (wall_is_set(f->erased_loss.at))
-                account->lost_erased = f->erased_loss.amount.number > 0 ? f->erased_loss.amount.number : INFINITY;
-        if (is_new && s->has_loss)
-                standing_add_value(s, f, false);
-        else
-                standing_add(s, f);
-        s->has_loss |= wall_is_set(f->erased_loss.at) && !f->has_own_value;
-        account->lost_at = wall_later(account->lost_at, fact_is_lost(f) ? fact_lost_at(f) : f->erased_loss.at);
-}
-
-/* Among the cases that pass the filter, it depends only on the owner. */
-static bool sees_value(const AccountScan *scan, Text owner)
+/* Among the cases that pass the filter, access depends only on the owner. */
+static OwnerAccess access_of(const AccountScan *scan, Text owner)
 {
         const Principal *p = &scan->query->principal;
         OwnerAccess *cached = &scan->owners[text_hash(owner) % OWNER_SLOTS];
         if (cached->owner.data && text_equal(cached->owner, owner))
-                return cached->sees_value;
-        const bool sees = principal_sees_value(p, &(Case){ .owner = owner, .territory = p->territory });
+                return *cached;
+        const Case example = { .owner = owner, .territory = p->territory };
+        const OwnerAccess found = { cached->owner.data ? owner : arena_text(scan->arena, owner),
+                                    access_decide(p, OPERATION_READ_CASES, &example) != ACCESS_NONE,
+                                    principal_sees_value(p, &example) };
         if (!cached->owner.data)
-                *cached = (OwnerAccess){ arena_text(scan->arena, owner), sees };
-        return sees;
+                *cached = found;
+        return found;
 }
 
-static void standing_update(const AccountScan *scan, Account *account, const AccountCase *row)
+static int unlinked_losses_take(AccountScan *scan)
 {
-        const bool has_value = row->value.number > 0 && sees_value(scan, row->owner);
-        account_follow(account, &(Fact){ .asked_at = row->asked_at,
-                                         .closed_at = row->closed_at,
-                                         .value = has_value ? row->value : (Real){ 0 },
-                                         .has_own_value = scan->query->config->reports.is_value_per_case,
-                                         .outcome = row->outcome,
-                                         .mark = row->mark,
-                                         .lost_amount = has_value ? row->lost_amount : (Real){ 0 },
-                                         .erased_loss = { .at = row->erased_loss.at,
-                                                          .amount = has_value ? row->erased_loss.amount : (Real){ 0 } },
-                                         .contacted_at = row->contacted_at,
-                                         .customer_view = row->customer_view,
-                                         .resolutions = row->resolutions });
-        if (has_value && !scan->query->config->reports.is_value_per_case)
-                account->value = (Real){ account->standing.value, true };
-        else if (has_value && row->state != CASE_CLOSED)
-                account->value = (Real){ account->value.number + row->value.number, true };
+        const int64_t group = scan->group.cases[0].group;
+        int r = 0;
+        for (; scan->next_unlinked < scan->unlinked.count && r >= 0; scan->next_unlinked++) {
+                RevenueCase loss = scan->unlinked.cases[scan->next_unlinked];
+                if (loss.group > group)
+                        break;
+                loss.role = REVENUE_IN_PERIOD; /* it stands for the erased case, which is in no group of this list */
+                loss.amount = scan->account.value.is_known ? loss.amount : NAN;
+                if (loss.group == group && (r = ledger_add(&scan->group, loss)) >= 0)
+                        ledger_sort(&scan->group);
+        }
+        return r;
 }
 
-/* The key's slot, or the free one where it belongs. */
-static uint32_t *slot_find(const AccountScan *scan, int64_t key)
+/* Lists the account of the group at hand, if it has one. */
+static int group_finish(AccountScan *scan)
 {
-        const size_t count = 2 * scan->capacity;
-        size_t at = (uint64_t)key % count;
-        while (scan->slots[at] != 0 && scan->list.items[scan->slots[at] - 1].key != key)
-                at = (at + 1) % count;
-        return &scan->slots[at];
-}
-
-static Account *account_ensure(AccountScan *scan, const AccountCase *row)
-{
+        const bool is_per_case = scan->query->config->reports.is_value_per_case;
+        Account *account = &scan->account;
+        Ledger *group = &scan->group;
         AccountList *list = &scan->list;
-        if (list->count == scan->capacity) {
+        const int r = account->key != 0 ? unlinked_losses_take(scan) : 0;
+        if (r >= 0 && account->key != 0) {
+                const GroupRevenue revenue = group_revenue(group->cases, group->count, is_per_case);
+                account->status = revenue.status;
+                if (revenue.value > 0)
+                        account->value = (Real){ revenue.value, true };
+                for (const RevenueCase *c = group->cases; c < group->cases + group->count; c++)
+                        if (c->class < VALUE_CLASS_MAX && !isnan(c->worth))
+                                account->sums[c->class] += c->worth;
                 list->items = arena_grow(scan->arena, list->items, list->count, &scan->capacity, sizeof(Account));
-                scan->slots = arena_array(scan->arena, uint32_t, 2 * scan->capacity);
-                for (size_t i = 0; i < list->count; i++)
-                        *slot_find(scan, list->items[i].key) = (uint32_t)i + 1;
+                list->items[list->count++] = *account;
         }
-        uint32_t *slot = slot_find(scan, row->account);
-        if (*slot == 0) {
-                list->items[list->count++] = (Account){ row->account, row->number };
-                *slot = (uint32_t)list->count;
-        }
-        return &list->items[*slot - 1];
+        *account = (Account){ 0 };
+        group->count = 0;
+        return r;
 }
 
-/* The oldest case arrives first. */
-static int case_add(const void *scanned, void *userdata)
+static void case_count(AccountScan *scan, const AccountRow *row, const Fact *f)
 {
-        const AccountCase *row = scanned;
-        AccountScan *scan = userdata;
-        if (++scan->rows % ROWS_PER_YIELD == 0)
-                give_way();
-        Account *account = account_ensure(scan, row);
+        Account *account = &scan->account;
         const bool is_open = row->state != CASE_CLOSED;
+        account->key = f->account;
+        account->first_case = account->first_case ?: f->number;
         if (row->latest_at.us >= account->latest_at.us) {
-                account->latest_case = row->number;
+                account->latest_case = f->number;
                 account->latest_at = row->latest_at;
         }
         account->open += is_open;
         account->overdue += row->state == CASE_OPEN && wall_before(row->call_by, scan->query->filter.now);
         if (is_open)
-                owner_add(account, row->owner, scan->arena);
-        standing_update(scan, account, row);
+                owner_add(account, f->owner, scan->arena);
+        if (f->value.number > 0 && (is_open || !f->has_own_value))
+                account->value = (Real){ f->value.number + (f->has_own_value ? account->value.number : 0), true };
         if (scan->query->filter.account != 0) {
                 const size_t at = (size_t)account->cases;
                 scan->cases = arena_grow(scan->arena, scan->cases, at, &scan->case_capacity, sizeof(AccountCase));
-                scan->cases[at] = *row;
-                scan->cases[at].customer = arena_text(scan->arena, row->customer);
-                scan->cases[at].owner = TEXT_NONE;
-                scan->cases[at].resolutions = (ResolutionList){ 0 };
+                scan->cases[at] = (AccountCase){ f->number, row->state, f->asked_at,
+                                                 arena_text(scan->arena, row->customer), row->has_tasks };
         }
         account->cases++;
-        return 0;
+}
+
+/* Erased cases count only for the revenue. */
+static int case_add(const void *scanned, void *userdata)
+{
+        const AccountRow *row = scanned;
+        AccountScan *scan = userdata;
+        if (++scan->rows % ROWS_PER_YIELD == 0)
+                give_way();
+        const OwnerAccess access = access_of(scan, row->fact.owner);
+        if (!access.sees_case)
+                return 0;
+        const bool is_next = scan->group.count > 0 && scan->group.cases[0].group != row->fact.revenue_group;
+        const int r = is_next ? group_finish(scan) : 0;
+        Fact f = row->fact;
+        f.has_own_value = scan->query->config->reports.is_value_per_case;
+        if (!access.sees_value)
+                f.value = f.amount = f.lost_amount = f.erasure_value = (Real){ 0 };
+        if (f.account != 0)
+                case_count(scan, row, &f);
+        return r < 0 ? r : ledger_add(&scan->group, revenue_case_of(&f, REVENUE_IN_PERIOD));
 }
 
 static int accounts_scan(Store *store, AccountScan *scan)
 {
         CaseFilter filter = case_list_filter(scan->query, scan->arena);
         filter.visible.hides_drills = filter.visible.hides_silent = true;
+        if (filter.visible.owners.len >= FEW_OWNERS_BYTES) /* case_add() tests them faster than SQL does */
+                filter.visible.owners = TEXT_NONE;
         scan->owners = arena_array(scan->arena, OwnerAccess, OWNER_SLOTS);
-        return store_scan_account_cases(store, &filter, case_add, scan);
+        scan->unlinked.config = scan->query->config;
+        int r = ledger_add_unlinked_losses(&scan->unlinked, store);
+        ledger_sort(&scan->unlinked);
+        if (r >= 0)
+                r = store_scan_account_cases(store, &filter, case_add, scan);
+        if (r >= 0)
+                r = group_finish(scan);
+        ledger_done(&scan->group);
+        ledger_done(&scan->unlinked);
+        return r;
 }
 
 static int risk_of(const Account *account)
 {
-        return account->open > 0 ? 2 : standing_class(&account->standing) == VALUE_AT_RISK;
+        return account->open > 0 ? 2 : account->status == VALUE_AT_RISK;
 }
 
 static int account_order(const void *a, const void *b)

@@ -4,6 +4,7 @@
 #include "access/link.h"
 #include "cases/events.h"
 #include "query/query.h"
+#include "stats/ledger.h"
 #include "text/outside.h"
 
 enum {
@@ -61,6 +62,8 @@ static int sight_load(Session *session, int64_t case_number, Text reader, bool i
         if (r < 0)
                 return r;
         r = case_forecast(&tx, &s, WALL_NEVER, 8, arena, &sight.outlook);
+        if (r >= 0)
+                r = case_value_resolve(tx.store, tx.config, &sight.outlook.c);
         if (r >= 0) {
                 sight.role = is_in_full ? RECIPIENT_PERSON : access_role(&s, reader);
                 sight.has_to_answer = access_has_to_answer(&s, reader);

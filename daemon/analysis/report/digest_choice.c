@@ -160,7 +160,7 @@ static void voice_offer(const Digesting *g, Voices *voices, const Fact *f)
         const bool is_in_time = voices == &g->won && fact_value(f, FIGURE_IN_TIME, g->now, &in_time) && in_time > 0;
         const Voice v = { f->number,
                           is_in_time,
-                          f->worth.number,
+                          f->amount.is_known ? f->amount.number : f->value.number,
                           f->asked_at,
                           f->reached_at,
                           f->closed_at,

@@ -10,6 +10,7 @@
 #include "store/grouping.h"
 #include "store/outbox.h"
 #include "store/responses.h"
+#include "store/revenue_groups.h"
 #include "txn/subject.h"
 
 static void linked_foresee(Txn *tx, const Case *c)
@@ -24,8 +25,8 @@ static void answer_foresee(Txn *tx, const Answer *answer)
         if (!answer->rule)
                 return;
         (void)!response_is_erased(tx, r);
-        Case c = { .customer = response_text(r, FIELD_CUSTOMER),
-                   .account = tx->config->links_cases ? response_account(r, tx->arena) : 0 };
+        Case c = { .customer = response_text(r, FIELD_CUSTOMER), .account = response_account(r, tx->arena) };
+        (void)!store_group_choose(tx->store, &c, &(int64_t){ 0 });
         linked_foresee(tx, &c);
         (void)!cooldown_find_contact(tx, c.customer, answer->rule->severity, &c.number);
         if (c.customer.data)

@@ -47,6 +47,8 @@ typedef struct Tale {
         Deeds deeds;
         Mask mask;
         bool has_full_access; /* without it, the reader sees no notes and no amounts */
+        FigureId sum;         /* the sum of money that the case adds to ... */
+        double worth;         /* ... and how much */
         TaleStep *steps;
         size_t step_count, step_capacity;
 } Tale;
@@ -196,9 +198,7 @@ static int fact_take(const Fact *f, void *userdata)
         if (f->number != tale->c.number)
                 return 0;
         tale->fact = *f;
-        tale->fact.has_own_value = session_config(tale->by->session)->reports.is_value_per_case;
-        if (!tale->fact.has_own_value && tale->c.measure.value.number > 0)
-                tale->fact.worth.number = MIN_OF(f->worth.number, tale->c.measure.value.number);
+        tale->fact.has_own_value = tale->by->config->reports.is_value_per_case;
         tale->fact.resolutions = resolutions_copy(tale->by->q->arena, f->resolutions);
         tale->fact.owner = tale->fact.rep = tale->fact.unit = TEXT_NONE;
         Text *kept[] = { &tale->fact.department, &tale->fact.territory, &tale->fact.rule, &tale->fact.source,
@@ -206,6 +206,21 @@ static int fact_take(const Fact *f, void *userdata)
         for (size_t i = 0; i < COUNT_OF(kept); i++)
                 *kept[i] = arena_text(tale->by->q->arena, *kept[i]);
         return 0;
+}
+
+/* As in a report that covers no other case of the account. */
+static int worth_find(Tale *tale)
+{
+        const Teller *t = tale->by;
+        const FigureQuery query = { tale->fact.asked_at, wall_add(tale->fact.asked_at, (Span){ 1 }), t->now };
+        const ValueClass class = fact_value_class(&tale->fact);
+        CaseAmount *amounts;
+        tale->sum = class == VALUE_KEPT ? FIGURE_KEPT : class == VALUE_LOST ? FIGURE_LOST : FIGURE_AT_RISK;
+        const int count = figures_amounts(session_store(t->session), t->config, &query, tale->sum, t->q->arena, &amounts);
+        for (int i = 0; i < count; i++)
+                if (amounts[i].number == tale->c.number)
+                        tale->worth = amounts[i].amount;
+        return MIN_OF(count, 0);
 }
 
 static int tale_read(Tale *tale)
@@ -217,6 +232,8 @@ static int tale_read(Tale *tale)
         if (r >= 0)
                 r = tale->fact.number > 0 ? deeds_load(t->session, &tale->c, t->now, t->q->arena, &tale->deeds)
                                           : -ENOENT;
+        if (r >= 0)
+                r = worth_find(tale);
         if (r < 0)
                 return r;
         tale->has_full_access = access_decide(&t->q->principal, OPERATION_READ_CASES, &tale->c) == ACCESS_FULL;
@@ -279,9 +296,9 @@ static void numbers_write(const Tale *tale, JsonWriter *w)
         json_field_open(w, "numbers", '[');
         for (size_t i = 0; i < COUNT_OF(SHOWN); i++) {
                 const FigureKind *kind = &FIGURE_KINDS[SHOWN[i]];
-                double value;
-                if (!fact_value(&tale->fact, SHOWN[i], t->now, &value) ||
-                    (kind->quantity == QUANTITY_MONEY && (value <= 0 || !tale->has_full_access)) ||
+                double value = tale->worth;
+                if ((kind->quantity == QUANTITY_MONEY ? SHOWN[i] != tale->sum || value <= 0 || !tale->has_full_access
+                                                      : !fact_value(&tale->fact, SHOWN[i], t->now, &value)) ||
                     (SHOWN[i] == FIGURE_WAIT && !wall_is_set(tale->fact.reached_at)))
                         continue;
                 json_object(w, J_WORD("key", kind->key), J_WORD("title", phrase(t->eyes.language, kind->title)),

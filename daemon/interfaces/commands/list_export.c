@@ -98,6 +98,7 @@ void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
 {
         Spreadsheet s = { .out = out, .language = l->view.eyes.language };
         *ret = (ListExport){ .lists_comments = l->query.lists_comments,
+                             .has_amounts = l->amount_count > 0 && !l->query.lists_comments,
                              .has_counted_cases = l->view.principal.has_counted_cases,
                              .hits = l->results.hits,
                              .count = l->results.count };
@@ -110,6 +111,8 @@ void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
         for (size_t i = 0; i < ret->label_count; i++)
                 spreadsheet_text(&s, ret->labels[i]);
         spreadsheet_phrase(&s, PHRASE("Source"));
+        if (ret->has_amounts)
+                spreadsheet_phrase(&s, PHRASE("Amount counted"));
         spreadsheet_end_row(&s);
 }
 
@@ -133,6 +136,8 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
                 spreadsheet_text(&s, export->lists_comments && row.response.source->name.len > 0
                                              ? row.response.source->name
                                              : row.c.source);
+                if (export->has_amounts)
+                        spreadsheet_number(&s, row.counted.is_known ? row.counted.number : NAN, 2);
                 spreadsheet_end_row(&s);
         }
         return 0;

@@ -1,4 +1,6 @@
 /* list_filters.c - turns command options and URL parameters into a case query, or says which of them is wrong. */
+#include <stdlib.h>
+
 #include "calendar/date.h"
 #include "commands/lists.h"
 #include "config/taxonomy.h"
@@ -235,8 +237,8 @@ static bool name_exists(const Listing *l, FilterId id, CaseFilter only_by_name)
         const PageView *p = &l->view;
         const CaseQuery query = { p->principal, p->config, only_by_name, .lists_comments = l->query.lists_comments };
         const CaseFilter filter = case_list_filter(&query, p->q->arena);
-        int64_t count = 0;
-        if (!store_answered(p->q, p->session, store_case_count(session_store(p->session), &filter, &count)))
+        const int count = store_case_exists(session_store(p->session), &filter);
+        if (!store_answered(p->q, p->session, count))
                 return false;
         if (count > 0 || id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
                 return count > 0 || reject(l, id, TEXT_NONE);
@@ -280,6 +282,42 @@ static bool is_figure_allowed(const Listing *l, const FigureQuery *query, Subset
                request_fail(l->view.q, ERROR_FORBIDDEN, "this filter needs access to reports");
 }
 
+static int amount_order(const void *a, const void *b)
+{
+        const CaseAmount *x = a, *y = b;
+        return (x->number > y->number) - (x->number < y->number);
+}
+
+static int figure_select(Listing *l, const FigureQuery *query, Subset subset)
+{
+        const PageView *p = &l->view;
+        Store *store = session_store(p->session);
+        if (!subset_is_money(subset))
+                return figures_cases(store, p->config, query, subset, p->q->arena, &l->query.filter.numbers);
+        const int count = figures_amounts(store, p->config, query, (FigureId)subset, p->q->arena, &l->amounts);
+        Buffer b = buffer_in(p->q->arena);
+        JsonWriter w = json_writer(&b);
+        l->amount_count = (size_t)MAX_OF(count, 0);
+        if (count > 1)
+                qsort(l->amounts, l->amount_count, sizeof(CaseAmount), amount_order);
+        json_open(&w, '[');
+        for (int i = 0; i < count; i++)
+                json_put_integer(&w, l->amounts[i].number);
+        json_close(&w, ']');
+        l->query.filter.numbers = buffer_text(&b);
+        return MIN_OF(count, 0);
+}
+
+static void amounts_attach(Listing *l)
+{
+        for (size_t i = 0; i < l->results.count && l->amount_count > 0; i++) {
+                CaseHit *hit = &l->results.hits[i];
+                const CaseAmount *found = bsearch(&(CaseAmount){ hit->number }, l->amounts, l->amount_count,
+                                                  sizeof(CaseAmount), amount_order);
+                hit->counted = found && !l->query.lists_comments ? found->amount : 0;
+        }
+}
+
 /* The report's own code selects the cases, so the list cannot disagree with it. */
 static bool figure_read(Listing *l)
 {
@@ -310,9 +348,7 @@ static bool figure_read(Listing *l)
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
         (void)reach_restrict(&p->principal, &query);
         if (!is_figure_allowed(l, &query, subset) ||
-            !store_answered(
-                    p->q, p->session,
-                    figures_cases(session_store(p->session), p->config, &query, subset, p->q->arena, &filter->numbers)))
+            !store_answered(p->q, p->session, figure_select(l, &query, subset)))
                 return false;
         /* The figure has applied team, unit and period in its own way. Responses are still selected by their dates. */
         l->query.reads_fields = query.scope == BY_FIELD;
@@ -335,7 +371,10 @@ bool listing_run(Listing *l)
         if (l->query.lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE)
                 return request_fail(p->q, ERROR_NOT_FOUND,
                                     "they manage nobody and are not among reports.feedback_readers");
-        return filters_read(l) && token_reaches(l) && names_exist(l) && figure_read(l) &&
-               store_answered(p->q, p->session,
-                              case_list(session_store(p->session), &l->query, p->q->arena, &l->results));
+        if (!filters_read(l) || !token_reaches(l) || !names_exist(l) || !figure_read(l) ||
+            !store_answered(p->q, p->session,
+                            case_list(session_store(p->session), &l->query, p->q->arena, &l->results)))
+                return false;
+        amounts_attach(l);
+        return true;
 }

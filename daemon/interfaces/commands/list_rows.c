@@ -1,5 +1,6 @@
 /* list_rows.c - loads one row of a list and applies the access, consent and masking rules to it. */
 #include <errno.h>
+#include <math.h>
 
 #include "commands/lists.h"
 #include "config/taxonomy.h"
@@ -97,6 +98,7 @@ int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *
         row.comment = row.is_full ? response_text(&row.response, FIELD_COMMENT) : TEXT_NONE;
         row.unit = c->unit.data ? c->unit : c->measure.unit;
         row.submitted_at = hit->response > 0 ? row.response.submitted : c->submitted_at;
+        row.counted = (Real){ hit->counted, fabs(hit->counted) > 0 && principal_sees_value(&p->principal, c) };
         status_describe(p, &row);
         r = row.is_masked ? comment_mask(p, arena, &row) : 0;
         if (r < 0)

@@ -87,12 +87,13 @@ static const char CASES[] =
         "{;}no such cases\n{/}";
 
 static const char ACCOUNTS[] =
-        "{?data}        value  open  overdue  cases  status   account\n"
-        "{*data}{value:>13}{open:>6}{overdue:>9}{case_count:>7}  {status:7}  {account:log}\n{/}"
+        "{?data}        value       kept    at risk       lost  open  overdue  cases  status   account\n"
+        "{*data}{value:>13}{kept:>11}{at_risk:>11}{lost:>11}{open:>6}{overdue:>9}{case_count:>7}  {status:7}  {account:log}\n{/}"
         "{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}{;}no case names an account\n{/}";
 
 static const char ACCOUNT[] =
         "{*data}{account:log}{?value}: {value}{?currency} {currency}{/}{/}{?status}, {status}{/}\n"
+        "{?value}over all time: {kept} kept, {at_risk} at risk, {lost} lost\n{/}"
         "{case_count:+case}, {open} open, {overdue} overdue\n"
         "{?people}\nperson                           cases  open\n"
         "{*people}{<32}{customer_name|customer:name=31}{/}{case_count:>6}{open:>6}\n{/}{/}"

@@ -1,5 +1,6 @@
 /* account_pages.c - the list of accounts, one account's page, and the account's section of a case page. */
 #include <errno.h>
+#include <math.h>
 
 #include "commands/accounts.h"
 #include "page_parts.h"
@@ -38,9 +39,13 @@ static int summary_put(const PageView *p, const Account *account, Arena *scratch
         json_members(w, J_INTEGER("key", account->key),
                      J_TEXT("value_text", account->value.is_known ? value : TEXT_NONE),
                      J_BOOL("has_more_owners", account->has_more_owners));
-        const double lost = account->lost + account->lost_erased;
-        if (account->standing.has_loss && lost < account->value.number)
-                json_field_text(w, "lost_part", quantity_text(QUANTITY_MONEY, lost, &notation, scratch));
+        /* The status and the value say it all, unless they apply to only a part of the revenue. */
+        static const char *const PARTS[VALUE_CLASS_MAX] = { "kept_part", "at_risk_part", "lost_part" };
+        for (ValueClass class = 0; class < VALUE_CLASS_MAX; class ++) {
+                const double sum = account->sums[class];
+                if (sum > 0 && (class != account->status || fabs(sum - account->value.number) >= 0.5))
+                        json_field_text(w, PARTS[class], quantity_text(QUANTITY_MONEY, sum, &notation, scratch));
+        }
         json_field_open(w, "owners", '[');
         for (size_t i = 0; i < account->owner_count; i++)
                 json_put_text(w, page_name(p, account->owners[i]));

@@ -44,6 +44,21 @@ static void pending_write(const PageView *p, const Case *c)
                      J_BOOL("is_appointment", call && call->is_appointment));
 }
 
+/* The amount that a report has counted, or else the account's value. */
+static int value_write(const PageView *p, ListRow *row, Arena *scratch)
+{
+        const bool is_counted = row->counted.is_known, lacks_value = !(row->c.measure.value.number > 0);
+        const int r = row->is_full && !is_counted && lacks_value
+                              ? case_value_resolve(session_store(p->session), p->config, &row->c)
+                              : 0;
+        const Real value = is_counted ? row->counted : row->c.measure.value;
+        if (value.is_known && (is_counted || row->is_full))
+                json_field_text(&p->q->json, is_counted ? "counted" : "case_value",
+                                quantity_text(QUANTITY_MONEY, value.number,
+                                              &(Notation){ p->eyes.language, p->config->reports.currency }, scratch));
+        return r;
+}
+
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
@@ -70,10 +85,9 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                         J_BOOL("is_late", case_is_overdue(c, p->now) || case_is_unresolved(c, p->now)),
                         J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
                                                                                      : TEXT_NONE));
-        if (row->is_full && c->measure.value.is_known)
-                json_field_text(w, "case_value",
-                                quantity_text(QUANTITY_MONEY, c->measure.value.number,
-                                              &(Notation){ p->eyes.language, p->config->reports.currency }, scratch));
+        const int r = value_write(p, row, scratch);
+        if (r < 0)
+                return r;
         json_field_open(w, "tags", '[');
         for (size_t i = 0; i < tags.count; i++)
                 json_put_text(w, tags.texts[i]);

@@ -114,12 +114,6 @@ static void resolution_value(const Fact *f, WallTime now, double *v)
         const WallTime end = wall_is_set(f->closed_at) ? f->closed_at : now;
         if (wall_is_set(f->reached_at))
                 v[FIGURE_RESOLUTION] = seconds_between(f->asked_at, end);
-        if (f->worth.is_known && f->resolutions.count > 0) {
-                const CaseStage stage = case_stage(f, now);
-                if (stage >= STAGE_SILENT || fact_first_no(f, now))
-                        v[FIGURE_KEPT_CONFIRMED] =
-                                stage == STAGE_CONFIRMED && fact_value_class(f) == VALUE_KEPT ? f->worth.number : 0;
-        }
 }
 
 Fact fact_of_attempt(const Fact *f, size_t index, FactPart part)
@@ -150,14 +144,29 @@ bool fact_is_unresolved(const Fact *f, WallTime now)
         return wall_is_set(f->contacted_since) && wall_is_set(f->resolve_by) && wall_before(f->resolve_by, now);
 }
 
-static void money_value(ValueClass class, double worth, double *v)
+RevenueCase fact_revenue(const Fact *f, RevenueRole role, WallTime now)
 {
-        if (class == VALUE_CLASS_MAX)
-                return;
-        v[FIGURE_KEPT] = class == VALUE_KEPT ? worth : 0;
-        v[FIGURE_AT_RISK] = class == VALUE_AT_RISK ? worth : 0;
-        v[FIGURE_LOST] = class == VALUE_LOST ? worth : 0;
-        v[FIGURE_COST] = class == VALUE_KEPT ? 0 : worth;
+        RevenueCase c = revenue_case_of(f, role);
+        if (f->resolutions.count > 0) {
+                const CaseStage stage = case_stage(f, now);
+                c.has_answer_figure = stage >= STAGE_SILENT || fact_first_no(f, now);
+                c.is_confirmed = stage == STAGE_CONFIRMED;
+        }
+        return c;
+}
+
+double revenue_figure(const RevenueCase *c, FigureId id)
+{
+        if (c->role == REVENUE_EARLIER_LOSS)
+                return id == FIGURE_LOST_EARLIER && c->worth > 0 ? c->worth : NAN;
+        if (isnan(c->worth) || id == FIGURE_LOST_EARLIER ||
+            (id == FIGURE_KEPT_CONFIRMED ? !c->has_answer_figure : c->class == VALUE_CLASS_MAX))
+                return NAN;
+        const bool adds = id == FIGURE_COST      ? c->class != VALUE_KEPT
+                          : id == FIGURE_LOST    ? c->class == VALUE_LOST
+                          : id == FIGURE_AT_RISK ? c->class == VALUE_AT_RISK
+                                                 : c->class == VALUE_KEPT && (id == FIGURE_KEPT || c->is_confirmed);
+        return adds ? c->worth : 0;
 }
 
 void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static FIGURE_MAX])
@@ -170,8 +179,6 @@ void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static 
                 resolution_values(f, now, ret);
         if (parts & PART_MISS)
                 ret[FIGURE_RESOLVED_IN_TIME] = 0;
-        if (parts & PART_LOSS)
-                ret[FIGURE_LOST_EARLIER] = f->worth.number;
         if (!(parts & PART_CASE))
                 return;
         resolution_value(f, now, ret);
@@ -183,8 +190,6 @@ void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static 
         }
         if (f->confirmation > CONFIRMATION_ASKED && wall_is_set(f->reached_at))
                 ret[FIGURE_CONFIRMED] = f->confirmation == CONFIRMATION_YES;
-        if (f->worth.is_known)
-                money_value(fact_value_class(f), f->worth.number, ret);
 }
 
 bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret)
@@ -234,6 +239,11 @@ const char *subset_title(Subset subset)
         return subset_kind(subset).title;
 }
 
+bool subset_is_money(Subset subset)
+{
+        return subset < SUBSET_CASES && FIGURE_KINDS[subset].quantity == QUANTITY_MONEY;
+}
+
 FactPart subset_part(Subset subset)
 {
         const bool counts_deadlines = subset < SUBSET_CASES ? subset <= (Subset)FIGURE_WORKING_WAIT
@@ -241,8 +251,6 @@ FactPart subset_part(Subset subset)
         const bool counts_attempts = subset == (Subset)FIGURE_RECOVERY_CONFIRMED || subset == (Subset)FIGURE_ANSWERED ||
                                      (subset >= (Subset)FIGURE_RESOLVED_FIRST_TIME && subset < SUBSET_CASES) ||
                                      subset == SUBSET_NOES;
-        if (subset == (Subset)FIGURE_LOST_EARLIER)
-                return PART_LOSS;
         if (subset == (Subset)FIGURE_RESOLVED_IN_TIME || subset == SUBSET_RESOLUTIONS_MISSED)
                 return subset == SUBSET_RESOLUTIONS_MISSED ? PART_MISS : PART_ATTEMPT | PART_MISS;
         return counts_deadlines ? PART_DEADLINE : counts_attempts ? PART_ATTEMPT : PART_CASE;
@@ -268,7 +276,7 @@ bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now)
                 return subset == SUBSET_RESOLUTIONS_MISSED || fact_has_no(f, now);
         fact_values(f, parts, now, values);
         if (subset < SUBSET_CASES)
-                return FIGURE_KINDS[subset].quantity == QUANTITY_MONEY ? fabs(values[subset]) > 0 : !isnan(values[subset]);
+                return !isnan(values[subset]);
         if (subset == SUBSET_MISSED)
                 return values[FIGURE_IN_TIME] < 1;
         return subset == SUBSET_DELAYED ? fact_is_delayed(f) : fact_is_excused(f);

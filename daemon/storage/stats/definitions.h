@@ -16,12 +16,13 @@ typedef enum FactPart {
         PART_BOTH = PART_CASE | PART_DEADLINE,
         PART_ATTEMPT = 4, /* one attempt to resolve, but for its miss */
         PART_MISS = 8,
-        PART_LOSS = 16, /* of a case from before the period */
 } FactPart;
 FactPart subset_part(Subset subset);
 Fact fact_of_deadline(const Fact *f, size_t index); /* with the time, rep and unit that this deadline counts for */
 Fact fact_of_attempt(const Fact *f, size_t index, FactPart part); /* with the rep and unit that this part counts for */
 bool fact_has_no(const Fact *f, WallTime now);                    /* of its attempt */
-/* NAN: it is not one of that figure's n. */
+/* NAN: it is not one of that figure's n. Sums of money depend on the account's other cases, and are left out. */
 void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static FIGURE_MAX]);
+RevenueCase fact_revenue(const Fact *f, RevenueRole role, WallTime now);
+double revenue_figure(const RevenueCase *c, FigureId id); /* likewise for a sum of money, once the case has its worth */
 bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now);

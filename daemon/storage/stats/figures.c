@@ -11,7 +11,6 @@
 #include "definitions.h"
 #include "math/tally.h"
 #include "resolution_figures.h"
-#include "stats/ledger.h"
 #include "store/accounts.h"
 #include "store/counts.h"
 #include "store/reporting.h"
@@ -72,7 +71,7 @@ typedef struct Counting {
         uint16_t scope;           /* the number of its name */
         int64_t account;          /* the key of the scope, if that is an account */
         int error;                /* of naming a case */
-        Ledger ledger;            /* empty: each case counts its own value */
+        Ledger ledger;
         Arena *parsed;            /* the response fields of the case at hand */
         WaitSamples waits[CLOCKS];
         JsonWriter *counted; /* gets the numbers of the cases, unless it is NULL */
@@ -490,92 +489,108 @@ static int facts_walk(Store *store, const FigureQuery *q, FactVisit visit, void 
         return r < 0 ? r : store_facts_reopened(store, q->from, needs_fields(q), visit, userdata);
 }
 
-static int value_note(const Fact *f, void *userdata)
+/* ---- revenue ---------------------------------------------------------------------------------------------------- */
+
+_Static_assert(sizeof(((RevenueCase *)0)->labels) == GROUPINGS_MAX * sizeof(uint16_t), "one for each grouping");
+
+/* Every visible case takes its share, whatever the scope, so that a unit's report agrees with its row in a breakdown.
+ * `f` is the case as it is now, which decides its rows; `then` is the same at the time that the query is about. */
+static int revenue_note(Counting *k, Fact f, const Fact *then, RevenueRole role)
+{
+        const FigureQuery *q = k->query;
+        RevenueCase c = fact_revenue(then, role, wall_sub(q->now, q->ago));
+        if (k->config->reports.value == FIELD_ID && isnan(c.value) && isnan(c.amount) && c.class != VALUE_LOST)
+                return 0; /* without values, it neither gets nor takes anything */
+        f.asked_at = role == REVENUE_IN_PERIOD ? f.asked_at : c.lost_at;
+        f.account = c.is_erased && q->scope == BY_ACCOUNT ? k->account : f.account; /* see erased_cases_place() */
+        c.is_counted = role != REVENUE_PRIOR_LOSS && is_under(k, &q->under, f.rep) && case_name(k, &f);
+        for (size_t i = 0; i < GROUPINGS_MAX; i++)
+                c.labels[i] = k->numbers[q->by[i]];
+        return ledger_add(&k->ledger, c);
+}
+
+static int case_revenue_note(const Fact *fact, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
-        Fact earlier;
-        if (!is_visible(q, f))
+        if (q->skips_revenue || !fact_was_promised(fact) || !is_in_period(q, fact->asked_at) || !is_visible(q, fact))
                 return 0;
-        return ledger_add(&k->ledger, q->ago.us > 0 ? fact_as_of(f, wall_sub(q->now, q->ago), &earlier) : f);
+        Fact f = *fact, earlier;
+        f.has_own_value = k->config->reports.is_value_per_case;
+        return revenue_note(k, f, q->ago.us > 0 ? fact_as_of(&f, wall_sub(q->now, q->ago), &earlier) : &f,
+                            REVENUE_IN_PERIOD);
 }
 
-static int earlier_value_note(const Fact *f, void *userdata)
-{
-        Counting *k = userdata;
-        if (is_visible(k->query, f))
-                ledger_add_earlier(&k->ledger, f);
-        return 0;
-}
-
-static int loss_note(const Fact *f, void *userdata)
+static int earlier_loss_note(const Fact *fact, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
-        const bool is_later = q->ago.us > 0 && wall_before(wall_sub(q->now, q->ago), f->lost_at);
-        return is_visible(q, f) && !is_later ? ledger_add_loss(&k->ledger, f) : 0;
+        Fact f = *fact;
+        f.has_own_value = k->config->reports.is_value_per_case;
+        const WallTime lost_at = fact_lost_at(&f);
+        const bool is_prior = wall_before(lost_at, q->from);
+        if (!fact_is_lost(&f) || !is_visible(q, &f) || (q->ago.us > 0 && wall_before(wall_sub(q->now, q->ago), lost_at)) ||
+            !(is_prior || is_in_period(q, lost_at)))
+                return 0;
+        return revenue_note(k, f, &f, is_prior ? REVENUE_PRIOR_LOSS : REVENUE_EARLIER_LOSS);
 }
 
-/* Shares are those of the whole company, whatever the scope, so that a unit's report agrees with its row in a breakdown. */
-static int ledger_fill(Store *store, Counting *k)
+/* After the period's cases were noted. */
+static int revenue_settle(Store *store, Counting *k)
 {
         const FigureQuery *q = k->query;
-        if (k->config->reports.is_value_per_case)
-                return 0;
-        /* A complaint that staff have entered has no value, but its account may have had one before the period. */
-        const bool looks_back = k->config->reports.value != FIELD_ID && q->from.us > 0;
-        k->ledger = (Ledger){ q->from, q->until };
-        int r = store_losses(store, wall_sub(q->from, span_times(SPAN_DAY, LOSS_DAYS)), q->until, false, loss_note, k);
-        if (r >= 0)
-                r = store_fact_values(store, q->from, q->until, looks_back, value_note, k);
-        const Text accounts = r >= 0 && looks_back ? ledger_unvalued(&k->ledger, k->arena) : TEXT_NONE;
-        return accounts.data ? store_account_values(store, accounts, q->from, earlier_value_note, k) : r;
+        const WallTime since = wall_sub(q->from, span_times(SPAN_DAY, LOSS_DAYS));
+        const int r = q->from.us > 0 ? store_losses(store, since, q->from, needs_fields(q), earlier_loss_note, k) : 0;
+        return r < 0 ? r : ledger_settle(&k->ledger, store);
 }
 
-static const Fact *fact_with_share(const Counting *k, const Fact *f, Fact *ret)
+/* An erased case has no account, but its revenue stays in the row of its colleagues' cases. */
+static void erased_cases_place(const FigureQuery *q, RevenueCase *group, size_t count)
 {
-        if (ret != f)
-                *ret = *f;
-        ret->has_own_value = k->config->reports.is_value_per_case;
-        ret->worth = ledger_worth(&k->ledger, f);
-        return ret;
+        const RevenueCase *named = NULL;
+        for (size_t i = 0; i < count; i++)
+                named = group[i].is_counted && !group[i].is_erased ? &group[i] : named;
+        for (RevenueCase *c = group; c < group + count; c++) {
+                if (c->is_erased && named && q->by[0] == BY_ACCOUNT)
+                        c->labels[0] = named->labels[0];
+                c->is_counted &= !c->is_erased || named || q->scope != BY_ACCOUNT;
+        }
 }
 
-/* Whether an earlier case was lost in the period. `ret` is then the case at hand, dated by its loss. */
-static bool earlier_loss_take(Counting *k, const Fact *f, Fact *ret)
+static void revenue_count(Counting *k, const RevenueCase *c)
 {
-        (void)fact_with_share(k, f, ret);
-        ret->asked_at = f->lost_at;
-        return is_in_period(k->query, f->lost_at) && fact_is_lost(ret) &&
-               is_under(k, &k->query->under, f->rep) && case_name(k, ret);
+        static const FigureId SUMS[] = { FIGURE_KEPT, FIGURE_AT_RISK,        FIGURE_LOST,
+                                         FIGURE_COST, FIGURE_KEPT_CONFIRMED, FIGURE_LOST_EARLIER };
+        Figures *rows[1 + GROUPINGS_MAX] = { &k->all };
+        size_t count = 1;
+        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
+                k->numbers[k->query->by[i]] = c->labels[i];
+                rows[count++] = group_of(k, i);
+        }
+        k->all.unvalued_losses += c->class == VALUE_LOST && isnan(c->worth) && k->config->reports.value != FIELD_ID;
+        for (size_t i = 0; i < COUNT_OF(SUMS); i++) {
+                const double x = revenue_figure(c, SUMS[i]);
+                for (size_t row = 0; row < count && !isnan(x); row++)
+                        moments_join(&rows[row]->of[SUMS[i]].moments, (Moments){ 1, x, x * x });
+        }
 }
 
-static bool is_unvalued_loss(const Counting *k, const Fact *f)
+static int revenue_add(Store *store, Counting *k)
 {
-        return !f->worth.is_known && k->config->reports.value != FIELD_ID && f->mark == MARK_NONE && fact_is_lost(f);
+        Ledger *ledger = &k->ledger;
+        const int r = revenue_settle(store, k);
+        for (size_t first = 0, size = 0; first < ledger->count && r >= 0; first += size) {
+                size = ledger_group_size(ledger, first);
+                erased_cases_place(k->query, ledger->cases + first, size);
+                steps_count(k, size);
+                for (size_t i = first; i < first + size; i++)
+                        if (ledger->cases[i].is_counted)
+                                revenue_count(k, &ledger->cases[i]);
+        }
+        return r;
 }
 
-static int earlier_losses_walk(Store *store, const FigureQuery *q, FactVisit visit, void *userdata)
-{
-        return q->from.us > 0 ? store_losses(store, q->from, q->from, needs_fields(q), visit, userdata) : 0;
-}
-
-static int earlier_loss_count(const Fact *f, void *userdata)
-{
-        Counting *k = userdata;
-        Contribution c;
-        Fact loss;
-        if (!earlier_loss_take(k, f, &loss))
-                return 0;
-        k->all.unvalued_losses += is_unvalued_loss(k, &loss);
-        if (!(loss.worth.number > 0))
-                return 0;
-        contribution_find(&loss, PART_LOSS, k->query->now, &c);
-        figures_add(&k->all, &c);
-        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++)
-                figures_add(group_of(k, i), &c);
-        return 0;
-}
+/* ---- one case --------------------------------------------------------------------------------------------------- */
 
 static int part_count(const Fact *f, FactPart parts, void *userdata)
 {
@@ -595,13 +610,10 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
         }
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
-        f = fact_with_share(k, f, &earlier);
         contribution_find(f, parts, then, &c);
         figures_add(&k->all, &c);
-        if (parts & PART_CASE) {
+        if (parts & PART_CASE)
                 funnel_add(&k->funnel, f, then);
-                k->all.unvalued_losses += is_unvalued_loss(k, f);
-        }
         if ((parts & PART_CASE) && k->counted)
                 json_put_integer(k->counted, f->number);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
@@ -619,7 +631,8 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
 
 static int fact_count(const Fact *f, void *userdata)
 {
-        return parts_visit(f, ((const Counting *)userdata)->query, part_count, userdata);
+        const int r = parts_visit(f, ((const Counting *)userdata)->query, part_count, userdata);
+        return r < 0 ? r : case_revenue_note(f, userdata);
 }
 
 /* ---- estimates -------------------------------------------------------------------------------------------------- */
@@ -798,6 +811,7 @@ static Counting *counting_new(const Config *config, const FigureQuery *query, Ar
         k->query = query;
         k->arena = scratch;
         k->parsed = parsed;
+        k->ledger = (Ledger){ config, query->from, query->until, query->is_visible, query->viewer };
         k->is_used[query->scope] = true;
         for (size_t i = 0; i < GROUPINGS_MAX; i++)
                 k->is_used[query->by[i]] = true;
@@ -817,11 +831,9 @@ int figures_make(Store *store, const Config *config, const FigureQuery *query, A
         JsonWriter counted = json_writer(&numbers);
         k->counted = query->with_numbers ? &counted : NULL;
         json_open(&counted, '[');
-        int r = ledger_fill(store, k);
-        if (r >= 0)
-                r = facts_walk(store, query, fact_count, k);
-        if (r >= 0)
-                r = earlier_losses_walk(store, query, earlier_loss_count, k);
+        int r = facts_walk(store, query, fact_count, k);
+        if (r >= 0 && !query->skips_revenue)
+                r = revenue_add(store, k);
         json_close(&counted, ']');
         ledger_done(&k->ledger);
         if (r >= 0 && query->with_all_waiting)
@@ -857,7 +869,7 @@ static int part_select(const Fact *fact, FactPart parts, void *userdata)
         Fact f = *fact;
         f.rep = scan->subset >= SUBSET_WAITING ? f.owner : f.rep;
         if ((parts & subset_part(scan->subset)) && is_under(scan->k, &q->under, f.rep) && case_name(scan->k, &f) &&
-            fact_is_in(fact_with_share(scan->k, &f, &f), parts, scan->subset, q->now))
+            fact_is_in(&f, parts, scan->subset, q->now))
                 json_put_integer(&scan->numbers, f.number);
         return 0;
 }
@@ -869,15 +881,6 @@ static int fact_select(const Fact *fact, void *userdata)
                                               : parts_visit(fact, scan->k->query, part_select, userdata);
 }
 
-static int earlier_loss_select(const Fact *f, void *userdata)
-{
-        SubsetScan *scan = userdata;
-        Fact loss;
-        if (earlier_loss_take(scan->k, f, &loss) && loss.worth.number > 0)
-                json_put_integer(&scan->numbers, f->number);
-        return 0;
-}
-
 int figures_cases(Store *store, const Config *config, const FigureQuery *query, Subset subset, Arena *arena, Text *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
@@ -886,15 +889,33 @@ int figures_cases(Store *store, const Config *config, const FigureQuery *query, 
         SubsetScan scan = { counting_new(config, query, scratch, parsed), subset, json_writer(&b) };
         const bool with_fields = query->field.data != NULL;
         json_open(&scan.numbers, '[');
-        int r = subset < SUBSET_CASES && FIGURE_KINDS[subset].quantity == QUANTITY_MONEY ? ledger_fill(store, scan.k) : 0;
-        if (r >= 0 && subset_part(subset) == PART_LOSS)
-                r = earlier_losses_walk(store, query, earlier_loss_select, &scan);
-        else if (r >= 0)
-                r = subset >= SUBSET_WAITING /* all that are outside an empty period */
-                            ? store_facts_waiting(store, query->now, query->now, with_fields, fact_select, &scan)
-                            : facts_walk(store, query, fact_select, &scan);
-        ledger_done(&scan.k->ledger);
+        const int r = subset >= SUBSET_WAITING /* all that are outside an empty period */
+                              ? store_facts_waiting(store, query->now, query->now, with_fields, fact_select, &scan)
+                              : facts_walk(store, query, fact_select, &scan);
         json_close(&scan.numbers, ']');
         *ret = buffer_text(&b);
         return MIN_OF(r, 0);
+}
+
+int figures_amounts(Store *store, const Config *config, const FigureQuery *query, FigureId id, Arena *arena,
+                    CaseAmount **ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
+        CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
+        Counting *k = counting_new(config, query, scratch, parsed);
+        size_t count = 0, capacity = 0;
+        int r = facts_walk(store, query, case_revenue_note, k);
+        if (r >= 0)
+                r = revenue_settle(store, k);
+        *ret = NULL;
+        for (size_t i = 0; i < k->ledger.count && r >= 0; i++) {
+                const RevenueCase *c = &k->ledger.cases[i];
+                const double amount = c->is_counted ? revenue_figure(c, id) : 0;
+                if (!(fabs(amount) > 0) || (c->is_erased && query->scope == BY_ACCOUNT)) /* that would name its account */
+                        continue;
+                *ret = arena_grow(arena, *ret, count, &capacity, sizeof(CaseAmount));
+                (*ret)[count++] = (CaseAmount){ c->number, amount };
+        }
+        ledger_done(&k->ledger);
+        return r < 0 ? r : (int)count;
 }

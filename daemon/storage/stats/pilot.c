@@ -146,7 +146,21 @@ static int value_add(const void *row, void *userdata)
 {
         const FollowedValue *followed = row;
         const Piloting *k = userdata;
-        return k->is_in_return[followed->day - k->from] ? ledger_add(k->ledger, &followed->fact) : 0;
+        RevenueCase c = revenue_case_of(&followed->fact, REVENUE_IN_PERIOD);
+        c.lost_at = (WallTime){ (k->pilot->until + 1) * SPAN_DAY.us }; /* churn data does not say when a customer left */
+        return k->is_in_return[followed->day - k->from] ? ledger_add(k->ledger, c) : 0;
+}
+
+static void values_sum(Ledger *ledger, PilotReturn *roi)
+{
+        roi->value = roi->kept = 0;
+        ledger_sort(ledger);
+        for (size_t first = 0, size = 0; first < ledger->count; first += size) {
+                size = ledger_group_size(ledger, first);
+                const GroupRevenue account = group_revenue(ledger->cases + first, size, false);
+                roi->value += account.value;
+                roi->kept += account.status == VALUE_KEPT ? account.value : 0;
+        }
 }
 
 static int units_read(Piloting *k, Store *store, WallTime now, Arena *arena)
@@ -167,7 +181,7 @@ static int units_read(Piloting *k, Store *store, WallTime now, Arena *arena)
                         r = store_followed_unit(store, name, arena, &name);
         }
         if (!k->config->reports.is_value_per_case)
-                ledger_totals(&ledger, &k->pilot->roi.value, &k->pilot->roi.kept);
+                values_sum(&ledger, &k->pilot->roi);
         k->ledger = NULL;
         return r == -ENOENT ? 0 : r;
 }

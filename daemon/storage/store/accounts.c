@@ -36,11 +36,6 @@ STATEMENT(SQL_ACCOUNTS_STORED, SCAN,
           .rows = &STORED_ACCOUNT);
 STATEMENT(SQL_ACCOUNT_SET, KEYED, "UPDATE cases SET account = ? WHERE number = ?");
 
-int store_account_set(Store *store, int64_t case_number, int64_t key)
-{
-        return statement_run(store->db, &SQL_ACCOUNT_SET, NULL, VALUES(V_INTEGER(key), V_INTEGER(case_number)));
-}
-
 int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratch)
 {
         StoredAccount *rows = NULL;
@@ -50,7 +45,8 @@ int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratc
         for (int i = 0; i < count && r >= 0; i++) {
                 const int64_t key = account_key(account_name_in(rows[i].fields, scratch), scratch);
                 if (key != 0 && key != rows[i].key)
-                        r = store_account_set(store, rows[i].number, key);
+                        r = statement_run(store->db, &SQL_ACCOUNT_SET, NULL,
+                                          VALUES(V_INTEGER(key), V_INTEGER(rows[i].number)));
         }
         return r;
 }

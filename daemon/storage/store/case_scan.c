@@ -6,8 +6,7 @@
 enum {
         RECENT_CASES = 2000, /* tried first for a page of the newest */
         FACET_CASES = 5000,
-        FEW_OWNERS_BYTES = 256,       /* of their JSON array: about one team */
-        FEW_NUMBERS_BYTES = 64 << 10, /* likewise: so many cases are looked up one by one */
+        FEW_NUMBERS_BYTES = 64 << 10, /* of their JSON array: so many cases are looked up one by one */
         WHOLE_TABLE = -1,
         ALL_ACCOUNTS = -2
 };
@@ -86,6 +85,13 @@ static bool has_few_numbers(const CaseFilter *f)
         return f->numbers.data && f->numbers.len < FEW_NUMBERS_BYTES;
 }
 
+/* The open cases, and those of one team, may be fewer than a territory's. */
+static bool is_by_territory(const CaseFilter *f)
+{
+        return f->territory[0].data && !text_is(f->territory[0], FILTER_UNSET) && !has_few_owners(f) &&
+               (f->state == STATE_FILTER_ANY || f->state == STATE_FILTER_CLOSED);
+}
+
 static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
 {
         /* All states and modes are spelt out, so that the index case_list can be entered at an owner. */
@@ -133,15 +139,16 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
 }
 
 /* SQLite keeps no statistics here, so it is told the index. recent: only so many of the newest cases count; 0: all;
- * WHOLE_TABLE: all, for columns that are not in the index; ALL_ACCOUNTS: likewise those with an account, by asked_at. */
+ * WHOLE_TABLE: all, for columns that are not in the index; ALL_ACCOUNTS: likewise, by revenue group. */
 static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t recent)
 {
         const bool is_by_number = recent != 0 || f->number != 0 || has_few_numbers(f);
         buffer_putf(&s->sql, "%s FROM cases %s", head,
                     f->customer.data         ? EITHER("INDEXED BY case_customer", "") " WHERE"
                     : f->account != 0        ? EITHER("INDEXED BY case_account", "") " WHERE"
-                    : recent == ALL_ACCOUNTS ? EITHER("INDEXED BY case_account_asked", "") " WHERE number > 0 AND"
+                    : recent == ALL_ACCOUNTS ? EITHER("INDEXED BY case_group", "") " WHERE"
                     : is_by_number           ? EITHER("NOT INDEXED", "") " WHERE"
+                    : is_by_territory(f)     ? EITHER("INDEXED BY case_territory", "") " WHERE"
                                              : EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND");
         conditions_put(s, f, is_by_number);
         if (recent > 0 && f->before > 0)
@@ -180,10 +187,10 @@ static void order_put(Select *s, const CaseFilter *f, int64_t recent)
                          f->valued_owners);
         else
                 buffer_putf(&s->sql, " ORDER BY %s",
-                            f->is_by_value       ? "value DESC NULLS LAST, number"
-                            : f->is_urgent_first ? URGENCY ", number"
-                            : recent > 0         ? "number DESC"
-                                                 : "-number");
+                            f->is_by_value                     ? "value DESC NULLS LAST, number"
+                            : f->is_urgent_first               ? URGENCY ", number"
+                            : recent > 0 || is_by_territory(f) ? "number DESC"
+                                                               : "-number");
 }
 
 /* The page is chosen in the index, and only its own rows are read. columns NULL: only their numbers, in order. */
@@ -336,23 +343,28 @@ int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_k
         "cases.number) END, asked_at)"
 /* clang-format off */
 #define ACCOUNT_COLUMNS \
-        { OF(AccountCase, account) }, { OF(AccountCase, number) }, { OF(AccountCase, state), .end = CASE_STATE_MAX }, \
-        { CODED(outcome_codec, "outcome", AccountCase, outcome) }, { OF(AccountCase, owner) }, { OF(AccountCase, asked_at) }, \
-        { AS(CALL_BY, AccountCase, call_by) }, { AS(LATEST_RESPONSE, AccountCase, latest_at) }, \
-        { AS("coalesce(value, erasure_value)", AccountCase, value) }, { OF(AccountCase, closed_at) }, \
-        { AS(LOST_AMOUNT, AccountCase, lost_amount) }, ERASED_LOSS_COLUMNS(AccountCase), DISPUTE_COLUMNS(AccountCase)
+        REVENUE_COLUMNS, { OF(AccountRow, state), .end = CASE_STATE_MAX }, { AS(CALL_BY, AccountRow, call_by) }, \
+        { AS(LATEST_RESPONSE, AccountRow, latest_at) }
 /* clang-format on */
-ROW_TYPE(ACCOUNT_CASE, "account_case", AccountCase, ACCOUNT_COLUMNS);
-ROW_TYPE(ONE_ACCOUNT_CASE, "account_case", AccountCase, ACCOUNT_COLUMNS, { OF(AccountCase, customer) },
-         { OF(AccountCase, has_tasks) });
+_Static_assert(offsetof(AccountRow, fact) == 0, "for REVENUE_COLUMNS");
+ROW_TYPE(ACCOUNT_ROW, "account_row", AccountRow, ACCOUNT_COLUMNS);
+ROW_TYPE(ONE_ACCOUNT_ROW, "account_row", AccountRow, ACCOUNT_COLUMNS, { OF(AccountRow, customer) },
+         { OF(AccountRow, has_tasks) });
 
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
-        select_put(&s, "SELECT {account_case}", filter, reach_of(filter) == WHOLE_TABLE ? ALL_ACCOUNTS : 0);
-        buffer_put_literal(&s.sql, " AND account <> 0 ORDER BY asked_at, number");
-        return select_visit(store, &s, filter->account != 0 ? &ONE_ACCOUNT_CASE : &ACCOUNT_CASE, visit_case, userdata);
+        CaseFilter with_erased = *filter;
+        with_erased.account = 0;
+        select_put(&s, "SELECT {account_row}", &with_erased,
+                   filter->account != 0 || reach_of(filter) == WHOLE_TABLE ? ALL_ACCOUNTS : 0);
+        number_put(&s,
+                   " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
+                   filter->account);
+        buffer_put_literal(&s.sql,
+                           " AND (account <> 0 OR forgotten_at IS NOT NULL) ORDER BY revenue_group, asked_at, number");
+        return select_visit(store, &s, filter->account != 0 ? &ONE_ACCOUNT_ROW : &ACCOUNT_ROW, visit_case, userdata);
 }
 
 /* ---- responses and follow-ups ------------------------------------------------------------------------------------ */

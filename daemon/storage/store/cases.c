@@ -1,18 +1,21 @@
 /* Cases and what happened to them. */
 #include "store/cases.h"
-#include "store/accounts.h"
 #include "store/internal.h"
 #include "store/resolutions.h"
+#include "store/revenue_groups.h"
 
 #include <errno.h>
 
 /* ---- writing ---------------------------------------------------------------------------------------------------- */
 
-STATEMENT(SQL_CASE_ADD, KEYED, "INSERT INTO cases ({cases}) VALUES ({cases?})", .row_key = { 0, 1 });
+STATEMENT(SQL_CASE_ADD, KEYED, "INSERT INTO cases ({cases}, revenue_group) VALUES ({cases?}, ?)", .row_key = { 0, 1 });
 
 int store_case_add(Store *store, const Case *c)
 {
-        int r = statement_change_one(store->db, &SQL_CASE_ADD, c, NULL);
+        int64_t group;
+        int r = store_group_choose(store, c, &group);
+        if (r >= 0)
+                r = statement_change_one(store->db, &SQL_CASE_ADD, c, VALUES(V_INTEGER(group)));
         if (r < 0)
                 return r;
         if (store->db->ahead) {
@@ -32,6 +35,11 @@ static bool is_stored_alike(Text a, Text b)
         return !a.data == !b.data && text_equal(a, b);
 }
 
+static bool is_same_real(Real a, Real b)
+{
+        return a.is_known == b.is_known && a.number == b.number;
+}
+
 static int case_change(Store *store, const Case *before, const Case *c)
 {
         bool is_in_place =
@@ -39,9 +47,12 @@ static int case_change(Store *store, const Case *before, const Case *c)
                 before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
                 text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
                 before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
-                before->resolve_by.us == c->resolve_by.us && before->measure.value.number == c->measure.value.number &&
+                before->resolve_by.us == c->resolve_by.us && is_same_real(before->measure.value, c->measure.value) &&
                 before->measure.asked_at.us == c->measure.asked_at.us &&
-                is_stored_alike(before->measure.unit, c->measure.unit) && is_stored_alike(before->cause, c->cause);
+                is_stored_alike(before->measure.unit, c->measure.unit) && is_stored_alike(before->cause, c->cause) &&
+                before->epoch == c->epoch && before->responses == c->responses &&
+                before->customer_view == c->customer_view && is_stored_alike(before->outcome, c->outcome) &&
+                is_same_real(before->measure.amount, c->measure.amount);
         return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
                                     VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
 }
@@ -55,12 +66,12 @@ int store_case_save(Store *store, const Case *before, const Case *c)
                 return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
                                  (long long)c->number);
         if (r > 0 && case_is_forgotten(c) && !case_is_forgotten(before))
-                r = store_value_release(store, before);
+                r = store_group_leave(store, c);
         if (r >= 0 && case_is_forgotten(c)) /* columns that are otherwise fixed */
                 r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
                                   VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
         else if (r >= 0 && c->account != before->account)
-                r = store_account_set(store, c->number, c->account);
+                r = store_group_move(store, c);
         if (r < 0)
                 return r;
         counters_add_case(store, -1, before);

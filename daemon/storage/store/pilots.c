@@ -79,15 +79,14 @@ int store_followed_days(Store *store, Text unit, int64_t from, int64_t until, Wa
 }
 
 ROW_TYPE(FOLLOWED_VALUE, "followed_value", FollowedValue, { OF(FollowedValue, day) },
-         { AS("case_number", FollowedValue, fact.number) }, { AS("account", FollowedValue, fact.account) },
-         { AS(CUSTOMER_WITHOUT_ACCOUNT, FollowedValue, fact.customer) },
-         { AS("f.asked_at", FollowedValue, fact.asked_at) }, { AS("opened_at", FollowedValue, fact.opened_at) },
-         { AS("forgotten_at", FollowedValue, fact.forgotten_at) },
+         { AS("case_number", FollowedValue, fact.number) },
+         { AS("coalesce(revenue_group, -case_number)", FollowedValue, fact.revenue_group) },
+         { AS("f.asked_at", FollowedValue, fact.asked_at) },
          { AS(UNLESS_REPEATED("f.value"), FollowedValue, fact.value) },
          { CODED(outcome_codec, "CASE WHEN kept = 1 THEN 'recovered' ELSE 'lost' END", FollowedValue, fact.outcome) });
 STATEMENT(SQL_FOLLOWED_VALUES, SCAN,
           "SELECT {followed_value} FROM followed AS f LEFT JOIN cases AS c ON c.number = f.case_number "
-          "WHERE f.unit = ?2 AND day >= ?3 AND day < ?4 AND ends_at <= ?1 ORDER BY day, case_number",
+          "WHERE f.unit = ?2 AND day >= ?3 AND day < ?4 AND ends_at <= ?1",
           .rows = &FOLLOWED_VALUE);
 
 int store_followed_values(Store *store, Text unit, int64_t from, int64_t until, WallTime now,

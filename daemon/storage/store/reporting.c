@@ -47,27 +47,18 @@ const Codec outcome_codec = { .read = outcome_read };
                       "cases.number", ">= " LAST_ATTEMPT, "has_tasks = 1") " ELSE 0 END",                \
               "bigint")
 #define FIRST_FIELDS "CASE WHEN NOT " IS_OFF("?3") " THEN " FIRST_RESPONSE " END"
-#define WHOLE_FACT                                                                                                     \
-        { OF(Fact, number) }, { AS("first_mode", Fact, mode), .end = MODE_MAX }, { OF(Fact, asked_at) },               \
-                { OF(Fact, promised_at) }, { AS("first_contact_at", Fact, reached_at) }, { OF(Fact, closed_at) },      \
-                { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN " CALL_BY " END", Fact, waits_until) },              \
-                { AS("CASE WHEN state = 2 AND mode IN (0, 2) THEN contacted_at END", Fact, contacted_since) },         \
-                { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) },                                             \
-                { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },                                                 \
-                { AS("lacks_time", Fact, deadline.lacks_time) },                                                       \
-                { CODED(deadlines_codec, "deadlines", Fact, deadlines) }, { OF(Fact, owner) }, { OF(Fact, rep) },      \
-                { AS("rep_unit", Fact, unit) }, { OF(Fact, department) }, { OF(Fact, territory) }, { OF(Fact, rule) }, \
-                { CODED(name_codec, "source", Fact, source) }, { CODED(outcome_codec, "outcome", Fact, outcome) },     \
-                { OF(Fact, cause) }, { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) },          \
-                { OF(Fact, worked) }, { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) },        \
-                { OF(Fact, amount) }, { OF(Fact, account) }, { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) },         \
-                { OF(Fact, contacted_at) }, { CODED(resolutions_codec, "resolutions", Fact, resolutions) },            \
-                { AS(LAST_QUESTION, Fact, question), .end = QUESTION_MAX }, { OF(Fact, confirmation) },                \
-                MARK_COLUMN(Fact),                                                                                     \
-        {                                                                                                              \
-                AS(FIRST_FIELDS, Fact, fields)                                                                         \
-        }
-ROW_TYPE(FACT, "case", Fact, WHOLE_FACT);
+/* clang-format off */
+ROW_TYPE(FACT, "case", Fact, VALUE_COLUMNS, { AS("first_mode", Fact, mode), .end = MODE_MAX }, { OF(Fact, promised_at) },
+         { AS("first_contact_at", Fact, reached_at) }, { OF(Fact, closed_at) },
+         { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN " CALL_BY " END", Fact, waits_until) },
+         { AS("CASE WHEN state = 2 AND mode IN (0, 2) THEN contacted_at END", Fact, contacted_since) },
+         { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) }, { AS("lacks_time", Fact, deadline.lacks_time) },
+         { CODED(deadlines_codec, "deadlines", Fact, deadlines) }, { OF(Fact, rep) }, { AS("rep_unit", Fact, unit) },
+         { OF(Fact, department) }, { OF(Fact, territory) }, { OF(Fact, rule) }, { CODED(name_codec, "source", Fact, source) },
+         { OF(Fact, cause) }, { OF(Fact, our_delay) }, { OF(Fact, worked) }, { OF(Fact, score) }, { OF(Fact, second_score) },
+         { OF(Fact, second_at) }, { OF(Fact, contacted_at) }, { CODED(resolutions_codec, "resolutions", Fact, resolutions) },
+         { AS(LAST_QUESTION, Fact, question), .end = QUESTION_MAX }, { OF(Fact, confirmation) }, { AS(FIRST_FIELDS, Fact, fields) });
+/* clang-format on */
 
 #define FACTS_WHERE "SELECT {case} FROM cases WHERE " IS_FACT " AND "
 #define IS_ASKED "asked_at BETWEEN ?1 AND ?2"
@@ -135,73 +126,15 @@ int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVis
         return facts_visit(store, from, until, true, visit, userdata);
 }
 
-ROW_TYPE(FACT_VALUE, "value", Fact, { OF(Fact, number) }, { OF(Fact, account) },
-         { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) }, { OF(Fact, owner) }, { OF(Fact, territory) },
-         { OF(Fact, asked_at) }, { OF(Fact, closed_at) }, { OF(Fact, amount) },
-         { CODED(outcome_codec, "outcome", Fact, outcome) }, VALUE_COLUMNS, DISPUTE_COLUMNS(Fact));
-#define VALUES_WHERE "SELECT {value} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " IS_ASKED " AND "
-#define IN_RANGE "number BETWEEN ?3 AND ?4"
-#define WOKEN "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4"
-STATEMENT(SQL_FACT_VALUES, SCAN, VALUES_WHERE IN_RANGE " ORDER BY number", .rows = &FACT_VALUE, .is_binary = true);
-STATEMENT(SQL_FACT_VALUES_WOKEN, SCAN, VALUES_WHERE WOKEN, .rows = &FACT_VALUE);
-#define HAS_VALUE(which) \
-        "SELECT 1 FROM cases WHERE coalesce(value, amount, erasure_value) IS NOT NULL AND " IS_ASKED " AND " which
-STATEMENT(SQL_FACTS_HAVE_VALUE, SCAN,
-          "SELECT CASE WHEN EXISTS (" HAS_VALUE(IN_RANGE) ") OR EXISTS (" HAS_VALUE(WOKEN) ") THEN "
-          TYPED("1", "bigint") " END");
-
-static int value_visit(const void *row, void *userdata)
-{
-        const FactWalk *walk = userdata;
-        return walk->visit(row, walk->userdata);
-}
-
-int store_fact_values(Store *store, WallTime from, WallTime until, bool wants_all, FactVisit visit, void *userdata)
-{
-        FactWalk walk = { visit, userdata };
-        NumberRange range;
-        int64_t has_value = wants_all;
-        int r = range_find(store, from, until, &range);
-        if (r < 0)
-                return r;
-        const BoundValue *values = VALUES(V_PERIOD(from, until), V_INTEGER(range.first), V_INTEGER(range.last));
-        r = wants_all ? 0 : number_find(store->db, &SQL_FACTS_HAVE_VALUE, values, 0, &has_value);
-        if (r < 0 || !has_value)
-                return r;
-        r = rows_visit(store->db, &SQL_FACT_VALUES_WOKEN, values, value_visit, &walk);
-        return r < 0 ? r : rows_visit(store->db, &SQL_FACT_VALUES, values, value_visit, &walk);
-}
-
-STATEMENT(SQL_ACCOUNT_VALUES, SCAN,
-          VALUES_WHERE "(value > 0 OR erasure_value > 0) AND account <> 0 AND account" AMONG(
-                  EITHER("SELECT j.value FROM json_each(?3) AS j", "SELECT json_array_elements_text(?3::json)::bigint"))
-          " ORDER BY " NOT_BY("number"), .rows = &FACT_VALUE);
-
-int store_account_values(Store *store, Text accounts, WallTime until, FactVisit visit, void *userdata)
-{
-        return rows_visit(store->db, &SQL_ACCOUNT_VALUES, VALUES(V_PERIOD(WALL_NONE, until), V_TEXT(accounts)),
-                          value_visit, &(FactWalk){ visit, userdata });
-}
-
 _Static_assert(EVENT_CLOSE == 6 && EVENT_AMEND == 21, "in the index case_event_loss");
-ROW_TYPE(FACT_LOSS, "loss", Fact, WHOLE_FACT, VALUE_COLUMNS, { AS(LOST_AMOUNT, Fact, lost_amount) },
-         ERASED_LOSS_COLUMNS(Fact), { AS("(SELECT at" SINCE_RECOVERY " ORDER BY sequence LIMIT 1)", Fact, lost_at) });
 STATEMENT(SQL_LOSSES, SCAN,
-          "SELECT {loss} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " NOT_BY("asked_at") " <= ?2 AND number" AMONG(
-                  "SELECT case_number FROM case_event" EITHER(" INDEXED BY case_event_loss", "") " WHERE " IS_LOSS_EVENT " AND at >= ?1 "
-                  "UNION ALL SELECT number FROM cases WHERE erased_loss_at >= ?1"),
-          .rows = &FACT_LOSS);
-
-static int loss_visit(const void *row, void *userdata)
-{
-        Fact f = *(const Fact *)row;
-        f.lost_at = fact_is_lost(&f) ? fact_lost_at(&f) : WALL_NONE;
-        return fact_visit(&f, userdata);
-}
+          "SELECT {case} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " NOT_BY("asked_at") " <= ?2 AND number" AMONG(
+                  "SELECT case_number FROM case_event" EITHER(" INDEXED BY case_event_loss", "") " WHERE " IS_LOSS_EVENT " AND at >= ?1"),
+          .rows = &FACT);
 
 int store_losses(Store *store, WallTime since, WallTime until, bool with_fields, FactVisit visit, void *userdata)
 {
-        return rows_visit(store->db, &SQL_LOSSES, VALUES(V_PERIOD(since, until), V_INTEGER(with_fields)), loss_visit,
+        return rows_visit(store->db, &SQL_LOSSES, VALUES(V_PERIOD(since, until), V_INTEGER(with_fields)), fact_visit,
                           &(FactWalk){ visit, userdata });
 }
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "query/case_list.h"
-#include "stats/standing.h"
+#include "store/case_scan.h"
 
 enum {
         ACCOUNT_OWNERS_MAX = 3
@@ -17,9 +17,8 @@ typedef struct Account {
         int64_t first_case, latest_case; /* the latter has the newest response */
         int64_t cases, open, overdue;
         Real value;        /* the latest, of those that the reader may see; with reports.value_per = "case", the open ones' sum */
-        Standing standing; /* of the cases since its last loss expired */
-        WallTime lost_at;  /* of the loss that stands */
-        double lost, lost_erased; /* the amounts of its losses; infinite: the whole value */
+        ValueClass status;
+        double sums[VALUE_CLASS_MAX]; /* as in a report over all time, by class */
         WallTime latest_at;
         Text owners[ACCOUNT_OWNERS_MAX]; /* of open cases */
         uint8_t owner_count;
@@ -30,6 +29,14 @@ typedef struct AccountList {
         Account *items;
         size_t count;
 } AccountList;
+
+typedef struct AccountCase {
+        int64_t number;
+        CaseState state;
+        WallTime asked_at;
+        Text customer;
+        bool has_tasks;
+} AccountCase;
 
 typedef struct AccountPerson {
         int64_t latest_case, cases, open;

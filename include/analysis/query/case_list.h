@@ -44,6 +44,7 @@ typedef struct CaseHit {
         int64_t number;
         int64_t response; /* of a comment: its row */
         const Case *c;    /* NULL in a list without a limit, which may be very long */
+        double counted;   /* in the list behind a sum of money: what the case adds to it; else 0 */
         int64_t rank;     /* this and the rest are used while searching */
         uint8_t level;    /* AccessLevel */
         bool is_match;

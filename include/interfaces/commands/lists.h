@@ -3,6 +3,7 @@
 
 #include "commands/page_view.h"
 #include "query/case_list.h"
+#include "stats/figures.h"
 
 typedef enum FilterId {
         FILTER_SEARCH,
@@ -43,6 +44,8 @@ typedef struct Listing {
         Text values[FILTER_MAX]; /* absent: not filtered by */
         CaseQuery query;
         CaseResults results;
+        CaseAmount *amounts; /* of the cases behind a sum of money, by number */
+        size_t amount_count;
         bool shows_case, shows_open_case; /* on the page that was written */
         bool is_period_reversed;
 } Listing;
@@ -62,6 +65,7 @@ typedef struct ListRow {
         bool may_quote;
         Text customer, account, comment, status, outcome, unit;
         WallTime submitted_at;
+        Real counted; /* see CaseHit */
 } ListRow;
 
 /* -ENOENT: it is gone, or no longer the reader's. */
@@ -70,7 +74,8 @@ TextList list_row_topics(const PageView *p, ListRow *row, Arena *arena); /* thei
 
 /* list_export.c. An export selects its rows once and then reads them in short transactions, so other readers do not wait for it. */
 typedef struct ListExport {
-        bool lists_comments, has_counted_cases; /* the latter as in Principal */
+        bool lists_comments, has_amounts;
+        bool has_counted_cases; /* as in Principal */
         const CaseHit *hits; /* in the arena of the first request */
         size_t count, written;
         Text *labels; /* of the extra fields' columns, which a reload must not change */

@@ -1,13 +1,14 @@
 /* figures.h - the one place from which figures about cases come: for a period, a scope and some groupings, each with its
  * number of cases and its interval. docs/reports/report-definitions.md defines them, by the view v_fact.
  * Owns:    nothing; results are in the arena.
- * Errors:  those of the store; -E2BIG: more cases than there is memory for, at 24 bytes each, or too many accounts.
+ * Errors:  those of the store; -E2BIG: more cases than there is memory for, at 88 bytes each, or too many accounts.
  * Called:  where the store is. It reads every case of the period: a long one belongs on the reader's connection. */
 #pragma once
 
 #include "config/config.h"
 #include "math/estimate.h"
 #include "stats/case_funnel.h"
+#include "stats/ledger.h"
 #include "stats/quantity.h"
 #include "store/reporting.h"
 
@@ -69,8 +70,6 @@ enum {
         RECENT_DAYS = 30 /* with today: of status, metrics, and a report that names no period */
 };
 
-typedef bool (*FactTest)(const Fact *f, const void *userdata);
-
 typedef struct FigureQuery {
         WallTime from, until; /* of the customer's answer, half-open; unset: no bound */
         WallTime now;
@@ -82,6 +81,7 @@ typedef struct FigureQuery {
         Text field;       /* of BY_FIELD: the name of a response field */
         bool with_all_waiting;      /* `waiting`, `contacted` and their parts also count answers from outside the period */
         bool with_numbers;          /* fill FigureTable.numbers */
+        bool skips_revenue;         /* the sums of money stay empty */
         Grouping by[GROUPINGS_MAX]; /* each by itself, all in one reading */
         FactTest includes;          /* only the cases that pass; it gets their fields if `field` is set. NULL: all */
         const void *userdata;
@@ -135,8 +135,7 @@ typedef struct FigureTable {
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena,
                  FigureTable *ret) MUST_CHECK;
 
-/* The cases behind a number of a report. A value below FIGURE_MAX is a FigureId: the n cases of that figure, or of a sum of
- * money those that add to it. */
+/* The cases behind a number of a report. A value below FIGURE_MAX is a FigureId: the n cases of that figure. */
 typedef enum Subset {
         SUBSET_CASES = FIGURE_MAX,
         SUBSET_MISSED, /* not contacted on time */
@@ -156,9 +155,19 @@ typedef enum Subset {
 
 bool subset_parse(Text key, Subset *ret);
 const char *subset_title(Subset subset); /* a phrase */
-/* Their numbers, as a JSON array. A case is there once for each of its deadlines that counts. */
+bool subset_is_money(Subset subset);
+/* Their numbers, as a JSON array. A case is there once for each of its deadlines that counts. Not for a sum of money. */
 int figures_cases(Store *store, const Config *config, const FigureQuery *query, Subset subset, Arena *arena,
                   Text *ret) MUST_CHECK;
+
+typedef struct CaseAmount {
+        int64_t number;
+        double amount; /* never 0 */
+} CaseAmount;
+
+/* The cases that add to a sum of money, in no order. Returns their count. */
+int figures_amounts(Store *store, const Config *config, const FigureQuery *query, FigureId id, Arena *arena,
+                    CaseAmount **ret) MUST_CHECK;
 
 /* The same question about earlier days, whose cases get no more time to be reached and closed than those of `query` have had.
  * Otherwise each week would look worse than the one before. It must have a zone and an end. */
@@ -166,7 +175,8 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until);
 
 bool fact_was_promised(const Fact *fact); /* a call: only these cases count */
 
-/* For who needs the cases one by one (store_facts()): what a case adds to a figure, by its first deadline; false: it is not one of its n.
+/* For who needs the cases one by one (store_facts()): what a case adds to a figure, by its first deadline; false: it is not one of its n,
+ * or the figure is a sum of money.
  * Of a share 0 or 1. Of a median the seconds until the contact or, without fact->reached_at, so far (working: infinite). */
 bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
 

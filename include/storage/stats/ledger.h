@@ -1,30 +1,32 @@
-/* ledger.h - the revenue rules: a loss wins, a loss stands for twelve months, and no account exceeds its value.
- * A case belongs to its account, else to its customer, else to itself. Add the losses first, then the period's cases, then ask
- * what each case is worth.
- * Owns:    a hash table (malloc) of about 170 bytes per account. Start with zeros, apart from the period.
- * Errors:  -E2BIG: more accounts than there is memory for. */
+/* ledger.h - collects cases, and applies stats/group_revenue.h to each of their groups.
+ * Owns:    an array (malloc) of 64 bytes per case. Start with zeros, apart from the settings.
+ * Errors:  those of the store; -E2BIG: more cases than there is memory for. */
 #pragma once
 
-#include "stats/standing.h"
+#include "config/config.h"
+#include "stats/group_revenue.h"
+
+typedef bool (*FactTest)(const Fact *f, const void *userdata);
 
 typedef struct Ledger {
+        const Config *config;
         WallTime from, until; /* the period, half-open; unset: no bound */
-        struct LedgerEntry *entries;
-        uint32_t *slots; /* twice the capacity; an entry's index plus 1 */
+        FactTest is_visible;  /* of the earlier cases that supply a value; NULL: all */
+        const void *viewer;   /* its userdata */
+        RevenueCase *cases;
         size_t count, capacity;
-        bool has_erasures; /* without them, a case needs one look-up instead of three */
 } Ledger;
 
 void ledger_done(Ledger *ledger);
-/* A case from store_losses(), of the period or before it. */
-int ledger_add_loss(Ledger *ledger, const Fact *f) MUST_CHECK;
-/* A case of the period, lost or not. Reads the members that store_fact_values() sets. */
-int ledger_add(Ledger *ledger, const Fact *f) MUST_CHECK;
-/* The keys of the accounts that still need a value, as a JSON array. Absent: there are none. */
-Text ledger_unvalued(const Ledger *ledger, Arena *arena);
-/* Takes only the value from an earlier case of such an account. */
-void ledger_add_earlier(Ledger *ledger, const Fact *f);
-/* What a case of the period adds to the sum of its class, or an earlier case to the period's losses. */
-Real ledger_worth(const Ledger *ledger, const Fact *f);
-/* The sum of the accounts' values, and that of the kept accounts. */
-void ledger_totals(const Ledger *ledger, double *ret_value, double *ret_kept);
+int ledger_add(Ledger *ledger, RevenueCase c) MUST_CHECK;
+/* Adds what store_unlinked_losses() has for the period. */
+int ledger_add_unlinked_losses(Ledger *ledger, Store *store) MUST_CHECK;
+/* By group, and within each as group_revenue() needs them. */
+void ledger_sort(Ledger *ledger);
+/* In a sorted ledger: the number of cases in the group that begins at this index. */
+size_t ledger_group_size(const Ledger *ledger, size_t first);
+/* Call it once the period's cases and the earlier losses are added. It looks up missing values, sorts, and sets each worth. */
+int ledger_settle(Ledger *ledger, Store *store) MUST_CHECK;
+
+/* Replaces the value in a copy of a case with its account's value, as reports count it. Never store that copy. */
+int case_value_resolve(Store *store, const Config *config, Case *copy) MUST_CHECK;

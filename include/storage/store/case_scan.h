@@ -10,6 +10,10 @@
 
 #define FILTER_UNSET "-" /* as a unit, territory or cause: the cases that have none */
 
+enum {
+        FEW_OWNERS_BYTES = 256 /* of their JSON array: about one team, whose cases an index finds */
+};
+
 typedef enum StateFilter {
         STATE_FILTER_ANY,
         STATE_FILTER_OPEN, /* not closed */
@@ -56,23 +60,14 @@ typedef struct CaseKey {
         Real value; /* only with is_by_value */
 } CaseKey;
 
-typedef struct AccountCase {
-        int64_t account, number;
+typedef struct AccountRow {
+        Fact fact; /* only what revenue_case_of() reads. It must be the first member. */
         CaseState state;
-        Outcome outcome; /* OUTCOME_MAX: it is not closed */
-        Text owner, customer; /* customer and has_tasks: only if the filter names an account */
-        WallTime asked_at, call_by;
+        WallTime call_by;
         WallTime latest_at; /* of its newest response */
-        Real value;
+        Text customer;      /* this and has_tasks: only if the filter names an account */
         bool has_tasks;
-        /* as in a Fact */
-        ValueMark mark;
-        Real lost_amount;
-        WallTime contacted_at, closed_at;
-        ErasedLoss erased_loss;
-        CustomerView customer_view;
-        ResolutionList resolutions;
-} AccountCase;
+} AccountRow;
 
 typedef struct CaseFacets {
         Text owner, unit, territory;
@@ -103,7 +98,7 @@ int store_case_exists(Store *store, const CaseFilter *filter) MUST_CHECK; /* 1 o
 int store_selects_most(Store *store, const CaseFilter *filter) MUST_CHECK; /* 1: more than about half of all cases */
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK; /* by owner */
 int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata) MUST_CHECK; /* unsorted */
-/* Visits each AccountCase, the oldest first. Cases without an account are left out. */
+/* Visits an AccountRow for each case that has an account or is erased, by revenue group and then the oldest first. */
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata) MUST_CHECK;
 /* The distinct values among the 5,000 most urgent open cases and the newest 5,000. */
 int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, CaseFacets **ret_rows) MUST_CHECK;

@@ -51,20 +51,10 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define LIVE_IN(states) IN_CASE_LIST " AND mode = 0 AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
 #define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
 #define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
-/* Of a case: NULL if an erasure has left it no part of the value. See store/accounts.h. */
-#define UNLESS_MARKED(value) \
-        "CASE WHEN coalesce(value_repeats, 0) IN (0, 3) OR (value_repeats = 1 AND forgotten_at IS NULL) OR erasure_value > 0 THEN " value " END"
-#define UNLESS_REPEATED(value) "CASE WHEN erased_loss_at IS NULL OR outcome = 'lost' THEN " UNLESS_MARKED(value) " END"
-/* Earlier releases marked a customer's cases before erasing them. */
-#define MARK_COLUMN(Type) { AS("CASE WHEN value_repeats = 1 AND forgotten_at IS NULL THEN 0 ELSE value_repeats END", Type, mark), .end = MARK_MAX }
-/* The columns of a Fact that give its account's value. A value that a case has inherited yields to its own. */
-#define VALUE_COLUMNS                                                                                                  \
-        { AS(UNLESS_MARKED("CASE WHEN value > 0 AND value_repeats <> 2 THEN value ELSE coalesce(erasure_value, value) END"), Fact, value) }, \
-        { OF(Fact, opened_at) }, { OF(Fact, forgotten_at) },          \
-        { AS(TYPED("CASE WHEN erasure_value IS NULL THEN 0 ELSE 1 END", "bigint"), Fact, has_erasure_value) }
-#define ERASED_LOSS_COLUMNS(Type) \
-        { AS("erased_loss_from", Type, erased_loss.from) }, { AS("erased_loss_at", Type, erased_loss.at) }, \
-        { AS("erased_loss", Type, erased_loss.amount) }
+/* Of a case: NULL if an erasure by a release up to 0.6.0 has left it no part of the value. See ValueMark. */
+#define UNLESS_REPEATED(value)                                                                                      \
+        "CASE WHEN (erased_loss_at IS NULL OR outcome = 'lost') AND (coalesce(value_repeats, 0) IN (0, 3) OR erasure_value > 0) " \
+        "THEN " value " END"
 /* Of an event: a closing or an amendment with that outcome. The first is the condition of the index case_event_loss. */
 #define IS_LOSS_EVENT "(kind = 6 OR kind = 21) AND " HAS_OUTCOME("lost")
 #define HAS_OUTCOME(outcome) "detail LIKE '%\"outcome\":\"" outcome "\"%'"
@@ -72,16 +62,24 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define OUTCOME_EVENTS " FROM case_event WHERE case_number = cases.number AND " NOT_BY("kind") " IN (6, 21) AND "
 #define LAST_RECOVERY "(SELECT coalesce(max(sequence), 0)" OUTCOME_EVENTS "(" HAS_OUTCOME("recovered") " OR " HAS_OUTCOME("partly") "))"
 #define SINCE_RECOVERY OUTCOME_EVENTS HAS_OUTCOME("lost") " AND sequence > " LAST_RECOVERY
-/* The amount of a lost case. Reopening has cleared the column. */
-#define LOST_AMOUNT \
-        "CASE WHEN outcome = 'lost' THEN amount WHEN epoch > 1 THEN (SELECT CAST(" MEMBER("detail", "amount") " AS double precision)" \
-        SINCE_RECOVERY " AND " NOT_BY("kind") " = 6 ORDER BY sequence DESC LIMIT 1) END"
-#define CUSTOMER_WITHOUT_ACCOUNT "CASE WHEN account = 0 THEN customer END"
-/* The columns that fact_value_class() and the past of a reopened case need, for a struct with a Fact's members of these names. */
-#define DISPUTE_COLUMNS(Type)                                                                       \
-        MARK_COLUMN(Type), { OF(Type, contacted_at) }, { OF(Type, customer_view), .end = CUSTOMER_VIEW_MAX },          \
-        { CODED(resolutions_codec, "CASE WHEN contacted_at IS NULL OR customer_view = 1 OR epoch > 1 OR outcome = 'partly' THEN resolutions END", \
-                Type, resolutions) }
+/* Reopening has cleared the columns of a loss, so its amount comes from the latest event that set one, or from the closing. */
+#define MAY_BE_REOPENED "epoch > 1 AND resolutions IS NOT NULL"
+#define LOST_AMOUNT                                                                                             \
+        "(SELECT CAST(" MEMBER("detail", "amount") " AS double precision)" SINCE_RECOVERY " AND (" NOT_BY("kind") \
+        " = 6 OR " MEMBER("detail", "amount") " IS NOT NULL) ORDER BY sequence DESC LIMIT 1)"
+/* The columns of a Fact that revenue_case_of() reads, in two parts: those that a whole Fact has in this form too, and the rest.
+ * For a case that was neither lost nor reopened, the index case_group has all that they need. */
+#define VALUE_COLUMNS                                                                                                   \
+        { OF(Fact, number) }, { OF(Fact, revenue_group) }, { OF(Fact, account) }, { OF(Fact, owner) }, { OF(Fact, asked_at) }, \
+        { CODED(outcome_codec, "outcome", Fact, outcome) }, { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },       \
+        { OF(Fact, value) }, { OF(Fact, amount) }, { OF(Fact, forgotten_at) }, { OF(Fact, erasure_value) },             \
+        { AS("value_repeats", Fact, mark), .end = MARK_MAX },                                                           \
+        { AS("CASE WHEN outcome = 'lost' OR (" MAY_BE_REOPENED ") THEN (SELECT at" SINCE_RECOVERY " ORDER BY sequence LIMIT 1) END", Fact, lost_at) }, \
+        { AS("CASE WHEN " MAY_BE_REOPENED " THEN " LOST_AMOUNT " END", Fact, lost_amount) }
+#define REVENUE_COLUMNS                                                                                          \
+        VALUE_COLUMNS, { AS("CASE WHEN outcome = 'lost' THEN closed_at END", Fact, closed_at) },                 \
+        { AS("CASE WHEN epoch > 1 THEN contacted_at END", Fact, contacted_at) },                                 \
+        { CODED(resolutions_codec, "CASE WHEN epoch > 1 THEN resolutions END", Fact, resolutions) }
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
 /* Of the questions "Is it resolved?" that the events `which` decided in case `number`: one that was accepted, else the last. */
 #define OF_QUESTION(what, number, which)                                                                            \

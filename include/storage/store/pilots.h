@@ -43,7 +43,7 @@ int store_followed(Store *store, Text customer, WallTime at, Arena *arena, Follo
 int store_followed_put(Store *store, const Followed *row) MUST_CHECK;
 int store_followed_lose(Store *store, int64_t case_number, WallTime now) MUST_CHECK; /* sight of them */
 int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret) MUST_CHECK; /* -ENOENT: it was the last */
-/* A customer who was followed to the end, as stats/ledger.h reads a case: recovered if they stayed, else lost. */
+/* A customer who was followed to the end, as stats/group_revenue.h reads a case: recovered if they stayed, else lost. */
 typedef struct FollowedValue {
         int64_t day;
         Fact fact;

@@ -20,27 +20,14 @@ int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
 int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
 int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* gives that of the case */
 
-/* What an erasure has left on a case: see store/accounts.h. Stored as value_repeats. */
+/* What an erasure by a release up to 0.6.0 has left on a case. Stored as value_repeats. */
 typedef enum ValueMark {
         MARK_NONE,
-        MARK_RELEASED,    /* it is erased, and other cases count its account's value */
+        MARK_RELEASED,  /* it is erased, and other cases count its account's value */
         MARK_OVERRULED, /* it is an erased loss; or, up to 0.5.0, an erased case decided what became of its account */
         MARK_AT_RISK,   /* it was recovered, but stands for an erased case that put the account at risk */
         MARK_MAX,
 } ValueMark;
-
-/* Whether a case with this mark still shares its account's value. */
-static inline bool mark_shares_value(ValueMark mark)
-{
-        return mark == MARK_NONE || mark == MARK_AT_RISK;
-}
-
-/* What an account's remaining cases know of its erased losses. Days are enough, and do not point to the erased cases. */
-typedef struct ErasedLoss {
-        WallTime from; /* when the first of those cases began */
-        WallTime at;   /* when the last was lost; unset: there is none */
-        Real amount;   /* the part of the account's value that they still count */
-} ErasedLoss;
 
 /* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
 typedef struct Fact {
@@ -62,17 +49,15 @@ typedef struct Fact {
         Text owner, rep, unit, department, territory, rule, source, cause;
         Outcome outcome; /* OUTCOME_MAX: it is not closed */
         Span our_delay;
-        Real worth, worked, score, second_score;
-        Real amount;     /* entered at closing */
-        int64_t account; /* its key; 0: none */
-        Text customer;   /* only without an account */
+        Real worked, score, second_score;
+        Real value, amount;    /* the latter was entered at closing */
+        int64_t account;       /* its key; 0: none */
+        int64_t revenue_group; /* see store/revenue_groups.h */
+        WallTime forgotten_at;
+        WallTime lost_at; /* when a loss was recorded; use fact_lost_at() */
+        Real lost_amount; /* of a loss that was reopened */
         ValueMark mark;
-        Real value;      /* these four only from store_fact_values() and store_losses() */
-        WallTime opened_at, forgotten_at;
-        bool has_erasure_value; /* an erasure has set `value` */
-        WallTime lost_at;       /* these three only from store_losses(): when the loss was recorded; unset: it is not lost */
-        Real lost_amount; /* entered at that closing */
-        ErasedLoss erased_loss;
+        Real erasure_value; /* like the mark: the value that the case may count, or has inherited */
         bool has_own_value; /* set by the reader: reports.value_per is "case" */
         Confirmation confirmation;
         Text fields; /* only on request: those of its first response, as a JSON object */
@@ -98,7 +83,7 @@ enum {
         LOSS_DAYS = 365
 };
 
-/* Until then, the account's new cases add no revenue. */
+/* Until then, the loss reduces what the account's new cases can count. */
 static inline WallTime loss_expires_at(WallTime lost_at)
 {
         return wall_add(lost_at, span_times(SPAN_DAY, LOSS_DAYS));
@@ -119,13 +104,7 @@ typedef int (*FactVisit)(const Fact *fact, void *userdata);
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
 
 int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* The same cases, if live or too old, with only what stats/ledger.h and access_decide() read. Unless `wants_all`, none if
- * none has a value. */
-int store_fact_values(Store *store, WallTime from, WallTime until, bool wants_all, FactVisit visit, void *userdata) MUST_CHECK;
-/* Likewise the cases with a value that were asked before `until`, of these accounts: a JSON array of keys. */
-int store_account_values(Store *store, Text accounts, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* The live and too-old cases that were asked before `until` (unset: no bound), and may have a lost_at or an erased_loss.at
- * since `since`. In no order. */
+/* The live and too-old cases that were asked before `until`, and may have been lost since `since`. In no order. */
 int store_losses(Store *store, WallTime since, WallTime until, bool with_fields, FactVisit visit, void *userdata) MUST_CHECK;
 /* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only
  * those with `may_quote`. */

@@ -228,7 +228,7 @@ def test_from_5af6ffc4(env, database):
     team_link = re.search(r"/t/[-\w]+", before["team_messages"][0])[0]
     Page(f"http://{site.web}{team_link}").submit(("as", "vera")).submit(result="spoke")
     assert site.query("case 13")["case"]["state"] == "contacted"
-    assert site.query("accounts") == before["output"]["accounts"]
+    assert [{key: value for key, value in row.items() if key not in REVENUE} for row in site.query("accounts")] == before["output"]["accounts"]
     old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
     assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
 

@@ -7,6 +7,7 @@
 #include "store/meta.h"
 #include "store/renaming.h"
 #include "store/resolutions.h"
+#include "store/revenue_groups.h"
 #include "store/schema.h"
 
 typedef struct Backfill {
@@ -16,6 +17,7 @@ typedef struct Backfill {
 
 static const Backfill BACKFILLS[] = {
         { "accounts_unfilled", store_accounts_fill },
+        { "groups_unfilled", store_groups_fill }, /* needs the accounts */
         { "resolutions_to_rebuild", store_resolutions_rebuild },
         { "authors_to_refresh", store_authors_refresh },
 };

@@ -899,6 +899,18 @@ const char *const schema_migrations[] = {
         "CREATE UNIQUE INDEX review_response ON review (response_id, source);"
         "CREATE INDEX review_customer ON review (" CUSTOMER_INDEXED("customer") ");"
         "CREATE INDEX review_age ON review (submitted_at);",
+
+        /* version 35 */
+        "ALTER TABLE cases ADD COLUMN revenue_group INTEGER NOT NULL DEFAULT 0;"
+        BACKFILL("groups_unfilled")
+        /* Releases up to 0.5.0 marked a customer's cases before erasing them. */
+        "UPDATE cases SET value_repeats = 0 WHERE value_repeats = 1 AND forgotten_at IS NULL;"
+        /* On SQLite, the Accounts list reads only this index for most cases. */
+        "DROP INDEX case_account_asked;"
+        "CREATE INDEX case_group ON cases (revenue_group, asked_at, number" EITHER(
+                ", account, state, mode, is_drill, owner, window_ends_at, agreed_until, responses, epoch, outcome, customer_view, "
+                "value, amount, forgotten_at, value_repeats, erasure_value", "") ");"
+        EITHER("CREATE INDEX case_territory ON cases (territory) WHERE territory IS NOT NULL;", ""),
 };
 /* clang-format on */
 

@@ -142,10 +142,10 @@ static const Column CASES[] = {
         { OF(Case, apart_until), .back = "apart_until", MEANS = "when another attempt counts" },
         { OF(Case, paused_until), .back = "paused_until", MEANS = "end of an attempt's escalation pause" },
         { OF(Case, level), .back = "level", MEANS = "escalations beyond the owner since the last opening" },
-        { OF(Case, responses), .back = "responses", MEANS = "number of flagged responses" },
-        { OF(Case, epoch), MEANS = "escalation run: 1, incremented by reopening or reassignment" },
+        { OF(Case, responses), SELDOM, .back = "responses", MEANS = "number of flagged responses" },
+        { OF(Case, epoch), SELDOM, MEANS = "escalation run: 1, incremented by reopening or reassignment" },
         { OF(Case, sequence), .shown = "events", MEANS = "last event's sequence" },
-        { OF(Case, outcome), OURS, .back = "outcome",
+        { OF(Case, outcome), OURS, SELDOM, .back = "outcome",
           MEANS = "as for closedloopctl close; withdrawn: response edited; reached-before: contact cooldown; "
                   "forgotten: erased before closing" },
         { OF(Case, cause), PERSONAL, SELDOM, .back = "cause", MEANS = "root cause" },
@@ -172,7 +172,7 @@ static const Column CASES[] = {
         { MEASURED("department", department), OURS, SELDOM },
         { MEASURED("value", value), SELDOM },
         { MEASURED("score", score), SELDOM },
-        { MEASURED("amount", amount) },
+        { MEASURED("amount", amount), SELDOM },
         { MEASURED("our_delay", our_delay) },
         { MEASURED("is_told", is_told) },
         { MEASURED("worked", worked) },
@@ -191,10 +191,14 @@ static const Column CASES[] = {
         { OF(Case, agreed_until), SELDOM, .back = "agreed_until",
           MEANS = "an appointment keeps the case from being overdue until then" },
         { OF(Case, resolve_by), SELDOM, .back = "resolve_by", MEANS = "resolution deadline" },
-        { OF(Case, customer_view), .end = CUSTOMER_VIEW_MAX, .back = "customer_view", .shown = "customer_confirmed",
+        { OF(Case, customer_view), SELDOM, .end = CUSTOMER_VIEW_MAX, .back = "customer_view", .shown = "customer_confirmed",
           .sql = CUSTOMER_CONFIRMED, MEANS = "customer's answer: 1 resolved, 0 not resolved" },
 };
 
+/* Erasure clears account_key, so a query that counts each account once would count such a case's value again. */
+#define IS_ERASED_REPEAT                                                                                              \
+        "forgotten_at IS NOT NULL AND outcome <> 'lost' AND EXISTS (SELECT 1 FROM cases AS other WHERE other.revenue_group = " \
+        "f.revenue_group AND (other.forgotten_at IS NULL OR (other.forgotten_at, other.number) > (f.forgotten_at, f.number)))"
 /* store/reporting.c reads the same columns. */
 static const Column FACT[] = {
         { VIEW("number", "number"), MEANS = "case number" },
@@ -227,7 +231,7 @@ static const Column FACT[] = {
         { VIEW_TIME("customer_asked_at", "customer_asked_at"), MEANS = "first \"Is it resolved?\" message" },
         { VIEW("customer_confirmed", CUSTOMER_CONFIRMED), MEANS = "as in v_case" },
         { VIEW("account_key", "nullif(account, 0)"), MEANS = "equal for the cases of one account; null: none, or erased" },
-        { VIEW("value", UNLESS_REPEATED("value")),
+        { VIEW("value", UNLESS_REPEATED("CASE WHEN NOT (" IS_ERASED_REPEAT ") THEN value END")),
           MEANS = "the field reports.value; null if the case was erased while its account had others" },
         { VIEW("amount", "amount"), MEANS = "closing amount" },
 };

@@ -1,0 +1,201 @@
+/* A group's cases fall into rounds. A round ends when the first of its losses is recorded, so every round but the last has a
+ * loss. Each round's losses take their part of what earlier rounds have left. The other cases get their closing amounts, and
+ * the cases after the last loss share the rest. */
+#include "stats/group_revenue.h"
+
+#include <math.h>
+
+enum {
+        ERASED_RISK_DAYS = 90 /* how long a case that was erased unclosed outweighs its colleagues' recoveries */
+};
+
+typedef struct CaseRange {
+        RevenueCase *first, *end;
+} CaseRange;
+
+#define EACH_CASE(c, range) for (RevenueCase *c = (range).first; c < (range).end; c++)
+
+static double number_or_nan(Real real)
+{
+        return real.is_known ? real.number : NAN;
+}
+
+RevenueCase revenue_case_of(const Fact *f, RevenueRole role)
+{
+        const ValueClass class = fact_value_class(f);
+        RevenueCase c = {
+                .group = f->revenue_group,
+                .asked_at = f->asked_at,
+                .lost_at = class == VALUE_LOST ? fact_lost_at(f) : WALL_NONE,
+                .amount = number_or_nan(class == VALUE_LOST && f->outcome != OUTCOME_LOST ? f->lost_amount : f->amount),
+                .value = number_or_nan(f->value),
+                .number = (uint32_t)f->number,
+                .class = (uint8_t) class,
+                .role = (uint8_t)role,
+                .is_unclosed = f->outcome == OUTCOME_MAX,
+                .is_disputed = class == VALUE_AT_RISK && fact_is_disputed(f),
+                .was_erased_unclosed = f->outcome == OUTCOME_FORGOTTEN,
+                .is_erased = wall_is_set(f->forgotten_at),
+        };
+        /* Erasures by releases up to 0.6.0 fixed the value that a case may count, or passed it on to a colleague. */
+        const bool is_fixed = f->mark == MARK_RELEASED || f->mark == MARK_OVERRULED;
+        if (!f->has_own_value && (is_fixed || (f->erasure_value.is_known && !(c.value > 0)))) {
+                c.value = f->erasure_value.number;
+                c.amount = is_fixed && f->erasure_value.is_known && !(c.value > 0) ? 0 : c.amount;
+        }
+        return c;
+}
+
+static bool is_loss(const RevenueCase *c)
+{
+        return c->class == VALUE_LOST && c->role != REVENUE_VALUE_ONLY;
+}
+
+/* Whether the case is kept or at risk, and began no earlier than `since`. */
+static bool is_claimant(const RevenueCase *c, WallTime since)
+{
+        return c->class < VALUE_LOST && c->role == REVENUE_IN_PERIOD && !wall_before(c->asked_at, since);
+}
+
+/* The latest positive value. That of a duplicate or the like counts only if `with_all`. */
+static double value_latest(CaseRange cases, bool with_all, double otherwise)
+{
+        EACH_CASE (c, cases)
+                if (c->value > 0 && (with_all || c->class < VALUE_CLASS_MAX))
+                        otherwise = c->value;
+        return otherwise;
+}
+
+/* What the losses among these cases leave of the value, for a case that began at `at`. Infinite: the value is unknown. */
+static double value_left(CaseRange cases, double value, WallTime at)
+{
+        double left = value > 0 ? value : INFINITY;
+        for (const RevenueCase *c = cases.end; c > cases.first && left > 0;)
+                if (is_loss(--c) && wall_before(at, loss_expires_at(c->lost_at)))
+                        left = isnan(c->amount) ? 0 : left - fmax(c->amount, 0);
+        return fmax(left, 0);
+}
+
+/* Amounts that together exceed what is left are reduced in proportion. */
+static double amount_capped(double amount, double sum, double left)
+{
+        return !(left > 0) ? 0 : sum > left ? amount * left / sum : amount;
+}
+
+/* Losses without an amount divide what those with one leave. Returns the rest. */
+static double losses_settle(CaseRange round, RevenueRole role, double left)
+{
+        double sum = 0, wholes = 0;
+        EACH_CASE (c, round)
+                if (is_loss(c) && c->role == role) {
+                        sum += fmax(c->amount, 0);
+                        wholes += isnan(c->amount) ? 1 : 0;
+                }
+        const double rest = fmax(left - sum, 0);
+        EACH_CASE (c, round)
+                if (is_loss(c) && c->role == role && !isnan(c->worth))
+                        c->worth = !isnan(c->amount) ? amount_capped(c->amount, sum, left)
+                                   : isinf(rest)     ? 0
+                                                     : rest / wholes;
+        return wholes > 0 ? 0 : rest;
+}
+
+/* At risk while a case is unclosed or disputed; otherwise the latest case decides. */
+static ValueClass status_of(CaseRange cases, WallTime since)
+{
+        const RevenueCase *latest = NULL;
+        WallTime risk_until = WALL_NONE;
+        bool has_unclosed = false;
+        EACH_CASE (c, cases) {
+                if (!is_claimant(c, since) && !is_loss(c))
+                        continue;
+                latest = c;
+                has_unclosed |= c->is_unclosed;
+                if (c->is_disputed)
+                        risk_until = WALL_NEVER;
+                else if (c->was_erased_unclosed)
+                        risk_until =
+                                wall_later(risk_until, wall_add(c->asked_at, span_times(SPAN_DAY, ERASED_RISK_DAYS)));
+        }
+        if (!latest)
+                return VALUE_CLASS_MAX;
+        return has_unclosed || (latest->class == VALUE_KEPT && wall_before(latest->asked_at, risk_until))
+                       ? VALUE_AT_RISK
+                       : latest->class;
+}
+
+/* Settles the cases that are not lost, of which only those in `tail` get a share. Returns the group's status. */
+static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
+{
+        WallTime since = WALL_NONE,
+                 latest_at = WALL_NONE; /* the former: when the last loss of the whole value expires */
+        EACH_CASE (c, all) {
+                if (is_loss(c) && isnan(c->amount))
+                        since = wall_later(since, loss_expires_at(c->lost_at));
+                if (is_loss(c) || is_claimant(c, WALL_NONE))
+                        latest_at = c->asked_at;
+        }
+        const double left = value_left(all, value, latest_at);
+        const ValueClass status = left > 0 ? status_of(tail, since) : VALUE_CLASS_MAX;
+        double sum = 0, deciding = 0, sharing = 0;
+        EACH_CASE (c, all)
+                if (is_claimant(c, since)) {
+                        const bool decides = c >= tail.first && c->class == status;
+                        sum += fmax(c->amount, 0);
+                        deciding += decides;
+                        sharing += decides && isnan(c->amount);
+                }
+        EACH_CASE (c, all)
+                if (is_claimant(c, since) && !isnan(c->amount))
+                        c->worth = amount_capped(c->amount, sum, left);
+                else if (is_claimant(c, since) && c >= tail.first && c->class == status && !isinf(left))
+                        c->worth = fmin(left / deciding, fmax(left - sum, 0) / sharing);
+        return status == VALUE_CLASS_MAX && tail.first > all.first ? VALUE_LOST : status;
+}
+
+/* The round that begins with the first of these cases. *ret_last_loss: NULL if it has none. */
+static CaseRange round_first(CaseRange cases, const RevenueCase **ret_last_loss)
+{
+        CaseRange round = { cases.first, cases.first };
+        *ret_last_loss = NULL;
+        for (WallTime ends_at = WALL_NEVER; round.end < cases.end && !wall_before(ends_at, round.end->asked_at);
+             round.end++)
+                if (is_loss(round.end)) {
+                        ends_at = wall_earlier(ends_at, round.end->lost_at);
+                        *ret_last_loss = round.end;
+                }
+        return round;
+}
+
+GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_case)
+{
+        const CaseRange all = { cases, cases + count };
+        if (is_value_per_case) {
+                EACH_CASE (c, all)
+                        c->worth = isnan(c->amount) ? c->value : c->amount;
+                return (GroupRevenue){ 0, status_of(all, WALL_NONE) };
+        }
+        /* A loss counts the value that the account had then. A later one, or a duplicate's, serves only if there is no other. */
+        double value = value_latest(all, false, value_latest(all, true, 0));
+        CaseRange tail = all;
+        for (CaseRange round = { cases, cases }; round.end < all.end;) {
+                const RevenueCase *loss;
+                round = round_first(tail, &loss);
+                value = value_latest(round, false, value);
+                EACH_CASE (c, round) {
+                        c->value = value > 0 ? value : c->value;
+                        c->worth = isnan(c->value) && isnan(c->amount) ? NAN : 0;
+                }
+                if (!loss)
+                        break;
+                double left = value_left((CaseRange){ cases, round.first }, value, loss->asked_at);
+                for (RevenueRole role = REVENUE_PRIOR_LOSS; role <= REVENUE_EARLIER_LOSS; role++)
+                        left = losses_settle(round, role, left);
+                tail.first = round.end;
+        }
+        const ValueClass status = others_settle(all, tail, value);
+        EACH_CASE (c, all)
+                if (status == VALUE_LOST && is_loss(c) && c->worth > 0)
+                        value = fmax(c->value, 0);
+        return (GroupRevenue){ value, status };
+}

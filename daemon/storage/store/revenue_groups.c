@@ -1,0 +1,117 @@
+#include "store/revenue_groups.h"
+
+#include "store/internal.h"
+
+/* ---- membership -------------------------------------------------------------------------------------------------- */
+
+/* A case's number may already name the group that it leaves. Its sequence is 1 only when it is new. */
+static int64_t group_new(const Case *c)
+{
+        return c->number + ((int64_t)MAX_OF(c->sequence - 1, 0) << 40);
+}
+
+#define OF_ACCOUNT(key) "account = " key " AND account <> 0"
+#define OF_CUSTOMER(id) THEIRS(id) " AND account = 0"
+STATEMENT(SQL_GROUP_OF_ACCOUNT, KEYED, "SELECT revenue_group FROM cases WHERE " OF_ACCOUNT("?1") " ORDER BY number LIMIT 1",
+          PREFETCH("cases", { BY_MEMBER(Case, account) }));
+STATEMENT(SQL_GROUP_OF_CUSTOMER, KEYED, "SELECT revenue_group FROM cases WHERE " OF_CUSTOMER("?1") " LIMIT 1",
+          PREFETCH("cases", { BY_MEMBER(Case, customer) }));
+
+int store_group_choose(Store *store, const Case *c, int64_t *ret)
+{
+        *ret = group_new(c);
+        if (c->account != 0)
+                return number_find(store->db, &SQL_GROUP_OF_ACCOUNT, VALUES(V_INTEGER(c->account)), *ret, ret);
+        return c->customer.data ? number_find(store->db, &SQL_GROUP_OF_CUSTOMER, VALUES(V_TEXT(c->customer)), *ret, ret)
+                                : 0;
+}
+
+STATEMENT(SQL_GROUP_MOVE, KEYED, "UPDATE cases SET account = ?, revenue_group = ? WHERE number = ?");
+
+int store_group_move(Store *store, const Case *c)
+{
+        int64_t group;
+        const int r = store_group_choose(store, c, &group);
+        return r < 0 ? r
+                     : statement_run(store->db, &SQL_GROUP_MOVE, NULL,
+                                     VALUES(V_INTEGER(c->account), V_INTEGER(group), V_INTEGER(c->number)));
+}
+
+/* An erasure request queues all of the customer's cases (kind 0), so they stay together. */
+STATEMENT(SQL_GROUP_LEAVE, KEYED,
+          "UPDATE cases SET revenue_group = ?1 WHERE number = ?2 AND account = 0 AND customer IS NOT NULL AND EXISTS ("
+          "SELECT 1 FROM cases AS other WHERE other.revenue_group = cases.revenue_group AND other.number <> ?2 "
+          "AND other.customer IS NOT NULL AND NOT EXISTS (SELECT 1 FROM ageing WHERE ageing.number = other.number AND kind = 0))");
+
+int store_group_leave(Store *store, const Case *c)
+{
+        return statement_run(store->db, &SQL_GROUP_LEAVE, NULL, VALUES(V_INTEGER(group_new(c)), V_INTEGER(c->number)));
+}
+
+#define FIRST_NUMBER(which) "(SELECT min(" which ") FROM cases AS other WHERE "
+STATEMENT(SQL_GROUPS_FILL, SCAN,
+          "UPDATE cases SET revenue_group = CASE "
+          "WHEN account <> 0 THEN " FIRST_NUMBER("number") OF_ACCOUNT("cases.account") ") "
+          "WHEN customer IS NOT NULL THEN " FIRST_NUMBER(NOT_BY("number")) OF_CUSTOMER("cases.customer") ") "
+          "ELSE number END WHERE number BETWEEN ? AND ?");
+
+int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch UNUSED)
+{
+        return statement_run(store->db, &SQL_GROUPS_FILL, NULL, VALUES(V_INTEGER(first), V_INTEGER(last)));
+}
+
+/* ---- reading ----------------------------------------------------------------------------------------------------- */
+
+typedef struct FactWalk {
+        FactVisit visit;
+        void *userdata;
+} FactWalk;
+
+static int fact_visit(const void *row, void *userdata)
+{
+        const FactWalk *walk = userdata;
+        return walk->visit(row, walk->userdata);
+}
+
+ROW_TYPE(GROUP_CASE, "group_case", Fact, REVENUE_COLUMNS, { OF(Fact, territory) });
+#define GROUP_CASES "SELECT {group_case} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND revenue_group"
+STATEMENT(SQL_GROUP_VALUES, SCAN,
+          GROUP_CASES AMONG(EITHER("SELECT j.value FROM json_each(?1) AS j", "SELECT json_array_elements_text(?1::json)::bigint"))
+          " AND asked_at < ?2 AND (value > 0 OR erasure_value > 0)", .rows = &GROUP_CASE);
+
+int store_group_values(Store *store, Text groups, WallTime until, FactVisit visit, void *userdata)
+{
+        return rows_visit(store->db, &SQL_GROUP_VALUES, VALUES(V_TEXT(groups), V_INTEGER(until.us)), fact_visit,
+                          &(FactWalk){ visit, userdata });
+}
+
+STATEMENT(SQL_GROUP_LATEST, KEYED,
+          GROUP_CASES " = (SELECT revenue_group FROM cases WHERE number = ?) ORDER BY asked_at DESC LIMIT 200", .rows = &GROUP_CASE);
+
+int store_group_latest(Store *store, int64_t case_number, FactVisit visit, void *userdata)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Fact *rows = NULL;
+        const int count = rows_find(store->db, &SQL_GROUP_LATEST, VALUES(V_INTEGER(case_number)), scratch, &rows);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++)
+                r = visit(&rows[i], userdata);
+        return r;
+}
+
+/* The note has only the day of the loss, and the part of the value that the erased case counts. That stands for the whole
+ * value if it left nothing, unless another case has a loss of its own to count. */
+ROW_TYPE(UNLINKED_LOSS, "unlinked_loss", Fact, { OF(Fact, revenue_group) }, { AS("erased_loss_from", Fact, asked_at) },
+         { AS("erased_loss_at + 86399999999", Fact, lost_at) },
+         { CODED(outcome_codec, TYPED("'lost'", "text"), Fact, outcome) },
+         { AS("CASE WHEN erased_loss < max(erasure_value) OR count(*) FILTER (WHERE outcome = 'lost') > 0 THEN "
+              "erased_loss END",
+              Fact, amount) });
+STATEMENT(SQL_UNLINKED_LOSSES, SCAN,
+          "SELECT {unlinked_loss} FROM cases" EITHER(" INDEXED BY case_erased_loss", "") " WHERE erased_loss_at IS NOT NULL "
+          "GROUP BY revenue_group, erased_loss_from, erased_loss_at, erased_loss", .rows = &UNLINKED_LOSS);
+
+int store_unlinked_losses(Store *store, FactVisit visit, void *userdata)
+{
+        return rows_visit(store->db, &SQL_UNLINKED_LOSSES, NULL, fact_visit, &(FactWalk){ visit, userdata });
+}

@@ -1,0 +1,40 @@
+/* group_revenue.h - the revenue rules of docs/reports/reports.md, applied to one group: the cases of an account, or of a
+ * customer without one. Reports, digests, Accounts, pilots and a case's own value all come from group_revenue().
+ * Owns:    nothing. Pure. */
+#pragma once
+
+#include "store/reporting.h"
+
+/* What a case is to the period in question. Concurrent losses take their part of the value in this order. */
+typedef enum RevenueRole {
+        REVENUE_PRIOR_LOSS,   /* lost before the period; it reduces what the other cases can count */
+        REVENUE_IN_PERIOD,    /* it began in the period */
+        REVENUE_EARLIER_LOSS, /* it began before the period, and was lost in it */
+        REVENUE_VALUE_ONLY,   /* an earlier case, which only supplies the account's value */
+} RevenueRole;
+
+/* A report keeps one for each of its cases, so the members are narrow. */
+typedef struct RevenueCase {
+        int64_t group;
+        WallTime asked_at, lost_at; /* the latter only if its class is VALUE_LOST */
+        double amount;              /* entered at closing; NAN: none */
+        double value;               /* NAN: unknown. group_revenue() replaces it with the account's value for this case. */
+        double worth;               /* the result: what the case adds to the sum of its class; NAN: unknown */
+        uint32_t number;
+        uint8_t class, role; /* ValueClass, RevenueRole */
+        bool is_unclosed : 1, is_disputed : 1, was_erased_unclosed : 1;
+
+        /* For the caller. */
+        bool is_counted : 1, is_erased : 1, has_answer_figure : 1, is_confirmed : 1;
+        uint16_t labels[4];
+} RevenueCase;
+
+typedef struct GroupRevenue {
+        double value;      /* the latest or, if it is lost, that at its loss; 0: unknown */
+        ValueClass status; /* VALUE_CLASS_MAX: no case says anything about revenue */
+} GroupRevenue;
+
+/* The fact needs the columns REVENUE_COLUMNS of store/internal.h. */
+RevenueCase revenue_case_of(const Fact *f, RevenueRole role);
+/* The cases must be sorted by asked_at and number. With reports.value_per = "case", each is worth its own amount or value. */
+GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_case);
