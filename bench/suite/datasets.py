@@ -23,7 +23,8 @@ SEED = 1000                             # real cases, of which a large store is 
 
 # What a copy of a row has of its own; everything else is as in the original. K is the copy's number from 1 on.
 COPIED = {
-    "cases": {"number": "number + K * :rows", "id": "randomblob(16)", "customer": "customer || '-' || K"},
+    "cases": {"number": "number + K * :rows", "id": "randomblob(16)", "customer": "customer || '-' || K",
+              "revenue_group": "number + K * :rows"},
     "response": {"number": "number + K * :rows", "case_number": "case_number + K * :rows",
                  "response_id": "response_id || '-' || K", "log": "K"},
     "case_event": {"case_number": "case_number + K * :rows"},
@@ -46,7 +47,8 @@ def store_grow(path: Path, times: int, cases: dict | None = None) -> list[int]:
         store.execute(f"WITH RECURSIVE copy (k) AS (SELECT 1 UNION ALL SELECT k + 1 FROM copy WHERE k < :times - 1) "
                       f"INSERT INTO {table} ({', '.join(columns)}) SELECT {values} FROM copy CROSS JOIN {table}",
                       {"times": times, "rows": rows})
-    store.execute("UPDATE figure SET (cases_open, cases_closed) = (SELECT sum(state = 1), sum(state = 3) FROM cases)")
+    store.execute("UPDATE figure SET (cases_open, cases_contacted, cases_closed) = "
+                  "(SELECT sum(state = 1), sum(state = 2), sum(state = 3) FROM cases)")
     store.execute("COMMIT")
     store.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     numbers = [row[0] for row in store.execute("SELECT number FROM cases ORDER BY number")]

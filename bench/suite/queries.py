@@ -157,7 +157,8 @@ def measure_team(b: Bench) -> Pair:
 def measure_accounts(b: Bench, is_shared: bool = False) -> Pair:
     """The pages of the same director. An account's five cases lie far apart."""
     daemon = team_seeded(b, "accounts")
-    spread = {"account": "1 + (number + K * 1000) * 7919 % 20000", "value": "100 + below(100000)"}
+    account = "1 + (number + K * 1000) * 7919 % 20000"
+    spread = {"account": account, "revenue_group": f"-({account})", "value": "100 + below(100000)"}
     store_grow(daemon.client.store, 100 // b.divisor, TEAM | spread)
     return requests_time(b, daemon, is_shared, accounts=page(f"/accounts/{token('ines')}", b"Rep "),
                          by_value=page(f"/cases/{token('ines')}?sort=value", b"Rep "),

@@ -113,6 +113,7 @@ static int results_write(const PageView *p, const SheetReader *reader, const Cas
                                     .zone = reader->zone,
                                     .under = reader->under,
                                     .with_all_waiting = true,
+                                    .skips_revenue = !p->q->is_download,
                                     .by = { BY_TERRITORY, BY_UNIT } };
         if (r >= 0)
                 r = figures_make(session_store(p->session), p->config, &query, p->q->arena, &table);
