@@ -7,7 +7,7 @@ import sqlite3
 from contextlib import closing
 
 from harness.company import Company, complaint
-from harness.core import Env
+from harness.core import Env, eventually
 
 ACME = "Äcme / Söhne & Co"
 
@@ -88,3 +88,39 @@ def test_accounts_shows_how_much_of_an_account_was_lost(env: Env) -> None:
     company.ctl("close", 1, "--by", "ana", "--outcome", "lost", "--amount", "120")
     assert "Lost: 120 EUR" in " ".join(company.page("joe", "accounts").text.split())
     assert "EUR" not in company.page("otto", "accounts").text
+
+
+def test_every_view_shows_what_a_partial_loss_has_left(env: Env) -> None:
+    company = with_values(env).start(complaint("Al", "ana", hours_ago=1, company="Globex", value=900))
+    company.ctl("contact", 1, "--by", "ana")
+    company.ctl("close", 1, "--by", "ana", "--outcome", "lost", "--amount", "40")
+    for name in ("Bo", "Cy"):
+        company.ctl("open", "--by", "ana", "--customer", name, "--name", name, "--account", "Globex", "--comment", "Late again", "--owner", "ana")
+    [account] = company.ctl("accounts")
+    assert [account[key] for key in ("value", "status", "kept", "at_risk", "lost")] == [900, "at_risk", 0, 860, 40]
+    assert at_risk(company.ctl("report", "--by", "account")) == {"Globex": 860}
+    assert "At risk: 860 EUR Lost: 40 EUR" in " ".join(company.page("joe", "accounts").text.split())
+    assert "900 EUR" in company.page("ana", "cases", "search=Bo").text
+    assert "Yearly revenue, if not the whole 900 EUR" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
+
+    assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: 430 EUR") == 2
+    assert "Amount counted: 40 EUR" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())
+    export = company.page("joe", "cases", "period=30-days&figure=at_risk&export=cases").body.decode("utf-8-sig")
+    assert [row["Amount counted"] for row in csv.DictReader(export.splitlines())] == ["430", "430"]
+
+
+def test_an_erased_case_counts_for_its_account_without_being_listed_under_it(env: Env) -> None:
+    company = with_values(env).start(*(complaint(name, "ana", company="Globex", value=900) for name in ("Al", "Bo")))
+    for number in (1, 2):
+        company.ctl("contact", number, "--by", "ana")
+        company.ctl("close", number, "--by", "ana", "--outcome", "recovered")
+    company.ctl("forget", "--customer", "Al")
+    eventually(lambda: company.ctl("accounts")[0]["case_count"] == 1, "the case is erased")
+    assert company.ctl("accounts")[0]["kept"] == company.ctl("report", "--only", "account=Globex")["all"]["kept"]["value"] == 900
+    assert company.page("joe", "cases", "period=30-days&figure=kept&group=account%3DGlobex").text.count("Amount counted") == 1
+    if not env.database:
+        company.daemon.stop()
+        with closing(sqlite3.connect(company.daemon.store)) as store:
+            assert store.execute("SELECT sum(value) FROM v_fact").fetchone() == (900,)
+            assert not store.execute("SELECT 1 FROM sqlite_schema, pragma_table_info(sqlite_schema.name) AS c "
+                                     "WHERE sqlite_schema.type = 'view' AND c.name LIKE '%revenue_group%'").fetchall()
