@@ -66,7 +66,7 @@ int store_case_save(Store *store, const Case *before, const Case *c)
                 return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
                                  (long long)c->number);
         if (r > 0 && case_is_forgotten(c) && !case_is_forgotten(before))
-                r = store_group_leave(store, c);
+                r = store_group_leave(store, before);
         if (r >= 0 && case_is_forgotten(c)) /* columns that are otherwise fixed */
                 r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
                                   VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));

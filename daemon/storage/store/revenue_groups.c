@@ -38,14 +38,18 @@ int store_group_move(Store *store, const Case *c)
 }
 
 /* An erasure request queues all of the customer's cases (kind 0), so they stay together. */
-STATEMENT(SQL_GROUP_LEAVE, KEYED,
-          "UPDATE cases SET revenue_group = ?1 WHERE number = ?2 AND account = 0 AND customer IS NOT NULL AND EXISTS ("
-          "SELECT 1 FROM cases AS other WHERE other.revenue_group = cases.revenue_group AND other.number <> ?2 "
-          "AND other.customer IS NOT NULL AND NOT EXISTS (SELECT 1 FROM ageing WHERE ageing.number = other.number AND kind = 0))");
+STATEMENT(SQL_GROUP_STAYS_IDENTIFIED, KEYED,
+          "SELECT number FROM cases WHERE " OF_CUSTOMER("?1") " AND number <> ?2 AND "
+          "(SELECT kind FROM ageing WHERE ageing.number = cases.number AND " NOT_BY("kind") " = 0) IS NULL LIMIT 1");
 
 int store_group_leave(Store *store, const Case *c)
 {
-        return statement_run(store->db, &SQL_GROUP_LEAVE, NULL, VALUES(V_INTEGER(group_new(c)), V_INTEGER(c->number)));
+        int64_t other = 0;
+        const int r = c->account == 0 && c->customer.data
+                              ? number_find(store->db, &SQL_GROUP_STAYS_IDENTIFIED,
+                                            VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), 0, &other)
+                              : 0;
+        return r < 0 || other == 0 ? r : store_group_move(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
 }
 
 #define FIRST_NUMBER(which) "(SELECT min(" which ") FROM cases AS other WHERE "

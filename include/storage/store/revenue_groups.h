@@ -8,7 +8,7 @@
 /* For a case that is new, or is about to get this account. Reads its number, sequence, account and customer. */
 int store_group_choose(Store *store, const Case *c, int64_t *ret) MUST_CHECK;
 int store_group_move(Store *store, const Case *c) MUST_CHECK; /* stores its new account, with that account's group */
-/* Before a case without an account is erased: it leaves its group if that would still lead to the customer. */
+/* For a case as it was before its erasure. Without an account, it leaves its group if that would still lead to the customer. */
 int store_group_leave(Store *store, const Case *c) MUST_CHECK;
 /* For a migration: gives these cases their groups. */
 int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;

@@ -105,7 +105,7 @@ def test_every_view_shows_what_a_partial_loss_has_left(env: Env) -> None:
 
     assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: 430 EUR") == 2
     assert "Amount counted: 40 EUR" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())
-    export = company.page("joe", "cases", "period=30-days&figure=at_risk&export=cases").body.decode("utf-8-sig")
+    export = company.page("joe", "cases", "period=30-days&figure=at_risk&export=cases").body
     assert [row["Amount counted"] for row in csv.DictReader(export.splitlines())] == ["430", "430"]
 
 
@@ -122,5 +122,5 @@ def test_an_erased_case_counts_for_its_account_without_being_listed_under_it(env
         company.daemon.stop()
         with closing(sqlite3.connect(company.daemon.store)) as store:
             assert store.execute("SELECT sum(value) FROM v_fact").fetchone() == (900,)
-            assert not store.execute("SELECT 1 FROM sqlite_schema, pragma_table_info(sqlite_schema.name) AS c "
-                                     "WHERE sqlite_schema.type = 'view' AND c.name LIKE '%revenue_group%'").fetchall()
+            assert not store.execute("SELECT 1 FROM sqlite_master AS s, pragma_table_info(s.name) AS c "
+                                     "WHERE s.type = 'view' AND c.name LIKE '%revenue_group%'").fetchall()
