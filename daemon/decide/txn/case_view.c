@@ -3,9 +3,7 @@
 #include <errno.h>
 
 #include "store/accounts.h"
-#include "text/name_index.h"
 #include "txn/contact_details.h"
-#include "values/person_name.h"
 
 enum {
         SURVEYS_MAX = 16 /* a shared customer ID can put thousands into one case */
@@ -56,21 +54,8 @@ static void survey_merge(const CaseResponses *all, Response *view)
         view->source = source;
 }
 
-/* By name, or else by email address. With different addresses, a short form of the name is not enough. */
-static Truth is_same_person(Response *a, Response *b, Arena *scratch)
-{
-        const Text name = response_text(a, FIELD_NAME), other_name = response_text(b, FIELD_NAME);
-        const Text email = response_text(a, FIELD_EMAIL), other_email = response_text(b, FIELD_EMAIL);
-        const bool has_names = name.data && other_name.data, has_emails = email.data && other_email.data;
-        if (has_emails && !detail_equal(DETAIL_EMAIL, email, other_email, scratch))
-                return has_names && names_match(name, other_name) ? TRUTH_TRUE : TRUTH_FALSE;
-        if (has_names)
-                return person_names_agree(name, other_name, scratch) ? TRUTH_TRUE : TRUTH_FALSE;
-        return has_emails ? TRUTH_TRUE : TRUTH_UNKNOWN;
-}
-
 /* Returns whether colleagues share the case. The details of a complaint that has joined count only as its corrections. */
-static bool person_merge(const Case *c, const CaseResponses *all, Response *view, Arena *scratch)
+static bool person_merge(const Case *c, const CaseResponses *all, Corrections known, Response *view, Arena *scratch)
 {
         static const FieldId PERSONAL_FIELDS[] = { FIELD_NAME, FIELD_PHONE, FIELD_EMAIL, FIELD_LANGUAGE };
         const int opening = source_is_manual(c->source) ? c->responses - 1 : -1;
@@ -82,7 +67,7 @@ static bool person_merge(const Case *c, const CaseResponses *all, Response *view
                         if (all->rows[i].is_withdrawn != (pass == 1) ||
                             (source_is_manual(all->rows[i].source) && i != opening))
                                 continue;
-                        const Truth is_same = is_same_person(view, &all->items[i], scratch);
+                        const Truth is_same = contact_is_same_person(known, view, &all->items[i], scratch);
                         is_shared |= is_same == TRUTH_FALSE;
                         for (size_t f = 0; f < COUNT_OF(PERSONAL_FIELDS) && (is_same == TRUTH_TRUE || !is_shared); f++)
                                 field_fill(view, &all->items[i], PERSONAL_FIELDS[f]);
@@ -122,7 +107,7 @@ static void value_merge(const Case *c, const CaseResponses *all, FieldId field, 
 }
 
 /* 1: colleagues share the case. */
-static int responses_merge(Txn *tx, const Case *c, Response *view)
+static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *view)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         const bool is_complaint = source_is_manual(view->source->name);
@@ -135,7 +120,7 @@ static int responses_merge(Txn *tx, const Case *c, Response *view)
                 survey_merge(&all, view);
         if (!tx->config->reports.is_value_per_case && view->fields->fields[value].type == FIELD_TYPE_NUMBER)
                 value_merge(c, &all, value, view, scratch);
-        const bool is_shared = person_merge(c, &all, view, scratch);
+        const bool is_shared = person_merge(c, &all, known, view, scratch);
         response_keep(view, view->arena);
         return is_shared;
 }
@@ -149,8 +134,12 @@ int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret)
         response_restore(tx, &row, arena, ret);
         if (r < 0 || case_is_forgotten(c)) /* earlier responses and corrections are erased after the newest */
                 return r >= 0;
-        r = c->responses > 1 ? responses_merge(tx, c, ret) : 0;
+        CLEANUP(arena_freep) Arena *scratch = c->is_corrected ? arena_new(4096) : NULL;
+        Corrections known;
+        r = contact_corrections_load(tx->store, c, scratch, &known);
+        if (r >= 0 && c->responses > 1)
+                r = responses_merge(tx, c, known, ret);
         if (r >= 0 && c->is_corrected)
-                r = contact_details_apply(tx->store, c->number, r > 0, ret);
+                contact_details_apply(known, r > 0, ret, scratch);
         return r < 0 ? r : 1;
 }

@@ -1,7 +1,10 @@
 #include "txn/contact_details.h"
 
 #include "text/fold.h"
+#include "text/name_index.h"
 #include "text/search.h"
+#include "values/customer_id.h"
+#include "values/person_name.h"
 
 static const FieldId DETAILS[DETAIL_MAX] = { FIELD_NAME, FIELD_PHONE, FIELD_EMAIL };
 
@@ -57,28 +60,69 @@ static bool is_replaced(const EventRow *newest, int count, ContactDetail detail,
         return false;
 }
 
-static bool is_corrected_since(const EventRow *newest, int count, const Correction *correction)
+/* Is the correction newer than the last survey response? One that is only just joining the case has no event yet. */
+static bool is_corrected_since(Corrections known, const Correction *correction, const Response *r)
 {
-        int i = 0;
-        while (i < count && (newest[i].event.kind != EVENT_FLAGGED || case_event_is_complaint(&newest[i].event)) &&
-               &newest[i].event.correction != correction)
-                i++;
-        return i < count && &newest[i].event.correction == correction;
+        const EventRow *row = known.newest, *end = row + known.count;
+        while (&row->event.correction != correction &&
+               (row->event.kind != EVENT_FLAGGED || case_event_is_complaint(&row->event)))
+                row++;
+        if (&row->event.correction != correction)
+                return false;
+        while (row < end && !(row->event.kind == EVENT_FLAGGED && text_equal(row->event.response_id, r->id)))
+                row++;
+        return row < end || source_is_manual(r->source->name);
 }
 
-int contact_details_apply(Store *store, int64_t case_number, bool is_shared, Response *r)
+int contact_corrections_load(Store *store, const Case *c, Arena *arena, Corrections *ret)
 {
-        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        EventRow *events = NULL;
-        const int count = store_events(store, case_number, PAGE_ALL, scratch, &events);
+        *ret = (Corrections){ 0 };
+        ret->count = c->is_corrected ? store_events(store, c->number, PAGE_ALL, arena, &ret->newest) : 0;
+        return MIN_OF(ret->count, 0);
+}
+
+void contact_details_apply(Corrections known, bool is_shared, Response *r, Arena *scratch)
+{
         for (ContactDetail d = 0; d < DETAIL_MAX; d++) {
-                const Correction *last = correction_latest(events, count, d);
+                const Correction *last = correction_latest(known.newest, known.count, d);
                 const Text own = response_text(r, DETAILS[d]);
-                if (last && (own.len > 0 ? is_replaced(events, count, d, own, scratch)
-                                         : !is_shared || is_corrected_since(events, count, last)))
+                if (last && (own.len > 0 ? is_replaced(known.newest, known.count, d, own, scratch)
+                                         : !is_shared || is_corrected_since(known, last, r)))
                         value_set(r, d, last->value[d]);
         }
-        return MIN_OF(count, 0);
+}
+
+/* Only by a correction of this very value: another one may concern a colleague. */
+static Text detail_corrected(Corrections known, Response *r, ContactDetail detail, Arena *scratch)
+{
+        const Text own = response_text(r, DETAILS[detail]);
+        for (int i = 0; i < known.count && own.len > 0; i++) {
+                const Correction *c = &known.newest[i].event.correction;
+                if (c->value[detail].data && !events_is_undone(known.newest, i) &&
+                    detail_equal(detail, own, c->original[detail], scratch))
+                        return c->value[detail];
+        }
+        return own;
+}
+
+Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena *scratch)
+{
+        if (known.count > 0 && contact_is_same_person((Corrections){ 0 }, a, b, scratch) == TRUTH_TRUE)
+                return TRUTH_TRUE;
+        const Text name = detail_corrected(known, a, DETAIL_NAME, scratch),
+                   other_name = detail_corrected(known, b, DETAIL_NAME, scratch);
+        const Text email = detail_corrected(known, a, DETAIL_EMAIL, scratch),
+                   other_email = detail_corrected(known, b, DETAIL_EMAIL, scratch);
+        const Text id = response_text(a, FIELD_CUSTOMER);
+        const bool has_names = name.data && other_name.data, has_emails = email.data && other_email.data;
+        if (has_emails && !detail_equal(DETAIL_EMAIL, email, other_email, scratch))
+                return has_names && names_match(name, other_name) ? TRUTH_TRUE : TRUTH_FALSE;
+        if (has_emails && id.data && customer_equal(id, response_text(b, FIELD_CUSTOMER)) &&
+            !customer_equal(id, response_text(a, FIELD_EMAIL)) && !customer_equal(id, response_text(b, FIELD_EMAIL)))
+                return TRUTH_TRUE;
+        if (has_names)
+                return person_names_agree(name, other_name, scratch) ? TRUTH_TRUE : TRUTH_FALSE;
+        return has_emails ? TRUTH_TRUE : TRUTH_UNKNOWN;
 }
 
 /* Every complaint has a name, perhaps a caller's or a short form. So the name comes last, and changes only with an address. */

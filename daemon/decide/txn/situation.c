@@ -1,10 +1,9 @@
 #include "txn/situation.h"
 
 #include "message/layout.h"
-#include "text/name_index.h"
 #include "text/outside.h"
+#include "txn/contact_details.h"
 #include "values/contact_address.h"
-#include "values/person_name.h"
 
 enum {
         EXCERPT_CHARACTERS = 80,
@@ -96,11 +95,11 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reade
 }
 
 /* Colleagues may share a customer ID, and each expects a call. Absent: it is the same person. */
-static Text other_author(Response *r, Response *latest, Arena *arena)
+static Text other_author(Corrections known, Response *r, Response *latest, Arena *arena)
 {
-        const Text name = response_text(r, FIELD_NAME), other = response_text(latest, FIELD_NAME);
-        if (!name.data || !other.data || names_match(name, other) ||
-            (latest->entered_by.data && person_names_agree(name, other, arena)) || r->entered_by.data)
+        const Text name = response_text(r, FIELD_NAME);
+        if (!name.data || !response_text(latest, FIELD_NAME).data || r->entered_by.data ||
+            contact_is_same_person(known, r, latest, arena) == TRUTH_TRUE)
                 return TEXT_NONE;
         const Text phone = outside_phone(arena, response_text(r, FIELD_PHONE));
         const Text reach = phone.data ? phone : email_normalise(response_text(r, FIELD_EMAIL), arena);
@@ -108,7 +107,8 @@ static Text other_author(Response *r, Response *latest, Arena *arena)
                           reach.data ? TEXT(", ") : TEXT_NONE, reach, TEXT(")"));
 }
 
-static TableRow earlier_row(Txn *tx, const ResponseRow *row, Response *latest, const Reader *reader, Arena *arena)
+static TableRow earlier_row(Txn *tx, Corrections known, const ResponseRow *row, Response *latest, const Reader *reader,
+                            Arena *arena)
 {
         Response response;
         response_restore(tx, row, tx->arena, &response);
@@ -117,7 +117,7 @@ static TableRow earlier_row(Txn *tx, const ResponseRow *row, Response *latest, c
         const Text comment = layout_quote(tx->arena, response_text(&response, FIELD_COMMENT), QUOTE_CHARACTERS);
         return (TableRow){ phrase_with(arena, reader->language, PHRASE("Earlier feedback, %when%"), { "when", when }),
                            text_trim(arena_join(arena, score, TEXT(" "), comment,
-                                                other_author(&response, latest, tx->arena))) };
+                                                other_author(known, &response, latest, tx->arena))) };
 }
 
 int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena, FactTable *ret)
@@ -128,8 +128,10 @@ int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena
                                   ? store_responses_of_case(tx->store, c->number, (Page){ .limit = EARLIER_READ_MAX },
                                                             tx->arena, &rows)
                                   : 0;
-        if (count <= 0)
-                return count;
+        Corrections known;
+        const int r = count <= 0 ? count : contact_corrections_load(tx->store, c, tx->arena, &known);
+        if (r < 0 || count == 0)
+                return r;
         int newest = 0, more = 0;
         while (newest < count && rows[newest].is_withdrawn)
                 newest++;
@@ -147,7 +149,7 @@ int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena
                         more++;
                         continue;
                 }
-                ret->rows[ret->count] = earlier_row(tx, &rows[i], &latest, reader, arena);
+                ret->rows[ret->count] = earlier_row(tx, known, &rows[i], &latest, reader, arena);
                 ret->count += ret->rows[ret->count].value.len > 0;
         }
         if (more > 0)

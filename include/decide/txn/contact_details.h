@@ -12,8 +12,18 @@ Text stored_field_text(const JsonValue *fields, FieldId field); /* of a stored r
 FieldId detail_field(ContactDetail detail);
 bool detail_equal(ContactDetail detail, Text a, Text b, Arena *scratch); /* in any notation */
 
-/* Applies the case's corrections, for case_view_load(). is_shared: it also has a response from a colleague. */
-int contact_details_apply(Store *store, int64_t case_number, bool is_shared, Response *r) MUST_CHECK;
+typedef struct Corrections {
+        EventRow *newest; /* the events of a case that has corrections */
+        int count;
+} Corrections;
+int contact_corrections_load(Store *store, const Case *c, Arena *arena, Corrections *ret) MUST_CHECK;
+
+/* For two responses of a case, as given or as corrected. The same customer ID and address decide, unless the ID is that
+ * address; otherwise the name does, or else the address. With different addresses, a short name is not enough. */
+Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena *scratch);
+
+/* For case_view_load(). is_shared: the case also has a response from a colleague. */
+void contact_details_apply(Corrections known, bool is_shared, Response *r, Arena *scratch);
 /* What staff have entered differently from r, the view of a case, becomes the event's correction and is applied to r. */
 void contact_details_correct(Response *entered, Response *r, CaseEvent *event);
 /* For the first response of a new case: applies the earlier case's corrections of the values that it repeats. */
