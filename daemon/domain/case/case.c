@@ -6,6 +6,7 @@
 #include "case/resolution_history.h"
 #include "case/time_limits.h"
 #include "case_tbl.h"
+#include "values/customer_id.h"
 
 StepList steps_copy(StepList list, size_t room, Arena *arena)
 {
@@ -399,6 +400,8 @@ static void verb_join(CaseWork *w)
         const bool restarts = e->changes_policy && w->c->state == CASE_OPEN &&
                               !case_starts_ladder(w->c, e->kind, e->mode, e->submitted_at);
         policy_change(w);
+        if (e->engine >= 5 && source_is_manual(w->c->source) && !customer_equal(e->customer, w->c->customer))
+                w->next.customer = e->customer; /* a survey's ID replaces the one that was made up for a complaint */
         if (e->is_corrected && case_event_is_complaint(e))
                 details_correct(w);
         if (e->has_steps && !restarts) { /* case_starts_ladder(), when it was read */

@@ -70,7 +70,7 @@ int store_case_save(Store *store, const Case *before, const Case *c)
         if (r >= 0 && case_is_forgotten(c)) /* columns that are otherwise fixed */
                 r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
                                   VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
-        else if (r >= 0 && c->account != before->account)
+        else if (r >= 0 && (c->account != before->account || !text_equal(c->customer, before->customer)))
                 r = store_group_move(store, c);
         if (r < 0)
                 return r;

@@ -26,7 +26,7 @@ int store_group_choose(Store *store, const Case *c, int64_t *ret)
                                 : 0;
 }
 
-STATEMENT(SQL_GROUP_MOVE, KEYED, "UPDATE cases SET account = ?, revenue_group = ? WHERE number = ?");
+STATEMENT(SQL_GROUP_MOVE, KEYED, "UPDATE cases SET customer = ?, account = ?, revenue_group = ? WHERE number = ?");
 
 int store_group_move(Store *store, const Case *c)
 {
@@ -34,7 +34,7 @@ int store_group_move(Store *store, const Case *c)
         const int r = store_group_choose(store, c, &group);
         return r < 0 ? r
                      : statement_run(store->db, &SQL_GROUP_MOVE, NULL,
-                                     VALUES(V_INTEGER(c->account), V_INTEGER(group), V_INTEGER(c->number)));
+                                     VALUES(V_TEXT(c->customer), V_INTEGER(c->account), V_INTEGER(group), V_INTEGER(c->number)));
 }
 
 /* An erasure request queues all of the customer's cases (kind 0), so they stay together. */

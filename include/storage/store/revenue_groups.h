@@ -5,9 +5,9 @@
 
 #include "store/reporting.h"
 
-/* For a case that is new, or is about to get this account. Reads its number, sequence, account and customer. */
+/* For a case that is new, or is about to get this account or customer. Reads its number, sequence, account and customer. */
 int store_group_choose(Store *store, const Case *c, int64_t *ret) MUST_CHECK;
-int store_group_move(Store *store, const Case *c) MUST_CHECK; /* stores its new account, with that account's group */
+int store_group_move(Store *store, const Case *c) MUST_CHECK; /* stores its new account or customer, with their group */
 /* For a case as it was before its erasure. Without an account, it leaves its group if that would still lead to the customer. */
 int store_group_leave(Store *store, const Case *c) MUST_CHECK;
 /* For a migration: gives these cases their groups. */
