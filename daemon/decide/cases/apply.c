@@ -93,6 +93,7 @@ int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
         event_step(tx, s, event, ret);
         if (!ret->is_recorded)
                 return 0;
+        tx->complaints.is_loaded &= !source_is_manual(ret->next.source);
         bool is_new = s->c.state == CASE_NEW;
         r = is_new ? store_case_add(tx->store, &ret->next) : store_case_save(tx->store, &s->c, &ret->next);
         if (r >= 0)

@@ -1,12 +1,16 @@
 #include "cases/customer_match.h"
 
+#include <errno.h>
+
 #include "store/cases.h"
+#include "text/name_index.h"
 #include "text/outside.h"
 #include "txn/case_view.h"
 #include "txn/contact_details.h"
 #include "values/contact_address.h"
 #include "values/customer_id.h"
 #include "values/person_name.h"
+#include "values/placeholder.h"
 
 enum {
         CLOSED_DAYS = 90
@@ -72,10 +76,10 @@ static bool view_matches(const CustomerScan *scan, const Case *c, Response *view
 }
 
 /* Returns the number of matching customers, up to 2. */
-static int matches_count(CustomerScan scan, WallTime closed_since, Case *ret)
+static int candidates_match(CustomerScan scan, Case *ret)
 {
         Txn *tx = scan.tx;
-        int matches = 0, r = store_scan_current(tx->store, closed_since, candidate_add, &scan);
+        int matches = 0, r = 0;
         for (size_t i = 0; i < scan.count && r >= 0 && matches < 2; i++) {
                 Case c;
                 Response view;
@@ -88,6 +92,12 @@ static int matches_count(CustomerScan scan, WallTime closed_since, Case *ret)
                 matches += matches == 0 || !c.customer.data || !customer_equal(c.customer, ret->customer);
         }
         return r < 0 ? r : matches;
+}
+
+static int matches_count(CustomerScan scan, WallTime closed_since, Case *ret)
+{
+        const int r = store_scan_current(scan.tx->store, closed_since, candidate_add, &scan);
+        return r < 0 ? r : candidates_match(scan, ret);
 }
 
 static CustomerScan scan_for(Txn *tx, const StaffComplaint *complaint, Arena *scratch)
@@ -115,4 +125,62 @@ int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret)
         if (matches == 0)
                 matches = matches_count(scan, wall_sub(tx->now, span_times(SPAN_DAY, CLOSED_DAYS)), ret);
         return matches < 0 ? matches : matches == 1;
+}
+
+/* ---- a response after the complaint ------------------------------------------------------------------------------ */
+
+/* See customer_derive(). Any other ID was given, and decides alone. */
+static bool has_derived_id(const Txn *tx, const CurrentResponse *row)
+{
+        return customer_is_address(row->customer) || text_starts(row->customer, TEXT(UNIQUE_ID_PREFIX)) ||
+               (row->phone.data && text_equal(row->customer, customer_phone_key(tx, row->phone, tx->arena)));
+}
+
+/* An office's mailbox, or what people type when a form demands an address. */
+static bool address_is_shared(Text address, Arena *arena)
+{
+        Text rest = address, mailbox;
+        return placeholder_is_identity(address) ||
+               (text_split(&rest, '@', &mailbox) &&
+                strstr(" accounts admin billing contact contacto contato email hello info kontakt mail na no office "
+                       "orders "
+                       "reception sales service support team test x ",
+                       arena_join(arena, TEXT(" "), arena_lower(arena, mailbox), TEXT(" ")).data));
+}
+
+/* Staff see which case their complaint has joined, but nobody checks a response. So an address alone never outweighs the name. */
+static bool may_be_author(const CustomerScan *scan, Response *view)
+{
+        const Text name = response_text(view, FIELD_NAME);
+        const bool is_personal = scan->email.data && !address_is_shared(scan->email, scan->scratch);
+        if (!scan->name.data)
+                return is_personal;
+        return is_personal || has_phone(scan, response_text(view, FIELD_PHONE))
+                       ? person_names_agree(scan->name, name, scan->scratch)
+                       : names_match(scan->name, name);
+}
+
+int customer_match_response(Txn *tx, Response *response, Case *ret)
+{
+        if (!tx->complaints.is_loaded)
+                tx->complaints.count = store_unclosed_complaints(tx->store, tx->batch->arena, &tx->complaints.rows);
+        tx->complaints.is_loaded = tx->complaints.count >= 0;
+        if (tx->complaints.count <= 0)
+                return tx->complaints.count ?: -ENOENT;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
+        const StaffComplaint details = { .values = { [COMPLAINT_NAME] = response_text(response, FIELD_NAME),
+                                                     [COMPLAINT_PHONE] = response_text(response, FIELD_PHONE),
+                                                     [COMPLAINT_EMAIL] = email_normalise(
+                                                             response_text(response, FIELD_EMAIL), tx->arena) } };
+        const CustomerScan scan = scan_for(tx, &details, scratch);
+        CustomerScan manual = scan;
+        for (int i = 0; i < tx->complaints.count && (scan.email.data || scan.phone.data); i++)
+                if (has_derived_id(tx, &tx->complaints.rows[i]))
+                        (void)candidate_add(&tx->complaints.rows[i], &manual);
+        Response view;
+        int r = candidates_match(manual, ret);
+        if (r == 1 &&
+            (r = case_view_load(tx, ret, scratch, &view)) >= 0) /* only now is it worth reading all unclosed cases */
+                r = may_be_author(&scan, &view) ? matches_count(scan, WALL_NONE, &(Case){ 0 }) : 0;
+        return r < 0 ? r : r == 1 ? 0 : -ENOENT;
 }

@@ -10,6 +10,7 @@
 #include "text/sink.h"
 #include "txn/case_view.h"
 #include "txn/contact_details.h"
+#include "values/customer_id.h"
 #include "values/person_name.h"
 #include "values/placeholder.h"
 
@@ -121,10 +122,12 @@ int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret)
 {
         const Text customer = response_text(answer->response, FIELD_CUSTOMER);
         if (!answer->entry) {
-                const int r = config_has_default_retention(tx->config, answer->response->source)
-                                      ? store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), customer, tx->arena, ret)
-                                      : -ENOENT;
-                return r >= 0 && ret->state == CASE_CLOSED ? -ENOENT : r;
+                if (!config_has_default_retention(tx->config, answer->response->source))
+                        return -ENOENT;
+                const int r = store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), customer, tx->arena, ret);
+                return r == -ENOENT || (r >= 0 && ret->state == CASE_CLOSED)
+                               ? customer_match_response(tx, answer->response, ret)
+                               : r;
         }
         if (answer->matched) {
                 *ret = *answer->matched;
@@ -172,6 +175,25 @@ static void text_set(Response *r, FieldId field, Text text)
                 r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
 }
 
+int manual_case_identify(Txn *tx, const Case *c, Text customer)
+{
+        ResponseRow *rows;
+        if (!source_is_manual(c->source) || customer_equal(c->customer, customer))
+                return 0;
+        const int count = store_responses_of_case(tx->store, c->number, PAGE_ALL, tx->arena, &rows);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++) {
+                Response complaint;
+                if (!source_is_manual(rows[i].source))
+                        continue;
+                response_restore(tx, &rows[i], tx->arena, &complaint);
+                text_set(&complaint, FIELD_CUSTOMER, customer);
+                rows[i].fields = response_to_row(tx, &complaint).fields;
+                r = store_response_erase(tx->store, &rows[i]); /* rewrites the row */
+        }
+        return r;
+}
+
 /* ---- the response ------------------------------------------------------------------------------------------------ */
 
 /* Every case needs a customer ID, by which it joins and can be erased. A phone number loses its notation. */
@@ -179,7 +201,7 @@ static Text customer_derive(const Txn *tx, const StaffComplaint *complaint, bool
 {
         const Text email = complaint->values[COMPLAINT_EMAIL], phone = complaint->values[COMPLAINT_PHONE];
         if (is_unique || (!email.data && !phone.data))
-                return arena_textf(tx->arena, "manual-%016llx",
+                return arena_textf(tx->arena, UNIQUE_ID_PREFIX "%016llx",
                                    (unsigned long long)text_hash(complaint->values[COMPLAINT_KEY]));
         return email.data ? email : customer_phone_key(tx, phone, tx->arena);
 }

@@ -4,7 +4,6 @@
 
 #include "cases/corrections.h"
 #include "cases/erasure.h"
-#include "cases/manual_case.h"
 #include "cluster/cluster.h"
 #include "store/due.h"
 #include "store/grouping.h"
@@ -30,7 +29,7 @@ static void answer_foresee(Txn *tx, const Answer *answer)
         linked_foresee(tx, &c);
         (void)!cooldown_find_contact(tx, c.customer, answer->rule->severity, &c.number);
         if (c.customer.data)
-                (void)!manual_case_find_joined(tx, answer, &(Case){ 0 });
+                (void)!store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), c.customer, tx->arena, &(Case){ 0 });
         (void)!store_case_of_customer(tx->store, r->source->name, c.customer, tx->arena, &c);
 }
 

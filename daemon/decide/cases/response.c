@@ -388,7 +388,9 @@ static int joined_view_load(Txn *tx, const Answer *answer, Subject *s, CaseEvent
         Case joined = s->c;
         joined.responses++;
         s->response = arena_new_of(s->memory, Response);
-        const int r = case_view_load(tx, &joined, s->memory, s->response);
+        int r = manual_case_identify(tx, &joined, response_text(answer->response, FIELD_CUSTOMER));
+        if (r >= 0)
+                r = case_view_load(tx, &joined, s->memory, s->response);
         if (r >= 0 && answer->entry && complaint_may_change(answer->entry->complaint, &s->c))
                 contact_details_correct(answer->response, s->response, corrected);
         return r;

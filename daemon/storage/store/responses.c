@@ -217,3 +217,24 @@ int store_scan_current(Store *store, WallTime closed_since, RowVisit visit, void
                        ? rows_visit(store->db, &SQL_SCAN_CLOSED, VALUES(V_TIME(closed_since)), visit, userdata)
                        : rows_visit(store->db, &SQL_SCAN_UNCLOSED, NULL, visit, userdata);
 }
+
+/* clang-format off */
+STATEMENT(SQL_UNCLOSED_COMPLAINTS, KEYED,
+          "SELECT {current} FROM response CROSS JOIN cases WHERE " IS_MANUAL " AND record_offset > ?2 AND "
+          "cases.number = case_number AND " NOT_BY("state") " < 3 AND NOT EXISTS "
+          "(SELECT 1 FROM response AS other WHERE other.case_number = cases.number AND other.topic <> ?1) "
+          "ORDER BY cases.number DESC", .rows = &CURRENT_RESPONSE);
+/* clang-format on */
+
+int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_rows)
+{
+        enum {
+                SEARCHED_MAX = 1000
+        };
+        int64_t topic, serial;
+        int r = store_manual_serial(store, &serial);
+        if (r < 0 || serial == 0 || (r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic)) < 0)
+                return MIN_OF(r, 0);
+        return rows_find(store->db, &SQL_UNCLOSED_COMPLAINTS,
+                         VALUES(V_INTEGER(topic), V_INTEGER(serial - SEARCHED_MAX)), arena, ret_rows);
+}

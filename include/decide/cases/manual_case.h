@@ -41,3 +41,5 @@ int case_on_complaint(Txn *tx, Act *act) MUST_CHECK;
 /* The case that a response may join across sources: a survey response an unclosed manual case, and a complaint any
  * live case, also a closed one. -ENOENT: there is none. */
 int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret) MUST_CHECK;
+/* A response with another customer ID joins the case: its complaints take that ID, by which export and erasure find them. */
+int manual_case_identify(Txn *tx, const Case *c, Text customer) MUST_CHECK;

@@ -30,6 +30,11 @@ typedef struct Txn {
                 const Source *source;
                 WallTime ends_at;
         } history; /* a cache of cases/age.c */
+        struct {
+                struct CurrentResponse *rows;
+                int count;
+                bool is_loaded;
+        } complaints; /* a cache of cases/customer_match.c */
 } Txn;
 
 /* Does not begin a database transaction: see cluster_begin() and session_begin_read(). */

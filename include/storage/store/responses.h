@@ -77,3 +77,5 @@ typedef struct CurrentResponse {
  * the cases among the last 20,000 that were closed since then, except as duplicates. */
 int store_scan_current(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
                        void *userdata) MUST_CHECK;
+/* Of the last 1,000 complaints that staff have entered, those in unclosed cases without a survey response, in the same order. */
+int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_rows) MUST_CHECK;

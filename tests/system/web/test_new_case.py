@@ -190,3 +190,19 @@ def test_a_phoned_complaint_finds_its_case_and_keeps_the_survey_everywhere(env: 
     response = json.loads(sent[0])["data"]["response"]
     assert response["source"] == "staff-entry"
     assert {"customer": "c-1", "nps": 2, "value": 90000, "order": "A-7", "territory": "ANA"}.items() <= response["fields"].items()
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+def test_a_response_joins_a_complaint_without_an_id_and_both_are_one_customers(env: Env, database: str) -> None:
+    shop, address = Shop(env, database), "marta@example.org"
+    shop.start()
+    shop.ctl("open", "--by", "joe", "--name", "Marta Reis", "--email", address, "--comment", "Charged twice")
+    shop.kafka.produce(shop.topic, [complaint("Marta Reis", "ana", id="c-1", mail=address)])
+    eventually(lambda: shop.ctl("case", 1)["case"]["customer"] == "c-1", "the response joins the complaint")
+    assert len(shop.ctl("cases")) == 1
+    for who in "c-1", address:
+        exported = json.dumps(shop.ctl("export", "--customer", who))
+        assert "Charged twice" in exported and "Nobody called back" in exported
+    assert "complaint entered" in shop.output("case", "1")
+    shop.ctl("forget", "--customer", address)
+    eventually(lambda: not re.search("Marta|Charged|called back", json.dumps(shop.ctl("case", 1))), "both are erased")
