@@ -443,7 +443,7 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
         if (r >= 0 && !act->reason)
-                r = help_answer(tx, s, &event);
+                r = help_answer(tx, s, act, &event);
         if (r >= 0 && !act->reason)
                 outcome_delay_report(tx, s, &event);
         if (r < 0 || act->reason || act->is_done)
@@ -663,7 +663,7 @@ void act_clear(Act *act)
         act->reason = act->invalid = act->problem = act->warning = act->customer_warning = NULL;
         act->after = (Case){ 0 };
         act->next_at = WALL_NONE;
-        act->customer = act->stands_by = TEXT_NONE;
+        act->customer = act->stands_by = act->passed_to = TEXT_NONE;
         act->stands = 0;
         if (act->next)
                 act_clear(act->next);

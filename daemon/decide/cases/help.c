@@ -73,16 +73,17 @@ static bool is_answer(Txn *tx, const FollowUp *request, Text asker, const CaseEv
                (text_equal(party_id(helper), event->by) || group_has(helper.group, event->by));
 }
 
-/* If the asker is away, the owner gets the answer: the case may have moved, and a stand-in may be who answers. */
-static void asker_notify(Txn *tx, Subject *s, Text asker, CaseEvent *event)
+/* If the asker is away, the owner gets the answer: the case may have moved, and a stand-in may be who answers.
+ * Returns who is notified, if anybody is. */
+static Text asker_notify(Txn *tx, Subject *s, Text asker, CaseEvent *event)
 {
         if (absence_at(s->scene.absences, asker, tx->now))
                 asker = s->c.owner;
         if (text_equal(asker, event->by))
-                return;
+                return TEXT_NONE;
         for (size_t i = 0; i < event->tells.count; i++)
                 if (text_equal(event->tells.items[i].recipient, asker))
-                        return;
+                        return asker;
         LadderScene theirs = s->scene;
         theirs.owner = roster_party(theirs.roster, asker, tx->now);
         StepList tells = theirs.owner.person ? ladder_tell_owner(&theirs, MESSAGE_NOTE, tx->arena) : (StepList){ 0 };
@@ -92,9 +93,10 @@ static void asker_notify(Txn *tx, Subject *s, Text asker, CaseEvent *event)
         steps_append(&event->tells, tells, tx->arena);
         s->answer = text_trim(event->note);
         s->answered_by = event->by;
+        return tells.count > 0 ? tells.items[0].recipient : TEXT_NONE;
 }
 
-int help_answer(Txn *tx, Subject *s, CaseEvent *event)
+int help_answer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         const bool can_answer =
                 event->kind != EVENT_UNDO && event->kind != EVENT_ESCALATE && event->kind != EVENT_CORRECT;
@@ -108,7 +110,7 @@ int help_answer(Txn *tx, Subject *s, CaseEvent *event)
                         return count;
                 if (count > 0 && is_answer(tx, f, request->event.by, event)) {
                         follow_up_end(f, tx->arena, event);
-                        asker_notify(tx, s, request->event.by, event);
+                        act->passed_to = arena_text(tx->batch->arena, asker_notify(tx, s, request->event.by, event));
                 }
         }
         return 0;

@@ -79,7 +79,7 @@ int owner_next(Txn *tx, Subject *s, Party *ret) MUST_CHECK;
 /* help.c */
 int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
-int help_answer(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* ends the requests that this action answers */
+int help_answer(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* ends the requests that it answers */
 
 /* outcome.c */
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* of a close or an amendment */
