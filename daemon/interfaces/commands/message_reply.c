@@ -247,7 +247,11 @@ static void ask_back(MessageReply *r)
         static const ReplyKind results[] = { REPLY_SPOKE, REPLY_VOICEMAIL, REPLY_NO_ANSWER, REPLY_NOTE };
         static const ReplyKind outcomes[] = { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST, REPLY_NOTE };
         const char *question = ACTS[REPLY_NOTE].done;
-        if (r->awaits_answer) { /* the reply may have been meant for the customer */
+        if (r->q.act.passed_to.len > 0) {
+                const Text asker = party_name(roster_party(&r->config->roster, r->q.act.passed_to, clock_wall()));
+                question = phrase_with(r->arena, language_find(r->person->language),
+                                       PHRASE("your note was passed on to %name%"), { "name", asker }).data;
+        } else if (r->awaits_answer) { /* the reply may have been meant for the customer */
                 question = PHRASE("saved as an internal note, not sent to the customer; answer them on the case's page");
         } else if (r->state == CASE_OPEN) {
                 r->choices = results;

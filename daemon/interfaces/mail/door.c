@@ -141,11 +141,11 @@ static int unmatched_answer(const Letter *d, Session *session, WallTime now)
 static void unmatched_run(Request *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
-        if ((d->sender && !d->mail.is_report && unmatched_answer(d, session, now) < 0) || unmatched_mail_count(session, now) < 0)
+        if ((d->sender && !d->mail.is_report ? unmatched_answer(d, session, now) : unmatched_mail_count(session, now)) < 0)
                 (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 
-/* Unless it is a bounce, it stays in the mailbox for the operators. */
+/* Unless it is a bounce, it stays in the mailbox. Staff get an answer; operators are notified of other senders. */
 static void letter_unmatched(Letter *d, const char *reason)
 {
         ignored_log(d, reason);

@@ -179,6 +179,31 @@ def test_mail_that_matches_no_case_is_kept_and_reported_once_a_day(env):
     assert sum("matched no case" in mail["Subject"] for mail in shop.mails("otto@example.com")) == 1
 
 
+def test_staff_mail_that_was_answered_is_not_reported_to_operators(env):
+    shop = Overdue(env)
+    shop.reply("Who has these?", To=ADDRESS, Subject="Re: Your team")
+    shop.mail(ANA, "take no replies")
+    shop.reply("You promised a call.", From="private@example.org", To=ADDRESS)
+    shop.reply("And these?", To=ADDRESS, Subject="Re: Your team")
+    assert "1 incoming mail matched no case" in shop.mail("otto@example.com", "may be waiting")["Subject"]
+
+
+@pytest.mark.parametrize("is_contacted", [False, True])
+def test_an_answer_to_a_request_for_help_is_passed_on(env, is_contacted):
+    shop = Overdue(env)
+    if is_contacted:
+        shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("escalate", 1, "--by", "ana", "--note", "May I refund it?")
+    shop.alert = shop.mail("joe@example.com", "May I refund it?")
+    shop.reply("Yes, go ahead")
+    shop.mail(ANA, "Yes, go ahead")
+    receipt = shop.mail("joe@example.com", "undo")
+    assert receipt["Subject"] == "Marta: your note was passed on to Ana Lima (#1)" and "has not changed" not in text(receipt)
+    shop.alert = receipt
+    shop.reply("undo")
+    eventually(lambda: "undo" in [event["kind"] for event in shop.ctl("case", 1)["events"]], "the receipt's advice works")
+
+
 @pytest.mark.parametrize("is_redacted", [False, True])
 def test_a_spam_report_unsubscribes_the_customer(env, is_redacted):
     marta = Customer(env)
