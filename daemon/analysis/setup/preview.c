@@ -124,7 +124,7 @@ static void unused_put(Previewer *x, const SourcePlan *plan)
                 if (x->p.unused.count == 0)
                         buffer_putf(b,
                                     "\nLeft out (to use one, add it to fields in sources.d/%s.conf afterwards,\n"
-                                    "as in territory = \"PATH\"; or value = { at = \"PATH\"; type = \"number\"; };):\n",
+                                    "as in territory = \"PATH\";):\n",
                                     plan->preset->name);
                 leaves_add(s->arena, &x->p.unused, leaf);
                 const Text question = sample_question(s, leaf);
@@ -207,6 +207,9 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (plan->questions && !plan->question.data)
                 buffer_putf(b, "%s holds the answers to different kinds of question; choose one with --question\n",
                             score->leaf->path.data);
+        if (plan->value.mixes_currencies)
+                buffer_putf(b, "%s has amounts in several currencies, which reports add up without converting them\n",
+                            plan->value.leaf->path.data);
         if (plan->counts)
                 buffer_putf(b, "%s\n",
                             phrase_with(b->arena, NULL, COUNTS_WARNING, { "column", leaf_title(plan->counts) }).data);

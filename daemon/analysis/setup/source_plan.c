@@ -174,6 +174,16 @@ static void score_put(Buffer *b, const ScoreChoice *score)
         buffer_putf(b, "%s };\n", count > 0 ? " );" : "");
 }
 
+static void value_put(Buffer *b, const SourcePlan *plan)
+{
+        buffer_putf(b, "    value     = { at = %s; type = \"number\";", conf_quote(b->arena, plan->value.leaf->path));
+        if (plan->value.unit.len > 0)
+                buffer_putf(b, " unit = %s;", conf_quote(b->arena, plan->value.unit));
+        if (plan->value.decimal_mark)
+                buffer_putf(b, " decimal_mark = \"%c\";", plan->value.decimal_mark);
+        buffer_put_literal(b, " };\n");
+}
+
 /* join: NULL if the first path that is present counts. */
 static void field_put(Buffer *b, FieldId field, LeafList leaves, const char *join)
 {
@@ -271,6 +281,8 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
                 customer_put(b, plan, (LeafList){ 0 });
         for (size_t i = 0; i < COUNT_OF(plan->scores) && plan->scores[i].leaf; i++)
                 score_put(b, &plan->scores[i]);
+        if (plan->value.leaf)
+                value_put(b, plan);
         const char *ignore = is_generic ? test_field_put(b, &plan->detected) : NULL;
         if (is_generic && plan->detected.status)
                 ignore = status_field_put(b, &plan->detected, ignore);

@@ -79,8 +79,7 @@ static Text currency_of(Arena *arena, const SampleLeaf *leaf)
         return currency_in(arena, arena_join(arena, leaf->name, TEXT(" "), leaf->example));
 }
 
-/* Not counts, ratings or years. */
-static bool holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
+bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
 {
         size_t count = 0, small = 0, years = 0;
         for (size_t i = 0; i < s->count; i++) {
@@ -144,7 +143,7 @@ static void amounts_detect(const ResponseSample *s, const SourcePlan *plan, Valu
         LeafList all = { 0 };
         int best = 0;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (!money_words(leaf).data || !source_plan_has_spare(plan, s, leaf) || !holds_amounts(s, leaf))
+                if (!money_words(leaf).data || !source_plan_has_spare(plan, s, leaf) || !leaf_holds_amounts(s, leaf))
                         continue;
                 const int rank = money_rank(s, leaf);
                 leaves_add(s->arena, &all, leaf);
@@ -296,4 +295,35 @@ bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena
         amount.value *= v->factor;
         *ret = amount;
         return true;
+}
+
+/* ---- The mapping ---- */
+
+bool value_column_is_readable(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        size_t count = 0;
+        for (size_t i = 0; i < s->count && leaf->filled > 0; i++)
+                count += number_parse(leaf->values[i], &(Number){ 0 }) || text_number(leaf->values[i], &(double){ 0 });
+        return count > 0 && leaf_is_mostly(leaf, count);
+}
+
+void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan *plan)
+{
+        Text found = v->currency;
+        plan->value.leaf = v->leaf;
+        plan->value.decimal_mark = v->decimal_mark;
+        for (size_t i = 0; i < s->count; i++) {
+                const Text amount = v->leaf->values[i];
+                Number n;
+                if (!number_parse(amount, &n))
+                        continue;
+                if (!plan->value.decimal_mark && n.decimal != n.grouped) /* "1.200" is 1200 */
+                        plan->value.decimal_mark = last_separator(amount) == '.' ? ',' : '.';
+                const Text currency = v->currencies ? v->currencies->values[i] : currency_beside(amount, s->arena);
+                plan->value.mixes_currencies |= found.len > 0 && currency.len > 0 && !currency_equal(found, currency);
+                found = found.len > 0 ? found : currency;
+        }
+        const Text unit = v->label.data ? v->label : plan->value.mixes_currencies ? TEXT_NONE : currency_code(found);
+        const char *multiple = v->factor == 1e3 ? "k" : v->factor == 1e6 ? "M" : v->factor == 1e9 ? "bn" : "";
+        plan->value.unit = arena_join(s->arena, text_from(multiple), unit); /* a mapping cannot multiply */
 }

@@ -153,7 +153,9 @@ static bool source_ask(InitRun *x)
         if (x->source.polling.data)
                 x->source.split = TEXT_NONE; /* a sample may be a whole page, but the poller produces single items */
         return init_mapping_ask(&x->prompt, &x->input.sample, &x->source, &x->answers.rule) && config_refresh(x) &&
-               init_ids_ask(&x->prompt, &x->input.sample, x->config->sources, &x->source) && config_refresh(x);
+               init_ids_ask(&x->prompt, &x->input.sample, x->config->sources, &x->source) && config_refresh(x) &&
+               init_value_ask(&x->prompt, &x->input.sample, x->config, x->answers.rule, &x->source) &&
+               config_refresh(x);
 }
 
 static Text system_zone(Arena *arena)
@@ -258,6 +260,27 @@ static bool has_avro_unions(const ResponseSample *s)
         return false;
 }
 
+static void value_notes_print(const InitRun *x)
+{
+        const SampleLeaf *candidate = x->source.value.candidate;
+        FILE *out = x->prompt.out;
+        if (!x->source.value.leaf) {
+                fprintf(out,
+                        "No account value was chosen (--value), so reports show no revenue. To add it later, put this "
+                        "in\n"
+                        "the fields of sources.d/%s.conf, with your own %s:\n"
+                        "  value = { at = %s; type = \"number\"; unit = \"EUR\"; };\n",
+                        x->source.preset->name, candidate ? "currency" : "path and currency",
+                        conf_quote(x->q->arena, candidate ? candidate->path : TEXT("PATH")));
+                return;
+        }
+        if (x->source.value.unit.len == 0)
+                fprintf(out, "No currency was found (--currency), so amounts are shown without one.\n");
+        if (!x->config->sources->place_of[FIELD_ACCOUNT])
+                fprintf(out, "No account was found (--account), so the value counts once for each customer, not each "
+                             "company.\n");
+}
+
 static void notes_print(InitRun *x)
 {
         if (x->input.sample.count == 0)
@@ -289,6 +312,7 @@ static void notes_print(InitRun *x)
                         sample_example_text(x->q->arena, x->source.detected.other_time->path));
         if (!x->config->sources->place_of[FIELD_COMMENT])
                 fprintf(x->prompt.out, "No comment was found (--comment), so alerts do not quote the customer.\n");
+        value_notes_print(x);
         if (x->answers.is_container && x->answers.has_mail && strstr(x->answers.smtp.data, "//localhost"))
                 fprintf(x->prompt.out, "Warning: in a container, localhost is not your mail server; use --smtp.\n");
         if (x->answers.hours.len == 0)
@@ -467,7 +491,9 @@ static void result_print(InitRun *x, Text files)
                      J_INTEGER("alerted", p->alerted), J_INTEGER("too_old", p->too_old),
                      J_INTEGER("anonymous", p->anonymous), J_INTEGER("ignored", p->ignored),
                      J_BOOL("alerts_recent", x->source.start.data || x->source.polling.data),
-                     J_TEXT("webhook_url", webhook_url(x)), J_BOOL("polls", x->source.polling.data != NULL));
+                     J_TEXT("webhook_url", webhook_url(x)), J_BOOL("polls", x->source.polling.data != NULL),
+                     J_TEXT("value", x->source.value.leaf ? x->source.value.leaf->path : TEXT_NONE),
+                     J_TEXT("currency", x->config->reports.currency));
         json_field_open(w, "warnings", '[');
         for (Text rest = text_trim(buffer_text(&p->warnings)), line; rest.len > 0 && text_split(&rest, '\n', &line);)
                 json_put_text(w, line);

@@ -1,8 +1,13 @@
 #include "init_mapping.h"
 
+#include <poll.h>
+#include <unistd.h>
+
 #include "base/clock.h"
 #include "setup/contradiction.h"
+#include "setup/preview.h"
 #include "setup/score_direction.h"
+#include "setup/value_column.h"
 
 typedef struct MappingDialog {
         Request *q;
@@ -233,6 +238,7 @@ static bool path_options_read(MappingDialog *x)
                 { "email", a->email, FIELD_EMAIL },
                 { "phone", a->phone, FIELD_PHONE },
                 { "territory", a->territory, FIELD_TERRITORY },
+                { "account", a->account, FIELD_ACCOUNT },
         };
         for (size_t i = 0; i < COUNT_OF(paths); i++)
                 if (!path_option_read(x, paths[i].option, paths[i].given, &x->source->chosen[paths[i].field]))
@@ -289,4 +295,74 @@ bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, S
         return (loaded->place_of[FIELD_ID] || missing_field_ask(&x, FIELD_ID, "response id")) &&
                (loaded->place_of[FIELD_CUSTOMER] || missing_field_ask(&x, FIELD_CUSTOMER, "customer id")) &&
                (loaded->place_of[FIELD_TERRITORY] || !prompt->args->territories.data || territory_ask(&x));
+}
+
+/* ---- The account's value ---- */
+
+static const char *value_problem(const MappingDialog *x, const SampleLeaf *leaf)
+{
+        Arena *arena = x->q->arena;
+        if (!leaf->path.data || x->sample->count == 0)
+                return NULL;
+        if (leaf == x->source->scores->leaf)
+                return arena_textf(arena, "%s is the score, not an amount of money", leaf->path.data).data;
+        if (value_column_is_readable(x->sample, leaf))
+                return NULL;
+        return arena_textf(arena, "%s holds no numbers in the sample; choose a field with amounts of money",
+                           leaf->path.data)
+                .data;
+}
+
+/* Scripts for earlier releases send all their answers at once, and have none for this question. */
+static bool is_answered_ahead(void)
+{
+        return poll(&(struct pollfd){ STDIN_FILENO, POLLIN }, 1, 0) > 0;
+}
+
+static bool value_ask(MappingDialog *x, const Config *config, const SampleLeaf **ret)
+{
+        const SampleLeaf *candidate = x->source->value.candidate;
+        const LeafList unused = preview_make(config, x->source, x->sample, x->rule, clock_wall()).unused;
+        LeafList choices = { 0 };
+        for (size_t i = 0; i < unused.count; i++)
+                if (leaf_holds_amounts(x->sample, unused.items[i]))
+                        leaves_add(x->q->arena, &choices, unused.items[i]);
+        if (choices.count == 0 || is_answered_ahead())
+                return true;
+        fprintf(stderr,
+                "Revenue figures need the account's value, such as its annual revenue. These fields have numbers:%s\n",
+                leaves_text(x->q->arena, choices));
+        for (Text answer; prompt_line(x->prompt, "Which is the account's value? Enter its number or path, or none",
+                                      leaves_have(choices, candidate) ? candidate->path : TEXT("none"), &answer);) {
+                if (!sample_choose(x->sample, answer, ret) && !value_problem(x, *ret))
+                        return true;
+                fprintf(stderr, "Please choose a field with amounts of money, or none.\n");
+        }
+        return false;
+}
+
+bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config, Text rule, SourcePlan *source)
+{
+        static const InitQuestion CURRENCY = { "currency", "Currency of that value, such as EUR" };
+        MappingDialog x = { prompt->q, prompt, s, source, rule };
+        const InitArgs *a = prompt->args;
+        ValueColumn found = { 0 }, v = { 0 };
+        value_column_complete(s, source, TEXT_NONE, &found);
+        source->value.candidate = found.leaf;
+        if (!path_option_read(&x, "value", a->value, &v.leaf) ||
+            (!v.leaf && prompt->is_interactive && !value_ask(&x, config, &v.leaf)))
+                return false;
+        if (!v.leaf || !v.leaf->path.data)
+                return !a->currency.data || prompt->is_interactive ||
+                       request_fail(x.q, ERROR_USAGE, "--currency needs --value PATH");
+        if (value_problem(&x, v.leaf))
+                return request_fail(x.q, ERROR_REFUSED, "--value: %s", value_problem(&x, v.leaf));
+        value_column_complete(s, source, a->currency, &v);
+        value_column_map(s, &v, source);
+        if (prompt->is_interactive && source->value.unit.len == 0 &&
+            !prompt_ask(prompt, &CURRENCY, TEXT_NONE, &source->value.unit))
+                return false;
+        if (!config->sources->place_of[FIELD_ACCOUNT])
+                source->detected.fields[FIELD_ACCOUNT] = v.account;
+        return true;
 }

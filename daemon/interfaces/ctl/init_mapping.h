@@ -10,3 +10,6 @@ bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source,
 
 /* Asks for the ids, and with --territories for the territory, that `loaded`, the source as planned so far, does not map. */
 bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
+
+/* Maps the account's value, with its currency and account, but only if the user chooses one. config: as planned so far. */
+bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config, Text rule, SourcePlan *source);

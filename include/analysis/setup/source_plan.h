@@ -34,6 +34,12 @@ typedef struct SourcePlan {
         const SampleLeaf *questions;               /* if a record is one answer: the field that names its question */
         Text question;                             /* the one whose answers count; absent: all of them */
         const SampleLeaf *counts;                  /* a column that may hold numbers of responses */
+        struct {
+                const SampleLeaf *leaf, *candidate; /* what is mapped, and otherwise what looks like it; NULL: nothing */
+                Text unit;                          /* empty: unknown */
+                char decimal_mark;                  /* 0: the sample does not need one */
+                bool mixes_currencies;
+        } value; /* of the account */
         Detection detected;
 } SourcePlan;
 

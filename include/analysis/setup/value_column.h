@@ -26,5 +26,9 @@ typedef struct Amount {
 /* The first three members of v hold the user's choices; a leaf without a path stands for "none". */
 void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v);
 bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret);
+bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf); /* numbers, but not counts, ratings or years */
+bool value_column_is_readable(const ResponseSample *s, const SampleLeaf *leaf); /* most of its values are numbers */
+/* Makes the plan map a completed column, so that the daemon reads the same amounts in the same unit. */
+void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan *plan);
 
 bool currency_equal(Text a, Text b); /* "€" is "EUR" */

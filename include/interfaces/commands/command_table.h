@@ -474,6 +474,9 @@
           ARG(TEXT, email, "PATH", .about = "the path of the customer's email address, or none") \
           ARG(TEXT, phone, "PATH", .about = "the path of the customer's phone number, or none") \
           ARG(TEXT, territory, "PATH", .about = "the path of the territory, such as a postcode, or none") \
+          ARG(TEXT, account, "PATH", .about = "the path of the customer's account (company), or none") \
+          ARG(TEXT, value, "PATH", .about = "the path of the account's value, such as its annual revenue, or none; needed for revenue figures") \
+          ARG(TEXT, currency, "NAME", .about = "the currency of that value, such as EUR; default: as in the sample") \
           ARG(TEXT, people, "FILE", .about = "a CSV or .xlsx file with the columns id, name, email and manager") \
           ARG(TEXT, territories, "FILE", .about = "a CSV or .xlsx file with the columns territory and owner") \
           ARG(LIST, column, "TABLE.COLUMN=HEADING", \

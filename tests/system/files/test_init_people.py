@@ -231,9 +231,9 @@ def test_the_advice_on_further_fields_and_on_checking_can_be_followed(env: Env) 
     etc, file = env.folder / "etc", sample(env, *responses(state="BY", revenue=300000))
     said = init(etc, "--sample", file, "--scale", "0-10").stdout
     assert "add it to fields in sources.d/survey.conf" in said and "Would cause an alert if they arrived today: 1" in said, said
-    advice = re.search(r'as in (territory = .*;) or (value = .*;)\):', said)
+    advice = re.search(r'as in (territory = .*;)\):[\s\S]*\n  (value = .*;)\n', said)
     source = etc / "sources.d" / "survey.conf"
-    fields = advice[1].replace("PATH", "state") + advice[2].replace("PATH", "revenue")
+    fields = advice[1].replace("PATH", "state") + advice[2]
     source.write_text(source.read_text().replace("fields = {", "fields = {" + fields))
     assert {"territory": "BY", "value": "300000"}.items() <= {k: str(v) for k, v in values(ctl("map", "test", "-c", etc, "survey", file)[0]).items()}.items()
     assert "closedloopctl reload --plan" in (etc / "closedloopd.conf").read_text()
