@@ -627,7 +627,7 @@ static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subje
                 return act_refuse_unknown(tx, act, act->by, "nobody in people.csv has this id");
         if (s->c.is_drill && s->c.state == CASE_CLOSED)
                 return act_refuse(tx->batch, act, PHRASE("the case is closed"));
-        if (s->c.mode == MODE_UNIT && is_about_a_call(act->kind))
+        if (s->c.mode == MODE_UNIT && (is_about_a_call(act->kind) || act->outcome == OUTCOME_LOST))
                 return act_refuse(tx->batch, act,
                                   "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
                                   "close it as already-handled or not-a-complaint");

@@ -208,7 +208,7 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         PHRASE("remove the link to the staff pages: the customer could act in your name with it"));
         event->channel = customer_uses_email(tx->config) ? TEXT("email") : TEXT("sms");
         event->result = TEXT("written");
-        return s->c.state == CASE_OPEN ? resolve_attempt(tx, s, act, event) : 0;
+        return resolve_attempt(tx, s, act, event);
 }
 
 /* The oldest message that has ended unsent, and of which the case does not know yet. NULL: there is none. */

@@ -90,8 +90,8 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         event->overrides_no = is_after_no > 0;
         event->attempts_needed =
                 contact_is_dead_end(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
-        const bool is_given = (act->kind == EVENT_CLOSE && s->c.state == CASE_CONTACTED) || act->kind == EVENT_AMEND;
-        if (is_given && s->policy->requires_cause && event->outcome <= OUTCOME_LOST && text_trim(event->cause).len == 0)
+        const bool has_talked = wall_is_set(s->c.contacted_at) && (act->kind == EVENT_AMEND || s->c.state != CASE_CLOSED);
+        if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST && text_trim(event->cause).len == 0)
                 return act_reject(act, "cause", PHRASE("a root cause is required to close this case"));
         if (!text_equal(event->cause, s->c.cause) && !cause_is_known(tx, event->cause))
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");

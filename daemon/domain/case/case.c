@@ -383,14 +383,18 @@ static void news_wait(CaseWork *w)
         next_wait(w, list);
 }
 
-/* Attempts at the old number or address do not count towards "unreachable", and the new one may be tried at once. */
+/* Earlier attempts no longer count towards "unreachable", and the next one may be made at once. */
+static void attempts_reset(Case *n)
+{
+        n->attempts_apart = 0;
+        n->apart_until = n->retry_at = WALL_NONE;
+}
+
 static void details_correct(CaseWork *w)
 {
         w->next.is_corrected = true;
-        if (!w->event->resets_attempts)
-                return;
-        w->next.attempts_apart = 0;
-        w->next.apart_until = w->next.retry_at = WALL_NONE;
+        if (w->event->resets_attempts)
+                attempts_reset(&w->next);
 }
 
 /* A live answer wakes a case that nobody was told of. */
@@ -559,14 +563,26 @@ static void attempt_note(CaseWork *w)
         w->next.last_attempt_channel = w->event->channel;
 }
 
+/* "Unreachable" counts the attempts since the last contact, if they are a pause apart. */
+static void attempts_count(CaseWork *w)
+{
+        const CaseEvent *e = w->event;
+        const WallTime at = case_event_done_at(e);
+        if (w->c->state == CASE_CLOSED || (e->engine < 5 && w->next.state != CASE_OPEN))
+                return;
+        if (event_kind_is_attempt(e->kind) && !wall_before(at, w->c->apart_until)) {
+                w->next.attempts_apart++;
+                w->next.apart_until = e->apart_until;
+        } else if (e->kind == EVENT_CONTACT && !wall_before(at, w->c->last_attempt_at)) {
+                attempts_reset(&w->next);
+        }
+}
+
 static void verb_pause(CaseWork *w)
 {
         w->next.attempts++;
         attempt_note(w);
-        if (!wall_is_set(w->c->apart_until) || w->next.last_attempt_at.us >= w->c->apart_until.us) {
-                w->next.attempts_apart++;
-                w->next.apart_until = w->event->apart_until;
-        }
+        attempts_count(w);
         if (w->event->owner.data) { /* a member of the group has taken it */
                 owner_change(w);
                 w->next.told_at = w->event->at;
@@ -589,6 +605,7 @@ static void verb_reach(CaseWork *w)
                 return;
         }
         w->next.contacted_at = case_event_done_at(w->event);
+        attempts_count(w);
         owner_change(w);
         ladder_stop(w);
         tells_of_event(w);
@@ -607,6 +624,7 @@ static void verb_note(CaseWork *w)
 {
         if (w->event->backdates)
                 contact_backdate(w);
+        attempts_count(w);
         if (w->event->kind == EVENT_ATTEMPT)
                 attempt_note(w);
         if (w->event->kind == EVENT_UNDELIVERED && text_is(w->c->last_attempt_result, "written"))
@@ -664,11 +682,8 @@ static void verb_give(CaseWork *w)
 
 static const char *end_refusal(const Case *c, const CaseEvent *e)
 {
-        bool is_contacted = wall_is_set(c->contacted_at);
-        if (e->outcome <= OUTCOME_LOST && !is_contacted)
+        if (e->outcome < OUTCOME_LOST && !wall_is_set(c->contacted_at))
                 return PHRASE("this outcome needs a contact: nobody has reached the customer yet");
-        if (e->outcome == OUTCOME_UNREACHABLE && is_contacted)
-                return PHRASE("the customer has been reached");
         if (e->outcome == OUTCOME_UNREACHABLE && c->attempts_apart < e->attempts_needed)
                 return "the policy asks for more attempts, with its pause between them, before a customer counts as "
                        "unreachable";

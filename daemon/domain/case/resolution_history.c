@@ -156,9 +156,10 @@ static void state_follow(History *h)
         const Case *next = h->next;
         const bool is_claim =
                 next->state == CASE_CLOSED && case_claims_resolution(next) && next->customer_view != CUSTOMER_REJECTS;
+        const bool is_new_loss = h->event->engine >= 5 && case_is_lost(next) && !case_is_lost(h->c);
         Resolution *r = current(h);
-        if (!r && (next->state == CASE_CONTACTED || is_claim))
-                r = attempt_begin(h, is_claim ? next->closed_at : next->contacted_at);
+        if (!r && (next->state == CASE_CONTACTED || is_claim || is_new_loss))
+                r = attempt_begin(h, next->state == CASE_CLOSED ? next->closed_at : next->contacted_at);
         if (!r)
                 return;
 

@@ -127,7 +127,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         const FollowUp *message = r < 0 ? NULL : follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_REPLY);
         reply->awaits_answer = message != NULL;
         reply->is_delegate = r >= 0 && (s.role == RECIPIENT_DELEGATE || (message && text_equal(message->who, q->caller)));
-        reply->is_won = r >= 0 && case_is_won(&s.outlook.c);
+        reply->is_lost = r >= 0 && case_is_lost(&s.outlook.c);
         reply->has_commitment = r >= 0 && follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_COMMITMENT);
         reply->may_assign = r >= 0 && s.role != RECIPIENT_INFORM && s.role != RECIPIENT_PERSON;
         reply->is_put_off = r < 0 && r != -ENOENT && r != -ESTALE;
@@ -209,7 +209,7 @@ bool message_reply_choose(MessageReply *r, Text pressed)
 /* The customer has left after all. */
 static bool reports_later_loss(const MessageReply *r)
 {
-        return r->is_won && r->outcome && strcmp(r->outcome, "lost") == 0;
+        return r->state == CASE_CLOSED && !r->is_lost && r->outcome && strcmp(r->outcome, "lost") == 0;
 }
 
 /* One reply can cause several actions; step keeps their idempotency keys apart. */

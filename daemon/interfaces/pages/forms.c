@@ -403,7 +403,8 @@ static void closing_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
         Outcome outcome;
-        if (json_is_true(json_get(page, TEXT("needs_cause"))) &&
+        const bool is_uncontacted = text_is(json_text(json_get(page, TEXT("state"))), "open") && !text_is(result, "spoke");
+        if (json_is_true(json_get(page, TEXT("needs_cause"))) && !is_uncontacted &&
             outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) &&
             outcome <= OUTCOME_LOST)
                 (void)form_field(v, "cause", PHRASE("Say what the cause was"));

@@ -196,8 +196,7 @@ static void outcomes_write(const CasePage *page)
                 const bool is_current = text_is(page->c->outcome, outcome_text(o));
                 const bool is_possible = page->c->mode == MODE_UNIT
                                                  ? o == OUTCOME_ALREADY_HANDLED || o == OUTCOME_NOT_A_COMPLAINT
-                                         : is_contacted ? o < OUTCOME_UNREACHABLE
-                                                        : o > OUTCOME_LOST && o <= OUTCOME_UNREACHABLE;
+                                                 : (is_contacted || o >= OUTCOME_LOST) && o <= OUTCOME_UNREACHABLE;
                 if (is_current || is_possible)
                         json_object(w, J_WORD("name", o <= OUTCOME_UNREACHABLE ? outcome_text(o) : ""),
                                     J_TEXT("label", text_from(phrase(page->p->eyes.language, outcome_words(o)))),

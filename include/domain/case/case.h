@@ -28,7 +28,7 @@
 
 /* Stored with every event: how case_step() read it. 1 took the time of telling for that of a contact or attempt. Up to 2, a
  * case had one deadline, which an appointment did not meet. Up to 3, later actions could excuse a missed deadline, and the
- * customer could confirm any outcome. Up to 4, a silence held no follow-up. */
+ * customer could confirm any outcome. Up to 4, a silence held no follow-up, and attempts after a contact were not counted. */
 enum { CASE_ENGINE = 5 };
 
 typedef struct CaseId {
@@ -293,15 +293,15 @@ typedef enum CustomerView {
 
 /* Outcomes of a close. */
 typedef enum Outcome {
-        OUTCOME_RECOVERED, /* these three need a contact */
+        OUTCOME_RECOVERED, /* these two need a contact */
         OUTCOME_PARTLY,
         OUTCOME_LOST,
-        OUTCOME_DECLINED, /* these do not */
+        OUTCOME_DECLINED,
         OUTCOME_WRONG_PERSON,
         OUTCOME_ALREADY_HANDLED,
         OUTCOME_DUPLICATE,
         OUTCOME_NOT_A_COMPLAINT,
-        OUTCOME_UNREACHABLE, /* after the attempts the policy asks for */
+        OUTCOME_UNREACHABLE, /* after the attempts the policy asks for, since the last contact */
         OUTCOME_WITHDRAWN, /* from here on nobody chooses them: the answer was changed, and asks for no call any more */
         OUTCOME_REACHED_BEFORE, /* in another case, within the quarantine */
         OUTCOME_FORGOTTEN, /* it was not closed when it was erased who its customer is */

@@ -146,7 +146,7 @@
           ARG(TEXT, reference, "TEXT", .about = "an order or ticket number") \
           ARG(TEXT, credit, "TEXT", .about = "the department that helped") \
           ARG(FLAG, may_quote, .about = "the customer agrees to be quoted by name"), \
-          "close a case with an outcome. Outcomes: recovered, partly, lost (these need a contact), declined, " \
+          "close a case with an outcome. Outcomes: recovered, partly (these need a contact), lost, declined, " \
           "wrong-person, already-handled, duplicate, not-a-complaint, unreachable", \
           .example = "12 --by ana --outcome recovered --cause billing") \
         X(AMEND, "amend", WORK, ANY, EVENT_AMEND, \

@@ -38,7 +38,7 @@ struct MessageReply {
         WallTime late_contact_at; /* the recorded contact, if it has missed the deadline */
         WallTime called_at;       /* as the words state it; unset: they do not */
         CaseState state;     /* of the case, before the reply */
-        bool is_won;         /* likewise: closed as recovered or partly */
+        bool is_lost;        /* likewise */
         bool has_commitment; /* likewise */
         bool awaits_answer;  /* likewise: the customer has written */
         const char *outcome; /* to close the case with; NULL: none */

@@ -138,7 +138,7 @@ static const Column CASES[] = {
         { OF(Case, last_attempt_channel), OURS, .back = "last_channel", MEANS = "phone, visit, email, chat" },
         { OF(Case, last_attempt_result), OURS, .back = "last_result", MEANS = "no-answer, voicemail, bounced, ..." },
         { OF(Case, attempts_apart), .back = "apart",
-          MEANS = "attempts a pause apart, which count towards unreachable" },
+          MEANS = "attempts a pause apart since the last contact, which count towards unreachable" },
         { OF(Case, apart_until), .back = "apart_until", MEANS = "when another attempt counts" },
         { OF(Case, paused_until), .back = "paused_until", MEANS = "end of an attempt's escalation pause" },
         { OF(Case, level), .back = "level", MEANS = "escalations beyond the owner since the last opening" },
@@ -239,8 +239,8 @@ static const Column FACT[] = {
 /* The rule of case/deadline.h: the implied deadlines, then the stored ones. */
 #define EACH_DEADLINE                                                                                                     \
         "(SELECT number, 1 AS position, first_mode, asked_at, promised_at, first_contact_at AS met_at, "                  \
-        "CASE WHEN first_contact_at IS NULL AND closed_at <= promised_at AND outcome <> 'unreachable' THEN closed_at END " \
-        "AS waived_at, coalesce(rep, owner) AS rep, rep_unit, lacks_time, NULL AS former, NULL AS former_unit, "          \
+        "CASE WHEN first_contact_at IS NULL AND closed_at <= promised_at AND outcome NOT IN ('unreachable', 'lost') THEN " \
+        "closed_at END AS waived_at, coalesce(rep, owner) AS rep, rep_unit, lacks_time, NULL AS former, NULL AS former_unit, " \
         "our_delay, worked, " TYPED("NULL", "float8") " AS own_work FROM cases WHERE deadlines IS NULL AND " IS_FACT      \
         " UNION ALL SELECT number, " EITHER("d.key + 1", "d.ordinality") ", first_mode, " DEADLINE_NUMBER("d.value", 0)   \
         ", " DEADLINE_NUMBER("d.value", 1) ", " DEADLINE_NUMBER("d.value", 2) ", " DEADLINE_NUMBER("d.value", 3) ", "     \
