@@ -108,7 +108,8 @@ int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (act->omits_outcome)
                 must(outcome_parse(c->outcome, &event->outcome));
         event->cause = !act->cause.data ? c->cause : text_trim(act->cause).len > 0 ? act->cause : TEXT_NONE;
-        act->is_done = act->is_repeated = text_is(c->outcome, outcome_text(event->outcome)) &&
+        const bool keeps_amount = !act->has_amount || (c->measure.amount.is_known && c->measure.amount.number == act->amount);
+        act->is_done = act->is_repeated = text_is(c->outcome, outcome_text(event->outcome)) && keeps_amount &&
                                           text_equal(c->cause, event->cause) && text_trim(act->note).len == 0 &&
                                           !case_outcome_is_questioned(c);
         return act->is_done ? 0 : outcome_check(tx, s, act, event);

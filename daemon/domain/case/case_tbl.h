@@ -27,7 +27,7 @@
         X(HELP,    verb_help,    "request help from the next level")                                           \
         X(ASK,     verb_ask,     "send due reminders")                                                         \
         X(CORRECT, verb_correct, "use the corrected contact details")                                          \
-        X(AMEND,   verb_amend,   "correct the outcome and cause")                                              \
+        X(AMEND,   verb_amend,   "correct the outcome, cause and amount")                                      \
         X(CONFIRM, verb_confirm, "count the recovery as confirmed")                                            \
         X(OBJECT,  verb_object,  "reopen, or join the customer's other unclosed case")                         \
         X(ADOPT,   verb_object,  "take over a no from the customer's earlier case")                            \

@@ -63,8 +63,9 @@ Measure measure_step(const Case *c, const CaseEvent *event, const Case *next)
             (!wall_is_set(c->first_contact_at) || wall_before(next->first_contact_at, c->first_contact_at)))
                 m.worked = event->measure.worked;
         const bool changes_outcome = event->kind == EVENT_AMEND && event->engine >= 4 && !text_equal(c->outcome, next->outcome);
-        if (event->kind == EVENT_CLOSE || changes_outcome || next->state != CASE_CLOSED)
-                m.amount = event->kind == EVENT_CLOSE && event->has_amount ? worth_of(event->amount) : (Real){ 0 };
+        const bool has_amount = event->has_amount && (event->kind == EVENT_CLOSE || (event->kind == EVENT_AMEND && event->engine >= 5));
+        if (event->kind == EVENT_CLOSE || has_amount || changes_outcome || next->state != CASE_CLOSED)
+                m.amount = has_amount ? worth_of(event->amount) : (Real){ 0 };
         return m;
 }
 

@@ -181,8 +181,8 @@ bool command_action(Request *q, const ActionArgs *a)
                 return request_misused(q, TEXT("--to is required: the new owner"));
         if (q->command->id == COMMAND_CORRECT && !a->name.data && !a->phone.data && !a->email.data)
                 return request_misused(q, TEXT("--phone, --email or --name is required"));
-        if (q->command->id == COMMAND_AMEND && !a->outcome.data && !a->cause.data && !a->note.data)
-                return request_misused(q, TEXT("--outcome, --cause or --note is required"));
+        if (q->command->id == COMMAND_AMEND && !a->outcome.data && !a->cause.data && !a->amount.data && !a->note.data)
+                return request_misused(q, TEXT("--outcome, --cause, --amount or --note is required"));
         /* Intake commits an action from Kafka with its offset. */
         if (!act_fill(q, a, &q->act) || q->is_deferred || q->interface == INTERFACE_KAFKA)
                 return false;

@@ -103,6 +103,8 @@ static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
                 a->amount = number_written(amount, v->request->arena);
         else if (a->amount.data)
                 visit_error(v, "amount", PHRASE("Write the amount as a number"));
+        if (v->actions[v->action_count - 1].command->id == COMMAND_AMEND)
+                return;
         a->reference = form_field(v, "reference", NULL);
         a->credit = form_field(v, "credit", NULL);
         a->may_quote = web_field(v->request, "may-quote").data != NULL;
@@ -129,11 +131,10 @@ static void correction_fill(Visit *v, ActionArgs *a)
 /* An empty cause removes it, unless the form has no such field. */
 static void amendment_fill(Visit *v, ActionArgs *a)
 {
-        a->outcome = form_field(v, "outcome", NULL);
-        a->cause = form_field(v, "cause", NULL);
+        closing_fill(v, a, form_field(v, "outcome", NULL));
         if (!a->cause.data && web_field(v->request, "cause").data)
                 a->cause = TEXT("");
-        if (!a->outcome.data && !a->cause.data && !a->note.data)
+        if (!a->outcome.data && !a->cause.data && !a->amount.data && !a->note.data)
                 v->action_count = 0; /* nothing to save */
 }
 

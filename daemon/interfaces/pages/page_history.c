@@ -6,6 +6,7 @@
 #include "page_parts.h"
 #include "roster/person_label.h"
 #include "text/grapheme.h"
+#include "text/localize.h"
 #include "web/web.h"
 
 enum {
@@ -32,6 +33,12 @@ const CaseEvent *page_last_event(const CasePage *page, EventKind kind)
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e)
 {
         return text_is(e->by, "administrator") || roster_named(&p->config->roster, e->by);
+}
+
+Text page_amount(const PageView *p, double amount)
+{
+        const Text number = localize_amount(amount, p->eyes.language, p->q->arena);
+        return text_trim(arena_join(p->q->arena, number, TEXT(" "), p->config->reports.currency));
 }
 
 /* The team channel whose link recorded the event; absent: none. */
@@ -69,6 +76,7 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
                                           ? person_labels_insert(&p->config->roster, e->note, p->q->arena)
                                           : e->note;
                 json_members(w, J_TEXT("note", note), J_TEXT("commitment", commitment),
+                             J_TEXT("amount", e->has_amount ? page_amount(p, e->amount) : TEXT_NONE),
                              J_TEXT("cause",
                                     e->cause.data ? cause_label(p->config, e->cause, p->eyes.language) : TEXT_NONE));
                 page_correction_write(p, &e->correction);

@@ -4,7 +4,6 @@
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "query/work_queue.h"
-#include "text/localize.h"
 
 /* The first offer wins, so the most urgent parts are written first. */
 static void focus_offer(CasePage *page, bool is_due, Text form)
@@ -210,9 +209,7 @@ static void closing_write(CasePage *page)
         const PageView *p = page->p;
         const Case *c = page->c;
         const CaseEvent *e = p->link.team.data ? page_event(page, 0) : page_last_event(page, EVENT_CLOSE);
-        const Text currency = p->config->reports.currency;
-        const Text number = localize_amount(e->amount, p->eyes.language, p->q->arena);
-        const Text amount = arena_join(p->q->arena, number, TEXT(" "), currency);
+        const bool has_amount = c->measure.amount.is_known && !p->link.team.data;
         const bool can_amend = access_decide(&p->principal, OPERATION_AMEND, c) != ACCESS_NONE;
         JsonWriter *w = &p->q->json;
         json_members(w, J_BOOL("can_amend", can_amend), J_BOOL("is_questioned", case_outcome_is_questioned(c)));
@@ -225,7 +222,8 @@ static void closing_write(CasePage *page)
                     J_TEXT("cause", c->cause.data ? cause_label(p->config, c->cause, p->eyes.language) : TEXT_NONE),
                     J_BOOL("is_unlisted",
                            c->cause.data && !text_is_among(c->cause, p->config->causes, p->config->cause_count)),
-                    J_TEXT("amount", e->has_amount ? text_trim(amount) : TEXT_NONE), J_TEXT("reference", e->reference),
+                    J_TEXT("amount", has_amount ? page_amount(p, c->measure.amount.number) : TEXT_NONE),
+                    J_TEXT("reference", e->reference),
                     J_TEXT("credit", e->credit), J_BOOL("may_quote", e->may_quote), J_TEXT("note", e->note));
 }
 

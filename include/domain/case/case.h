@@ -83,7 +83,7 @@ typedef enum EventKind {
         EVENT_CORRECT, /* the customer's name, phone number or email address */
         EVENT_RESCHEDULE, /* a commitment gets another due time */
         EVENT_DECLINE, /* a commitment will not be kept */
-        EVENT_AMEND, /* the outcome or cause of a closed case is corrected */
+        EVENT_AMEND, /* the outcome, cause or amount of a closed case is corrected */
         EVENT_PREFER, /* these three by the customer: when they would like to be called */
         EVENT_CONFIRM, /* it is resolved */
         EVENT_REJECT, /* it is not */
@@ -270,7 +270,7 @@ typedef struct Measure {
         bool is_woken;                  /* it began anew, when the case became live */
         WallTime asked_at, promised_at; /* the first answer, and the end of its window */
         Text rep;                       /* who had it at the contact, or when the window ended; absent: its owner */
-        Real amount;                    /* of the close */
+        Real amount;                    /* of the close, as amended */
         DeadlineList deadlines;         /* empty: the only one is deadline_implied() */
 
         /* these come with an event */
@@ -460,7 +460,7 @@ typedef struct CaseEvent {
         WallTime retry_at; /* ATTEMPT */
         bool backdates; /* CONTACT: it took place before the contact or closing that ended the escalation, and counts instead */
 
-        /* CLOSE; AMEND: outcome and cause; FORGET: the cause, if it stays */
+        /* CLOSE; AMEND: outcome, cause and any new amount; FORGET: the cause, if it stays */
         Outcome outcome;
         Text cause, reference, credit;
         double amount;

@@ -151,8 +151,9 @@
           .example = "12 --by ana --outcome recovered --cause billing") \
         X(AMEND, "amend", WORK, ANY, EVENT_AMEND, \
           ARG(CHOICE, outcome, "OUTCOME", .choices = OUTCOME_NAMES, .about = "as for close; default: unchanged") \
-          ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty one removes it") ARG_BY ARG_NOTE, \
-          "correct the outcome or cause of a closed case. After a declined commitment, give the same outcome to confirm it", \
+          ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty one removes it") \
+          ARG(AMOUNT, amount, "N", .about = "as for close; default: unchanged, or none if the outcome changes") ARG_BY ARG_NOTE, \
+          "correct the outcome, cause or amount of a closed case. After a declined commitment, give the same outcome to confirm it", \
           .example = "12 --by ana --cause delivery") \
         X(UNDO, "undo", WORK, ANY, EVENT_UNDO, ARG_BY ARG_EVENT ARG_NOTE, \
           "undo your last action on a case. After ten minutes only an administrator can, without --by", \

@@ -368,7 +368,7 @@ static const Column CASE_EVENT[] = {
         { JSON("note", "note"), MEANS = "what the person wrote" },
         { JSON("outcome", "outcome"), MEANS = "for close and amend: the outcome" },
         { JSON("cause", "cause"), MEANS = "for close and amend: root cause" },
-        { VIEW("amount", TYPED(MEMBER("detail", "amount"), "float8")), MEANS = "for close: money at stake or saved" },
+        { VIEW("amount", TYPED(MEMBER("detail", "amount"), "float8")), MEANS = "for close and amend: money at stake or saved" },
         { JSON("reference", "reference"), MEANS = "for close: ticket, order, credit note" },
         { JSON("credit", "credit"), MEANS = "for close: departments and people who helped" },
         { VIEW("may_quote", "coalesce(" TYPED(MEMBER("detail", "may_quote"), "boolean::int") ", 0)"),
