@@ -58,8 +58,11 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 /* Of an event: a closing or an amendment with that outcome. The first is the condition of the index case_event_loss. */
 #define IS_LOSS_EVENT "(kind = 6 OR kind = 21) AND " HAS_OUTCOME("lost")
 #define HAS_OUTCOME(outcome) "detail LIKE '%\"outcome\":\"" outcome "\"%'"
-/* Of a case: its events that record a loss, since it was last recovered. */
-#define OUTCOME_EVENTS " FROM case_event WHERE case_number = cases.number AND " NOT_BY("kind") " IN (6, 21) AND "
+/* Of a case: its events that record a loss, since it was last recovered. Undone events do not count. */
+#define IS_NOT_UNDONE \
+        "NOT EXISTS (SELECT 1 FROM case_event AS u WHERE u.case_number = cases.number AND u.sequence > case_event.sequence AND " \
+        NOT_BY("u.kind") " = 7 AND CAST(" MEMBER("u.detail", "undoes") " AS bigint) = case_event.sequence)"
+#define OUTCOME_EVENTS " FROM case_event WHERE case_number = cases.number AND " NOT_BY("kind") " IN (6, 21) AND " IS_NOT_UNDONE " AND "
 #define LAST_RECOVERY "(SELECT coalesce(max(sequence), 0)" OUTCOME_EVENTS "(" HAS_OUTCOME("recovered") " OR " HAS_OUTCOME("partly") "))"
 #define SINCE_RECOVERY OUTCOME_EVENTS HAS_OUTCOME("lost") " AND sequence > " LAST_RECOVERY
 /* Reopening has cleared the columns of a loss, so its amount comes from the latest event that set one, or from the closing. */
