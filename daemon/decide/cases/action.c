@@ -435,7 +435,7 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         else if (r >= 0 && resolvers[event.kind])
                 r = resolvers[event.kind](tx, s, act, &event);
         if (r >= 0 && !act->reason)
-                r = unanswered_settle(tx, s, &event);
+                r = unanswered_settle(tx, s, act, &event);
         if (r >= 0 && !act->reason)
                 r = appointment_change_warn(tx, s, act, &event);
         if (r >= 0 && !act->reason)
@@ -632,6 +632,8 @@ static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subje
                                   "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
                                   "close it as already-handled or not-a-complaint");
         r = time_look(tx, s, act, &event);
+        if (r >= 0 && !act->reason)
+                r = unread_check(tx, s, act);
         return r < 0 || act->reason ? r : decide(tx, s, event, act);
 }
 

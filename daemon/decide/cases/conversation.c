@@ -117,8 +117,33 @@ static bool yes_is_unanswered(const EventRow *newest, int count)
         return false;
 }
 
-/* A contact that is recorded late has not answered what the customer wrote after it. */
-int unanswered_settle(Txn *tx, Subject *s, CaseEvent *event)
+/* People give the time of a call to the minute. */
+static bool is_written_after(const CaseEvent *message, const CaseEvent *call)
+{
+        return message->wants_answer && wall_is_set(call->happened_at) && !wall_before(call->at, message->at) &&
+               wall_before(wall_add(call->happened_at, SPAN_MINUTE), case_event_done_at(message));
+}
+
+static bool is_unread(const Act *act, const EventRow *row)
+{
+        return act->unread_from > 0 && row->sequence >= act->unread_from && case_event_is_customers(&row->event) &&
+               (row->event.wants_answer || act->is_mark);
+}
+
+/* A message, a dismissal or a mark is about everything that the customer has written, so its author must have seen all of it. */
+int unread_check(Txn *tx, const Subject *s, Act *act)
+{
+        EventRow *newest = NULL;
+        const bool settles = act->is_mark || act->kind == EVENT_MESSAGE || act->kind == EVENT_DISMISS;
+        const int count = settles && act->unread_from > 0 ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
+        for (int i = 0; i < count; i++)
+                if (is_unread(act, &newest[i]))
+                        act->reason = PHRASE("the customer has written again; please read that first");
+        return MIN_OF(count, 0);
+}
+
+/* A contact has not answered what the customer wrote after it, or what its page did not show. */
+int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
 {
         EventRow *newest = NULL;
         if (cancels_appointments(event) && follow_up_appointment(s->c.follow_ups, tx->now) &&
@@ -133,13 +158,11 @@ int unanswered_settle(Txn *tx, Subject *s, CaseEvent *event)
         if (event->kind != EVENT_CONTACT && event->kind != EVENT_APPOINTMENT && event->kind != EVENT_MESSAGE &&
             event->kind != EVENT_DISMISS)
                 return 0;
-        const bool may_precede = wall_is_set(event->happened_at) && follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
-        const int count = may_precede ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
-        event->answers = s->c.informs_customer || event->kind == EVENT_MESSAGE ||
-                         follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
-        for (int i = 0; i < count; i++) /* people give the time to the minute */
-                if (newest[i].event.wants_answer && !wall_before(tx->now, newest[i].event.at) &&
-                    wall_before(wall_add(event->happened_at, SPAN_MINUTE), case_event_done_at(&newest[i].event)))
+        const bool waits = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        const int count = waits ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
+        event->answers = s->c.informs_customer || event->kind == EVENT_MESSAGE || waits;
+        for (int i = 0; i < count; i++)
+                if (is_unread(act, &newest[i]) || is_written_after(&newest[i].event, event))
                         event->answers = false;
         return MIN_OF(count, 0);
 }

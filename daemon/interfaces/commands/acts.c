@@ -140,6 +140,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .caller = q->caller,
                 .key = a->key,
                 .expected = q->sequence,
+                .unread_from = a->unread_from,
                 .told_at = q->told_at,
                 .note = a->text.data ? a->text : a->what.data ? a->what : a->note,
                 .to = a->to,

@@ -349,6 +349,9 @@ static void act_next(Visit *v)
         }
         Request *q = &v->actions[v->action_count - ++v->done];
         ActionArgs *a = q->arguments;
+        int64_t read;
+        if (text_integer(web_field(v->request, "read"), &read) && read >= 0 && read < INT32_MAX)
+                a->unread_from = read + 1;
         a->number = v->link.case_number;
         a->key = action_key(v, q, a);
         if (q->command->id != COMMAND_UNDO) {
@@ -379,21 +382,13 @@ static bool is_same_but_spaces(Text a, Text b)
         }
 }
 
-/* An answer, a dismissal or a mark settles everything that the customer has written, so its author must have seen all of it. */
 static void conversation_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
-        int64_t read = 0, last = 0;
         if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result))
                 return;
-        (void)json_integer(
-                json_get(json_get(page, text_starts(result, TEXT("mark-")) ? TEXT("marks") : TEXT("waiting")),
-                         TEXT("last")),
-                &last);
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
                 v->refused = text_from(PHRASE("you cannot read the conversation of this case"));
-        else if (text_integer(web_field(v->request, "read"), &read) && read < last)
-                v->refused = text_from(PHRASE("the customer has written again; please read that first"));
         else if (text_is(result, "message") &&
                  is_same_but_spaces(form_lines(v, "text"), json_text(json_get(page, TEXT("draft")))))
                 visit_error(v, "text", PHRASE("Write your message between the greeting and your name"));

@@ -86,15 +86,13 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
         JsonWriter *w = &p->q->json;
-        int32_t first = 0, last = 0;
+        int32_t first = 0;
         int left = 0;
-        for (size_t i = 0; i < all->count; i++) {
+        for (size_t i = 0; i < all->count; i++)
                 left += is_quoted_as_waiting(&all->entries[i]);
-                last = all->entries[i].awaits_answer ? all->entries[i].sequence : last;
-        }
         json_field_open(w, "waiting", '{');
         json_members(w, J_TEXT("answer_by", page_time(p, reply->due_at)),
-                     J_BOOL("is_overdue", wall_before(reply->due_at, p->now)), J_INTEGER("last", last),
+                     J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < all->count; i++)
@@ -151,13 +149,9 @@ static void marks_write(const CasePage *page)
         const bool takes_no = takes_mark(page, EVENT_REJECT);
         if (!page->has_words || !(takes_no || (waits && takes_mark(page, EVENT_UNSUBSCRIBE))))
                 return;
-        const EventRow *last = page->newest;
-        while (!case_event_is_customers(&last->event) && last->sequence > 1)
-                last++;
         const bool has_message = mark_has_message(page->c, page->newest, page->count) || !takes_no;
         json_key(&page->p->q->json, "marks");
-        json_object(&page->p->q->json, J_INTEGER("last", last->sequence), J_BOOL("takes_no", takes_no),
-                    J_BOOL("has_message", has_message),
+        json_object(&page->p->q->json, J_BOOL("takes_no", takes_no), J_BOOL("has_message", has_message),
                     J_BOOL("takes_yes",
                            takes_mark(page, EVENT_CONFIRM) && (waits || page->c->customer_view != CUSTOMER_CONFIRMS)),
                     J_BOOL("takes_stop", has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED)));

@@ -54,7 +54,8 @@ Text unanswered_threat(const EventRow *newest, int count, Arena *arena); /* a th
 void owner_replace_leaver(Txn *tx, Subject *s); /* only as the recipient of notifications */
 /* Makes the customer's event `number` open work, unless an earlier one is. */
 void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event);
-int unanswered_settle(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* sets CaseEvent.answers */
+int unread_check(Txn *tx, const Subject *s, Act *act) MUST_CHECK; /* may refuse the action */
+int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event) MUST_CHECK; /* sets CaseEvent.answers */
 const char *message_refusal(const Txn *tx, const Case *c, AddressState state); /* a phrase; NULL: staff can write */
 int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;

@@ -76,6 +76,7 @@ struct Act {
         bool is_mark; /* see cases/mark.h */
         bool is_bulk; /* ASSIGN: one of several whose notifications are grouped */
         int32_t expected; /* the case's sequence, as whoever acts has seen it; 0: they do not say */
+        int64_t unread_from; /* the first event that their page or notification has not shown; 0: they do not say */
         WallTime at;                            /* when it was done; unset: when it was told */
         WallTime told_at;                       /* unset: now */
         CaseId case_id; /* if set, it names the case of a Kafka record; any other act's case must have it */
