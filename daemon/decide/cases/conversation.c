@@ -111,9 +111,13 @@ static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
 /* The comment of a yes is no open work, but staff may still answer or dismiss it. */
 static bool yes_is_unanswered(const EventRow *newest, int count)
 {
-        for (int i = 0; i < count && (newest[i].event.kind == EVENT_ATTEMPT || !answer_stands(newest, i)); i++)
-                if (newest[i].event.kind == EVENT_CONFIRM && newest[i].event.note.len > 0)
+        for (int i = 0; i < count; i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (e->kind == EVENT_CONFIRM && !e->is_mark && e->note.len > 0)
                         return true;
+                if (e->kind != EVENT_ATTEMPT && answer_stands(newest, i))
+                        break;
+        }
         return false;
 }
 
@@ -164,6 +168,7 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         for (int i = 0; i < count; i++)
                 if (is_unread(act, &newest[i]) || is_written_after(&newest[i].event, event))
                         event->answers = false;
+        event->leaves_unmarked = event->answers && event->kind != EVENT_DISMISS && !act->has_meaning && events_await_mark(&s->c, newest, count);
         return MIN_OF(count, 0);
 }
 

@@ -113,7 +113,8 @@ static bool is_new_yes(const Case *c, const Act *act)
         return act->kind == EVENT_CONFIRM && c->customer_view != CUSTOMER_CONFIRMS && case_claims_resolution(c);
 }
 
-/* The owner gets to read it, without a deadline. Repeats have the limits of messages. */
+/* The owner gets to read it, without a deadline. Repeats have the limits of messages. It settles the customer's reply to the
+ * same question, unless that threatens to leave. */
 static int yes_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
 {
         const bool has_words = text_trim(act->note).len > 0;
@@ -123,6 +124,7 @@ static int yes_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, in
         act->is_done = act->is_repeated = !has_words && earlier > 0;
         if (has_words && earlier >= UNANSWERED_MAX)
                 return act_reject(act, "comment", "the customer has written too often without an answer");
+        event->answers = events_await_mark(&s->c, newest, count) && !unanswered_threat(newest, count, tx->arena).data;
         if (has_words)
                 owner_replace_leaver(tx, s);
         if (earlier < NOTIFIED_MAX && (has_words || !owner_is_gone(tx, s->c.owner)))

@@ -47,8 +47,13 @@ static bool may_need_check(const CaseEvent *e)
                 return opens_case(e);
         if (e->kind == EVENT_CLOSE)
                 return e->outcome >= OUTCOME_LOST && e->outcome <= OUTCOME_UNREACHABLE;
-        return e->kind == EVENT_AMEND || e->kind == EVENT_DECLINE ||
+        return e->kind == EVENT_AMEND || e->kind == EVENT_DECLINE || e->leaves_unmarked ||
                (e->kind == EVENT_REOPEN && !case_event_is_nobodys(e));
+}
+
+static bool is_yes_or_no(const CaseEvent *e)
+{
+        return e->kind == EVENT_CONFIRM || e->kind == EVENT_REJECT;
 }
 
 const char *outcome_check_reason(const EventRow *newest, int count, int index)
@@ -56,6 +61,11 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
         const CaseEvent *e = &newest[index].event;
         if (!may_need_check(e) || events_is_undone(newest, index))
                 return NULL;
+        for (int i = 0; i < index && e->leaves_unmarked; i++)
+                if (is_yes_or_no(&newest[i].event) && !events_is_undone(newest, i))
+                        return NULL;
+        if (e->leaves_unmarked)
+                return PHRASE("%who% has not recorded whether the customer's message after the closing means yes or no.");
         const PriorState before = prior_state(newest, count, index);
         if (e->kind == EVENT_DECLINE)
                 return PHRASE("%who% has declined a commitment.");
@@ -138,7 +148,7 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
                                 ? row->sequence >= event->undoes && !case_is_lost(next)
                                 : row->message == MESSAGE_OUTCOME_CHECK && row->sequence == event->undoes;
                 if (is_undone && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row))
-                        r = outbox_drop(tx, row, TEXT("the action was undone"));
+                        r = outbox_drop(tx, row, event->kind == EVENT_UNDO ? TEXT("the action was undone") : TEXT("the customer has said yes or no"));
                 knows_of_loss |= is_undone && row->message == MESSAGE_LOST && row->state <= DELIVERY_ACCEPTED;
         }
         if (r < 0 || !knows_of_loss || !case_is_lost(&s->c))
@@ -155,8 +165,11 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         if (event->kind == EVENT_UNDO)
                 return undo_notify(tx, s, event, next);
         EventRow *newest = NULL;
-        const int count =
-                may_need_check(event) ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest) : 0;
+        const bool is_verdict = is_yes_or_no(event) && case_claims_resolution(&s->c);
+        const int count = may_need_check(event) || is_verdict ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest) : 0;
+        for (int i = 0, r; i < count && is_verdict; i++) /* nothing is left to check */
+                if (newest[i].event.leaves_unmarked && (r = undo_notify(tx, s, &(CaseEvent){ .undoes = newest[i].sequence }, next)) < 0)
+                        return r;
         const char *reason = count > 0 ? outcome_check_reason(newest, count, 0) : NULL;
         if (!reason)
                 return MIN_OF(count, 0);
@@ -164,6 +177,8 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         if (!shown.note.data && count > 1 && newest[1].event.kind == EVENT_CONTACT &&
             text_equal(newest[1].event.by, event->by) && wall_since(event->at, newest[1].event.at).us < SPAN_MINUTE.us)
                 shown.note = newest[1].event.note;
+        for (int i = count - 1; i > 0 && event->leaves_unmarked; i--) /* the manager judges the customer's last words */
+                shown.note = newest[i].event.wants_answer ? newest[i].event.note : shown.note;
         event = &shown;
         const int r = case_is_lost(next) && !case_is_lost(&s->c)
                               ? managers_notify(tx, s, event, next, MESSAGE_LOST, reason)

@@ -275,6 +275,25 @@ static void next_take(Visit *v)
                 closing_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
 
+/* A call or a message, with what the customer's reply to the closing question meant. A no comes first, so that the answer
+ * counts in the reopened case; but a call at an earlier time cannot follow it. */
+static void answer_take(Visit *v, const FormChoice *choice, Text meaning)
+{
+        const bool marks_first = text_is(meaning, "no") && text_trim(web_field(v->request, "at")).len == 0;
+        if (marks_first)
+                ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
+        choice_fill(v, choice);
+        ((ActionArgs *)v->actions[v->action_count - 1].arguments)->has_meaning = true;
+        if (!marks_first && !text_is(meaning, "neither"))
+                ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
+}
+
+static bool has_meaning(const Visit *v)
+{
+        return choices_have("spoke|message", web_field(v->request, "result")) &&
+               choices_have("yes|no|neither", web_field(v->request, "meaning"));
+}
+
 static void choice_take(Visit *v)
 {
         const FormChoice *choice = choice_find(v);
@@ -282,6 +301,10 @@ static void choice_take(Visit *v)
         v->form = choice ? text_from(choice_field(v, choice->form)) : web_field(v->request, "form-name");
         if (!choice) {
                 visit_error(v, "result", PHRASE("Choose what happened"));
+                return;
+        }
+        if (has_meaning(v)) {
+                answer_take(v, choice, web_field(v->request, "meaning"));
                 return;
         }
         /* The page's form shows the commitment's fields only under "partly". */
@@ -340,21 +363,23 @@ static void redirect_back(Visit *v)
 }
 
 /* From the last to the first: a later action is only checked, and the first takes it into its transaction, so that all or
- * none are recorded. Undoing needs that order too, but one transaction each. */
+ * none are recorded. Undoing needs that order too, but one transaction each. A mark may change another case, so it cannot be
+ * checked beforehand: it and the answer are recorded one after the other. */
 static void act_next(Visit *v)
 {
         if (v->done == v->action_count) {
                 redirect_back(v);
                 return;
         }
-        Request *q = &v->actions[v->action_count - ++v->done];
+        const size_t index = v->done++;
+        Request *q = &v->actions[has_meaning(v) ? index : v->action_count - 1 - index];
         ActionArgs *a = q->arguments;
         int64_t read;
         if (text_integer(web_field(v->request, "read"), &read) && read >= 0 && read < INT32_MAX)
                 a->unread_from = read + 1;
         a->number = v->link.case_number;
         a->key = action_key(v, q, a);
-        if (q->command->id != COMMAND_UNDO) {
+        if (q->command->id != COMMAND_UNDO && !has_meaning(v)) {
                 q->is_deferred = q > v->actions;
                 q->next_act = v->done > 1 ? &q[1].act : NULL;
         }
@@ -385,7 +410,7 @@ static bool is_same_but_spaces(Text a, Text b)
 static void conversation_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
-        if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result))
+        if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) && !has_meaning(v))
                 return;
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
                 v->refused = text_from(PHRASE("you cannot read the conversation of this case"));

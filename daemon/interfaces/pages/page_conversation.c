@@ -152,6 +152,7 @@ static void marks_write(const CasePage *page)
         const bool has_message = mark_has_message(page->c, page->newest, page->count) || !takes_no;
         json_key(&page->p->q->json, "marks");
         json_object(&page->p->q->json, J_BOOL("takes_no", takes_no), J_BOOL("has_message", has_message),
+                    J_BOOL("is_awaited", events_await_mark(page->c, page->newest, page->count)),
                     J_BOOL("takes_yes",
                            takes_mark(page, EVENT_CONFIRM) && (waits || page->c->customer_view != CUSTOMER_CONFIRMS)),
                     J_BOOL("takes_stop", has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED)));

@@ -316,6 +316,7 @@ static const EventMember MEMBERS[] = {
         { { AS("keeps", CaseEvent, keeps) }, IN(KEPT) | IN(RESCHEDULE) | IN(DECLINE) | IN(UNDELIVERED) },
         { { AS("wants_answer", CaseEvent, wants_answer) }, IN(NOTE) | IN(PREFER) | IN(CONFIRM) | IN(REJECT) },
         { { AS("answers", CaseEvent, answers) }, IN(CONTACT) | IN(ATTEMPT) | IN(APPOINTMENT) | IN(MESSAGE) | IN(DISMISS) | MARKS },
+        { { AS("unmarked", CaseEvent, leaves_unmarked) }, IN(CONTACT) | IN(MESSAGE) },
         { { AS("marked", CaseEvent, is_mark) }, MARKS | IN(UNDO) },
         { { AS("keeps_appointment", CaseEvent, keeps_appointment) }, 0 },
         { { AS("name", CaseEvent, correction.value[DETAIL_NAME]) }, CORRECTED },
@@ -479,6 +480,17 @@ bool events_is_undone(const EventRow *newest, int index)
                 if (newest[later].event.kind == EVENT_UNDO && newest[later].event.undoes == newest[index].sequence)
                         return true;
         return false;
+}
+
+bool events_await_mark(const Case *c, const EventRow *newest, int count)
+{
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        if (!reply || !case_claims_resolution(c) || c->customer_view != CUSTOMER_SILENT)
+                return false;
+        for (int i = 0; i < count && newest[i].sequence > reply->number; i++)
+                if (newest[i].event.kind == EVENT_CLOSE)
+                        return false;
+        return true;
 }
 
 const EventRow *events_last_owner(const EventRow *newest, int count)

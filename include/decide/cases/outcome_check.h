@@ -1,6 +1,7 @@
 /* outcome_check.h - the actions of staff that a manager should see: closings other than recovered and partly, amendments,
- * declined commitments, and reopenings of a lost case. Reopening a case that was closed twice counts too, because it would
- * otherwise renew the deadlines for ever (guarantee L5). Nothing has to be confirmed.
+ * declined commitments, answers that leave a reply to the closing question unmarked, and reopenings of a lost case. Reopening
+ * a case that was closed twice counts too, because it would otherwise renew the deadlines for ever (guarantee L5). Nothing has
+ * to be confirmed.
  * Errors:  those of the store. */
 #pragma once
 

@@ -74,6 +74,7 @@ struct Act {
         bool has_amount, may_quote;
         bool is_customers; /* see act_by_customer() */
         bool is_mark; /* see cases/mark.h */
+        bool has_meaning; /* CONTACT, MESSAGE: the form has said what the customer's reply to the closing question meant */
         bool is_bulk; /* ASSIGN: one of several whose notifications are grouped */
         int32_t expected; /* the case's sequence, as whoever acts has seen it; 0: they do not say */
         int64_t unread_from; /* the first event that their page or notification has not shown; 0: they do not say */

@@ -473,6 +473,7 @@ typedef struct CaseEvent {
 
         bool wants_answer;      /* the customer has written something that staff have to answer */
         bool answers;           /* everything that the customer has written so far */
+        bool leaves_unmarked;   /* it answers a reply to the closing question, and nobody has said what that meant */
         bool is_mark;           /* staff say what the customer's message means (cases/mark.h); UNDO: of such an event */
         bool keeps_appointment; /* an appointment is ahead, and only a close or a cancellation ends it early */
 

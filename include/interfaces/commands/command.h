@@ -27,7 +27,8 @@ typedef struct ActionArgs {
         Text by, key, note, channel, result, at, what, due, to, outcome, cause, amount, reference, credit, from_owner, territory;
         Text name, phone, email, text, as;
         bool may_quote, plan;
-        int64_t unread_from; /* see Act; only from pages and replies */
+        int64_t unread_from; /* these two as in Act; only pages and replies set them */
+        bool has_meaning;
 } ActionArgs;
 bool command_action(Request *q, const ActionArgs *a);
 

@@ -17,6 +17,9 @@ typedef struct EventRow {
 /* Has the case been with them? */
 bool events_name_owner(const EventRow *events, int count, Text id);
 bool events_is_undone(const EventRow *newest, int index);
+/* A reply to the closing question waits: the customer has written since the case was closed as resolved, but said neither
+ * yes nor no. */
+bool events_await_mark(const Case *c, const EventRow *newest, int count);
 const EventRow *events_last_owner(const EventRow *newest, int count); /* the latest that set the owner; NULL: none */
 
 int store_event_add(Store *store, const EventRow *row) MUST_CHECK;
