@@ -74,6 +74,14 @@ static const char *wish_phrase(const CaseEvent *e, bool has_words)
         return has_words ? PHRASE("The customer writes: %what%") : PHRASE("The customer says that it is not resolved.");
 }
 
+static int closing_reply_describe(Txn *tx, Subject *s, const Case *c)
+{
+        EventRow *newest = NULL;
+        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        s->occasion.awaits_mark = events_await_mark(c, newest, count);
+        return MIN_OF(count, 0);
+}
+
 /* The last thing that the customer has written since the case was opened, or that awaits an answer, and any wish for no
  * contact after that. */
 static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
@@ -183,6 +191,8 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         const Reader reader = { person->zone, language_find(person->language) };
         r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
         if (r < 0 || !asks_about_customer(c, row))
+                return r;
+        if (c->state == CASE_CLOSED && (r = closing_reply_describe(tx, s, c)) < 0)
                 return r;
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);

@@ -21,6 +21,9 @@ const char *reply_ready(ReplyKind kind)
                 [REPLY_PARTLY] = PHRASE("Partly, something is still open"),
                 [REPLY_LOST] = PHRASE("We have lost them"),
                 [REPLY_KEPT] = PHRASE("It is done"),
+                [REPLY_MARK_YES] = PHRASE("Yes, resolved"),
+                [REPLY_MARK_NO] = PHRASE("No, not resolved"),
+                [REPLY_DISMISS] = PHRASE("No answer needed"),
         };
         _Static_assert(COUNT_OF(ready) == REPLY_KIND_MAX, "a ready reply is missing");
         return ready[kind];
@@ -30,7 +33,8 @@ static const char *const reply_kind_texts[REPLY_KIND_MAX] = {
         [REPLY_NOTE] = "note",           [REPLY_SPOKE] = "spoke",         [REPLY_VOICEMAIL] = "voicemail",
         [REPLY_NO_ANSWER] = "no-answer", [REPLY_NOT_MINE] = "not-mine",   [REPLY_CLAIM] = "claim",
         [REPLY_UNDO] = "undo",           [REPLY_RECOVERED] = "recovered", [REPLY_PARTLY] = "partly",
-        [REPLY_LOST] = "lost",           [REPLY_KEPT] = "kept",
+        [REPLY_LOST] = "lost",           [REPLY_KEPT] = "kept",           [REPLY_MARK_YES] = "yes",
+        [REPLY_MARK_NO] = "no",          [REPLY_DISMISS] = "dismiss",
 };
 DEFINE_TEXT(ReplyKind, reply_kind)
 DEFINE_PARSE(ReplyKind, reply_kind)

@@ -61,11 +61,11 @@ Text reply_kept_event(Text reply, Arena *arena)
         return text_integer(found, &number) && number > 0 && number <= INT32_MAX ? found : TEXT_NONE;
 }
 
-bool reply_says_done(Text reply, Arena *arena)
+bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 {
         const Text line = first_line(reply, arena);
         for (size_t i = 0; i < LANGUAGE_MAX; i++) {
-                const Text label = text_fold(arena, text_from(phrase(language_of(i), PHRASE("It is done"))));
+                const Text label = text_fold(arena, text_from(phrase(language_of(i), reply_ready(kind))));
                 if (text_starts(line, label) && ends_sentence(text_from_offset(line, label.len)))
                         return true;
         }

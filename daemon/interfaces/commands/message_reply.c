@@ -122,6 +122,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         if (r >= 0 && !reply->is_theirs && wall_is_set(reply->sent_at))
                 r = former_owner_check(reply, session_store(session), link.case_number);
         reply->case_number = r < 0 ? 0 : link.case_number;
+        reply->sequence = link.sequence;
         reply->customer = r < 0 ? TEXT_NONE : s.values[WORDING_CUSTOMER];
         reply->state = r < 0 ? CASE_CLOSED : s.outlook.c.state;
         const FollowUp *message = r < 0 ? NULL : follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_REPLY);
@@ -151,7 +152,7 @@ void message_reply_find(MessageReply *r)
 
 static const struct {
         CommandId command;
-        const char *value, *done; /* value: the result or outcome */
+        const char *value, *done; /* value: the result, outcome or mark */
 } ACTS[REPLY_KIND_MAX] = {
         [REPLY_NOTE] = { COMMAND_NOTE, NULL, PHRASE("saved as a note") },
         [REPLY_SPOKE] = { COMMAND_CONTACT, "spoke", PHRASE("you spoke to them; the reminders have stopped") },
@@ -164,6 +165,9 @@ static const struct {
         [REPLY_PARTLY] = { COMMAND_CLOSE, "partly", PHRASE("closed") },
         [REPLY_LOST] = { COMMAND_CLOSE, "lost", PHRASE("closed") },
         [REPLY_KEPT] = { COMMAND_KEPT, NULL, PHRASE("It is done") },
+        [REPLY_MARK_YES] = { COMMAND_MARK, "yes", PHRASE("marked as resolved") },
+        [REPLY_MARK_NO] = { COMMAND_MARK, "no", PHRASE("marked as not resolved") },
+        [REPLY_DISMISS] = { COMMAND_DISMISS, NULL, PHRASE("marked as needing no answer") },
 };
 
 /* advice may be NULL. */
@@ -231,7 +235,8 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
                 a->at = wall_format(r->called_at, arena_array(r->arena, char, ISO8601_BYTES));
         a->key = arena_textf(r->arena, TEXT_F " #%lld%s", TEXT_ARG(r->key), (long long)r->case_number, step);
         a->note = note.len > 0 ? text_cut(note, REQUEST_TEXT_BYTES_MAX) : TEXT_NONE;
-        *(ACTS[kind].command == COMMAND_CLOSE ? &a->outcome : &a->result) = text_from(value);
+        *(ACTS[kind].command == COMMAND_CLOSE ? &a->outcome : ACTS[kind].command == COMMAND_MARK ? &a->as : &a->result) = text_from(value);
+        a->unread_from = kind >= REPLY_MARK_YES ? r->sequence + 1 : 0;
         (void)arguments_parse(&r->q, &a->event, kind == REPLY_NOTE ? TEXT_NONE : r->event);
         command_run(&person, &r->q);
 }
@@ -350,9 +355,24 @@ static void on_act(Request *q)
                 say_done(r, ACTS[r->kind].done);
 }
 
+static void on_noted(Request *q)
+{
+        MessageReply *r = q->userdata;
+        if (q->error != 0)
+                act_failed(r);
+        else
+                act_start(r, r->kind, ACTS[r->kind].value, TEXT_NONE, "", on_act);
+}
+
 static ReplyIntent words_read(MessageReply *r)
 {
+        const Language *language = language_find(r->person->language);
+        for (ReplyKind kind = REPLY_MARK_YES; kind <= REPLY_DISMISS && r->state == CASE_CLOSED; kind++)
+                if (reply_begins_with(r->words, kind, r->arena))
+                        return (ReplyIntent){ kind, text_is(text_trim(r->words), phrase(language, reply_ready(kind))) ? TEXT_NONE : r->words };
         ReplyIntent intent = reply_intent(r->words, r->customer, r->arena);
+        if (intent.kind == REPLY_NOTE && text_is(text_from(intent.outcome), "recovered") && r->state == CASE_CLOSED && r->awaits_answer)
+                return (ReplyIntent){ REPLY_MARK_YES, intent.note }; /* "They are satisfied now" */
         if (intent.kind != REPLY_NOTE || intent.outcome)
                 return intent;
         const Text name = r->may_assign ? reply_assignee(r->words, r->arena) : TEXT_NONE;
@@ -360,7 +380,7 @@ static ReplyIntent words_read(MessageReply *r)
         r->assignee = name.len > 0 ? reply_colleague(&r->config->roster, name, r->customer, clock_wall(), r->arena) : NULL;
         if (name.len > 0 && !r->assignee)
                 r->refusal = PHRASE("not assigned; please give the colleague's full name or email address");
-        const bool is_kept = r->event.data || (r->has_commitment && reply_says_done(r->words, r->arena));
+        const bool is_kept = r->event.data || (r->has_commitment && reply_begins_with(r->words, REPLY_KEPT, r->arena));
         intent.kind = r->assignee ? REPLY_NOT_MINE : is_kept ? REPLY_KEPT : REPLY_NOTE;
         return intent;
 }
@@ -395,6 +415,8 @@ void message_reply_act(MessageReply *r)
                 refuse(r, PHRASE("somebody else has it now"));
         else if (r->kind == REPLY_NOTE && r->outcome)
                 close_start(r, intent.note);
+        else if (ACTS[r->kind].command == COMMAND_MARK && intent.note.data) /* a mark has the customer's words as its note */
+                act_start(r, REPLY_NOTE, NULL, intent.note, " note", on_noted);
         else
                 act_start(r, r->kind, ACTS[r->kind].value, intent.note, "", on_act);
 }

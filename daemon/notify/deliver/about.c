@@ -89,6 +89,7 @@ static const ReplyList REACHED[] = { { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST
                                      { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST, REPLY_UNDO } };
 static const ReplyList DONE[] = { { REPLY_NOTE }, { REPLY_UNDO } };
 static const ReplyList PROMISED = { REPLY_KEPT };
+static const ReplyList MEANINGS = { REPLY_MARK_YES, REPLY_MARK_NO, REPLY_DISMISS };
 
 /* A chat's buttons are what there is to say as the case stands now. */
 static const ReplyKind *buttons_of(const Delivery *d)
@@ -99,6 +100,8 @@ static const ReplyKind *buttons_of(const Delivery *d)
                         d->why == RECIPIENT_DELEGATE;
         if (is_of_commitment(d->message))
                 return d->message == MESSAGE_COMMITMENT_SETTLED ? DONE[false] : PROMISED;
+        if (about->occasion.awaits_mark)
+                return MEANINGS;
         if (c->mode == MODE_UNIT)
                 return DONE[false];
         if (c->state == CASE_OPEN && d->message != MESSAGE_CLAIMED)
@@ -129,12 +132,14 @@ static const ReplyKind *mails_of(const Delivery *d, const Wording *wording)
         const Case *c = about->c;
         if (wording->asks_for_call)
                 return BY_MAIL[c->owner_is_group];
-        const bool is_question = d->message == MESSAGE_ANSWER || message_has(d->message, KIND_ASKS_FOR_RESULT) ||
+        const bool is_question = about->occasion.awaits_mark || d->message == MESSAGE_ANSWER || message_has(d->message, KIND_ASKS_FOR_RESULT) ||
                                  (wording->is_asked && !message_has(d->message, KIND_IS_NEWS) && d->message != MESSAGE_COMMITMENT_SETTLED);
         if (!is_question || (wording->link.data && !about->channel->driver->is_mail))
                 return DONE[false];
         if (is_of_commitment(d->message))
                 return PROMISED;
+        if (about->occasion.awaits_mark)
+                return MEANINGS;
         if (c->state != CASE_OPEN && (d->message == MESSAGE_DID_YOU_MEET || d->message == MESSAGE_UNANSWERED))
                 return HELPS;
         bool is_owner = text_equal(c->owner, about->reader->id);

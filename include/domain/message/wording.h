@@ -35,6 +35,7 @@ typedef struct FactTable {
 typedef struct Occasion {
         EventKind kind; /* only if it is from the customer */
         bool is_from_customer;
+        bool awaits_mark; /* see events_await_mark() */
         Text author;  /* of a colleague's note, or of a closing */
         Text note;    /* of the event, as written */
         Text message; /* the customer's, as written */

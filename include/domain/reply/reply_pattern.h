@@ -2,6 +2,7 @@
  * sentence has to be the whole pattern, in any of our languages. Pure. */
 #pragma once
 
+#include "reply/reply.h"
 #include "roster/people.h"
 #include "text/phrase.h"
 
@@ -16,4 +17,4 @@ Text reply_assignee(Text reply, Arena *arena);
 const Person *reply_colleague(const Roster *roster, Text name, Text customer, WallTime now, Arena *arena);
 
 /* Is the first sentence "It is done", the label of a commitment's button? */
-bool reply_says_done(Text reply, Arena *arena);
+bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena);

@@ -83,9 +83,9 @@
           ARG(TEXT, text, "TEXT", REQUIRED, .missing = "is required: the message", .about = "what the customer reads") ARG_BY, \
           "write to the customer. It answers their messages, and before a contact counts as an attempt", \
           .example = "12 --by ana --text \"The part comes on Friday.\"") \
-        X(DISMISS, "dismiss", WORK, ANY & ~REPLY, EVENT_DISMISS, ARG_BY ARG_NOTE, \
+        X(DISMISS, "dismiss", WORK, ANY, EVENT_DISMISS, ARG_BY ARG_NOTE, \
           "mark the customer's messages as needing no answer", .example = "12 --by ana") \
-        X(MARK, "mark", WORK, ANY & ~REPLY, EVENT_CONFIRM, \
+        X(MARK, "mark", WORK, ANY, EVENT_CONFIRM, \
           ARG(CHOICE, as, .choices = "yes|no|stop", REQUIRED, .missing = "is required: yes, no or stop", \
               .about = "yes: it is resolved; no: it is not, which reopens the case; stop: no more messages") ARG_BY, \
           "record what the customer's message means, or a no by phone, as if they had pressed that button", .example = "12 --by ana --as no") \

@@ -34,6 +34,7 @@ struct MessageReply {
 
         Text customer;
         CaseId case_id;
+        int64_t sequence;         /* of the case, when the notification was decided */
         WallTime asked_at;        /* the customer's response */
         WallTime late_contact_at; /* the recorded contact, if it has missed the deadline */
         WallTime called_at;       /* as the words state it; unset: they do not */
