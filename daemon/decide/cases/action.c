@@ -20,6 +20,8 @@
 #include "txn/contact_details.h"
 #include "txn/reassignment.h"
 
+#define DOOR_REPLY "customer-reply" /* of a contact that nobody has recorded: see reply_decide() */
+
 /* Whoever acts is a person of the roster, or the administrator at the machine. */
 static bool by_is_known(const Txn *tx, Text by)
 {
@@ -226,7 +228,7 @@ static int resolve_contact(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         StepList tells = news(tx, s, act, MESSAGE_CONTACTED);
         steps_append(&tells, steps_without(s->asked, act->by), tx->arena);
         (void)act_takes(tx, s, act, event);
-        if (s->c.state != CASE_OPEN || event->keeps_appointment)
+        if ((s->c.state != CASE_OPEN || event->keeps_appointment) && !text_is(act->door, DOOR_REPLY))
                 follow_up_call_made(&s->c, tx->arena, event);
         if (event->keeps_appointment &&
             !follow_up_find(event->follow_ups, follow_up_appointment(s->c.follow_ups, tx->now)->number))
@@ -467,6 +469,24 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         return r;
 }
 
+/* The customer's reply to a message is its writer's contact. That comes first, so that the reply still awaits an answer. */
+static int reply_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
+{
+        const CaseEvent *message;
+        int r = replied_message_find(tx, s, act, &message);
+        if (r <= 0)
+                return r < 0 ? r : act_decide(tx, s, event, act);
+        Act contact = { EVENT_CONTACT, act->case_number, message->by, .door = TEXT(DOOR_REPLY), .channel = message->channel,
+                        .result = TEXT("customer-replied"), .at = event.happened_at, .unread_from = 1 };
+        r = act_decide(tx, s, act_event(tx, s, &contact), &contact);
+        event.kind = act->kind = EVENT_NOTE; /* it is no wish for a call any more */
+        if (r >= 0)
+                r = act_decide(tx, s, event, act);
+        act->is_first_contact = contact.is_first_contact;
+        act->contact_took = contact.contact_took;
+        return r;
+}
+
 /* Everything that the repetition states must agree with the recorded event. It may leave fields out. */
 static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
 {
@@ -496,7 +516,8 @@ static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
                 return false;
         /* "I take it" claims a group's case, so a repetition of that reply finds a personal owner and assigns. */
         const bool repeats_claim = known->kind == EVENT_CLAIM && kind == EVENT_ASSIGN && text_equal(act->to, known->by);
-        return (kind == known->kind || act->kind == known->kind || repeats_claim) &&
+        const bool repeats_reply = known->kind == EVENT_NOTE && kind == EVENT_PREFER;
+        return (kind == known->kind || act->kind == known->kind || repeats_claim || repeats_reply) &&
                (act->omits_outcome || act->outcome == known->outcome);
 }
 
@@ -702,7 +723,7 @@ int case_on_action(Txn *tx, Act *act)
         if (r < 0)
                 return r;
         act->reached_before = case_reached_at(&s.c);
-        r = act_perform(tx, &s, act, act_decide);
+        r = act_perform(tx, &s, act, act->is_customers ? reply_decide : act_decide);
         if (r >= 0 && act->is_done && s.c.is_corrected && (act->kind == EVENT_CORRECT || act->kind == EVENT_UNDO)) {
                 s.response = NULL; /* the confirmation has the name as it is now */
                 r = subject_answer(tx, &s);

@@ -205,6 +205,28 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 /* ---- writing to the customer ------------------------------------------------------------------------------------ */
 
+/* A customer who suggests a time still waits for the call. */
+int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret)
+{
+        EventRow *newest = NULL;
+        const bool is_reply = act->is_customers && (act->kind == EVENT_NOTE || (act->kind == EVENT_PREFER && !wall_is_set(act->due))) &&
+                              !text_is(act->channel, CHANNEL_AUTOMATIC) && !text_is(act->channel, CHANNEL_OTHER_SENDER) &&
+                              s->c.state == CASE_OPEN && policy_counts_as_reached(s->policy, TEXT("customer-replied"));
+        const int count = is_reply ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
+        for (int i = 0; i < count; i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (wall_before(e->at, s->c.submitted_at) || ((e->kind == EVENT_REJECT || e->kind == EVENT_REOPEN) && e->has_steps))
+                        break;
+                /* Mail servers give whole seconds. */
+                const bool is_later = wall_is_set(act->told_at) && wall_before(wall_add(act->told_at, SPAN_SECOND), e->at);
+                if (e->kind == EVENT_MESSAGE && !is_later && !is_reported_undelivered(newest, i)) {
+                        *ret = e;
+                        return 1;
+                }
+        }
+        return MIN_OF(count, 0);
+}
+
 const char *message_refusal(const Txn *tx, const Case *c, AddressState state)
 {
         if (!tx->config->customers.channel)

@@ -74,7 +74,7 @@ static int case_resume(Txn *tx, Subject *s, WallTime since)
 int cooldown_on_action(Txn *tx, const Act *act)
 {
         const Case *c = &act->after;
-        bool is_reached = act->kind == EVENT_CONTACT && wall_before(act->reached_before, case_reached_at(c)) &&
+        bool is_reached = act->kind != EVENT_UNDO && wall_before(act->reached_before, case_reached_at(c)) &&
                           tx->config->quarantine.us > 0;
         bool is_taken_back = act->kind == EVENT_UNDO && wall_before(case_reached_at(c), act->reached_before);
         if (!c->customer.data || !(is_reached || is_taken_back))

@@ -57,6 +57,8 @@ void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, 
 int unread_check(Txn *tx, const Subject *s, Act *act) MUST_CHECK; /* may refuse the action */
 int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event) MUST_CHECK; /* sets CaseEvent.answers */
 const char *message_refusal(const Txn *tx, const Case *c, AddressState state); /* a phrase; NULL: staff can write */
+/* 1: the customer's action is a contact, because it replies to this message by staff. 0: it is not. */
+int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret) MUST_CHECK;
 int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 /* Warns if the event ends or moves a confirmed appointment, and no message can say so. */
