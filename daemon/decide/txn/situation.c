@@ -102,6 +102,22 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reade
         return MIN_OF(count, 0);
 }
 
+/* Otherwise a reminder or an escalation would read as if nobody had ever called. */
+static int no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
+{
+        EventRow *newest = NULL;
+        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        int i = 0;
+        while (i < count && ((newest[i].event.kind != EVENT_REJECT && newest[i].event.kind != EVENT_CONTACT) || events_is_undone(newest, i)))
+                i++;
+        if (i >= count || newest[i].event.kind != EVENT_REJECT || newest[i].event.wants_answer) /* see wish_describe() */
+                return MIN_OF(count, 0);
+        sentence_add(tx, s, reader, PHRASE("Reopened %when%: the customer says that it is not resolved."), newest[i].event.at);
+        if (wall_is_set(c->first_contact_at))
+                sentence_add(tx, s, reader, PHRASE("They were first contacted %when%."), c->first_contact_at);
+        return 0;
+}
+
 /* Colleagues may share a customer ID, and each expects a call. Absent: it is the same person. */
 static Text other_author(Corrections known, Response *r, Response *latest, Arena *arena)
 {
@@ -201,6 +217,8 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
                 sentence_add(tx, s, &reader, PHRASE("A message from the customer is waiting."), WALL_NONE);
         else if (may_have_wish(c) && !s->occasion.is_from_customer) /* else the note has their words */
                 r = wish_describe(tx, s, c, &reader);
+        if (r >= 0 && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS && !s->occasion.is_from_customer)
+                r = no_describe(tx, s, c, &reader);
         if (reply && (is_handover || row->message == MESSAGE_NOTE))
                 situation_add(s, phrase_with(tx->arena, reader.language, PHRASE("Please answer by %when%."),
                                              { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
