@@ -139,7 +139,9 @@ int unread_check(Txn *tx, const Subject *s, Act *act)
 {
         EventRow *newest = NULL;
         const bool settles = act->is_mark || act->kind == EVENT_MESSAGE || act->kind == EVENT_DISMISS;
-        const int count = settles && act->unread_from > 0 ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
+        const int count = settles && act->unread_from > 0
+                                  ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest)
+                                  : 0;
         for (int i = 0; i < count; i++)
                 if (is_unread(act, &newest[i]))
                         act->reason = PHRASE("the customer has written again; please read that first");
@@ -168,7 +170,8 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         for (int i = 0; i < count; i++)
                 if (is_unread(act, &newest[i]) || is_written_after(&newest[i].event, event))
                         event->answers = false;
-        event->leaves_unmarked = event->answers && event->kind != EVENT_DISMISS && !act->has_meaning && events_await_mark(&s->c, newest, count);
+        event->leaves_unmarked = event->answers && event->kind != EVENT_DISMISS && !act->has_meaning &&
+                                 events_await_mark(&s->c, newest, count);
         return MIN_OF(count, 0);
 }
 
@@ -209,16 +212,20 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret)
 {
         EventRow *newest = NULL;
-        const bool is_reply = act->is_customers && (act->kind == EVENT_NOTE || (act->kind == EVENT_PREFER && !wall_is_set(act->due))) &&
-                              !text_is(act->channel, CHANNEL_AUTOMATIC) && !text_is(act->channel, CHANNEL_OTHER_SENDER) &&
-                              s->c.state == CASE_OPEN && policy_counts_as_reached(s->policy, TEXT("customer-replied"));
+        const bool is_reply = act->is_customers &&
+                              (act->kind == EVENT_NOTE || (act->kind == EVENT_PREFER && !wall_is_set(act->due))) &&
+                              !text_is(act->channel, CHANNEL_AUTOMATIC) &&
+                              !text_is(act->channel, CHANNEL_OTHER_SENDER) && s->c.state == CASE_OPEN &&
+                              policy_counts_as_reached(s->policy, TEXT("customer-replied"));
         const int count = is_reply ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
-                if (wall_before(e->at, s->c.submitted_at) || ((e->kind == EVENT_REJECT || e->kind == EVENT_REOPEN) && e->has_steps))
+                if (wall_before(e->at, s->c.submitted_at) ||
+                    ((e->kind == EVENT_REJECT || e->kind == EVENT_REOPEN) && e->has_steps))
                         break;
                 /* Mail servers give whole seconds. */
-                const bool is_later = wall_is_set(act->told_at) && wall_before(wall_add(act->told_at, SPAN_SECOND), e->at);
+                const bool is_later =
+                        wall_is_set(act->told_at) && wall_before(wall_add(act->told_at, SPAN_SECOND), e->at);
                 if (e->kind == EVENT_MESSAGE && !is_later && !is_reported_undelivered(newest, i)) {
                         *ret = e;
                         return 1;

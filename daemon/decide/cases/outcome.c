@@ -90,8 +90,10 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         event->overrides_no = is_after_no > 0;
         event->attempts_needed =
                 contact_is_dead_end(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
-        const bool has_talked = wall_is_set(s->c.contacted_at) && (act->kind == EVENT_AMEND || s->c.state != CASE_CLOSED);
-        if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST && text_trim(event->cause).len == 0)
+        const bool has_talked =
+                wall_is_set(s->c.contacted_at) && (act->kind == EVENT_AMEND || s->c.state != CASE_CLOSED);
+        if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST &&
+            text_trim(event->cause).len == 0)
                 return act_reject(act, "cause", PHRASE("a root cause is required to close this case"));
         if (!text_equal(event->cause, s->c.cause) && !cause_is_known(tx, event->cause))
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
@@ -108,7 +110,8 @@ int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (act->omits_outcome)
                 must(outcome_parse(c->outcome, &event->outcome));
         event->cause = !act->cause.data ? c->cause : text_trim(act->cause).len > 0 ? act->cause : TEXT_NONE;
-        const bool keeps_amount = !act->has_amount || (c->measure.amount.is_known && c->measure.amount.number == act->amount);
+        const bool keeps_amount =
+                !act->has_amount || (c->measure.amount.is_known && c->measure.amount.number == act->amount);
         act->is_done = act->is_repeated = text_is(c->outcome, outcome_text(event->outcome)) && keeps_amount &&
                                           text_equal(c->cause, event->cause) && text_trim(act->note).len == 0 &&
                                           !case_outcome_is_questioned(c);

@@ -65,7 +65,8 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
                 if (is_yes_or_no(&newest[i].event) && !events_is_undone(newest, i))
                         return NULL;
         if (e->leaves_unmarked)
-                return PHRASE("%who% has not recorded whether the customer's message after the closing means yes or no.");
+                return PHRASE(
+                        "%who% has not recorded whether the customer's message after the closing means yes or no.");
         const PriorState before = prior_state(newest, count, index);
         if (e->kind == EVENT_DECLINE)
                 return PHRASE("%who% has declined a commitment.");
@@ -148,7 +149,9 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
                                 ? row->sequence >= event->undoes && !case_is_lost(next)
                                 : row->message == MESSAGE_OUTCOME_CHECK && row->sequence == event->undoes;
                 if (is_undone && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row))
-                        r = outbox_drop(tx, row, event->kind == EVENT_UNDO ? TEXT("the action was undone") : TEXT("the customer has said yes or no"));
+                        r = outbox_drop(tx, row,
+                                        event->kind == EVENT_UNDO ? TEXT("the action was undone")
+                                                                  : TEXT("the customer has said yes or no"));
                 knows_of_loss |= is_undone && row->message == MESSAGE_LOST && row->state <= DELIVERY_ACCEPTED;
         }
         if (r < 0 || !knows_of_loss || !case_is_lost(&s->c))
@@ -166,9 +169,12 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
                 return undo_notify(tx, s, event, next);
         EventRow *newest = NULL;
         const bool is_verdict = is_yes_or_no(event) && case_claims_resolution(&s->c);
-        const int count = may_need_check(event) || is_verdict ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest) : 0;
+        const int count = may_need_check(event) || is_verdict
+                                  ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest)
+                                  : 0;
         for (int i = 0, r; i < count && is_verdict; i++) /* nothing is left to check */
-                if (newest[i].event.leaves_unmarked && (r = undo_notify(tx, s, &(CaseEvent){ .undoes = newest[i].sequence }, next)) < 0)
+                if (newest[i].event.leaves_unmarked &&
+                    (r = undo_notify(tx, s, &(CaseEvent){ .undoes = newest[i].sequence }, next)) < 0)
                         return r;
         const char *reason = count > 0 ? outcome_check_reason(newest, count, 0) : NULL;
         if (!reason)

@@ -108,11 +108,14 @@ static int no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
         EventRow *newest = NULL;
         const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
         int i = 0;
-        while (i < count && ((newest[i].event.kind != EVENT_REJECT && newest[i].event.kind != EVENT_CONTACT) || events_is_undone(newest, i)))
+        while (i < count && ((newest[i].event.kind != EVENT_REJECT && newest[i].event.kind != EVENT_CONTACT) ||
+                             events_is_undone(newest, i)))
                 i++;
-        if (i >= count || newest[i].event.kind != EVENT_REJECT || newest[i].event.wants_answer) /* see wish_describe() */
+        if (i >= count || newest[i].event.kind != EVENT_REJECT ||
+            newest[i].event.wants_answer) /* see wish_describe() */
                 return MIN_OF(count, 0);
-        sentence_add(tx, s, reader, PHRASE("Reopened %when%: the customer says that it is not resolved."), newest[i].event.at);
+        sentence_add(tx, s, reader, PHRASE("Reopened %when%: the customer says that it is not resolved."),
+                     newest[i].event.at);
         if (wall_is_set(c->first_contact_at))
                 sentence_add(tx, s, reader, PHRASE("They were first contacted %when%."), c->first_contact_at);
         return 0;

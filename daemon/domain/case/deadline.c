@@ -9,7 +9,8 @@ enum {
 /* The customer needed a call, and never got it. */
 static bool is_unreachable(const Case *c)
 {
-        return text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE)) || (case_is_lost(c) && !wall_is_set(c->contacted_at));
+        return text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE)) ||
+               (case_is_lost(c) && !wall_is_set(c->contacted_at));
 }
 
 static bool is_closed_in_time(const Case *c, const Deadline *d)

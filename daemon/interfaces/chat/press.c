@@ -32,9 +32,8 @@ static void confirm_run(Request *q, Session *session, WallTime now)
 static bool needs_confirmation(const Press *p)
 {
         const MessageReply *r = &p->reply;
-        return p->route == REPLIES_BY_EVENT &&
-               (r->is_refused || r->asks_when || r->kind == REPLY_VOICEMAIL || r->kind == REPLY_NO_ANSWER ||
-                r->kind >= REPLY_MARK_YES);
+        return p->route == REPLIES_BY_EVENT && (r->is_refused || r->asks_when || r->kind == REPLY_VOICEMAIL ||
+                                                r->kind == REPLY_NO_ANSWER || r->kind >= REPLY_MARK_YES);
 }
 
 static void on_reply(MessageReply *r)

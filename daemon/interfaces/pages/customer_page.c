@@ -141,9 +141,8 @@ static void message_post(CustomerVisit *x)
         const WallTime due = x->due;
         const bool has_time = text_trim(web_field(x->v->request, "when")).len > 0;
         const EventKind kind = customer_view_takes_wish(&x->c, clock_wall()) ? EVENT_PREFER : EVENT_NOTE;
-        const Text key =
-                arena_textf(x->v->request->arena, "customer %lld message %d %lld %08x", (long long)x->c.number,
-                            (int)x->follows, (long long)due.us, (uint32_t)text_hash(comment));
+        const Text key = arena_textf(x->v->request->arena, "customer %lld message %d %lld %08x", (long long)x->c.number,
+                                     (int)x->follows, (long long)due.us, (uint32_t)text_hash(comment));
         if (has_time && (kind != EVENT_PREFER || x->has_other_zone))
                 form_refuse(x, 409, CHANGED);
         else if (has_time && !wall_is_set(due))

@@ -424,7 +424,8 @@ static void closing_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
         Outcome outcome;
-        const bool is_uncontacted = text_is(json_text(json_get(page, TEXT("state"))), "open") && !text_is(result, "spoke");
+        const bool is_uncontacted =
+                text_is(json_text(json_get(page, TEXT("state"))), "open") && !text_is(result, "spoke");
         if (json_is_true(json_get(page, TEXT("needs_cause"))) && !is_uncontacted &&
             outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) &&
             outcome <= OUTCOME_LOST)

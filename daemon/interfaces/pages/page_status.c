@@ -223,8 +223,8 @@ static void closing_write(CasePage *page)
                     J_BOOL("is_unlisted",
                            c->cause.data && !text_is_among(c->cause, p->config->causes, p->config->cause_count)),
                     J_TEXT("amount", has_amount ? page_amount(p, c->measure.amount.number) : TEXT_NONE),
-                    J_TEXT("reference", e->reference),
-                    J_TEXT("credit", e->credit), J_BOOL("may_quote", e->may_quote), J_TEXT("note", e->note));
+                    J_TEXT("reference", e->reference), J_TEXT("credit", e->credit), J_BOOL("may_quote", e->may_quote),
+                    J_TEXT("note", e->note));
 }
 
 /* Has the customer said something that no call of this case was about? */

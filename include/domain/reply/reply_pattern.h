@@ -16,5 +16,5 @@ Text reply_assignee(Text reply, Arena *arena);
 /* The one person who has this full name, address, ID or first name. NULL: nobody, several, or it may be the customer. */
 const Person *reply_colleague(const Roster *roster, Text name, Text customer, WallTime now, Arena *arena);
 
-/* Is the first sentence "It is done", the label of a commitment's button? */
+/* Is the first sentence the label of this prepared reply? */
 bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena);
