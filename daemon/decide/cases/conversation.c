@@ -108,12 +108,12 @@ static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
         return 0;
 }
 
-/* The comment of a yes is no open work, but staff may still answer or dismiss it. */
+/* The comment of a yes, or a reply that it has settled, is no open work, but staff may still answer or dismiss it. */
 static bool yes_is_unanswered(const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
-                if (e->kind == EVENT_CONFIRM && !e->is_mark && e->note.len > 0)
+                if (e->kind == EVENT_CONFIRM && !e->is_mark && (e->note.len > 0 || e->answers))
                         return true;
                 if (e->kind != EVENT_ATTEMPT && answer_stands(newest, i))
                         break;
