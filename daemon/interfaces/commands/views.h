@@ -45,7 +45,8 @@
                 MESSAGE_LABEL("alert_given_up") " to {recipient:person}{/}{,}{/}{;}rescheduled{?detail.reschedules} by the corrected clock{/}{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner:person}{/}{?detail.choice}\n      {~}{detail.choice:prose}{/}{/}" \
-        "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}{/}" \
+        "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}" \
+        "{?detail.amount}, amount {detail.amount}{/}{/}" \
         "{?detail.marked}{?kind!=undo}marked the customer's message: {/}{?kind=unsubscribe}stop{/}{/}" \
         "{?kind=prefer}says when to call{/}{?kind=confirm}it is resolved{/}{?kind=reject}it is not resolved{/}" \
         "{?kind=plan,appointment,cancel}for {detail.due:time}{/}{?kind=undelivered}the message of event {detail.keeps}{/}" \
