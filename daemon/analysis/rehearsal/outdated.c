@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cases/inputs.h"
 #include "math/rhythm.h"
 #include "message/layout.h"
 #include "outbox/customer.h"
@@ -311,6 +312,34 @@ static bool has_loss(const Situation *s)
         return false;
 }
 
+static bool is_lost_now(const Situation *s)
+{
+        return s->events[0].event.outcome == OUTCOME_LOST;
+}
+
+static bool is_closed_as_unreachable(const Situation *s)
+{
+        return s->events[0].event.outcome == OUTCOME_UNREACHABLE;
+}
+
+static bool has_reply_as_contact(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (text_is(s->events[i].event.door, DOOR_REPLY))
+                        return true;
+        return false;
+}
+
+/* It was answered without a mark, or the customer's own yes has settled it. */
+static bool has_closing_reply(const Situation *s)
+{
+        for (const EventRow *row = s->events; row < s->events + s->count; row++)
+                if (row->event.leaves_unmarked ||
+                    (row->event.kind == EVENT_CONFIRM && row->event.answers && !row->event.is_mark))
+                        return true;
+        return false;
+}
+
 static bool has_delivery(const Situation *s, bool (*matches)(const Txn *tx, const Delivery *row))
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -434,6 +463,10 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", MOVED | CASELESS, "signal", has_new_source, "a source's silence is noticed after four days of history, not two weeks" },
         { "0.6.0", ADDED | LISTED | REWORDED, "outcome-check", has_outcome_for_team, "a manager with only a team channel gets the outcomes to check" },
         { "0.6.0", ALLOWED | DIVERGES, "there is no message from the customer to mark", has_customer_no, "a no can be recorded without a message" },
+        { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", is_lost_now, "a loss needs no contact" },
+        { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "unreachable counts the attempts since the last contact" },
+        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_reply_as_contact, "a customer's reply to a rep's message is a contact" },
+        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", has_closing_reply, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

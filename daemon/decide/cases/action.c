@@ -20,8 +20,6 @@
 #include "txn/contact_details.h"
 #include "txn/reassignment.h"
 
-#define DOOR_REPLY "customer-reply" /* of a contact that nobody has recorded: see reply_decide() */
-
 /* Whoever acts is a person of the roster, or the administrator at the machine. */
 static bool by_is_known(const Txn *tx, Text by)
 {

@@ -24,6 +24,10 @@ CHANGED = {
     ("e0de7c00", "ctl why 10"): {".responses.fields.entered-by": "clerk:2:former"},
     ("e0de7c00", "ctl export --case 10"): {".cases.responses.fields.entered-by": "clerk:2:former"},
 }
+# Case 6 has had a contact, so its earlier attempt no longer counts towards "unreachable".
+CHANGED |= {(release, "ctl case 6 --limit 1"): CHANGED.get((release, "ctl case 6 --limit 1"), {})
+            | {".case.attempts_apart": 0, ".case.apart_until": None}
+            for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4")}
 
 
 @pytest.mark.parametrize("release", RECORDINGS)
