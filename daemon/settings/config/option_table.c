@@ -559,7 +559,7 @@ const Option OPTIONS[] = {
         { "policy.ladder.reassign", OPTION_FLAG, .fallback = "false",
           .sentence = "make the step's single recipient the new owner" },
         { "policy.requires_cause", OPTION_FLAG, .fallback = "false",
-          .sentence = "require a root cause for closing as recovered, partly or lost" },
+          .sentence = "require a root cause for closing a contacted case as recovered, partly or lost" },
         { "policy.joins", OPTION_CHOICE, "customer|nothing", .fallback = "\"customer\"",
           .sentence = "whether a customer's further flagged responses join their open case, or each opens its own" },
         { "policy.reopens", OPTION_SPAN, .min = 0, .max = 3660 * 86400.0, .fallback = "\"14 days\"",
@@ -567,7 +567,7 @@ const Option OPTIONS[] = {
         { "policy.after_absence", OPTION_CHOICE, "stay|return", .fallback = "\"stay\"",
           .sentence = "whether open cases stay with the delegate or return to their owner after leave" },
         { "policy.unreachable_after", OPTION_INTEGER, .min = 0, .max = 100, .fallback = "3",
-          .sentence = "attempts needed to close a case as unreachable; they must be attempt.pause apart" },
+          .sentence = "attempts since the last contact that are needed to close a case as unreachable; they must be attempt.pause apart" },
 
         { "source", OPTION_GROUPS, "source", .sentence = "a topic with survey responses, and its field mapping" },
         { "source.name", OPTION_TEXT,
