@@ -130,7 +130,7 @@ static const ExpectedCell expected_cells[] = {
         { "closed", "correct", "use the corrected contact details", "closed" },
         { "closed", "reschedule", "update the commitment", "closed" },
         { "closed", "decline", "update the commitment", "closed" },
-        { "closed", "amend", "correct the outcome and cause", "closed" },
+        { "closed", "amend", "correct the outcome, cause and amount", "closed" },
         { "closed", "prefer", "the case is closed", "closed" },
         { "closed", "confirm", "count the recovery as confirmed", "closed" },
         { "closed", "reject", "reopen, or join the customer's other unclosed case", "open" },
@@ -556,11 +556,10 @@ static void an_outcome_that_claims_a_contact_needs_one(void **state UNUSED)
 {
         WallTime now = at("2026-11-18T09:00-03:00");
         for (int outcome = 0; outcome < OUTCOME_MAX; outcome++) {
-                bool needs_contact = outcome <= OUTCOME_LOST;
+                bool needs_contact = outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY;
                 Case open = case_in(CASE_OPEN), contacted = case_in(CASE_CONTACTED);
                 assert_int_equal(close_as(&open, now, (Outcome)outcome, 0).refusal != NULL, needs_contact);
-                assert_int_equal(close_as(&contacted, now, (Outcome)outcome, 0).refusal != NULL,
-                                 outcome == OUTCOME_UNREACHABLE);
+                assert_null(close_as(&contacted, now, (Outcome)outcome, 0).refusal);
         }
         Case c = case_in(CASE_OPEN);
         c.attempts = 9;

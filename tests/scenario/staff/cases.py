@@ -28,6 +28,7 @@ class Case:
     is_closed: bool = False
     work: dict = field(default_factory=dict)  # by kind: call, resolution, answer, task
     unmet_call: Work | None = None  # a no resumes it, if the case was closed without a contact
+    is_written_to: bool = False  # since it was opened, so the customer's next message is a contact
     task_parties: set = field(default_factory=set)  # who has referred the task, or has had it
     askers: set = field(default_factory=set)  # who has asked for help
     helpers: set = field(default_factory=set)  # who has got a colleague's request for help
@@ -45,6 +46,10 @@ class Case:
             self.work["task"].assignee = task_assignee
             self.task_parties.add(task_assignee)
 
+    def reach(self):
+        self.unmet_call, self.is_written_to = None, False
+        self.finish("call", "answer")
+
     def apply(self, action):
         match action.verb:
             case "complaint" | "reject":
@@ -56,14 +61,16 @@ class Case:
             case "escalate":
                 self.askers.add(action.who)
             case "contact":
-                self.unmet_call = None
-                self.finish("call", "answer")
+                self.reach()
             case "close":
-                self.is_closed = True
+                self.is_closed, self.is_written_to = True, False
                 self.finish("call")
             case "write":
+                if self.is_written_to:
+                    self.reach()
                 self.work.setdefault("answer", Work(action.at + DAY))
             case "reply" | "dismiss":
+                self.is_written_to |= action.verb == "reply" and "call" in self.work
                 self.finish("answer")
             case "refer":
                 self.work["task"] = Work(action.until, action.to)
