@@ -34,7 +34,8 @@ int store_group_move(Store *store, const Case *c)
         const int r = store_group_choose(store, c, &group);
         return r < 0 ? r
                      : statement_run(store->db, &SQL_GROUP_MOVE, NULL,
-                                     VALUES(V_TEXT(c->customer), V_INTEGER(c->account), V_INTEGER(group), V_INTEGER(c->number)));
+                                     VALUES(V_TEXT(c->customer), V_INTEGER(c->account), V_INTEGER(group),
+                                            V_INTEGER(c->number)));
 }
 
 /* An erasure request queues all of the customer's cases (kind 0), so they stay together. */
@@ -49,7 +50,9 @@ int store_group_leave(Store *store, const Case *c)
                               ? number_find(store->db, &SQL_GROUP_STAYS_IDENTIFIED,
                                             VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), 0, &other)
                               : 0;
-        return r < 0 || other == 0 ? r : store_group_move(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
+        return r < 0 || other == 0
+                       ? r
+                       : store_group_move(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
 }
 
 #define FIRST_NUMBER(which) "(SELECT min(" which ") FROM cases AS other WHERE "

@@ -117,7 +117,8 @@ int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows) MUST
 int store_response_by_number(Store *store, int64_t number, Arena *arena, ResponseRow *ret) MUST_CHECK;
 
 /* Cases that staff have reopened or amended since then, closed as other than recovered or partly, or in which they have
- * declined a commitment; the latest first. Only the members that a work queue needs are read. */
+ * declined a commitment or left a reply to a recent closing unmarked; the latest first.
+ * Only the members that a work queue needs are read. */
 int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* For daily summaries, without drills, shadow and control cases. */

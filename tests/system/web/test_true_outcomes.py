@@ -98,6 +98,7 @@ def test_a_call_without_a_meaning_leaves_the_reply_to_be_checked(env):
     shop, _ = closed_with_message(env, "Well")
     case_page(shop).submit(result="spoke")
     assert is_unmarked(shop) and not waits(shop)
+    assert "has not recorded whether the customer's message" in shop.page("joe", "board").text
 
 
 def test_a_call_answers_only_what_its_page_showed(env):
