@@ -30,8 +30,9 @@ int ledger_add(Ledger *ledger, RevenueCase c)
         return 0;
 }
 
-static int unlinked_loss_add(const Fact *f, void *userdata)
+static int unlinked_loss_add(const void *fact, void *userdata)
 {
+        const Fact *f = fact;
         Ledger *ledger = userdata;
         const bool applies = wall_before(ledger->from, loss_expires_at(f->lost_at)) &&
                              (!wall_is_set(ledger->until) || wall_before(f->asked_at, ledger->until));
@@ -90,7 +91,7 @@ static Text groups_unvalued(const Ledger *ledger, Arena *arena)
         return b.len > 2 ? buffer_text(&b) : TEXT_NONE;
 }
 
-static int earlier_value_add(const Fact *f, void *userdata)
+static int earlier_value_add(const void *f, void *userdata)
 {
         Ledger *ledger = userdata;
         return !ledger->is_visible || ledger->is_visible(f, ledger->viewer)
@@ -124,7 +125,7 @@ int ledger_settle(Ledger *ledger, Store *store)
         return 0;
 }
 
-static int case_add(const Fact *f, void *userdata)
+static int case_add(const void *f, void *userdata)
 {
         return ledger_add(userdata, revenue_case_of(f, REVENUE_IN_PERIOD));
 }

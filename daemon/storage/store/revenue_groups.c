@@ -69,33 +69,21 @@ int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch 
 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
 
-typedef struct FactWalk {
-        FactVisit visit;
-        void *userdata;
-} FactWalk;
-
-static int fact_visit(const void *row, void *userdata)
-{
-        const FactWalk *walk = userdata;
-        return walk->visit(row, walk->userdata);
-}
-
 ROW_TYPE(GROUP_CASE, "group_case", Fact, REVENUE_COLUMNS, { OF(Fact, territory) });
 #define GROUP_CASES "SELECT {group_case} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND revenue_group"
 STATEMENT(SQL_GROUP_VALUES, SCAN,
           GROUP_CASES AMONG(EITHER("SELECT j.value FROM json_each(?1) AS j", "SELECT json_array_elements_text(?1::json)::bigint"))
           " AND asked_at < ?2 AND (value > 0 OR erasure_value > 0)", .rows = &GROUP_CASE);
 
-int store_group_values(Store *store, Text groups, WallTime until, FactVisit visit, void *userdata)
+int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata)
 {
-        return rows_visit(store->db, &SQL_GROUP_VALUES, VALUES(V_TEXT(groups), V_INTEGER(until.us)), fact_visit,
-                          &(FactWalk){ visit, userdata });
+        return rows_visit(store->db, &SQL_GROUP_VALUES, VALUES(V_TEXT(groups), V_INTEGER(until.us)), visit, userdata);
 }
 
 STATEMENT(SQL_GROUP_LATEST, KEYED,
           GROUP_CASES " = (SELECT revenue_group FROM cases WHERE number = ?) ORDER BY asked_at DESC LIMIT 200", .rows = &GROUP_CASE);
 
-int store_group_latest(Store *store, int64_t case_number, FactVisit visit, void *userdata)
+int store_group_latest(Store *store, int64_t case_number, ScanVisitor visit, void *userdata)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Fact *rows = NULL;
@@ -118,7 +106,7 @@ STATEMENT(SQL_UNLINKED_LOSSES, SCAN,
           "SELECT {unlinked_loss} FROM cases" EITHER(" INDEXED BY case_erased_loss", "") " WHERE erased_loss_at IS NOT NULL "
           "GROUP BY revenue_group, erased_loss_from, erased_loss_at, erased_loss", .rows = &UNLINKED_LOSS);
 
-int store_unlinked_losses(Store *store, FactVisit visit, void *userdata)
+int store_unlinked_losses(Store *store, ScanVisitor visit, void *userdata)
 {
-        return rows_visit(store->db, &SQL_UNLINKED_LOSSES, NULL, fact_visit, &(FactWalk){ visit, userdata });
+        return rows_visit(store->db, &SQL_UNLINKED_LOSSES, NULL, visit, userdata);
 }

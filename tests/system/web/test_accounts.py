@@ -78,7 +78,7 @@ def test_each_reader_sees_accounts_through_their_own_cases(env: Env) -> None:
     assert company.page("joe", "cases", "state=open&sort=value").customers() == ["Nia", "Pablo", "Maria", "Hugo", "Val"]
 
     company.ctl("forget", "--customer", "Quinn")
-    assert rows([company.ctl("account", SOL)]) == [(SOL, 240, 2)]
+    assert rows([company.ctl("account", SOL)]) == [(SOL, 777, 2)], "the erased case still gives the value"
     for number, outcome in ((1, "recovered"), (2, "lost")):
         company.ctl("contact", number, "--by", "ana")
         company.ctl("close", number, "--by", "ana", "--outcome", outcome)
