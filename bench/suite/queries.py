@@ -125,22 +125,17 @@ LISTS = {"the newest": (), "overdue": ("--overdue",), "the most urgent": ("--sor
          "a filter that matches nothing": ("--department", "none")}
 
 
-def measure_lists(b: Bench) -> Pair:
-    """The first page of each list over a million cases, and the report page, at the control socket."""
+def measure_lists(b: Bench, is_shared: bool = False) -> Pair:
+    """The first page of each list, and the report page, at the control socket: over a million cases, or 100,000 on PostgreSQL."""
     people = PEOPLE + [person(f"rep-{i}", f"Rep {i}", manager="joe") for i in range(300)]
-    daemon, _ = million_start(b, b.topic("lists"), SPREAD, files={"people.csv": [each | {"channels": "hook"} for each in people]})
-    ours, others = Figures(), {"queue": ("queue", "rep-7"), "page_ms": REPORT_PAGE}
-    daemon.settle()
-    for _ in range(b.rounds):
-        for name, words in ({name: ("cases", *options) for name, options in LISTS.items()} | others).items():
-            began = time.monotonic()
-            posts_check(daemon.client.ask(*words)["exit"], 0)
-            ours.add(**{name: (time.monotonic() - began) * 1e3})
-    daemon.stop()
-    return Figures(), ours
+    with b.using(b.against or DAEMON):
+        seed = seeded(b, b.topic(f"lists-{b.count}"), {"people.csv": [each | {"channels": "hook"} for each in people]})
+    store_grow(seed.client.store, (100 if is_shared else 1000) // b.divisor, SPREAD)
+    return requests_time(b, seed, is_shared, queue=command("queue", "rep-7"), page_ms=command(*REPORT_PAGE),
+                         **{name: command("cases", *options) for name, options in LISTS.items()})
 
 
-def measure_team(b: Bench) -> Pair:
+def measure_team(b: Bench, is_shared: bool = False) -> Pair:
     """The pages of a director. Three of ten open cases are contacted, and one of twenty has a commitment."""
     daemon = team_seeded(b, "team")
     daemon.start()
@@ -150,7 +145,7 @@ def measure_team(b: Bench) -> Pair:
             daemon.client.ctl("commit", number, "--by", "ines", "--what", "Refund", "--due", time.strftime("%F 12:00", time.gmtime(time.time() + 172800)))
     daemon.stop()
     store_grow(daemon.client.store, 100 // b.divisor, TEAM)
-    return requests_time(b, daemon, False, team=page(f"/board/{token('ines')}", b"Rep 7<"),
+    return requests_time(b, daemon, is_shared, team=page(f"/board/{token('ines')}", b"Rep 7<"),
                          rep=page(f"/rep/{token('ines')}?person=rep-7", b"Rep 7<"))
 
 
@@ -204,4 +199,5 @@ def measure_lanes(b: Bench) -> Pair:
 
 
 def measure_queries(b: Bench) -> Results:
-    return {"shared search": measure_search(b, is_shared=True), "shared accounts": measure_accounts(b, is_shared=True)}
+    return {"shared search": measure_search(b, is_shared=True), "shared accounts": measure_accounts(b, is_shared=True),
+            "shared team": measure_team(b, is_shared=True), "shared lists": measure_lists(b, is_shared=True)}

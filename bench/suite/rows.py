@@ -125,7 +125,7 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
     if pair := found.get("search"):
         yield from search_rows(pair)
     if pair := found.get("lists"):
-        yield row("Work queue over a million cases, ms", pair, "queue", at_most=200)
+        yield row(f"Work queue over a million cases, ms{release_note(pair)}", pair, "queue", at_most=200)
         yield row(f"Slowest of {len(LISTS)} case lists over a million cases, ms", pair, max(LISTS, key=pair[1].median), at_most=200)
         for name in LISTS:
             yield row(f"- {name}, ms", pair, name)
@@ -215,3 +215,6 @@ def shared_rows(found: dict[str, Pair]) -> Iterator[Row]:
     if pair := found.get("shared search"):
         yield from search_rows(pair)
         yield from account_rows(found["shared accounts"])
+        yield row("Team page for 500 reps with 20,000 open cases, ms", found["shared team"], "team", at_most=200)
+        for name in LISTS:
+            yield row(f"Case list over 100,000 cases: {name}, ms", found["shared lists"], name, at_most=200)
