@@ -44,18 +44,23 @@ static void pending_write(const PageView *p, const Case *c)
                      J_BOOL("is_appointment", call && call->is_appointment));
 }
 
-/* The amount that a report has counted, or else the account's value. */
+static void money_write(const PageView *p, const char *key, Real amount, Arena *scratch)
+{
+        const Notation notation = { p->eyes.language, p->config->reports.currency };
+        if (amount.is_known)
+                json_field_text(&p->q->json, key, quantity_text(QUANTITY_MONEY, amount.number, &notation, scratch));
+}
+
+/* The amount that a report has counted, or else the account's value and the amount entered at closing. */
 static int value_write(const PageView *p, ListRow *row, Arena *scratch)
 {
-        const bool is_counted = row->counted.is_known, lacks_value = !(row->c.measure.value.number > 0);
-        const int r = row->is_full && !is_counted && lacks_value
-                              ? case_value_resolve(session_store(p->session), p->config, &row->c)
-                              : 0;
-        const Real value = is_counted ? row->counted : row->c.measure.value;
-        if (value.is_known && (is_counted || row->is_full))
-                json_field_text(&p->q->json, is_counted ? "counted" : "case_value",
-                                quantity_text(QUANTITY_MONEY, value.number,
-                                              &(Notation){ p->eyes.language, p->config->reports.currency }, scratch));
+        Case *c = &row->c;
+        money_write(p, "counted", row->counted, scratch);
+        if (row->counted.is_known || !row->is_full)
+                return 0;
+        const int r = c->measure.value.number > 0 ? 0 : case_value_resolve(session_store(p->session), p->config, c);
+        money_write(p, "case_value", c->measure.value, scratch);
+        money_write(p, "closing_amount", c->measure.amount, scratch);
         return r;
 }
 

@@ -101,6 +101,7 @@ def test_every_view_shows_what_a_partial_loss_has_left(env: Env) -> None:
     assert at_risk(company.ctl("report", "--by", "account")) == {"Globex": 860}
     assert "At risk: 860 EUR Lost: 40 EUR" in " ".join(company.page("joe", "accounts").text.split())
     assert "900 EUR" in company.page("ana", "cases", "search=Bo").text
+    assert "lost: 40 EUR" in company.page("ana", "cases", "search=Al").text
     assert "Yearly revenue, if not the whole 900 EUR" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
 
     assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: 430 EUR") == 2
