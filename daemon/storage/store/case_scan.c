@@ -487,7 +487,7 @@ STATEMENT(SQL_CASES_WITH_OUTCOME_EVENTS, SCAN,
           " WHERE (kind = 6 OR kind = 8 OR kind = 20 OR kind = 21) AND at >= ? GROUP BY case_number) AS recent "
           "CROSS JOIN cases WHERE number = case_number AND mode IN (0, 2) AND is_drill = 0 AND forgotten_at IS NULL "
           "AND (top_kind > 6 OR epoch > 1 OR outcome NOT IN ('recovered', 'partly') OR (customer_view = 0 AND informs_customer = 1 AND EXISTS "
-          "(SELECT 1 FROM case_event AS e WHERE e.case_number = number AND detail LIKE '%\"unmarked\":true%'))) ORDER BY last_at DESC, number", .rows = &CASE_WORK);
+          "(SELECT 1 FROM case_event AS e WHERE e.case_number = number AND detail LIKE '%\"unmarked\":1%'))) ORDER BY last_at DESC, number", .rows = &CASE_WORK);
 
 int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows)
 {
