@@ -66,13 +66,19 @@ static double value_latest(CaseRange cases, bool with_all, double otherwise)
         return otherwise;
 }
 
-/* What the losses among these cases leave of the value, for a case that began at `at`. Infinite: the value is unknown. */
+/* What the losses among these cases leave of the value, for a case that began at `at`. Infinite: the value is unknown.
+ * A value that has fallen since a loss may already reflect it, so the loss is then taken from the former value. */
 static double value_left(CaseRange cases, double value, WallTime at)
 {
-        double left = value > 0 ? value : INFINITY;
-        for (const RevenueCase *c = cases.end; c > cases.first && left > 0;)
-                if (is_loss(--c) && wall_before(at, loss_expires_at(c->lost_at)))
-                        left = isnan(c->amount) ? 0 : left - fmax(c->amount, 0);
+        double left = value > 0 ? value : INFINITY, taken = 0;
+        for (const RevenueCase *c = cases.end; c > cases.first && left > 0;) {
+                if (!is_loss(--c) || !wall_before(at, loss_expires_at(c->lost_at)))
+                        continue;
+                if (isnan(c->amount))
+                        return 0;
+                taken += fmax(c->amount, 0);
+                left = value > 0 ? fmin(left, fmax(value, c->value) - taken) : left;
+        }
         return fmax(left, 0);
 }
 
@@ -194,8 +200,9 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
                 tail.first = round.end;
         }
         const ValueClass status = others_settle(all, tail, value);
+        double lost_value = 0;
         EACH_CASE (c, all)
                 if (status == VALUE_LOST && is_loss(c) && c->worth > 0)
-                        value = fmax(c->value, 0);
-        return (GroupRevenue){ value, status };
+                        lost_value = fmax(lost_value, c->value);
+        return (GroupRevenue){ lost_value > 0 ? lost_value : value, status };
 }

@@ -72,7 +72,7 @@ size_t ledger_group_size(const Ledger *ledger, size_t first)
         return end - first;
 }
 
-/* As a JSON array: the groups whose first case that counts in the period has no value. Absent: there are none. */
+/* As a JSON array: the groups in which a case has no value. Absent: there are none. */
 static Text groups_unvalued(const Ledger *ledger, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -81,11 +81,8 @@ static Text groups_unvalued(const Ledger *ledger, Arena *arena)
         json_open(&w, '[');
         for (size_t i = 0; i < ledger->count; i++) {
                 const RevenueCase *c = &ledger->cases[i];
-                if (c->group == seen || c->role == REVENUE_PRIOR_LOSS || c->class == VALUE_CLASS_MAX)
-                        continue;
-                seen = c->group;
-                if (!(c->value > 0))
-                        json_put_integer(&w, c->group);
+                if (c->group != seen && c->class < VALUE_CLASS_MAX && !(c->value > 0))
+                        json_put_integer(&w, seen = c->group);
         }
         json_close(&w, ']');
         return b.len > 2 ? buffer_text(&b) : TEXT_NONE;

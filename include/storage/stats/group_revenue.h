@@ -30,7 +30,7 @@ typedef struct RevenueCase {
 } RevenueCase;
 
 typedef struct GroupRevenue {
-        double value;      /* the latest or, if it is lost, that at its loss; 0: unknown */
+        double value;      /* the latest or, if it is lost, the highest at a loss; 0: unknown */
         ValueClass status; /* VALUE_CLASS_MAX: no case says anything about revenue */
 } GroupRevenue;
 
