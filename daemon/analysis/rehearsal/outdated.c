@@ -312,6 +312,19 @@ static bool has_loss(const Situation *s)
         return false;
 }
 
+static bool has_reopened_loss(const Situation *s)
+{
+        return has_loss(s) && events_count(s, EVENT_CLOSE) > 1;
+}
+
+static bool has_loss_with_amount(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (s->events[i].event.outcome == OUTCOME_LOST && s->events[i].event.has_amount)
+                        return true;
+        return false;
+}
+
 static bool is_lost_now(const Situation *s)
 {
         return s->events[0].event.outcome == OUTCOME_LOST;
@@ -467,6 +480,8 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "unreachable counts the attempts since the last contact" },
         { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_reply_as_contact, "a customer's reply to a rep's message is a contact" },
         { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", has_closing_reply, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
+        { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager hears when a recovery ends a loss that the customer has reopened" },
+        { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };

@@ -99,6 +99,9 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
         if (act->kind == EVENT_CLOSE && !s->c.is_drill)
                 act->warning = outcome_warning(&s->c, event->outcome);
+        const double value = tx->config->reports.is_value_per_case ? 0 : s->c.measure.value.number;
+        if (event->outcome == OUTCOME_LOST && act->has_amount && value > 0 && act->amount > value)
+                act->warning = PHRASE("the amount is more than the account's value, so reports count only that value");
         return 0;
 }
 

@@ -16,29 +16,13 @@ enum {
 typedef struct PriorState {
         Outcome outcome; /* OUTCOME_MAX: not closed */
         int closings;
-        bool has_contact; /* since the case was last opened */
+        bool has_contact;       /* since the case was last opened */
+        bool has_reopened_loss; /* by the customer, so the manager has not heard of it */
 } PriorState;
 
 static bool opens_case(const CaseEvent *e)
 {
         return e->kind == EVENT_REOPEN || ((e->kind == EVENT_FLAGGED || e->kind == EVENT_REJECT) && e->has_steps);
-}
-
-static PriorState prior_state(const EventRow *newest, int count, int index)
-{
-        PriorState state = { OUTCOME_MAX };
-        for (int i = count - 1; i > index; i--) {
-                const CaseEvent *e = &newest[i].event;
-                if (e->kind == EVENT_DUE || events_is_undone(newest, i))
-                        continue;
-                if (opens_case(e))
-                        state = (PriorState){ OUTCOME_MAX, state.closings };
-                if (e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND)
-                        state.outcome = e->outcome;
-                state.closings += e->kind == EVENT_CLOSE && !case_event_is_nobodys(e);
-                state.has_contact |= e->kind == EVENT_CONTACT;
-        }
-        return state;
 }
 
 static bool may_need_check(const CaseEvent *e)
@@ -51,6 +35,32 @@ static bool may_need_check(const CaseEvent *e)
                (e->kind == EVENT_REOPEN && !case_event_is_nobodys(e));
 }
 
+static PriorState prior_state(const EventRow *newest, int count, int index)
+{
+        PriorState state = { OUTCOME_MAX };
+        for (int i = count - 1; i > index; i--) {
+                const CaseEvent *e = &newest[i].event;
+                if (e->kind == EVENT_DUE || events_is_undone(newest, i))
+                        continue;
+                if (opens_case(e))
+                        state = (PriorState){ OUTCOME_MAX, state.closings,
+                                              .has_reopened_loss =
+                                                      state.outcome == OUTCOME_MAX
+                                                              ? state.has_reopened_loss
+                                                              : state.outcome == OUTCOME_LOST && !may_need_check(e) };
+                if (e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND)
+                        state.outcome = e->outcome;
+                state.closings += e->kind == EVENT_CLOSE && !case_event_is_nobodys(e);
+                state.has_contact |= e->kind == EVENT_CONTACT;
+        }
+        return state;
+}
+
+static bool is_recovery(const CaseEvent *e)
+{
+        return e->kind == EVENT_CLOSE && e->outcome < OUTCOME_LOST;
+}
+
 static bool is_yes_or_no(const CaseEvent *e)
 {
         return e->kind == EVENT_CONFIRM || e->kind == EVENT_REJECT;
@@ -59,7 +69,7 @@ static bool is_yes_or_no(const CaseEvent *e)
 const char *outcome_check_reason(const EventRow *newest, int count, int index)
 {
         const CaseEvent *e = &newest[index].event;
-        if (!may_need_check(e) || events_is_undone(newest, index))
+        if (!(may_need_check(e) || is_recovery(e)) || events_is_undone(newest, index))
                 return NULL;
         for (int i = 0; i < index && e->leaves_unmarked; i++)
                 if (is_yes_or_no(&newest[i].event) && !events_is_undone(newest, i))
@@ -68,6 +78,10 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
                 return PHRASE(
                         "%who% has not recorded whether the customer's message after the closing means yes or no.");
         const PriorState before = prior_state(newest, count, index);
+        if (is_recovery(e))
+                return before.has_reopened_loss
+                               ? PHRASE("The customer was recorded as lost. %who% has changed the outcome.")
+                               : NULL;
         if (e->kind == EVENT_DECLINE)
                 return PHRASE("%who% has declined a commitment.");
         if (e->kind == EVENT_CLOSE && e->overrides_no)
@@ -169,7 +183,7 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
                 return undo_notify(tx, s, event, next);
         EventRow *newest = NULL;
         const bool is_verdict = is_yes_or_no(event) && case_claims_resolution(&s->c);
-        const int count = may_need_check(event) || is_verdict
+        const int count = may_need_check(event) || is_verdict || (is_recovery(event) && next->epoch > 1)
                                   ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest)
                                   : 0;
         for (int i = 0, r; i < count && is_verdict; i++) /* nothing is left to check */

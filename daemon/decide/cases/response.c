@@ -26,10 +26,13 @@ static bool is_joinable(const Txn *tx, const Case *c, const Policy *of_case)
 }
 
 /* A case that was settled opens again only to alert. An answer that is too old for that would vanish in it, and gets a
- * case of its own instead. */
-static bool is_too_old_to_open_again(const Answer *answer, const Case *c)
+ * case of its own instead. So does a complaint after a partial loss, whose amount the next closing would replace. */
+static bool needs_own_case(const Txn *tx, const Answer *answer, const Case *c)
 {
-        return answer->is_too_old && c->state != CASE_OPEN &&
+        const Measure *m = &c->measure;
+        const bool is_partial_loss = case_is_lost(c) && !tx->config->reports.is_value_per_case && m->amount.is_known &&
+                                     !(m->value.number > 0 && m->amount.number >= m->value.number);
+        return (answer->is_too_old || is_partial_loss) && c->state != CASE_OPEN &&
                case_starts_ladder(c, EVENT_FLAGGED, MODE_LIVE, answer->response->submitted);
 }
 
@@ -86,7 +89,7 @@ static int case_find(Txn *tx, const Answer *answer, bool is_shadow, Subject *s, 
         if (error < 0)
                 return error == -ENOENT ? 0 : error;
         *ret_last = found;
-        if (!is_joinable(tx, &found, of_case) || is_too_old_to_open_again(answer, &found))
+        if (!is_joinable(tx, &found, of_case) || needs_own_case(tx, answer, &found))
                 return 0;
         s->c = found;
         if (of_case)

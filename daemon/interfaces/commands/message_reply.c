@@ -163,7 +163,7 @@ static const struct {
         [REPLY_UNDO] = { COMMAND_UNDO, NULL, PHRASE("undone") },
         [REPLY_RECOVERED] = { COMMAND_CLOSE, "recovered", PHRASE("closed; well done") },
         [REPLY_PARTLY] = { COMMAND_CLOSE, "partly", PHRASE("closed") },
-        [REPLY_LOST] = { COMMAND_CLOSE, "lost", PHRASE("closed") },
+        [REPLY_LOST] = { COMMAND_CLOSE, "lost", PHRASE("closed as lost") },
         [REPLY_KEPT] = { COMMAND_KEPT, NULL, PHRASE("It is done") },
         [REPLY_MARK_YES] = { COMMAND_MARK, "yes", PHRASE("marked as resolved") },
         [REPLY_MARK_NO] = { COMMAND_MARK, "no", PHRASE("marked as not resolved") },
@@ -304,7 +304,7 @@ static void say_done(MessageReply *r, const char *words)
 {
         const Language *language = language_find(r->person->language);
         const Text warning = act_warnings(&r->q.act, language, r->arena);
-        const char *done = phrase(language, warning.data && r->q.act.kind == EVENT_CLOSE ? PHRASE("closed") : words);
+        const char *done = phrase(language, warning.data && r->q.act.kind == EVENT_CLOSE && r->q.act.outcome != OUTCOME_LOST ? PHRASE("closed") : words);
         if (warning.data)
                 done = arena_textf(r->arena, "%s: " TEXT_F, done, TEXT_ARG(warning)).data;
         if (r->kind == REPLY_SPOKE && (r->state == CASE_OPEN || r->asks_when) && !wall_is_set(r->called_at) &&
@@ -329,7 +329,7 @@ static void on_closed(Request *q)
         else if (reports_later_loss(r))
                 say_done(r, PHRASE("the outcome is now “lost”"));
         else
-                say_done(r, ACTS[strcmp(r->outcome, "recovered") == 0 ? REPLY_RECOVERED : REPLY_LOST].done);
+                say_done(r, ACTS[q->act.outcome == OUTCOME_RECOVERED ? REPLY_RECOVERED : q->act.outcome == OUTCOME_LOST ? REPLY_LOST : REPLY_PARTLY].done);
 }
 
 static void close_start(MessageReply *r, Text note)

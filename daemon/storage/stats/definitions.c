@@ -29,7 +29,7 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_AT_RISK] = { "at_risk", QUANTITY_MONEY, PHRASE("revenue at risk"),
                 PHRASE("The same for accounts with a case that is open or was closed against the customer's no, or whose latest was partly recovered or has no known outcome. A reopened case stays in the period in which it began.") },
         [FIGURE_LOST] = { "lost", QUANTITY_MONEY, PHRASE("revenue lost"),
-                PHRASE("The same for accounts with a lost case, whatever their other cases say. For twelve months, their new cases add no revenue.") },
+                PHRASE("The same for accounts with a lost case, whatever their other cases say. For twelve months, their new cases share only what the loss has left.") },
         [FIGURE_COST] = { "cost", QUANTITY_MONEY, PHRASE("lost or at risk"),
                 PHRASE("Both together. Causes are ranked by it.") },
         /* in every grouping: a territory may be one person */

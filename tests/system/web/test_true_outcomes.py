@@ -2,15 +2,17 @@
 
 import http.client
 import json
+import subprocess
 
 import pytest
 from delivery.test_customer_messages import Shop, link
 from harness.company import complaint
-from harness.core import eventually
+from harness.core import CTL, eventually
 from harness.forms import Page
 from harness.reply_team import Team, reply_to, tap
 from replies.test_customer_mail import Customer
 from replies.test_reply_inputs import PIPED
+from reports.test_account_figures import with_values
 
 from web.test_api import System, token_of
 from web.test_conversation_pages import MARTA, case_page, kinds, offered, started, top
@@ -69,6 +71,13 @@ def test_an_amount_is_corrected_on_every_interface(env):
     assert "Amount120" in top(page) and "Amount: 400" in page.text
     page = page.submit(result="undo").submit(result="amend", amend_note="Checked")
     assert "Amount300" in top(page) and "Amount" not in case_page(shop, "otto").text
+
+
+def test_a_loss_above_the_accounts_value_gets_a_warning(env):
+    company = with_values(env).start(complaint("Al", "ana", company="Ure", value=900))
+    said = subprocess.run([CTL, "-s", company.daemon.socket, "close", "1", "--by", "ana", "--outcome", "lost", "--amount", "9000"],
+                          capture_output=True, text=True, check=True)
+    assert "reports count only that value" in said.stdout + said.stderr
 
 
 def test_a_no_by_phone_is_recorded_on_the_page_and_counted(env):
