@@ -362,8 +362,8 @@ int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor
         number_put(&s,
                    " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
                    filter->account);
-        buffer_put_literal(&s.sql,
-                           " AND (account <> 0 OR forgotten_at IS NOT NULL) ORDER BY " NOT_BY("revenue_group") ", asked_at, number");
+        buffer_put_literal(&s.sql, " AND (account <> 0 OR forgotten_at IS NOT NULL) ORDER BY " NOT_BY(
+                                           "revenue_group") ", asked_at, number");
         return select_visit(store, &s, filter->account != 0 ? &ONE_ACCOUNT_ROW : &ACCOUNT_ROW, visit_case, userdata);
 }
 
