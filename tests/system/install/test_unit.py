@@ -114,8 +114,8 @@ def test_a_report_over_many_cases_needs_no_temporary_space(env: Env):
         needed = [name for _, name, _, not_null, default, _ in store.execute("PRAGMA table_info(cases)")
                   if not_null and default is None and name not in ("id", "state")]
         store.execute(f"WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 30000) "
-                      f"INSERT INTO cases (id, state, asked_at, promised_at, value, {', '.join(needed)}) "
-                      f"SELECT randomblob(16), 3, i, i + 1, i {', 0' * len(needed)} FROM n")
+                      f"INSERT INTO cases (id, state, asked_at, promised_at, value, revenue_group, {', '.join(needed)}) "
+                      f"SELECT randomblob(16), 3, i, i + 1, i, -i {', 0' * len(needed)} FROM n")
 
     def report() -> dict:
         return json.loads(found.ask("closedloopctl", "--json", "report", "--period", "all"))["all"]["at_risk"]
