@@ -220,10 +220,11 @@ int store_scan_current(Store *store, WallTime closed_since, RowVisit visit, void
 
 /* clang-format off */
 STATEMENT(SQL_UNCLOSED_COMPLAINTS, KEYED,
-          "SELECT {current} FROM response CROSS JOIN cases WHERE " IS_MANUAL " AND record_offset > ?2 AND "
-          "cases.number = case_number AND " NOT_BY("state") " < 3 AND NOT EXISTS "
-          "(SELECT 1 FROM response AS other WHERE other.case_number = cases.number AND other.topic <> ?1) "
-          "ORDER BY cases.number DESC", .rows = &CURRENT_RESPONSE);
+          "SELECT {current} FROM response CROSS JOIN " /* OFFSET and the subquery make PostgreSQL look up row by row */
+          EITHER("cases", "LATERAL (SELECT * FROM cases WHERE number = response.case_number OFFSET 0) AS cases")
+          " WHERE " IS_MANUAL " AND record_offset > ?2 AND " NOT_BY("cases.number") " = " NOT_BY("case_number") " AND " NOT_BY("state") " < 3 AND "
+          "(SELECT 1 FROM response AS other WHERE other.case_number = response.case_number AND " NOT_BY("other.topic") " <> ?1 LIMIT 1) IS NULL "
+          "ORDER BY " NOT_BY("cases.number") " DESC", .rows = &CURRENT_RESPONSE);
 /* clang-format on */
 
 int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_rows)
