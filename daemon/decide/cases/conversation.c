@@ -138,7 +138,8 @@ static bool is_unread(const Act *act, const EventRow *row)
 int unread_check(Txn *tx, const Subject *s, Act *act)
 {
         EventRow *newest = NULL;
-        const bool settles = act->is_mark || act->kind == EVENT_MESSAGE || act->kind == EVENT_DISMISS;
+        const bool waits = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        const bool settles = act->is_mark || (waits && (act->kind == EVENT_MESSAGE || act->kind == EVENT_DISMISS));
         const int count = settles && act->unread_from > 0
                                   ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest)
                                   : 0;

@@ -182,3 +182,12 @@ def test_a_reply_on_the_customers_page_is_recorded_once(env):
     page = Page(url)
     assert [page.submit(comment="Perfect").status for _ in range(2)] == [200, 200]
     assert kinds(shop) == ["message", "contact", "note"]
+
+
+def test_a_form_of_the_last_release_still_writes_after_an_answered_message(env):
+    """While no message waited, the form of 0.6.0 sent read=0."""
+    shop, _ = closed_with_message(env, "Well")
+    shop.ctl("dismiss", 1, "--by", "ana")
+    form = next(form for form in case_page(shop).forms if form.offers("result", "message"))
+    saved = form.submit([("result", "message"), ("text", "The part has arrived."), ("read", "0")])
+    assert "written again" not in saved.text and "message" in kinds(shop)
