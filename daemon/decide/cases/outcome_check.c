@@ -148,8 +148,8 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
         return r;
 }
 
-/* What has not left is withdrawn. A loss that the manager has read about needs a correction. */
-static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+/* Drops the unsent notices about the event `sequence`. Returns 1 if they include a loss that the manager reads all the same. */
+static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text reason)
 {
         Delivery *rows;
         const int count = store_deliveries(tx->store, &(DeliveryFilter){ next->number, .limit = DELIVERIES_MAX },
@@ -158,18 +158,22 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
         bool knows_of_loss = false;
         for (int i = 0; i < count && r >= 0; i++) {
                 Delivery *row = &rows[i];
-                const bool is_undone =
-                        row->message == MESSAGE_LOST
-                                ? row->sequence >= event->undoes && !case_is_lost(next)
-                                : row->message == MESSAGE_OUTCOME_CHECK && row->sequence == event->undoes;
-                if (is_undone && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row))
-                        r = outbox_drop(tx, row,
-                                        event->kind == EVENT_UNDO ? TEXT("the action was undone")
-                                                                  : TEXT("the customer has said yes or no"));
-                knows_of_loss |= is_undone && row->message == MESSAGE_LOST && row->state <= DELIVERY_ACCEPTED;
+                const bool is_affected = row->message == MESSAGE_LOST
+                                                 ? row->sequence >= sequence && !case_is_lost(next)
+                                                 : row->message == MESSAGE_OUTCOME_CHECK && row->sequence == sequence;
+                if (is_affected && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row))
+                        r = outbox_drop(tx, row, reason);
+                knows_of_loss |= is_affected && row->message == MESSAGE_LOST && row->state <= DELIVERY_ACCEPTED;
         }
-        if (r < 0 || !knows_of_loss || !case_is_lost(&s->c))
-                return r;
+        return r < 0 ? r : knows_of_loss;
+}
+
+/* A loss that the manager has read about needs a correction. */
+static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+{
+        const int r = notices_withdraw(tx, next, event->undoes, TEXT("the action was undone"));
+        if (r <= 0 || !case_is_lost(&s->c))
+                return MIN_OF(r, 0);
         return managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK,
                                PHRASE("The customer was recorded as lost. %who% has undone that."));
 }
@@ -188,7 +192,7 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
                                   : 0;
         for (int i = 0, r; i < count && is_verdict; i++) /* nothing is left to check */
                 if (newest[i].event.leaves_unmarked &&
-                    (r = undo_notify(tx, s, &(CaseEvent){ .undoes = newest[i].sequence }, next)) < 0)
+                    (r = notices_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"))) < 0)
                         return r;
         const char *reason = count > 0 ? outcome_check_reason(newest, count, 0) : NULL;
         if (!reason)
