@@ -24,9 +24,9 @@ int account_summary_write(const PageView *p, const Account *account, Arena *scra
         json_members(w, J_TEXT("currency", p->config->reports.currency), J_WORD("status", STATUSES[account->status]),
                      J_INTEGER("open", account->open), J_INTEGER("overdue", account->overdue),
                      J_INTEGER("case_count", account->cases), J_TIME("latest_at", account->latest_at));
-        for (ValueClass class = 0; class < VALUE_CLASS_MAX; class ++) {
-                const double sum = account->sums[class];
-                json_field_number(w, STATUSES[class],
+        for (ValueClass i = 0; i < VALUE_CLASS_MAX; i++) {
+                const double sum = account->sums[i];
+                json_field_number(w, STATUSES[i],
                                   account->value.is_known || fabs(sum) > 0 ? round(100 * sum) / 100 : NAN);
         }
         return 0;

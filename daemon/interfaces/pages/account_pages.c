@@ -4,7 +4,6 @@
 
 #include "commands/accounts.h"
 #include "page_parts.h"
-#include "stats/quantity.h"
 #include "team.h"
 #include "values/account_name.h"
 #include "web/web.h"
@@ -34,17 +33,14 @@ static int row_write(const PageView *p, int64_t number, Arena *scratch)
 static int summary_put(const PageView *p, const Account *account, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
-        const Notation notation = { p->eyes.language, p->config->reports.currency };
-        const Text value = quantity_text(QUANTITY_MONEY, account->value.number, &notation, scratch);
-        json_members(w, J_INTEGER("key", account->key),
-                     J_TEXT("value_text", account->value.is_known ? value : TEXT_NONE),
+        json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money(p, account->value)),
                      J_BOOL("has_more_owners", account->has_more_owners));
         /* The status and the value say it all, unless they apply to only a part of the revenue. */
         static const char *const PARTS[VALUE_CLASS_MAX] = { "kept_part", "at_risk_part", "lost_part" };
-        for (ValueClass class = 0; class < VALUE_CLASS_MAX; class ++) {
-                const double sum = account->sums[class];
-                if (sum > 0 && (class != account->status || fabs(sum - account->value.number) >= 0.5))
-                        json_field_text(w, PARTS[class], quantity_text(QUANTITY_MONEY, sum, &notation, scratch));
+        for (ValueClass i = 0; i < VALUE_CLASS_MAX; i++) {
+                const double sum = account->sums[i];
+                if (sum > 0 && (i != account->status || fabs(sum - account->value.number) >= 0.5))
+                        json_field_text(w, PARTS[i], page_money(p, (Real){ sum, true }));
         }
         json_field_open(w, "owners", '[');
         for (size_t i = 0; i < account->owner_count; i++)

@@ -1,6 +1,5 @@
 /* case_row.c - one case as a row of any page's list. */
 #include "page_parts.h"
-#include "stats/quantity.h"
 #include "text/grapheme.h"
 
 enum {
@@ -44,23 +43,16 @@ static void pending_write(const PageView *p, const Case *c)
                      J_BOOL("is_appointment", call && call->is_appointment));
 }
 
-static void money_write(const PageView *p, const char *key, Real amount, Arena *scratch)
-{
-        const Notation notation = { p->eyes.language, p->config->reports.currency };
-        if (amount.is_known)
-                json_field_text(&p->q->json, key, quantity_text(QUANTITY_MONEY, amount.number, &notation, scratch));
-}
-
 /* The amount that a report has counted, or else the account's value and the amount entered at closing. */
-static int value_write(const PageView *p, ListRow *row, Arena *scratch)
+static int value_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
-        money_write(p, "counted", row->counted, scratch);
+        json_field_text(&p->q->json, "counted", page_money(p, row->counted));
         if (row->counted.is_known || !row->is_full)
                 return 0;
         const int r = c->measure.value.number > 0 ? 0 : case_value_resolve(session_store(p->session), p->config, c);
-        money_write(p, "case_value", c->measure.value, scratch);
-        money_write(p, "closing_amount", c->measure.amount, scratch);
+        json_field_text(&p->q->json, "case_value", page_money(p, c->measure.value));
+        json_field_text(&p->q->json, "closing_amount", page_money(p, c->measure.amount));
         return r;
 }
 
@@ -90,7 +82,7 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                         J_BOOL("is_late", case_is_overdue(c, p->now) || case_is_unresolved(c, p->now)),
                         J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
                                                                                      : TEXT_NONE));
-        const int r = value_write(p, row, scratch);
+        const int r = value_write(p, row);
         if (r < 0)
                 return r;
         json_field_open(w, "tags", '[');

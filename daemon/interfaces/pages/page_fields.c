@@ -1,5 +1,4 @@
 /* page_fields.c - the forms and input fields of the case page. part-field.html shows them, and errors are reported by their label. */
-#include "stats/quantity.h"
 #include "visit.h"
 
 enum {
@@ -123,12 +122,10 @@ static void amount_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const double value = page->c->measure.value.number;
-        const Notation notation = { p->eyes.language, p->config->reports.currency };
         json_members(&p->q->json, J_BOOL("is_value_per_case", p->config->reports.is_value_per_case),
                      J_BOOL("lacks_value", p->config->reports.value != FIELD_ID && !(value > 0)),
-                     J_TEXT("whole_value", page->has_words && value > 0
-                                                   ? quantity_text(QUANTITY_MONEY, value, &notation, p->q->arena)
-                                                   : TEXT_NONE));
+                     J_TEXT("whole_value",
+                            page->has_words && value > 0 ? page_money(p, page->c->measure.value) : TEXT_NONE));
 }
 
 void page_forms_write(const CasePage *page)

@@ -5,6 +5,7 @@
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "roster/person_label.h"
+#include "stats/quantity.h"
 #include "text/grapheme.h"
 #include "text/localize.h"
 #include "web/web.h"
@@ -39,6 +40,12 @@ Text page_amount(const PageView *p, double amount)
 {
         const Text number = localize_amount(amount, p->eyes.language, p->q->arena);
         return text_trim(arena_join(p->q->arena, number, TEXT(" "), p->config->reports.currency));
+}
+
+Text page_money(const PageView *p, Real amount)
+{
+        const Notation notation = { p->eyes.language, p->config->reports.currency };
+        return amount.is_known ? quantity_text(QUANTITY_MONEY, amount.number, &notation, p->q->arena) : TEXT_NONE;
 }
 
 /* The team channel whose link recorded the event; absent: none. */

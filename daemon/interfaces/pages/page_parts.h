@@ -72,6 +72,7 @@ const Person *team_reader(const Principal *p, const Link *link);
 const CaseEvent *page_event(const CasePage *page, int32_t sequence);     /* an empty event if there is none */
 const CaseEvent *page_last_event(const CasePage *page, EventKind kind); /* that was not undone; likewise */
 Text page_amount(const PageView *p, double amount); /* exact, with the currency */
+Text page_money(const PageView *p, Real amount);    /* rounded as in reports; absent if it is unknown */
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e); /* key NULL: in an array */
 void page_saved_write(const CasePage *page);

@@ -3,7 +3,6 @@
 #include "page_parts.h"
 #include "query/case_list.h"
 #include "query/work_queue.h"
-#include "stats/quantity.h"
 #include "text/grapheme.h"
 #include "web/web.h"
 
@@ -17,13 +16,11 @@ enum {
 void page_facts_write(const PageView *p, const CaseSight *s)
 {
         const Case *c = &s->outlook.c;
-        const Notation notation = { p->eyes.language, p->config->reports.currency };
         JsonWriter *w = &p->q->json;
         json_field_text(w, "severity", s->values[WORDING_SEVERITY]);
         json_field_bool(w, "is_severe", c->severity >= SEVERITY_HIGH);
         if (c->measure.value.is_known && s->role != RECIPIENT_INFORM)
-                json_field_text(w, "account_value",
-                                quantity_text(QUANTITY_MONEY, c->measure.value.number, &notation, p->q->arena));
+                json_field_text(w, "account_value", page_money(p, c->measure.value));
         if (c->attempts == 0 || c->state != CASE_OPEN)
                 return;
         const bool is_outdated = c->is_corrected && !wall_is_set(c->apart_until); /* it was about the former number */
