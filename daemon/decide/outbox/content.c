@@ -38,7 +38,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         Case *copy = arena_new_of(arena, Case);
         Policy *policy = arena_new_of(arena, Policy);
         *copy = case_copy(arena, c);
-        /* A survey's alert has the latest value already. After a store error, the transaction fails. */
+        /* A survey's alert has the latest value already. If the lookup fails, the message shows the case's own. */
         if (c->state == CASE_CLOSED || source_is_manual(c->source))
                 (void)!case_value_resolve(tx->store, tx->config, copy);
         *policy = *s->policy; /* an old policy's texts live as long as the turn, a current one's as the Config */

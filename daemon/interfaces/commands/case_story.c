@@ -48,7 +48,7 @@ typedef struct Tale {
         Mask mask;
         bool has_full_access; /* without it, the reader sees no notes and no amounts */
         FigureId sum;         /* the sum of money that the case adds to ... */
-        double worth;         /* ... and how much */
+        double worth;         /* ... and how much; 0 without full access */
         TaleStep *steps;
         size_t step_count, step_capacity;
 } Tale;
@@ -232,11 +232,11 @@ static int tale_read(Tale *tale)
         if (r >= 0)
                 r = tale->fact.number > 0 ? deeds_load(t->session, &tale->c, t->now, t->q->arena, &tale->deeds)
                                           : -ENOENT;
-        if (r >= 0)
+        tale->has_full_access = access_decide(&t->q->principal, OPERATION_READ_CASES, &tale->c) == ACCESS_FULL;
+        if (r >= 0 && tale->has_full_access)
                 r = worth_find(tale);
         if (r < 0)
                 return r;
-        tale->has_full_access = access_decide(&t->q->principal, OPERATION_READ_CASES, &tale->c) == ACCESS_FULL;
         tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
         for (size_t i = 0; i < deeds->answer_count; i++)
                 step_add(tale, deeds->answers[i].submitted,
@@ -297,7 +297,7 @@ static void numbers_write(const Tale *tale, JsonWriter *w)
         for (size_t i = 0; i < COUNT_OF(SHOWN); i++) {
                 const FigureKind *kind = &FIGURE_KINDS[SHOWN[i]];
                 double value = tale->worth;
-                if ((kind->quantity == QUANTITY_MONEY ? SHOWN[i] != tale->sum || value <= 0 || !tale->has_full_access
+                if ((kind->quantity == QUANTITY_MONEY ? SHOWN[i] != tale->sum || value <= 0
                                                       : !fact_value(&tale->fact, SHOWN[i], t->now, &value)) ||
                     (SHOWN[i] == FIGURE_WAIT && !wall_is_set(tale->fact.reached_at)))
                         continue;

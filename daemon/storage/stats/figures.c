@@ -495,7 +495,7 @@ _Static_assert(sizeof(((RevenueCase *)0)->labels) == GROUPINGS_MAX * sizeof(uint
 
 /* Every visible case takes its share, whatever the scope, so that a unit's report agrees with its row in a breakdown.
  * `f` is the case as it is now, which decides its rows; `then` is the same at the time that the query is about. */
-static int revenue_note(Counting *k, Fact f, const Fact *then, RevenueRole role)
+static int revenue_collect(Counting *k, Fact f, const Fact *then, RevenueRole role)
 {
         const FigureQuery *q = k->query;
         RevenueCase c = fact_revenue(then, role, wall_sub(q->now, q->ago));
@@ -509,7 +509,7 @@ static int revenue_note(Counting *k, Fact f, const Fact *then, RevenueRole role)
         return ledger_add(&k->ledger, c);
 }
 
-static int case_revenue_note(const Fact *fact, void *userdata)
+static int period_case_collect(const Fact *fact, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
@@ -517,11 +517,11 @@ static int case_revenue_note(const Fact *fact, void *userdata)
                 return 0;
         Fact f = *fact, earlier;
         f.has_own_value = k->config->reports.is_value_per_case;
-        return revenue_note(k, f, q->ago.us > 0 ? fact_as_of(&f, wall_sub(q->now, q->ago), &earlier) : &f,
+        return revenue_collect(k, f, q->ago.us > 0 ? fact_as_of(&f, wall_sub(q->now, q->ago), &earlier) : &f,
                             REVENUE_IN_PERIOD);
 }
 
-static int earlier_loss_note(const Fact *fact, void *userdata)
+static int earlier_loss_collect(const Fact *fact, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
@@ -532,15 +532,15 @@ static int earlier_loss_note(const Fact *fact, void *userdata)
         if (!fact_is_lost(&f) || !is_visible(q, &f) || (q->ago.us > 0 && wall_before(wall_sub(q->now, q->ago), lost_at)) ||
             !(is_prior || is_in_period(q, lost_at)))
                 return 0;
-        return revenue_note(k, f, &f, is_prior ? REVENUE_PRIOR_LOSS : REVENUE_EARLIER_LOSS);
+        return revenue_collect(k, f, &f, is_prior ? REVENUE_PRIOR_LOSS : REVENUE_EARLIER_LOSS);
 }
 
-/* After the period's cases were noted. */
+/* After the period's cases were collected. */
 static int revenue_settle(Store *store, Counting *k)
 {
         const FigureQuery *q = k->query;
         const WallTime since = wall_sub(q->from, span_times(SPAN_DAY, LOSS_DAYS));
-        const int r = q->from.us > 0 ? store_losses(store, since, q->from, needs_fields(q), earlier_loss_note, k) : 0;
+        const int r = q->from.us > 0 ? store_losses(store, since, q->from, needs_fields(q), earlier_loss_collect, k) : 0;
         return r < 0 ? r : ledger_settle(&k->ledger, store);
 }
 
@@ -559,8 +559,6 @@ static void erased_cases_place(const FigureQuery *q, RevenueCase *group, size_t 
 
 static void revenue_count(Counting *k, const RevenueCase *c)
 {
-        static const FigureId SUMS[] = { FIGURE_KEPT, FIGURE_AT_RISK,        FIGURE_LOST,
-                                         FIGURE_COST, FIGURE_KEPT_CONFIRMED, FIGURE_LOST_EARLIER };
         Figures *rows[1 + GROUPINGS_MAX] = { &k->all };
         size_t count = 1;
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
@@ -568,10 +566,10 @@ static void revenue_count(Counting *k, const RevenueCase *c)
                 rows[count++] = group_of(k, i);
         }
         k->all.unvalued_losses += c->class == VALUE_LOST && isnan(c->worth) && k->config->reports.value != FIELD_ID;
-        for (size_t i = 0; i < COUNT_OF(SUMS); i++) {
-                const double x = revenue_figure(c, SUMS[i]);
+        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+                const double x = FIGURE_KINDS[id].quantity == QUANTITY_MONEY ? revenue_figure(c, id) : NAN;
                 for (size_t row = 0; row < count && !isnan(x); row++)
-                        moments_join(&rows[row]->of[SUMS[i]].moments, (Moments){ 1, x, x * x });
+                        moments_join(&rows[row]->of[id].moments, (Moments){ 1, x, x * x });
         }
 }
 
@@ -632,7 +630,7 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
 static int fact_count(const Fact *f, void *userdata)
 {
         const int r = parts_visit(f, ((const Counting *)userdata)->query, part_count, userdata);
-        return r < 0 ? r : case_revenue_note(f, userdata);
+        return r < 0 ? r : period_case_collect(f, userdata);
 }
 
 /* ---- estimates -------------------------------------------------------------------------------------------------- */
@@ -904,7 +902,7 @@ int figures_amounts(Store *store, const Config *config, const FigureQuery *query
         CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
         Counting *k = counting_new(config, query, scratch, parsed);
         size_t count = 0, capacity = 0;
-        int r = facts_walk(store, query, case_revenue_note, k);
+        int r = facts_walk(store, query, period_case_collect, k);
         if (r >= 0)
                 r = revenue_settle(store, k);
         *ret = NULL;

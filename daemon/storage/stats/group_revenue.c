@@ -133,8 +133,8 @@ static ValueClass status_of(CaseRange cases, WallTime since)
 /* Settles the cases that are not lost, of which only those in `tail` get a share. Returns the group's status. */
 static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
 {
-        WallTime since = WALL_NONE,
-                 latest_at = WALL_NONE; /* the former: when the last loss of the whole value expires */
+        WallTime since = WALL_NONE; /* when the last loss of the whole value expires */
+        WallTime latest_at = WALL_NONE;
         EACH_CASE (c, all) {
                 if (is_loss(c) && isnan(c->amount))
                         since = wall_later(since, loss_expires_at(c->lost_at));

@@ -122,19 +122,19 @@ int ledger_settle(Ledger *ledger, Store *store)
         return 0;
 }
 
-static int case_add(const void *f, void *userdata)
-{
-        return ledger_add(userdata, revenue_case_of(f, REVENUE_IN_PERIOD));
-}
-
 int case_value_resolve(Store *store, const Config *config, Case *copy)
 {
+        if (!shares_values(config) || case_is_forgotten(copy))
+                return 0;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         CLEANUP(ledger_done) Ledger ledger = { config };
-        const int r = shares_values(config) && !case_is_forgotten(copy)
-                              ? store_group_latest(store, copy->number, case_add, &ledger)
-                              : 0;
-        if (r < 0 || ledger.count == 0)
-                return MIN_OF(r, 0);
+        Fact *rows = NULL;
+        const int count = store_group_latest(store, copy->number, scratch, &rows);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++)
+                r = ledger_add(&ledger, revenue_case_of(&rows[i], REVENUE_IN_PERIOD));
+        if (r < 0 || count == 0)
+                return r;
         ledger_sort(&ledger);
         (void)group_revenue(ledger.cases, ledger.count, false);
         for (size_t i = 0; i < ledger.count; i++)

@@ -83,15 +83,9 @@ int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor vi
 STATEMENT(SQL_GROUP_LATEST, KEYED,
           GROUP_CASES " = (SELECT revenue_group FROM cases WHERE number = ?) ORDER BY asked_at DESC LIMIT 200", .rows = &GROUP_CASE);
 
-int store_group_latest(Store *store, int64_t case_number, ScanVisitor visit, void *userdata)
+int store_group_latest(Store *store, int64_t case_number, Arena *arena, Fact **ret_rows)
 {
-        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        Fact *rows = NULL;
-        const int count = rows_find(store->db, &SQL_GROUP_LATEST, VALUES(V_INTEGER(case_number)), scratch, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                r = visit(&rows[i], userdata);
-        return r;
+        return rows_find(store->db, &SQL_GROUP_LATEST, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }
 
 /* The note has only the day of the loss, and the part of the value that the erased case counts. That stands for the whole

@@ -24,9 +24,10 @@ typedef struct RevenueCase {
         uint8_t class, role; /* ValueClass, RevenueRole */
         bool is_unclosed : 1, is_disputed : 1, was_erased_unclosed : 1;
 
-        /* For the caller. */
-        bool is_counted : 1, is_erased : 1, has_answer_figure : 1, is_confirmed : 1;
-        uint16_t labels[4];
+        /* For reports; group_revenue() ignores these. */
+        bool is_counted : 1, is_erased : 1;           /* the former: it is in the report's scope */
+        bool has_answer_figure : 1, is_confirmed : 1; /* it is among the n of kept_confirmed; the customer has said yes */
+        uint16_t labels[4];                           /* its row in each of the report's groupings */
 } RevenueCase;
 
 typedef struct GroupRevenue {

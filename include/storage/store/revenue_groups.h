@@ -13,11 +13,11 @@ int store_group_leave(Store *store, const Case *c) MUST_CHECK;
 /* For a migration: gives these cases their groups. */
 int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
 
-/* These visit a Fact for live and too-old cases, in no order and with only what revenue_case_of() and access_decide() read. */
+/* These give a Fact for live and too-old cases, in no order and with only what revenue_case_of() and access_decide() read. */
 /* The cases with a value that were asked before `until`, in these groups: a JSON array. */
 int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata) MUST_CHECK;
 /* The latest 200 cases of this case's group. */
-int store_group_latest(Store *store, int64_t case_number, ScanVisitor visit, void *userdata) MUST_CHECK;
+int store_group_latest(Store *store, int64_t case_number, Arena *arena, Fact **ret_rows) MUST_CHECK;
 /* Release 0.6.0 noted an erased loss on the account's other cases, without a link to the erased case, which still counts it.
  * Visits each such note as a lost case without a number. */
 int store_unlinked_losses(Store *store, ScanVisitor visit, void *userdata) MUST_CHECK;
