@@ -74,21 +74,11 @@ static const char *wish_phrase(const CaseEvent *e, bool has_words)
         return has_words ? PHRASE("The customer writes: %what%") : PHRASE("The customer says that it is not resolved.");
 }
 
-static int closing_reply_describe(Txn *tx, Subject *s, const Case *c)
-{
-        EventRow *newest = NULL;
-        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
-        s->occasion.awaits_mark = events_await_mark(c, newest, count);
-        return MIN_OF(count, 0);
-}
-
 /* The last thing that the customer has written since the case was opened, or that awaits an answer, and any wish for no
  * contact after that. */
-static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
+static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
 {
-        EventRow *newest = NULL;
         const bool awaits_answer = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
         for (int i = 0; i < count && (awaits_answer || !wall_before(newest[i].event.at, c->submitted_at)); i++) {
                 const CaseEvent *e = &newest[i].event;
                 if (event_declines_contact(e) && !s->next_steps.data)
@@ -99,26 +89,22 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reade
                 sentence_add(tx, s, reader, wish_phrase(e, s->occasion.excerpt.data), e->due_at);
                 break;
         }
-        return MIN_OF(count, 0);
 }
 
 /* Otherwise a reminder or an escalation would read as if nobody had ever called. */
-static int no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
+static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
 {
-        EventRow *newest = NULL;
-        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
         int i = 0;
         while (i < count && ((newest[i].event.kind != EVENT_REJECT && newest[i].event.kind != EVENT_CONTACT) ||
                              events_is_undone(newest, i)))
                 i++;
         if (i >= count || newest[i].event.kind != EVENT_REJECT ||
             newest[i].event.wants_answer) /* see wish_describe() */
-                return MIN_OF(count, 0);
+                return;
         sentence_add(tx, s, reader, PHRASE("Reopened %when%: the customer says that it is not resolved."),
                      newest[i].event.at);
         if (wall_is_set(c->first_contact_at))
                 sentence_add(tx, s, reader, PHRASE("They were first contacted %when%."), c->first_contact_at);
-        return 0;
 }
 
 /* Colleagues may share a customer ID, and each expects a call. Absent: it is the same person. */
@@ -198,6 +184,30 @@ static bool may_reach_team(const Txn *tx, const Delivery *row)
         return row->list > 0 || !channel || channel->is_team;
 }
 
+/* Adds what the customer has written or said, and whether their reply to the closing question needs a mark. */
+static int customer_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
+{
+        const bool hides_message = row->message == MESSAGE_HANDED_OVER && may_reach_team(tx, row);
+        const bool is_quoted = s->occasion.is_from_customer; /* the note has their words */
+        const bool shows_wish = !hides_message && !is_quoted && may_have_wish(c);
+        const bool shows_no = !is_quoted && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS;
+        const bool may_await_mark = c->state == CASE_CLOSED && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        EventRow *newest = NULL;
+        const int count = shows_wish || shows_no || may_await_mark
+                                  ? store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest)
+                                  : 0;
+        if (count < 0)
+                return count;
+        s->occasion.awaits_mark = may_await_mark && events_await_mark(c, newest, count);
+        if (hides_message)
+                sentence_add(tx, s, reader, PHRASE("A message from the customer is waiting."), WALL_NONE);
+        if (shows_wish)
+                wish_describe(tx, s, c, reader, newest, count);
+        if (shows_no)
+                no_describe(tx, s, c, reader, newest, count);
+        return 0;
+}
+
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
 {
         s->occasion = (Occasion){ 0 };
@@ -211,18 +221,10 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
         if (r < 0 || !asks_about_customer(c, row))
                 return r;
-        if (c->state == CASE_CLOSED && (r = closing_reply_describe(tx, s, c)) < 0)
-                return r;
+        r = customer_describe(tx, s, c, row, &reader);
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
-        const bool is_handover = row->message == MESSAGE_HANDED_OVER;
-        if (is_handover && may_reach_team(tx, row))
-                sentence_add(tx, s, &reader, PHRASE("A message from the customer is waiting."), WALL_NONE);
-        else if (may_have_wish(c) && !s->occasion.is_from_customer) /* else the note has their words */
-                r = wish_describe(tx, s, c, &reader);
-        if (r >= 0 && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS && !s->occasion.is_from_customer)
-                r = no_describe(tx, s, c, &reader);
-        if (reply && (is_handover || row->message == MESSAGE_NOTE))
+        if (reply && (row->message == MESSAGE_HANDED_OVER || row->message == MESSAGE_NOTE))
                 situation_add(s, phrase_with(tx->arena, reader.language, PHRASE("Please answer by %when%."),
                                              { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
         if (with_planned_call && call && wall_before(tx->now, call->due_at))
