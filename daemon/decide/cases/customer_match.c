@@ -139,13 +139,13 @@ static bool has_derived_id(const Txn *tx, const CurrentResponse *row)
 /* An office's mailbox, or what people type when a form demands an address. */
 static bool address_is_shared(Text address, Arena *arena)
 {
+        static const char *const MAILBOXES[] = { "accounts", "admin",  "billing", "contact",   "contacto", "contato",
+                                                 "email",    "hello",  "info",    "kontakt",   "mail",     "na",
+                                                 "no",       "office", "orders",  "reception", "sales",    "service",
+                                                 "support",  "team",   "test",    "x" };
         Text rest = address, mailbox;
         return placeholder_is_identity(address) ||
-               (text_split(&rest, '@', &mailbox) &&
-                strstr(" accounts admin billing contact contacto contato email hello info kontakt mail na no office "
-                       "orders "
-                       "reception sales service support team test x ",
-                       arena_join(arena, TEXT(" "), arena_lower(arena, mailbox), TEXT(" ")).data));
+               (text_split(&rest, '@', &mailbox) && text_is_one_of(arena_lower(arena, mailbox), MAILBOXES));
 }
 
 /* Staff see which case their complaint has joined, but nobody checks a response. So an address alone never outweighs the name. */
