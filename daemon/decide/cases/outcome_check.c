@@ -17,7 +17,7 @@ typedef struct PriorState {
         Outcome outcome; /* OUTCOME_MAX: not closed */
         int closings;
         bool has_contact;       /* since the case was last opened */
-        bool has_reopened_loss; /* by the customer, so the manager has not heard of it */
+        bool has_reopened_loss; /* the customer has reopened a loss, and the manager was not notified */
 } PriorState;
 
 static bool opens_case(const CaseEvent *e)
@@ -42,12 +42,12 @@ static PriorState prior_state(const EventRow *newest, int count, int index)
                 const CaseEvent *e = &newest[i].event;
                 if (e->kind == EVENT_DUE || events_is_undone(newest, i))
                         continue;
-                if (opens_case(e))
-                        state = (PriorState){ OUTCOME_MAX, state.closings,
-                                              .has_reopened_loss =
-                                                      state.outcome == OUTCOME_MAX
-                                                              ? state.has_reopened_loss
-                                                              : state.outcome == OUTCOME_LOST && !may_need_check(e) };
+                if (opens_case(e)) {
+                        if (state.outcome != OUTCOME_MAX)
+                                state.has_reopened_loss = state.outcome == OUTCOME_LOST && !may_need_check(e);
+                        state.outcome = OUTCOME_MAX;
+                        state.has_contact = false;
+                }
                 if (e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND)
                         state.outcome = e->outcome;
                 state.closings += e->kind == EVENT_CLOSE && !case_event_is_nobodys(e);
@@ -178,6 +178,16 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
                                PHRASE("The customer was recorded as lost. %who% has undone that."));
 }
 
+/* After a yes or a no, an unmarked reply needs no check. */
+static int unmarked_notices_withdraw(Txn *tx, const Case *next, const EventRow *newest, int count)
+{
+        int r = 0;
+        for (int i = 0; i < count && r >= 0; i++)
+                if (newest[i].event.leaves_unmarked)
+                        r = notices_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"));
+        return MIN_OF(r, 0);
+}
+
 int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         if (!tx->config->quiet.has_daily_summary || (next->mode != MODE_LIVE && next->mode != MODE_TOO_OLD) ||
@@ -190,13 +200,12 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         const int count = may_need_check(event) || is_verdict || (is_recovery(event) && next->epoch > 1)
                                   ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest)
                                   : 0;
-        for (int i = 0, r; i < count && is_verdict; i++) /* nothing is left to check */
-                if (newest[i].event.leaves_unmarked &&
-                    (r = notices_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"))) < 0)
-                        return r;
-        const char *reason = count > 0 ? outcome_check_reason(newest, count, 0) : NULL;
-        if (!reason)
-                return MIN_OF(count, 0);
+        if (count <= 0)
+                return count;
+        int r = is_verdict ? unmarked_notices_withdraw(tx, next, newest, count) : 0;
+        const char *reason = outcome_check_reason(newest, count, 0);
+        if (r < 0 || !reason)
+                return r;
         CaseEvent shown = *event; /* a contact and a closing that are saved together have their note in the contact */
         if (!shown.note.data && count > 1 && newest[1].event.kind == EVENT_CONTACT &&
             text_equal(newest[1].event.by, event->by) && wall_since(event->at, newest[1].event.at).us < SPAN_MINUTE.us)
@@ -204,8 +213,6 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         for (int i = count - 1; i > 0 && event->leaves_unmarked; i--) /* the manager judges the customer's last words */
                 shown.note = newest[i].event.wants_answer ? newest[i].event.note : shown.note;
         event = &shown;
-        const int r = case_is_lost(next) && !case_is_lost(&s->c)
-                              ? managers_notify(tx, s, event, next, MESSAGE_LOST, reason)
-                              : 0;
+        r = case_is_lost(next) && !case_is_lost(&s->c) ? managers_notify(tx, s, event, next, MESSAGE_LOST, reason) : 0;
         return r < 0 ? r : managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK, reason);
 }

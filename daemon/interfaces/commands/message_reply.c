@@ -235,7 +235,12 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
                 a->at = wall_format(r->called_at, arena_array(r->arena, char, ISO8601_BYTES));
         a->key = arena_textf(r->arena, TEXT_F " #%lld%s", TEXT_ARG(r->key), (long long)r->case_number, step);
         a->note = note.len > 0 ? text_cut(note, REQUEST_TEXT_BYTES_MAX) : TEXT_NONE;
-        *(ACTS[kind].command == COMMAND_CLOSE ? &a->outcome : ACTS[kind].command == COMMAND_MARK ? &a->as : &a->result) = text_from(value);
+        if (ACTS[kind].command == COMMAND_CLOSE)
+                a->outcome = text_from(value);
+        else if (ACTS[kind].command == COMMAND_MARK)
+                a->as = text_from(value);
+        else
+                a->result = text_from(value);
         a->unread_from = kind >= REPLY_MARK_YES ? r->sequence + 1 : 0;
         (void)arguments_parse(&r->q, &a->event, kind == REPLY_NOTE ? TEXT_NONE : r->event);
         command_run(&person, &r->q);
@@ -328,8 +333,10 @@ static void on_closed(Request *q)
                 act_failed(r);
         else if (reports_later_loss(r))
                 say_done(r, PHRASE("the outcome is now “lost”"));
+        else if (q->act.outcome == OUTCOME_LOST)
+                say_done(r, ACTS[REPLY_LOST].done);
         else
-                say_done(r, ACTS[q->act.outcome == OUTCOME_RECOVERED ? REPLY_RECOVERED : q->act.outcome == OUTCOME_LOST ? REPLY_LOST : REPLY_PARTLY].done);
+                say_done(r, ACTS[q->act.outcome == OUTCOME_RECOVERED ? REPLY_RECOVERED : REPLY_PARTLY].done);
 }
 
 static void close_start(MessageReply *r, Text note)

@@ -266,9 +266,8 @@ static void value_notes_print(const InitRun *x)
         FILE *out = x->prompt.out;
         if (!x->source.value.leaf) {
                 fprintf(out,
-                        "No account value was chosen (--value), so reports show no revenue. To add it later, put this "
-                        "in\n"
-                        "the fields of sources.d/%s.conf, with your own %s:\n"
+                        "No account value was chosen (--value), so reports show no revenue. To add it later, put "
+                        "this in\nthe fields of sources.d/%s.conf, with your own %s:\n"
                         "  value = { at = %s; type = \"number\"; unit = \"EUR\"; };\n",
                         x->source.preset->name, candidate ? "currency" : "path and currency",
                         conf_quote(x->q->arena, candidate ? candidate->path : TEXT("PATH")));

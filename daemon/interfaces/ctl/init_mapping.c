@@ -355,8 +355,9 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
         if (!v.leaf || !v.leaf->path.data)
                 return !a->currency.data || prompt->is_interactive ||
                        request_fail(x.q, ERROR_USAGE, "--currency needs --value PATH");
-        if (value_problem(&x, v.leaf))
-                return request_fail(x.q, ERROR_REFUSED, "--value: %s", value_problem(&x, v.leaf));
+        const char *problem = value_problem(&x, v.leaf);
+        if (problem)
+                return request_fail(x.q, ERROR_REFUSED, "--value: %s", problem);
         value_column_complete(s, source, a->currency, &v);
         value_column_map(s, &v, source);
         if (prompt->is_interactive && source->value.unit.len == 0 &&

@@ -518,7 +518,7 @@ static int period_case_collect(const Fact *fact, void *userdata)
         Fact f = *fact, earlier;
         f.has_own_value = k->config->reports.is_value_per_case;
         return revenue_collect(k, f, q->ago.us > 0 ? fact_as_of(&f, wall_sub(q->now, q->ago), &earlier) : &f,
-                            REVENUE_IN_PERIOD);
+                               REVENUE_IN_PERIOD);
 }
 
 static int earlier_loss_collect(const Fact *fact, void *userdata)

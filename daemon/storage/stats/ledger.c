@@ -81,8 +81,10 @@ static Text groups_unvalued(const Ledger *ledger, Arena *arena)
         json_open(&w, '[');
         for (size_t i = 0; i < ledger->count; i++) {
                 const RevenueCase *c = &ledger->cases[i];
-                if (c->group != seen && c->class < VALUE_CLASS_MAX && !(c->value > 0))
-                        json_put_integer(&w, seen = c->group);
+                if (c->group != seen && c->class < VALUE_CLASS_MAX && !(c->value > 0)) {
+                        seen = c->group;
+                        json_put_integer(&w, seen);
+                }
         }
         json_close(&w, ']');
         return b.len > 2 ? buffer_text(&b) : TEXT_NONE;
