@@ -6,8 +6,8 @@ enum {
         DEADLINES_MAX = 256 /* of one case; further reopenings replace the last */
 };
 
-/* The customer needed a call, and never got it. */
-static bool is_unreachable(const Case *c)
+/* The case was closed although the customer still needed a call. */
+static bool is_closed_unreached(const Case *c)
 {
         return text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE)) ||
                (case_is_lost(c) && !wall_is_set(c->contacted_at));
@@ -28,7 +28,7 @@ Deadline deadline_implied(const Case *c)
                        .unit = m->unit,
                        .epoch = 1,
                        .lacks_time = m->lacks_time };
-        if (is_closed_in_time(c, &d) && !is_unreachable(c))
+        if (is_closed_in_time(c, &d) && !is_closed_unreached(c))
                 d.waived_at = c->closed_at;
         return d;
 }
@@ -111,9 +111,9 @@ static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, 
         }
         if (!text_equal(c->owner, next->owner) && case_event_done_at(event).us <= d->due_at.us)
                 deadline_hand_over(d, event, next);
-        const bool is_waived = is_closed_in_time(next, d) && !is_unreachable(next) && may_waive(d, c, event);
+        const bool is_waived = is_closed_in_time(next, d) && !is_closed_unreached(next) && may_waive(d, c, event);
         d->waived_at = is_waived ? next->closed_at : WALL_NONE;
-        if (is_closed_in_time(next, d) && is_unreachable(next) &&
+        if (is_closed_in_time(next, d) && is_closed_unreached(next) &&
             (event->engine < 4 || case_event_done_at(event).us <= d->due_at.us)) {
                 d->lacks_time = true;
                 d->former = d->former_unit = TEXT_NONE;

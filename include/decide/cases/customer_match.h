@@ -4,7 +4,7 @@
 
 #include "cases/manual_case.h"
 
-#define UNIQUE_ID_PREFIX "manual-" /* of the ID of a complaint that neither its address nor its number identifies */
+#define UNIQUE_ID_PREFIX "manual-" /* begins the generated ID of a complaint that no address or number identifies */
 
 /* Looks for the same email address, or the same phone number and name: among the unclosed cases, or else the recently closed
  * ones. 1: exactly one customer matches, and *ret is their newest such case. */

@@ -30,7 +30,7 @@ int contact_wish_record(Txn *tx, const Answer *answer) MUST_CHECK;
 int promoter_record(Txn *tx, Answer *answer) MUST_CHECK;
 
 /* action.c */
-#define DOOR_REPLY "customer-reply" /* of the contact that a customer's reply to a message is */
+#define DOOR_REPLY "customer-reply" /* marks a contact that was recorded because the customer replied */
 int case_on_action(Txn *tx, Act *act) MUST_CHECK;
 /* Stores nothing. If one of the actions would be refused after those before it, it and the first have the reason. */
 int case_check_actions(Txn *tx, Act *first) MUST_CHECK;

@@ -106,7 +106,7 @@ struct Act {
         WallTime next_at;   /* when the ladder goes on; unset: not */
         int32_t stands; /* UNDO that leaves the case settled: the event that settles it; 0: none */
         Text stands_by; /* whose that is */
-        Text passed_to; /* who is sent it, as the answer to a request for help; empty: nobody */
+        Text passed_to; /* if the action answers a request for help, who is notified; empty: nobody */
         WallTime reached_before; /* case_reached_at() without it */
         bool has_reopened; /* CORRECT: the customer was unreachable, and can be called now; also by a complaint */
         bool is_first_contact;
