@@ -168,7 +168,7 @@ void service_problems_notify(Service *s); /* each second */
 void restart_status(const Service *s, JsonWriter *w, Arena *arena);
 void restart_problems_add(const Service *s, Problems *list); /* only if something does not work meanwhile */
 /* status.c */
-bool service_status(Service *s, JsonWriter *w, Arena *arena); /* see commands/tasks.h */
+bool service_status(Service *s, bool is_for_programs, JsonWriter *w, Arena *arena); /* see commands/tasks.h */
 extern const WebRoute SERVICE_PAGES[];
 void service_outcomes_flush(Service *s); /* what was counted by the configuration's sources */
 void service_figures_add(Service *s, const Batch *batch);

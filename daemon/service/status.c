@@ -355,7 +355,7 @@ static void cases_status(Service *s, JsonWriter *w)
                      J_INTEGER("events_waiting", events_waiting(s)), J_TIME("events_since", c->events_since));
 }
 
-static void recent_status(const Service *s, JsonWriter *w)
+static void recent_status(const Service *s, const Notation *notation, JsonWriter *w)
 {
         if (!wall_is_set(s->overview.recent.at))
                 return;
@@ -363,7 +363,7 @@ static void recent_status(const Service *s, JsonWriter *w)
         json_field_time(w, "at", s->overview.recent.at);
         for (FigureId id = 0; id < FIGURE_MAX; id++) {
                 json_key(w, FIGURE_KINDS[id].key);
-                figure_write(w, &s->overview.recent.figures, id, &(Notation){ NULL, s->config->reports.currency });
+                figure_write(w, &s->overview.recent.figures, id, notation);
         }
         json_close(w, '}');
 }
@@ -465,7 +465,7 @@ static bool all_is_shadow(const RouteTable *routes)
         return true;
 }
 
-bool service_status(Service *s, JsonWriter *w, Arena *arena)
+bool service_status(Service *s, bool is_for_programs, JsonWriter *w, Arena *arena)
 {
         const char *store = committer_trouble(s->committer, NULL);
         const Problems problems = service_problems(s, arena);
@@ -486,7 +486,7 @@ bool service_status(Service *s, JsonWriter *w, Arena *arena)
         webhooks_status(s->webhooks, w);
         poll_status(s, w);
         audit_watch_status(&s->audit, w);
-        recent_status(s, w);
+        recent_status(s, &(Notation){ NULL, s->config->reports.currency, is_for_programs }, w);
         anonymous_status(s, w);
         routing_status(s, "unknown_territories", NOTICE_TERRITORY_UNKNOWN, w, arena);
         routing_status(s, "unknown_owners", NOTICE_OWNER_UNKNOWN, w, arena);

@@ -44,7 +44,7 @@ void do_expect_figure(World *w, StoryLine *line)
         for (size_t i = 0; i < table.by[0].count; i++)
                 if (text_equal(table.by[0].items[i].name, query.name))
                         f = &table.by[0].items[i].of[id];
-        Text said = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &(Notation){ 0 }, w->arena);
+        Text said = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &(Notation){ .is_for_programs = true }, w->arena);
         said = !f->is_enough ? TEXT("hidden") : said.data ? said : TEXT("unknown");
         if (!text_equal(said, line->stars[1]) || n != f->estimate.n)
                 fail(w, "%s is " TEXT_F " of %lld", FIGURE_KINDS[id].key, TEXT_ARG(said), (long long)f->estimate.n);

@@ -5,8 +5,6 @@
 
 #include "report/plot.h"
 
-static const Notation PLAIN;
-
 static int64_t days_of(const Rehearsal *r)
 {
         return zone_day(r->stage.config->zone, r->until) - zone_day(r->stage.config->zone, r->from);
@@ -73,7 +71,7 @@ static const Total *totals_of(const Rehearsal *r, Arena *arena)
 }
 
 /* Of the two as they are shown, so that the row adds up. */
-static Text change_text(const Total *new, const Total *old, Arena *arena)
+static Text change_text(const Total *new, const Total *old, const Notation *notation, Arena *arena)
 {
         const bool is_share = new->quantity == QUANTITY_SHARE;
         const double step = is_share                            ? 0.01
@@ -86,21 +84,21 @@ static Text change_text(const Total *new, const Total *old, Arena *arena)
         if (is_share)
                 return arena_textf(arena, "%+.0f point%s", steps, fabs(steps) > 1 ? "s" : "");
         return arena_join(arena, steps < 0 ? TEXT("-") : TEXT("+"),
-                          quantity_text(new->quantity, fabs(steps) * step, &PLAIN, arena));
+                          quantity_text(new->quantity, fabs(steps) * step, notation, arena));
 }
 
-static void totals_write(JsonWriter *w, const Total *new, const Total *old, Arena *arena)
+static void totals_write(JsonWriter *w, const Total *new, const Total *old, const Notation *notation, Arena *arena)
 {
         json_field_open(w, "totals", '{');
         for (size_t i = 0; new[i].key; i++) {
                 json_field_open(w, new[i].key, '{');
                 json_members(w, J_WORD("title", new[i].title),
-                             J_TEXT("text", quantity_text(new[i].quantity, new[i].value, &PLAIN, arena)));
+                             J_TEXT("text", quantity_text(new[i].quantity, new[i].value, notation, arena)));
                 json_field_number(w, "value", new[i].value);
                 if (old) {
                         json_field_number(w, "old", old[i].value);
-                        json_members(w, J_TEXT("old_text", quantity_text(old[i].quantity, old[i].value, &PLAIN, arena)),
-                                     J_TEXT("change", change_text(&new[i], &old[i], arena)));
+                        json_members(w, J_TEXT("old_text", quantity_text(old[i].quantity, old[i].value, notation, arena)),
+                                     J_TEXT("change", change_text(&new[i], &old[i], notation, arena)));
                 }
                 json_close(w, '}');
         }
@@ -137,7 +135,7 @@ static void burden_write(JsonWriter *w, const Rehearsal *r, const Burden *b, Are
 {
         json_field_open(w, "per_week", '{');
         json_field_number(w, "value", per_week(r, b->alerts));
-        json_field_text(w, "text", quantity_text(QUANTITY_SCORE, per_week(r, b->alerts), &PLAIN, arena));
+        json_field_text(w, "text", localize_tenths(per_week(r, b->alerts), false, NULL, arena));
         json_close(w, '}');
         json_members(w, J_INTEGER("alerts", b->alerts), J_INTEGER("most", most_in_a_week(r, b)),
                      J_INTEGER("reminders", b->reminders), J_INTEGER("escalations", b->escalations),
@@ -192,7 +190,7 @@ static void people_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old
 
 /* ---- over time -------------------------------------------------------------------------------------------------- */
 
-static void plots_write(JsonWriter *w, const Rehearsal *r, Arena *arena)
+static void plots_write(JsonWriter *w, const Rehearsal *r, const Notation *notation, Arena *arena)
 {
         PlotPoint *weeks = arena_array(arena, PlotPoint, r->week_count), hours[COUNT_OF(r->hours)] = { 0 };
         size_t peak = 0;
@@ -205,12 +203,12 @@ static void plots_write(JsonWriter *w, const Rehearsal *r, Arena *arena)
         json_field_text(w, "peak", r->hours[peak] > 0 ? hours[peak].label : TEXT_NONE);
         json_key(w, "weeks");
         plot_write(w, &(Plot){ PLOT_COLUMNS, TEXT("Alerts per week"), QUANTITY_COUNT, weeks, r->week_count },
-                   &PLAIN);
+                   notation);
         json_key(w, "hours");
         plot_write(w,
                    &(Plot){ PLOT_COLUMNS, TEXT("Notifications by recipient's local hour"), QUANTITY_COUNT, hours,
                             COUNT_OF(hours) },
-                   &PLAIN);
+                   notation);
 }
 
 static void hindrance_write(JsonWriter *w, const Hindrance *h)
@@ -218,7 +216,7 @@ static void hindrance_write(JsonWriter *w, const Hindrance *h)
         json_object(w, J_TEXT("name", h->name), J_INTEGER("cases", h->cases), J_INTEGER("missed", h->missed));
 }
 
-void findings_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old, Arena *arena)
+void findings_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old, const Notation *notation, Arena *arena)
 {
         const Config *config = r->stage.config;
         const int64_t first = zone_day(config->zone, r->from);
@@ -229,9 +227,9 @@ void findings_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old, Are
         json_object(w, J_INTEGER("react", r->reaction.percent), J_INTEGER("minutes", r->reaction.minutes),
                     J_TEXT("within", delay_text(arena, (Delay){ DELAY_WORKING_TIME, r->reaction.within })));
         answers_write(w, r);
-        totals_write(w, totals_of(r, arena), old ? totals_of(old, arena) : NULL, arena);
+        totals_write(w, totals_of(r, arena), old ? totals_of(old, arena) : NULL, notation, arena);
         people_write(w, r, old, arena);
-        plots_write(w, r, arena);
+        plots_write(w, r, notation, arena);
         json_key(w, "absences");
         hindrance_write(w, &r->absences);
         json_field_open(w, "holidays", '[');

@@ -2,19 +2,21 @@
 #include "former_wording_tbl.h"
 #include "rehearsal/outdated.h"
 #include "text/fold.h"
+#include "text/localize.h"
 
 typedef struct WordList {
         Text *items;
         size_t count, capacity;
 } WordList;
 
-/* The length of the space or punctuation at the start of the text: ASCII, U+0080 to U+00BF, or U+2000 to U+203F. */
+/* The length of the space or punctuation at the start of the text: ASCII, U+0080 to U+00BF, U+2000 to U+203F, or
+ * a currency sign from U+2080 to U+20BF. */
 static size_t separator_length(Text text)
 {
         const unsigned char first = (unsigned char)text.data[0];
         if (first < 0x80)
                 return text_is_word((Text){ text.data, 1 }, "*") ? 0 : 1;
-        return first == 0xc2 ? 2 : text_starts(text, TEXT("\xe2\x80")) ? 3 : 0;
+        return first == 0xc2 ? 2 : text_starts(text, TEXT("\xe2\x80")) || text_starts(text, TEXT("\xe2\x82")) ? 3 : 0;
 }
 
 static WordList words_split(Text text, Arena *arena)
@@ -68,9 +70,40 @@ static bool is_in_a_title(Text quote, Text said, Arena *arena)
         return false;
 }
 
+/* "48 000 EUR" has become "€48,000": drops each currency code whose symbol the message has. */
+static WordList without_currencies(WordList words, Text said)
+{
+        const size_t count = words.count;
+        words.count = 0;
+        for (size_t i = 0; i < count; i++) {
+                const Text symbol = localize_currency_symbol(words.items[i]);
+                if (!symbol.data || !memmem(said.data, said.len, symbol.data, symbol.len))
+                        words.items[words.count++] = words.items[i];
+        }
+        return words;
+}
+
+/* Whether the quote differs only in punctuation, or in words that the patterns of times and amounts have gained. */
+static bool is_reformatted(const WordList *quote, const WordList *said)
+{
+        static const char *const ADDED[] = { "at",  "on", "um", "am", "à",      "le", "a",
+                                             "las", "el", "às", "R",  "الساعة", "يوم" };
+        for (size_t start = 0; start < said->count; start++) {
+                size_t found = 0;
+                for (size_t i = start; i < said->count && found < quote->count; i++)
+                        if (text_equal(said->items[i], quote->items[found]))
+                                found++;
+                        else if (!text_is_one_of(said->items[i], ADDED))
+                                break;
+                if (found == quote->count)
+                        return true;
+        }
+        return false;
+}
+
 bool wording_is_former(Text quote, Text said, Arena *arena)
 {
-        const WordList wanted = words_split(quote, arena), present = words_split(said, arena);
+        const WordList wanted = without_currencies(words_split(quote, arena), said), present = words_split(said, arena);
         int *fits = arena_array(arena, int, wanted.count + 1);
         for (size_t i = 0; i < wanted.count; i++)
                 fits[i] = -1;
@@ -90,5 +123,6 @@ bool wording_is_former(Text quote, Text said, Arena *arena)
                         return false;
                 has_former |= is_present ? fits[i] > 0 : fits[i] >= 0;
         }
-        return has_former || is_in_a_title(text_fold(arena, quote), text_fold(arena, said), arena);
+        return has_former || is_reformatted(&wanted, &present) ||
+               is_in_a_title(text_fold(arena, quote), text_fold(arena, said), arena);
 }

@@ -371,7 +371,8 @@ int digest_choose(Digesting *g)
                 return -ENOENT;
         const DigestReader *plan = digest_reader(&g->config->digest, g->reader->id) ?: &ANYBODY;
         g->role = plan->role;
-        g->notation = (Notation){ language_find(g->reader->language), g->config->reports.currency };
+        g->notation.language = language_find(g->reader->language);
+        g->notation.currency = g->config->reports.currency;
         g->query = query_of(g);
         if (g->digest.kind == DIGEST_FIRST) /* what the programme has done, whatever they will follow later */
                 g->role = ROLE_DIRECTOR;

@@ -40,7 +40,7 @@ static void ticks_write(JsonWriter *w, const Plot *plot, double bottom, double t
                 json_open(w, '{');
                 json_field_number(w, "value", i * step);
                 json_field_text(w, "text",
-                                quantity_text(plot->quantity, i * step, &(Notation){ notation->language }, arena));
+                                quantity_text(plot->quantity, i * step, &(Notation){ notation->language, .is_for_programs = notation->is_for_programs }, arena));
                 json_close(w, '}');
         }
         json_close(w, ']');

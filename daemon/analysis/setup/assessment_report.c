@@ -405,11 +405,11 @@ static void topics_write(const Writer *x)
         json_close(x->w, ']');
 }
 
-void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, const Language *language)
+void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, Notation notation)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(16384);
         const ValueColumn *value = &a->columns->value;
-        Writer x = { w, arena, a, &a->columns->plan, { language }, volume_of(&a->days) };
+        Writer x = { w, arena, a, &a->columns->plan, notation, volume_of(&a->days) };
         x.has_revenue = value->leaf && revenue_total(&a->revenue, &x.revenue);
         x.notation.currency = value->label.data ? value->label : x.revenue.currency;
         json_members(w, J_INTEGER("responses", a->responses), J_INTEGER("flagged", a->all.flagged));
@@ -418,7 +418,8 @@ void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, const
                      J_INTEGER("anonymous", a->anonymous), J_INTEGER("undated", a->undated),
                      J_INTEGER("duplicates", a->duplicates), J_INTEGER("ignored", a->ignored),
                      J_INTEGER("unreadable", a->unreadable), J_TEXT("rule", a->columns->rule),
-                     J_WORD("language", language_tag(language)), J_WORD("score_name", MEASURE(x.plan->scores).name),
+                     J_WORD("language", language_tag(notation.language)),
+                     J_WORD("score_name", MEASURE(x.plan->scores).name),
                      J_TEXT("responses_text", count(&x, a->responses)), J_INTEGER("other_answers", a->other_answers));
         revenue_write(&x);
         finding_write(&x, minutes);

@@ -38,8 +38,9 @@ static inline Text date(const Writer *x, int64_t day)
 
 static inline Text money(const Writer *x, double value, Text currency)
 {
-        const Text number = localize_rounded(value, x->notation.language, x->arena);
-        return currency.len > 0 ? arena_join(x->arena, number, TEXT(" "), currency) : number;
+        Notation notation = x->notation;
+        notation.currency = currency;
+        return localize_money(value, MONEY_ROUNDED, &notation, x->arena);
 }
 
 /* How the file was read: the scores with their values, the columns, guesses and warnings, and what was left out. */

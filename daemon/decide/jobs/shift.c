@@ -7,6 +7,7 @@
 #include "store/cases.h"
 #include "store/id.h"
 #include "store/tallies.h"
+#include "text/localize.h"
 
 enum {
         DAYS_BACK_MAX = 7 /* of those on which the service did not look */
@@ -39,9 +40,9 @@ Party unit_leader(Txn *tx, Text unit)
         return owner_cover(tx, leader, &(CaseEvent){ 0 });
 }
 
-static Text percent(Arena *arena, double share)
+static Text percent(Arena *arena, const Language *language, double share)
 {
-        return arena_textf(arena, "%.0f %%", 100 * share);
+        return localize_percent(100 * share, &(Notation){ language }, arena);
 }
 
 static Text shift_words(Arena *arena, const Language *language, Text cause, const Chart *chart)
@@ -57,9 +58,9 @@ static Text shift_words(Arena *arena, const Language *language, Text cause, cons
         return phrase_with(arena, language, WORDS[cause.data != NULL], { "cause", cause },
                            { "n", arena_textf(arena, "%lld", (long long)p->unhappy) },
                            { "all", arena_textf(arena, "%lld", (long long)p->answers) },
-                           { "share", percent(arena, chart_share(p)) }, { "days", days },
-                           { "usual", percent(arena, chart->line.centre) },
-                           { "limit", percent(arena, chart_limit(chart->line, p->answers)) });
+                           { "share", percent(arena, language, chart_share(p)) }, { "days", days },
+                           { "usual", percent(arena, language, chart->line.centre) },
+                           { "limit", percent(arena, language, chart_limit(chart->line, p->answers)) });
 }
 
 static int leader_give(Txn *tx, Subject *s, Party leader, CaseEvent *event)

@@ -202,7 +202,7 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
         if (is_asked) {
                 values[WORDING_WORDS] =
                         layout_quote(arena, response_text(facts->response, FIELD_COMMENT), QUOTE_CHARACTERS);
-                labelled_add(&t, values[WORDING_VALUE]);
+                labelled_add(&t, values[WORDING_ACCOUNT_VALUE]);
                 phone_add(&t, values);
                 row_add(&t, PHRASE("Email"), email,
                         email.data ? contact_url(&t, "email", TEXT("mailto:"), sink_mailto(arena, email)) : TEXT_NONE);

@@ -134,7 +134,7 @@ static Text details_text(const Facts *entry, SummarySection section, const Roste
                                section < SUMMARY_TOO_OLD && !entry->is_restricted
                                        ? other_work_text(entry, roster, arena)
                                        : TEXT_NONE,
-                               is_own ? reach : values[WORDING_VALUE],
+                               is_own ? reach : values[WORDING_ACCOUNT_VALUE],
                                note,
                                entry->next_steps,
                                entry->cover };

@@ -184,11 +184,12 @@ static Wording page_make(WordingPage page, const Facts *facts)
                 title = arena_join(page.arena, marks.title, title);
                 body = arena_join(page.arena, marks.body, body);
         }
+        const Text value = if_contained(body, page.values[WORDING_ACCOUNT_VALUE]);
         return (Wording){ .title = title,
                           .body = body,
                           .comment = if_contained(body, page.values[WORDING_COMMENT]),
                           .severe = if_contained(title, page.values[WORDING_SEVERE]),
-                          .value = if_contained(body, page.values[WORDING_VALUE]) };
+                          .value = value.data ? value : if_contained(body, page.values[WORDING_VALUE]) };
 }
 
 /* Only what the template shows gets a button, and not a number or address that has just failed. */

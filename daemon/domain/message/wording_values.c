@@ -155,8 +155,7 @@ static Text time_text(const Values *v, WallTime t, bool says_tomorrow)
 
 static Text say_count(const Values *v, const char *one, const char *many, int64_t n)
 {
-        const PhrasePart parts[] = { { "n", arena_textf(v->arena, "%lld", (long long)n) }, { NULL, TEXT_NONE } };
-        return phrase_make(v->arena, phrase_of(v->language, one, many, n), parts);
+        return localize_count(one, many, n, v->language, v->arena);
 }
 
 /* "first, more", or what there is of them. */
@@ -707,19 +706,24 @@ static void commands_put(Values *v)
 
 /* --- all of it --- */
 
+static Text value_text(const Values *v, bool is_for_programs)
+{
+        const Notation notation = { v->language, v->facts->currency, is_for_programs };
+        const Text amount = localize_money(v->c->measure.value.number, MONEY_WHOLE, &notation, v->arena);
+        const bool is_turned = language_is_from_right(v->language); /* its groups of digits would change places */
+        return arena_textf(v->arena, "%s %s" TEXT_F "%s", say(v, PHRASE("Account value:")).data,
+                           is_turned ? "\u2066" : "", TEXT_ARG(amount), is_turned ? "\u2069" : "");
+}
+
 static void urgency_put(Values *v)
 {
-        const Text currency = v->facts->currency;
         v->texts[WORDING_SEVERITY] = say(v, severity_text(v->c->severity));
         if (v->c->severity >= SEVERITY_HIGH)
                 v->texts[WORDING_SEVERE] = arena_capital(v->arena, v->texts[WORDING_SEVERITY]);
         if (!v->is_asked || !v->c->measure.value.is_known)
                 return;
-        const Text amount = arena_join(v->arena, localize_whole(v->c->measure.value.number, v->arena),
-                                       currency.len > 0 ? TEXT(" ") : TEXT(""), currency);
-        const bool is_turned = language_is_from_right(v->language); /* its groups of digits would change places */
-        v->texts[WORDING_VALUE] = arena_textf(v->arena, "%s %s" TEXT_F "%s", say(v, PHRASE("Account value:")).data,
-                                              is_turned ? "\u2066" : "", TEXT_ARG(amount), is_turned ? "\u2069" : "");
+        v->texts[WORDING_VALUE] = value_text(v, true);
+        v->texts[WORDING_ACCOUNT_VALUE] = value_text(v, false);
 }
 
 static void case_put(Values *v)

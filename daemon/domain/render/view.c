@@ -132,11 +132,13 @@ static Text localized(const Rendering *v, const JsonValue *value, Text form)
         if (text_is(form, "capital") && json_text(value).len > 0)
                 return arena_capital(arena, json_text(value));
         if (text_is(form, "number") && json_number(value, &number))
-                return localize_whole(number, arena);
+                return localize_whole(number, &(Notation){ v->language }, arena);
+        if (text_is(form, "percent") && json_number(value, &number))
+                return localize_percent(number, &(Notation){ v->language }, arena);
         if (!text_is(form, "money") || !json_number(value, &number))
                 return value_text(arena, value);
-        const Text amount = localize_rounded(number, v->language, arena), unit = json_text(path_find(v, TEXT("currency")));
-        return unit.len > 0 ? arena_join(arena, amount, TEXT(" "), unit) : amount;
+        const Notation notation = { v->language, json_text(path_find(v, TEXT("currency"))) };
+        return localize_money(number, MONEY_ROUNDED, &notation, arena);
 }
 
 /* The width of a column of people: that which the view gives, or what the longest label needs. */
@@ -269,13 +271,22 @@ static void laid_out_put(TemplateOutput *out, const TemplateNode *section)
                 padded_put(outer, buffer_text(&words), width, false);
 }
 
+/* In "one|many", the first value of the plural form is the count. */
 static void phrase_put(const Rendering *v, Text english)
 {
-        Text rest = text_from(phrase(v->language, arena_text(v->out.b->arena, english).data)), words, path;
+        Arena *arena = v->out.b->arena;
+        Text one, many = english, words, path, counted = TEXT_NONE;
+        int64_t count = 0;
+        must(text_split(&many, '|', &one));
+        Text rest = many;
+        if (text_split(&rest, '%', &words) && text_split(&rest, '%', &counted))
+                (void)json_integer(value_find(v, counted), &count);
+        const char *key = arena_text(arena, one).data;
+        rest = text_from(many.data ? phrase_of(v->language, key, arena_text(arena, many).data, count) : phrase(v->language, key));
         while (text_split(&rest, '%', &words)) {
                 buffer_put(v->out.b, words);
                 if (text_split(&rest, '%', &path))
-                        value_put(v, value_find(v, path), TEXT_NONE);
+                        value_put(v, value_find(v, path), text_equal(path, counted) ? TEXT("number") : TEXT_NONE);
         }
 }
 

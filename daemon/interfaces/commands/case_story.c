@@ -382,7 +382,7 @@ void story_write(Request *q, Session *session, WallTime now, int64_t number, Fac
         const Person *reader = roster_person(&config->roster, q->principal.person, now);
         const Reader eyes =
                 reader ? (Reader){ reader->zone, language_find(reader->language) } : (Reader){ config->zone };
-        const Notation notation = { eyes.language, config->reports.currency };
+        const Notation notation = request_notation(q, eyes.language, config->reports.currency);
         Case c;
         int r = store_case_load(session_store(session), number, q->arena, &c);
         if (r >= 0 && (c.is_drill || c.mode == MODE_UNIT || case_is_forgotten(&c)))

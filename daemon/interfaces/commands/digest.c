@@ -168,7 +168,7 @@ static bool digest_take(Request *q, const DigestSendArgs *a, const Config *confi
 
 void command_digest(Request *q, const DigestArgs *a, Session *session, WallTime now)
 {
-        Digesting g = { session, q->arena, now };
+        Digesting g = { session, q->arena, now, .notation = request_notation(q, NULL, TEXT_NONE) };
         if (digest_take(q, &(DigestSendArgs){ a->person, a->of, a->until }, session_config(session), now, &g.digest))
                 digest_answer(q, &g, RATING_NONE);
 }

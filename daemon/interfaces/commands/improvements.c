@@ -67,7 +67,8 @@ static void day_write(const PageView *p, const char *key, int64_t day)
 
 static Text number_text(const PageView *p, Quantity quantity, double value)
 {
-        return quantity_text(quantity, value, &(Notation){ p->eyes.language }, p->q->arena);
+        const Notation notation = request_notation(p->q, p->eyes.language, TEXT_NONE);
+        return quantity_text(quantity, value, &notation, p->q->arena);
 }
 
 void improvement_write(const PageView *p, const Improvement *m)
@@ -166,7 +167,8 @@ static bool cost_write(const PageView *p, const Improvement *m)
         json_field_open(w, "matching", '{');
         json_members(w, J_INTEGER("cases", figures.cases), J_BOOL("is_partial", level == ACCESS_PARTIAL));
         json_key(w, "cost");
-        figure_write(w, &figures, FIGURE_COST, &(Notation){ p->eyes.language, p->config->reports.currency });
+        const Notation notation = request_notation(p->q, p->eyes.language, p->config->reports.currency);
+        figure_write(w, &figures, FIGURE_COST, &notation);
         json_close(w, '}');
         return true;
 }

@@ -151,7 +151,8 @@ static void simulation_run(void *userdata, Session *session UNUSED, WallTime now
                 }
         }
         json_open(&w, '{');
-        findings_write(&w, e->sides[NEXT].rehearsal, e->sides[RUNNING].rehearsal, e->scratch);
+        findings_write(&w, e->sides[NEXT].rehearsal, e->sides[RUNNING].rehearsal,
+                       &(Notation){ .is_for_programs = e->recent.q->wants_data }, e->scratch);
         json_close(&w, '}');
         e->simulation = buffer_text(&b);
 }

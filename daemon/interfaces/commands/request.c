@@ -155,3 +155,8 @@ Text request_plain_reason(const Request *q)
         }
         return buffer_text(&b);
 }
+
+Notation request_notation(const Request *q, const Language *language, Text currency)
+{
+        return (Notation){ language, currency, q->wants_data || q->is_download || q->interface == INTERFACE_API };
+}

@@ -48,7 +48,7 @@ bool sheet_reader(Request *q, const Config *config, WallTime now, SheetReader *r
         *ret = (SheetReader){ person,
                               level == ACCESS_FULL ? (Leaders){ .count = 0 } : q->principal.teams,
                               person ? person->zone : config->zone,
-                              { person ? language_find(person->language) : NULL, config->reports.currency } };
+                              request_notation(q, person ? language_find(person->language) : NULL, config->reports.currency) };
         return level != ACCESS_NONE ||
                request_fail(q, ERROR_NOT_FOUND, "they manage nobody, and are not among reports.readers");
 }

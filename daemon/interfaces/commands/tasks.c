@@ -8,7 +8,7 @@
 bool command_status(Request *q, const StatusArgs *a)
 {
         json_open(&q->json, '{');
-        if (!q->backend->status(q->backend->service, &q->json, q->arena) && a->check)
+        if (!q->backend->status(q->backend->service, request_notation(q, NULL, TEXT_NONE).is_for_programs, &q->json, q->arena) && a->check)
                 q->error = ERROR_UNAVAILABLE;
         json_close(&q->json, '}');
         return false;

@@ -341,7 +341,7 @@ static const char REPORT[] =
         "{?is_restricted}figures by account count only the cases that this reader can read in full, with each account's whole value\n{/}"
         "{?unvalued_losses}lost without a known value, and so in no sum: {unvalued_losses:+case}\n{/}"
         "{?untold}not counted: {untold:+case} of units in which nobody is notified\n{/}\n"
-        "{<46}{/}      n  95 % interval\n"
+        "{<46}{/}      n  95% interval\n"
         "{*definitions}{?is_hidden}{;}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
         "{?range}  {range}{/}{/}\n{/}{/}"
         "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT
@@ -363,7 +363,7 @@ static const char REPORT[] =
 #define SCORE_CELL(key) "{?" key "_range}{" key "_text:>8}{;}       -{/}"
 static const char SCORES[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: "
-        "{*total}{?responses}{responses:+response}\n\n{<21}{/}responses  95 % interval    previous period\n"
+        "{*total}{?responses}{responses:+response}\n\n{<21}{/}responses  95% interval     previous period\n"
         SCORE_LINE("NPS ", "nps") SCORE_LINE("CSAT", "csat") SCORE_LINE("CES ", "ces")
         "{?promoter_text}{promoter_text} promoters, {passive_text} passives, {detractor_text} detractors\n{/}{;}no data\n{/}{/}"
         "{?groups}\n{by:25}responses     NPS  change    CSAT     CES\n"
@@ -391,7 +391,7 @@ static const char PILOT[] =
         "{?outlook}  {outlook}\n{/}\n{*method}{~0}{.}{/}\n{/}{/}";
 
 static const char BASELINE[] =
-        "{*data}{from} to {until}\n" CAUTIONS "\n{<35}{/}  95 % interval        n  a pilot sees\n"
+        "{*data}{from} to {until}\n" CAUTIONS "\n{<35}{/}  95% interval         n  a pilot sees\n"
         "{*figures}{title:24}{*all}{?text}{text:>11}  {range:16}{n:>6}  {can_see.text}"
         "{;}{?is_recorded}too few to say{;}unknown{/}{/}{/}\n{/}"
         "\nunit          customers      in time    mean wait second score         kept\n"
@@ -400,7 +400,7 @@ static const char BASELINE[] =
 
 static const char CHART[] =
         "{*data}{?points_missing}no limit yet: it takes {points_missing:+more point}"
-        "{;}usually {usual} % are unhappy; sigma z is {sigma_z}{/}\n"
+        "{;}usually {usual}% are unhappy; sigma z is {sigma_z}{/}\n"
         "from       to       responses unhappy      %  limit\n"
         "{*points}{from} {to} {answers:>7} {unhappy:>7} {percent:>6} {limit:>6}{?above}  ABOVE{/}\n{/}\n"
         "{*charts}{unit}, {plot.title}: {?has_line}usually {usually}, {beyond:+point} beyond ({kind}){;}too early to say{/}\n{/}"
@@ -733,7 +733,7 @@ static const char REHEARSE[] =
         "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable id or time: {undated}{/}{/}{/}\n"
         "{*answers}{?shadow}{~0}Left out: {shadow} of {flagged}, whose routes are shadow or control. To see their load, "
         "rehearse a copy in which these are live.{/}\n{/}{/}"
-        "{~0}Assumed: {assumed.react} % of the alerts, reminders and requests for help lead to a call within {assumed.within}, "
+        "{~0}Assumed: {assumed.react}% of the alerts, reminders and requests for help lead to a call within {assumed.within}, "
         "and every call reaches the customer (--react, --within). A case is {assumed.minutes} minutes of work (--minutes).{/}\n\n"
         "{?is_compared}{<28}{/}         new         old   difference\n{/}"
         "{%totals}{title:28}{?text}{text:>12}{;}           -{/}"

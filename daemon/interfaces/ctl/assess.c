@@ -61,7 +61,8 @@ static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
                 return request_fail(q, ERROR_REFUSED, "cannot assess \"%s\": %s", a->file.data, fault);
         assessment.omits_quotes = a->no_quotes;
         json_open(&q->json, '{');
-        assessment_write(&q->json, &assessment, a->minutes > 0 ? a->minutes : CASE_MINUTES, language_find(a->language));
+        assessment_write(&q->json, &assessment, a->minutes > 0 ? a->minutes : CASE_MINUTES,
+                         request_notation(q, language_find(a->language), TEXT_NONE));
         json_members(&q->json, J_WORD("file", text_is(a->file, "-") ? NULL : basename(a->file.data)));
         json_close(&q->json, '}');
         file->warnings.count = 0; /* the result has them */

@@ -116,6 +116,7 @@ static int request_make(const Words *words, Arena *arena, Text *ret)
         }
         if (words->q->command->progress)
                 json_members(&w, J_BOOL("progress", true));
+        json_field_bool(&w, "is_for_people", !words->q->wants_data);
         json_field_open(&w, "args", '[');
         for (size_t i = 0; i < words->count; i++) {
                 if (!text_is_utf8(words->list[i])) {
@@ -365,6 +366,8 @@ static int command_do(const ClientOptions *o, int argc, char **argv, Arena *aren
         q.interface = (Interface)COMMAND_LINE_INTERFACES;
         if (command_line_read(&q, words.list, words.count) && arguments_check(&q)) {
                 const Text *where = arguments_find(&q, PARAMETER_CONFIG);
+                const bool *is_csv = arguments_find(&q, PARAMETER_CSV);
+                q.wants_data = o->wants_json || (is_csv && *is_csv);
                 if (q.command->interfaces & INTERFACE_CLI)
                         return where && where->data ? test_here(where->data, &q, o->wants_json, arena)
                                                     : daemon_ask(o, &words, arena);

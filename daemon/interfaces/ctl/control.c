@@ -181,6 +181,7 @@ static bool request_read(ControlExchange *x)
         for (JsonWalk walk = json_walk(args); json_next(&walk);)
                 words[count++] = json_text(walk.value).data ? json_text(walk.value) : TEXT("");
         x->wants_progress = json_get(root, TEXT("progress")) != NULL;
+        x->q.wants_data = !json_is_true(json_get(root, TEXT("is_for_people")));
         Text hex = json_text(json_get(root, TEXT("input")));
         unsigned char *input = arena_alloc(x->arena, hex.len / 2 + 1);
         if (hex.len > 0 &&

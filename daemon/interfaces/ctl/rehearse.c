@@ -252,7 +252,7 @@ void command_rehearse(Request *q, const RehearseArgs *a, const ClientOptions *op
         Rehearsing x = { q, a, .now = clock_wall(), .judge = judge_new(), .first = WALL_NEVER };
         if (plays_load(&x, a) && answers_read(&x) && plays_run(&x)) {
                 json_open(&q->json, '{');
-                findings_write(&q->json, x.plays[0], x.plays[1], q->arena);
+                findings_write(&q->json, x.plays[0], x.plays[1], &(Notation){ .is_for_programs = q->wants_data }, q->arena);
                 json_members(&q->json, J_INTEGER("undated", x.undated),
                              J_BOOL("begins_later", wall_before(x.from, x.plays[0]->from)));
                 json_close(&q->json, '}');

@@ -38,8 +38,8 @@ bool page_event_is_by_person(const PageView *p, const CaseEvent *e)
 
 Text page_amount(const PageView *p, double amount)
 {
-        const Text number = localize_amount(amount, p->eyes.language, p->q->arena);
-        return text_trim(arena_join(p->q->arena, number, TEXT(" "), p->config->reports.currency));
+        const Notation notation = { p->eyes.language, p->config->reports.currency };
+        return localize_money(amount, MONEY_CENTS, &notation, p->q->arena);
 }
 
 Text page_money(const PageView *p, Real amount)

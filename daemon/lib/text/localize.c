@@ -1,22 +1,34 @@
 #include "text/localize.h"
 
 #include <math.h>
+#include <unictype.h>
 
-#include "base/buffer.h"
-
-/* In threes, with a space between them: a comma or a point means something else in the next country. */
-Text localize_whole(double value, Arena *arena)
+Text localize_whole(double value, const Notation *notation, Arena *arena)
 {
+        const char *pattern = notation->is_for_programs ? "%thousands%\u00a0%units%"
+                                                        : phrase(notation->language, PHRASE("%thousands%,%units%"));
         const Text digits = arena_textf(arena, "%.0f", fabs(round(value)));
-        Buffer b = buffer_in(arena);
-        if (value <= -0.5)
-                buffer_put_char(&b, '-');
-        for (size_t i = 0; i < digits.len; i++) {
-                if (i > 0 && (digits.len - i) % 3 == 0)
-                        buffer_put_literal(&b, "\u00a0");
-                buffer_put_char(&b, digits.data[i]);
-        }
-        return buffer_text(&b);
+        const size_t first = (digits.len - 1) % 3 + 1;
+        Text text = arena_join(arena, value <= -0.5 ? TEXT("-") : TEXT(""), (Text){ digits.data, first });
+        for (size_t i = first; i < digits.len; i += 3)
+                text = phrase_make(arena, pattern,
+                                   (PhrasePart[]){ { "thousands", text }, { "units", { digits.data + i, 3 } }, { 0 } });
+        return text;
+}
+
+Text localize_count(const char *one, const char *many, int64_t count, const Language *language, Arena *arena)
+{
+        const Text number = localize_whole((double)count, &(Notation){ language }, arena);
+        return phrase_make(arena, phrase_of(language, one, many, count), (PhrasePart[]){ { "n", number }, { 0 } });
+}
+
+Text localize_percent(double percent, const Notation *notation, Arena *arena)
+{
+        const Text number = localize_whole(percent, notation, arena);
+        if (notation->is_for_programs)
+                return arena_join(arena, number, TEXT(" %"));
+        return phrase_with(arena, notation->language, PHRASE("%n%%percent_sign%"), { "n", number },
+                           { "percent_sign", TEXT("%") });
 }
 
 Text localize_tenths(double value, bool with_sign, const Language *language, Arena *arena)
@@ -28,28 +40,55 @@ Text localize_tenths(double value, bool with_sign, const Language *language, Are
                            { "tenths", arena_textf(arena, "%.0f", fmod(tenths, 10)) });
 }
 
-Text localize_amount(double value, const Language *language, Arena *arena)
+static Text cents_text(double value, const Notation *notation, Arena *arena)
 {
-        const double cents = round(fabs(value) * 100);
-        const Text whole =
-                arena_join(arena, value < 0 ? TEXT("-") : TEXT(""), localize_whole(floor(cents / 100), arena));
+        const double cents = round(value * 100);
+        const Text whole = localize_whole(floor(cents / 100), notation, arena);
         if (fmod(cents, 100) < 1)
                 return whole;
-        return phrase_with(arena, language, PHRASE("%whole%.%tenths%"), { "whole", whole },
+        return phrase_with(arena, notation->language, PHRASE("%whole%.%tenths%"), { "whole", whole },
                            { "tenths", arena_textf(arena, "%02.0f", fmod(cents, 100)) });
 }
 
-Text localize_rounded(double value, const Language *language, Arena *arena)
+static Text rounded_text(double value, const Notation *notation, Arena *arena)
 {
-        const double step = fmax(1, pow(10, ceil(log10(fabs(value) + 1)) - 3)), rounded = round(value / step) * step;
-        if (fabs(rounded) < 1e6)
-                return localize_whole(rounded, arena);
+        const double step = fmax(1, pow(10, ceil(log10(value + 1)) - 3)), rounded = round(value / step) * step;
+        if (rounded < 1e6)
+                return localize_whole(rounded, notation, arena);
         Text decimals = arena_textf(arena, "%.15g", rounded / 1e6), millions;
         (void)text_split(&decimals, '.', &millions);
         if (decimals.len > 0)
-                millions = phrase_with(arena, language, PHRASE("%whole%.%tenths%"), { "whole", millions },
+                millions = phrase_with(arena, notation->language, PHRASE("%whole%.%tenths%"), { "whole", millions },
                                        { "tenths", decimals });
-        return phrase_with(arena, language, PHRASE("%n% M"), { "n", millions });
+        return phrase_with(arena, notation->language, notation->is_for_programs ? PHRASE("%n% M") : PHRASE("%n%m"),
+                           { "n", millions });
+}
+
+Text localize_currency_symbol(Text unit)
+{
+        static const char *const CODES[] = { "BRL", "EUR", "GBP", "INR", "JPY", "USD" };
+        static const char *const SYMBOLS[] = { "R$", "€", "£", "₹", "¥", "$" };
+        const size_t index = text_index(unit, CODES, COUNT_OF(CODES));
+        if (index < COUNT_OF(CODES))
+                return text_from(SYMBOLS[index]);
+        Text rest = unit;
+        const bool is_one_sign = rest.len > 0 && uc_is_property_currency_symbol(text_next(&rest).code) && rest.len == 0;
+        return is_one_sign || text_is_one_of(unit, SYMBOLS) ? unit : TEXT_NONE;
+}
+
+Text localize_money(double value, MoneyPrecision precision, const Notation *notation, Arena *arena)
+{
+        if (precision != MONEY_CENTS)
+                value = round(value);
+        const Text symbol = notation->is_for_programs ? TEXT_NONE : localize_currency_symbol(notation->currency);
+        Text text = (precision == MONEY_ROUNDED ? rounded_text : cents_text)(fabs(value), notation, arena);
+        if (symbol.data)
+                text = phrase_with(arena, notation->language, PHRASE("%symbol%%amount%"), { "symbol", symbol },
+                                   { "amount", text });
+        else if (notation->currency.len > 0)
+                text = arena_join(arena, text, notation->is_for_programs ? TEXT(" ") : TEXT("\u00a0"),
+                                  notation->currency);
+        return value < 0 ? arena_join(arena, TEXT("-"), text) : text;
 }
 
 const char *localize_month(const Language *language, int month)

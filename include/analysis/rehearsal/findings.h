@@ -4,6 +4,7 @@
 #pragma once
 
 #include "rehearsal/rehearsal.h"
+#include "text/localize.h"
 
 /* Members of an open object. old: the same time by another configuration; NULL: there is none. */
-void findings_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old, Arena *arena);
+void findings_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old, const Notation *notation, Arena *arena);

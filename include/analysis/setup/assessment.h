@@ -8,6 +8,7 @@
 #include "math/score.h"
 #include "setup/assess_columns.h"
 #include "setup/revenue.h"
+#include "text/localize.h"
 
 enum {
         ASSESS_UNITS_MAX = 2000,
@@ -73,4 +74,4 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
                             WallTime now, Assessment *ret);
 
 /* The members of the JSON object from which the text and the page are made. minutes: of work for each case. */
-void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, const Language *language);
+void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, Notation notation);

@@ -99,7 +99,8 @@
         X(REVIEW_COMMAND, "review_command", "command to run to open the case of a response to review") \
         X(AMEND_COMMAND, "amend_command", "command to run to correct the outcome; set whenever there is no link") \
         X(OVERDUE, "overdue", "\"(overdue)\" once due has passed, for a commitment or an answer; otherwise once resolve_by has") \
-        X(REOPEN_COMMAND, "reopen_command", "command to run to reopen the case; likewise")
+        X(REOPEN_COMMAND, "reopen_command", "command to run to reopen the case; likewise") \
+        X(ACCOUNT_VALUE, "account_value", "value, in the number format of the recipient's language: \"Account value: $240,000\"")
 
 #define WORDING_CONSTANT(constant, name, meaning) WORDING_##constant,
 enum {

@@ -6,7 +6,7 @@
  *                         in a terminal only: person: an ID as "Ana Lima (010403)", by the root's "names"; person=10: the
  *                         same in a column of at least 10; prose: a sentence of ours, with the people in it named;
  *                         description: of the kind of message with that name;
- *                         on pages only: url: percent-encoded; capital; date: "20 Nov 2026"; number: "12 345";
+ *                         on pages only: url: percent-encoded; capital; date: "20 Nov 2026"; number: "12,345"; percent;
  *                         money: rounded, with the value named "currency"
  *     {?a} .. {;} .. {/}  the first part if a is something: not null, no, 0 or empty; else the second, if there is one
  *     {?a=x,y} {?a!=x}    if it is one of these words, or is not
@@ -20,6 +20,7 @@
  *     {<20} .. {/}        padded; {<person=10}: as wide as a column of people
  * A name is looked for in the element, then in what it stands in.
  *     {=Call by %ends%.}  a phrase of ours in the reader's language (see phrase.h), with values in it
+ *     {=%n% day|%n% days} on pages only: the plural form for the first value
  * A page is the same with each value escaped for HTML.
  * Owns:    nothing. Views are ours: one that is wrong ends the process. */
 #pragma once

@@ -8,6 +8,7 @@
 #include "access/access.h"
 #include "calendar/future_time.h"
 #include "commands/tasks.h"
+#include "text/localize.h"
 
 enum { REQUEST_TEXT_BYTES_MAX = 8000 }; /* of a note: 2,000 characters in any script */
 
@@ -52,6 +53,7 @@ struct Request {
         void *arguments;        /* the command's struct */
         bool has_signed_days;   /* its first and last day come from a digest's link */
         bool is_download;       /* a page's table is wanted as CSV */
+        bool wants_data; /* closedloopctl prints the result as JSON or CSV */
         Text input;             /* the content of a file */
         WallTime told_at;       /* when it was made, if it was queued; unset: now */
         CaseId case_id;         /* the id that an action's case must have; unset: any */
@@ -83,6 +85,9 @@ void request_query(Request *q, RequestRun run); /* on a reader thread */
 void request_query_more(Request *q, RequestRun run); /* a further piece of a long read, which is never refused */
 void request_update(Request *q, RequestRun run); /* on the writer thread, between transactions */
 void request_end(Request *q);
+
+/* How the result writes numbers inside its texts. */
+Notation request_notation(const Request *q, const Language *language, Text currency);
 
 /* Lets closedloopctl name people whom the running configuration does not have. */
 void request_names_add(Request *q, const Roster *roster);

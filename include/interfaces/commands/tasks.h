@@ -53,7 +53,7 @@ typedef struct Backend {
         Viewer *viewer;
         Maintenance *maintenance;
         const struct Stage *stage; /* in scenarios, instead of the threads: requests run at once */
-        bool (*status)(struct Service *s, JsonWriter *w, Arena *arena); /* members of an open object; true: healthy */
+        bool (*status)(struct Service *s, bool is_for_programs, JsonWriter *w, Arena *arena); /* members of an open object; true: healthy */
         void (*reload)(struct Service *s, ReloadWish wish, ReloadDone done, void *userdata);
         void (*stories)(struct Service *s, StoriesDone done, void *userdata);
         /* NULL, or why not. */

@@ -1,8 +1,8 @@
-/* quantity.h - numbers as leaders read them: "87 %", "3 h 10 min", "12 500 EUR".
+/* quantity.h - numbers as leaders read them: "87%", "3 h 10 min", "€12,500".
  * Owns:    nothing; texts are in the arena. Pure. */
 #pragma once
 
-#include "text/phrase.h"
+#include "text/localize.h"
 
 typedef enum Quantity {
         QUANTITY_COUNT,
@@ -14,11 +14,6 @@ typedef enum Quantity {
         QUANTITY_PERCENT, /* 0 to 100 */
         QUANTITY_POINTS,  /* a whole number with its sign */
 } Quantity;
-
-typedef struct Notation {
-        const Language *language;
-        Text currency; /* config->reports.currency */
-} Notation;
 
 /* Absent for NAN. */
 Text quantity_text(Quantity quantity, double value, const Notation *notation, Arena *arena);
