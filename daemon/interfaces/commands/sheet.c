@@ -6,7 +6,7 @@
 
 void sheet_put_framed(Buffer *b, const char *view, const JsonValue *root, const Language *language)
 {
-        const char *content = strstr(view, "<main>");
+        const char *content = strstr(view, PAGE_MAIN);
         must(content != NULL);
         view_put_html(b, PAGE_HEAD_HTML, root, language);
         if (!json_is_true(json_get(root, TEXT("is_served")))) {

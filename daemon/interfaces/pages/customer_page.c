@@ -47,8 +47,7 @@ static void notice_answer(const CustomerVisit *x, unsigned status, const char *n
         json_object(&w, J_WORD("notice", notice), J_TEXT("privacy_url", x->v->config->customers.privacy_url),
                     J_BOOL("has_page", x->is_valid && !x->is_expired),
                     J_BOOL("can_resume", status == 410 && is_stopped(x)),
-                    J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED),
-                    J_TEXT("unsent", status == 410 ? web_field(x->v->request, "comment") : TEXT_NONE));
+                    J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED));
         visit_answer_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
@@ -291,5 +290,6 @@ void customer_page_serve(Visit *v)
                 notice_answer(x, 404, "invalid");
                 return;
         }
+        v->is_verified = true;
         visit_load(x);
 }

@@ -9,10 +9,6 @@
 #include "store/improvements.h"
 #include "visit.h"
 
-enum {
-        LINE_BYTES = 30 /* what a phone shows of an input field */
-};
-
 /* ---- a new link -------------------------------------------------------------------------------------------------- */
 
 static void on_link_sent(Request *q)
@@ -106,6 +102,7 @@ static void visit_serve(Request *q)
 
 static void serve(Visit *v)
 {
+        v->is_verified = true;
         visit_request_init(v, &v->q, visit_serve);
         request_query(&v->q, resolve_run);
 }
@@ -132,12 +129,7 @@ static void form_write(const Visit *v, JsonWriter *w)
         for (Text rest = v->request->body; rest.len > 0 && web_pair(arena, &rest, &name, &value);)
                 json_object(w, J_TEXT("name", web_decode(arena, name)), J_TEXT("value", value));
         json_close(w, ']');
-        json_field_open(w, "typed", '[');
-        for (Text rest = v->request->body; rest.len > 0 && web_pair(arena, &rest, &name, &value);)
-                if (value.len > 0 && page_typed_label(name))
-                        json_object(w, J_WORD("label", page_typed_label(name)), J_TEXT("value", value),
-                                    J_BOOL("is_long", value.len > LINE_BYTES || text_has_control(value)));
-        json_close(w, ']');
+        visit_typed_write(v, w, TEXT(""));
 }
 
 static void lapse_answer(Visit *v, unsigned status, const char *what)

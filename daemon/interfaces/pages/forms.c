@@ -179,7 +179,7 @@ static const FormChoice CHOICES[] = {
         { "correct", "note", COMMAND_CORRECT },
         { "help", "help", COMMAND_ESCALATE, "help-note", PHRASE("Say why, in a few words") },
         { "mine", "claim", COMMAND_CLAIM },
-        { "not-mine", "help", COMMAND_NOT_MINE, "assign-note" },
+        { "not-mine", "assign", COMMAND_NOT_MINE, "assign-note" },
         { OUTCOME_NAMES, "close", COMMAND_CLOSE, "close-note" },
         { "amend", "amend", COMMAND_AMEND, "amend-note" },
         { "undo", "", COMMAND_UNDO },

@@ -132,7 +132,7 @@ void page_forms_write(const CasePage *page)
 {
         static const char *const FORMS[] = { "answer", "claim", "reached", "call-time", "tried",  "later",
                                              "plan",   "help",  "note",    "close",     "reopen", "amend",
-                                             "move",   "write", "address", "consent" };
+                                             "move",   "write", "address", "consent", "assign" };
         JsonWriter *w = &page->p->q->json;
         page_fields_write(page->p, 0);
         amount_write(page);

@@ -7,7 +7,9 @@
 #include "commands/sheet.h"
 #include "math/tally.h"
 #include "render/table_export.h"
+#include "render/view.h"
 #include "templates.h"
+#include "text/sink.h"
 
 #define HTML "text/html; charset=utf-8"
 
@@ -54,6 +56,40 @@ static void visit_end(Visit *v, unsigned status, const char *type, Text body, co
         web_answer(request, status, type, body, headers);
 }
 
+void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
+{
+        enum {
+                LINE_BYTES = 30 /* what a phone shows of an input field */
+        };
+        Arena *arena = v->request->arena;
+        json_field_open(w, "typed", '[');
+        for (Text rest = v->request->body, name, value; rest.len > 0 && web_pair(arena, &rest, &name, &value);) {
+                const Text escaped = sink_html(arena, text_trim(value));
+                if (escaped.len > 0 && page_typed_label(name) && !memmem(html.data, html.len, escaped.data, escaped.len))
+                        json_object(w, J_WORD("label", page_typed_label(name)), J_TEXT("value", value),
+                                    J_BOOL("is_long", value.len > LINE_BYTES || text_has_control(value)));
+        }
+        json_close(w, ']');
+}
+
+/* The posted form may be gone, because the case has changed or the database is busy. Its text then comes first. */
+static Text with_unsaved_text(const Visit *v, Text html)
+{
+        Arena *arena = v->request->arena;
+        Buffer data = buffer_in(arena), b = buffer_in(arena);
+        JsonWriter w = json_writer(&data);
+        const JsonValue *root;
+        const char *content = memmem(html.data, html.len, PAGE_MAIN, strlen(PAGE_MAIN));
+        const size_t start = (size_t)(content - html.data) + strlen(PAGE_MAIN);
+        json_open(&w, '{');
+        json_field_bool(&w, "is_public", !v->kind);
+        visit_typed_write(v, &w, text_from_offset(html, start));
+        json_close(&w, '}');
+        must(json_read_in(arena, buffer_text(&data), &root) == JSON_FAULT_NONE);
+        view_put_html(&b, PAGE_UNSAVED_HTML, root, v->language);
+        return arena_join(arena, (Text){ html.data, start }, buffer_text(&b), text_from_offset(html, start));
+}
+
 /* A form that was not saved comes back without a redirect. The browser may keep that page: with the usual no-store, its
  * Back button would show an error in its place. */
 static void page_answer(Visit *v, unsigned status, const char *view, Text document)
@@ -64,7 +100,7 @@ static void page_answer(Visit *v, unsigned status, const char *view, Text docume
         sheet_put_framed(&b, view, root, v->language);
         if (v->request->is_post)
                 visit_header_add(v, "Cache-Control", "private, max-age=0");
-        visit_end(v, status, HTML, buffer_text(&b), headers_of(v));
+        visit_end(v, status, HTML, v->request->is_post && v->is_verified ? with_unsaved_text(v, buffer_text(&b)) : buffer_text(&b), headers_of(v));
 }
 
 /* What head.html and nav.html show to everybody. The versions in the URLs let browsers cache the style and the logo. */

@@ -31,6 +31,7 @@ struct Visit {
         Config *config;
         Link link;
         bool is_signed_in;    /* a personal link or the login is valid */
+        bool is_verified; /* so is a team or customer link: what was posted may be shown again */
         WallTime restored_at; /* of the last restore. Forms that contain numbers send it back. */
         int64_t improvements_owned; /* by the reader, for the navigation bar */
         bool has_own_cases, has_cases; /* likewise: their lists are not empty */
@@ -52,6 +53,7 @@ struct Visit {
 void visit_notice(Visit *v, unsigned status, const char *what); /* responds with this section of link.html */
 void visit_notice_with(Visit *v, unsigned status, const char *what, Text page); /* page: a JSON object */
 void visit_answer_public(Visit *v, unsigned status, const char *view, Text page); /* without navigation */
+void visit_typed_write(const Visit *v, JsonWriter *w, Text html); /* the posted texts that this page lacks */
 void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q));
 Principal visit_principal(const Visit *v);
 void visit_command_run(const Visit *v, Request *q); /* as the link's person */

@@ -25,3 +25,5 @@ bool sheet_reader(Request *q, const Config *config, WallTime now, SheetReader *r
 bool sheet_reach(Request *q, Session *session, const FigureQuery *query, Reach *ret);
 /* --from DAY and --until DAY, the last one; what is not given stays as it is. False: the request has failed. */
 bool sheet_period(Request *q, OptionalInteger first, OptionalInteger last, const Zone *zone, WallTime *from, WallTime *until);
+
+#define PAGE_MAIN "<main id=\"content\">" /* where the content of each page begins */

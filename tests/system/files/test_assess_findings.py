@@ -145,7 +145,7 @@ def test_remarks_on_software_fit_no_topic_and_are_counted(env: Env) -> None:
 
 def test_warnings_and_the_finding_come_first_and_the_reading_last(env: Env) -> None:
     for file, start in ("12-falling-score.csv", "40 % are dissatisfied"), ("04a-two-revenues.csv", "Warning"):
-        page = run(CTL, "assess", EXPORTS / file, "--html").stdout.partition("<main>")[2]
+        page = run(CTL, "assess", EXPORTS / file, "--html").stdout.partition("<main")[2]
         for shown in re.sub("<[^>]*>", "", page), run(CTL, "assess", EXPORTS / file).stdout:
             assert " ".join(shown.split()).startswith(start) and shown.index("are dissatisfied") < shown.index("pilot" if "pilot" in shown else "volume") \
                 < shown.index("Columns used"), shown
