@@ -35,7 +35,7 @@ int outbox_enqueue_plain(Txn *tx, Delivery *row)
         return MIN_OF(store_delivery_add(tx->store, row), 0);
 }
 
-int outbox_send_link(Session *session, Text person, WallTime now)
+int outbox_send_link(Session *session, Text person, Text expired, WallTime now)
 {
         const Span pause = { 10 * SPAN_MINUTE.us }; /* one in that time, however often somebody asks */
         Txn tx = txn_new(session, session_scratch(session), now);
@@ -45,6 +45,7 @@ int outbox_send_link(Session *session, Text person, WallTime now)
                 .recipient = person,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_LINK,
+                .note = expired,
                 .due_at = now,
         };
         int r = cluster_begin(&tx);

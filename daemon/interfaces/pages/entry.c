@@ -20,6 +20,22 @@ static void on_link_sent(Request *q)
                 visit_redirect(v, TEXT("?sent"));
 }
 
+/* "report/TOKEN?period=month". It is stored with the message, so it omits parameters that may name a customer. */
+static Text expired_address(const Visit *v)
+{
+        static const char *const PERSONAL[] = { "search", "account", "name", "group" };
+        Buffer b = buffer_in(v->request->arena);
+        buffer_putf(&b, "%s" TEXT_F, v->kind->path + 1, TEXT_ARG(v->request->path));
+        const size_t start = b.len;
+        for (Text rest = v->request->query, pair; rest.len > 0 && text_split(&rest, '&', &pair);) {
+                Text value = pair, name;
+                if (text_is_word(pair, "=%+-._") && text_split(&value, '=', &name) && !text_is_one_of(name, PERSONAL) &&
+                    !text_starts(pair, TEXT("only=account")))
+                        buffer_putf(&b, "%c" TEXT_F, b.len > start ? '&' : '?', TEXT_ARG(pair));
+        }
+        return buffer_text(&b);
+}
+
 /* To the person whose the old link was, or to whom the address belongs: only there, and an answer says nothing of it. */
 static void link_send_run(Request *q, Session *session, WallTime now)
 {
@@ -28,7 +44,8 @@ static void link_send_run(Request *q, Session *session, WallTime now)
         const Person *person = q->caller.data
                                        ? roster_person(roster, q->caller, now)
                                        : roster_person_by_email(roster, text_trim(web_field(v->request, "email")), now);
-        (void)store_answered(q, session, person ? outbox_send_link(session, person->id, now) : 0);
+        const Text expired = v->kind ? expired_address(v) : TEXT_NONE;
+        (void)store_answered(q, session, person ? outbox_send_link(session, person->id, expired, now) : 0);
 }
 
 static void link_send(Visit *v)

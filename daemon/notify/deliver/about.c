@@ -300,7 +300,7 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .list_kind = d->about->list ? list_kind(d, NULL) : LIST_OF_ALERTS,
                 .count = d->about->count,
                 .review = d->message == MESSAGE_REVIEW ? d->occurrence : 0,
-                .note = is_of_ladder(d) ? TEXT_NONE : d->note, /* what it stands for as well */
+                .note = is_of_ladder(d) || d->message == MESSAGE_LINK ? TEXT_NONE : d->note, /* what it stands for as well */
                 .follow_up =
                         is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence)
                                                     : alert_appointment(d),

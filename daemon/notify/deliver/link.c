@@ -159,6 +159,17 @@ LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena
         return token_read(web, token, TEXT_NONE, false, now, arena, ret);
 }
 
+Text link_renew(const WebAccess *web, Text address, const Link *fresh, Arena *arena)
+{
+        Text page, token;
+        Link link;
+        if (!text_split(&address, '/', &page) || !text_split(&address, '?', &token) ||
+            link_read(web, token, WALL_NEVER, arena, &link) == LINK_BAD || !text_equal(link_holder(&link), link_holder(fresh)))
+                return TEXT_NONE;
+        link.until = fresh->until;
+        return link_page_url(web, &link, arena_text(arena, page).data, arena_join(arena, address.data ? TEXT("?") : TEXT(""), address), arena);
+}
+
 LinkState link_read_team(const Config *config, Text token, WallTime now, Arena *arena, Link *ret)
 {
         LinkState state = LINK_BAD;

@@ -13,7 +13,7 @@ int outbox_retry_failed(Session *session, Text channel, WallTime now, RetryCount
 /* Enables addresses that a permanent error has disabled. recipient absent: all. */
 int outbox_enable_channel(Session *session, Text channel, Text recipient) MUST_CHECK;
 /* Sends a person the link to their pages, at most once in ten minutes. */
-int outbox_send_link(Session *session, Text person, WallTime now) MUST_CHECK;
+int outbox_send_link(Session *session, Text person, Text expired, WallTime now) MUST_CHECK; /* expired: see link_renew() */
 /* Answers a person's reply on the type of channel it came by, once per key. */
 int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute route, Text key, Text words, WallTime now) MUST_CHECK;
 

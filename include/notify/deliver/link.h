@@ -76,3 +76,6 @@ enum { LINK_ID_PREFIX_BYTES = 8 };
 /* What either of them claims, unverified and without a person. Small and large letters are the same. */
 bool link_address_parse(Text address, Arena *arena, Link *ret);
 bool link_address_is_signed(Text key, Text address, const Link *link, Arena *arena);
+
+/* The URL for "report/TOKEN?query" with the expiry of `fresh`. Absent: the token is invalid or somebody else's, or the URL is too long. */
+Text link_renew(const WebAccess *web, Text address, const Link *fresh, Arena *arena);
