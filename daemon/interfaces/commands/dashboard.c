@@ -106,15 +106,13 @@ static int causes_write(const Dashboard *d, const Summary *summary)
         const bool has_costs = summary_ranks_by_cost(summary->causes);
         if (!has_costs && count > 1)
                 qsort(summary->causes.items, summary->causes.count, sizeof(Figures), frequency_order);
-        double longest = count == 0 ? 1 : has_costs ? cost_of(top) : (double)top->cases;
-        if (rest)
-                longest = fmax(longest, has_costs ? cost_of(rest) : (double)rest->cases);
+        const double longest = count == 0 ? 1 : has_costs ? cost_of(top) : (double)top->cases;
         json_field_bool(d->w, "has_costs", has_costs);
         json_field_open(d->w, "top_causes", '[');
         for (size_t i = 0; i < count; i++)
                 cause_write(d, &top[i], has_costs, longest);
         if (count > 0 && rest)
-                cause_write(d, rest, has_costs, longest);
+                cause_write(d, rest, has_costs, INFINITY); /* no bar, as it would dwarf the named causes */
         json_close(d->w, ']');
         const int r = count > 0 && d->request->reach.has_comments
                               ? reach_has_comment(d->request->store, d->view->config, d->query, summary->table.numbers,

@@ -23,10 +23,10 @@ static const FilterChoice SCOPES[] = {
 static const FilterChoice STATES[] = {
         { "open", PHRASE("Open") },
         { "waiting", PHRASE("Waiting for a call") },
-        { "overdue", PHRASE("Overdue") },
+        { "overdue", PHRASE("Call overdue") },
         { "contacted", PHRASE("Contacted") },
         { "closed", PHRASE("Closed") },
-        { "unresolved", PHRASE("Unresolved") },
+        { "unresolved", PHRASE("Resolution overdue") },
         { 0 },
 };
 static const FilterChoice SEVERITIES[] = {

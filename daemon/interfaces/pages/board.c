@@ -21,12 +21,9 @@ static void line_write(JsonWriter *w, const Figures *f, const Notation *notation
         figure_write(w, f, FIGURE_IN_TIME, notation);
 }
 
-/* The rows, and beside them what part-team-groups.html needs to know about their table. */
-static void groups_write(JsonWriter *w, const char *key, const char *about, Grouping by, FigureGroups groups,
-                         const Notation *notation)
+/* For the exports. */
+static void groups_write(JsonWriter *w, const char *key, FigureGroups groups, const Notation *notation)
 {
-        json_key(w, about);
-        json_object(w, J_WORD("table", key), J_WORD("by", grouping_text(by)));
         json_field_open(w, key, '[');
         for (size_t i = 0; i < groups.count; i++) {
                 json_open(w, '{');
@@ -124,12 +121,12 @@ static int results_write(const PageView *p, const SheetReader *reader, const Cas
         figures_write(w, &table.all, &reader->notation);
         const Text scope = reader->under.count ? TEXT("scope=team&") : TEXT("");
         json_members(
-                w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first), J_TEXT("list_scope", scope),
+                w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first),
                 J_TEXT("list", arena_join(p->q->arena, scope, TEXT("from="), tally_day_text(p->q->arena, first), TEXT("&"))),
                 J_INTEGER("missed", summary_missed(&table.all)), J_INTEGER("older_overdue", period.older),
                 J_BOOL("is_of_company", !reader->under.count), J_BOOL("has_links", reach.has_cases));
-        groups_write(w, "territories", "by_territory", BY_TERRITORY, table.by[0], &reader->notation);
-        groups_write(w, "units", "by_unit", BY_UNIT, table.by[1], &reader->notation);
+        groups_write(w, "territories", table.by[0], &reader->notation);
+        groups_write(w, "units", table.by[1], &reader->notation);
         return 0;
 }
 

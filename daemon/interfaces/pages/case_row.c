@@ -21,7 +21,7 @@ int page_wish_write(const PageView *p, const Case *c, Arena *scratch)
                                   : 0;
         const EventRow *wish = events_wish(newest, count, false), *timed = events_wish(newest, count, true);
         if (wish) {
-                json_key(&p->q->json, "wish");
+                json_key(&p->q->json, "row_wish");
                 json_object(&p->q->json, J_TEXT("wanted", page_time(p, timed ? timed->event.due_at : WALL_NONE)),
                             J_TEXT("text", grapheme_excerpt(scratch, wish->event.note, EXCERPT_CHARACTERS)));
         }
@@ -48,12 +48,22 @@ static int value_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
         json_field_text(&p->q->json, "counted", page_money(p, row->counted));
-        if (row->counted.is_known || !row->is_full)
+        if (row->counted.is_known || !row->is_full) {
+                json_field_text(&p->q->json, "case_value", TEXT_NONE); /* a case page's own would show through */
                 return 0;
+        }
         const int r = c->measure.value.number > 0 ? 0 : case_value_resolve(session_store(p->session), p->config, c);
         json_field_text(&p->q->json, "case_value", page_money(p, c->measure.value));
         json_field_text(&p->q->json, "closing_amount", page_money(p, c->measure.amount));
         return r;
+}
+
+/* Exports keep the shorter "Overdue" and "Unresolved". */
+static Text status_label(const PageView *p, const ListRow *row)
+{
+        if (case_is_unresolved(&row->c, p->now))
+                return text_from(phrase(p->eyes.language, PHRASE("Resolution overdue")));
+        return case_is_overdue(&row->c, p->now) ? text_from(phrase(p->eyes.language, PHRASE("Call overdue"))) : row->status;
 }
 
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
@@ -65,7 +75,7 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                      J_TEXT("account", grapheme_excerpt(scratch, row->account, NAME_CHARACTERS)),
                      J_TEXT("comment", is_comment ? grapheme_lines(scratch, row->comment, COMMENT_CHARACTERS)
                                                   : grapheme_excerpt(scratch, row->comment, EXCERPT_CHARACTERS)),
-                     J_TEXT("status", row->status), J_TEXT("outcome", row->outcome), J_TEXT("unit", row->unit),
+                     J_TEXT("status", status_label(p, row)), J_TEXT("outcome", row->outcome), J_TEXT("unit", row->unit),
                      J_TEXT("score", wording_score(scratch, p->eyes.language, &p->config->rules, &row->response)),
                      J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote),
                      J_TEXT("responded", page_time(p, row->response.submitted)));
@@ -74,7 +84,7 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                         w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),
                         J_BOOL("can_select", page_can_reassign(p, c)),
                         J_TEXT("selection", arena_textf(scratch, "%lld.%d", (long long)c->number, (int)c->sequence)),
-                        J_WORD("state", case_state_text(c->state)), J_WORD("severity", severity_text(c->severity)),
+                        J_WORD("state", case_state_text(c->state)), J_WORD("severity", phrase(p->eyes.language, severity_text(c->severity))), J_BOOL("is_severe", c->severity >= SEVERITY_HIGH),
                         J_TEXT("owner", page_name(p, c->owner)),
                         J_TEXT("attempt", wording_attempt(scratch, &p->eyes, p->now, c)),
                         J_TEXT("territory", grapheme_excerpt(scratch, c->territory, NAME_CHARACTERS)),

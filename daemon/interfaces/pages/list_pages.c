@@ -127,7 +127,7 @@ static void select_write(const Listing *l, FilterId id, TextList occurring)
         json_open(w, '{');
         json_members(w, J_WORD("name", FILTER_KINDS[id].name), J_TEXT("title", translated(l, FILTER_KINDS[id].title)));
         json_field_open(w, "options", '[');
-        if (id != FILTER_PERIOD && id != FILTER_SORT)
+        if (id != FILTER_SORT)
                 (void)option_write(l, id, TEXT_NONE);
         for (const FilterChoice *choice = FILTER_KINDS[id].choices; choice && choice->value; choice++)
                 has_selected |= option_write(l, id, text_from(choice->value));
@@ -147,14 +147,13 @@ static void chips_write(const Listing *l)
         Request *q = l->view.q;
         json_field_open(&q->json, "active", '[');
         for (FilterId id = 0; id < FILTER_MAX; id++) {
-                if (!l->values[id].data || id == FILTER_SORT || (id == FILTER_PERIOD && text_is(l->values[id], "all")))
+                if (!l->values[id].data || id == FILTER_SORT || id == FILTER_PERIOD || id == FILTER_FROM || id == FILTER_UNTIL)
                         continue;
                 /* A reader may be allowed a figure only for their own row of the report. */
                 const unsigned omitted = 1U << id | (id == FILTER_GROUP ? 1U << FILTER_FIGURE : 0);
                 json_object(&q->json, J_TEXT("title", translated(l, FILTER_KINDS[id].title)),
                             J_TEXT("label", value_label(l, id, l->values[id])),
-                            J_TEXT("without", arena_join(q->arena, query_string(l, omitted),
-                                                         id == FILTER_PERIOD ? TEXT("period=all") : TEXT(""))));
+                            J_TEXT("without", query_string(l, omitted)));
         }
         json_close(&q->json, ']');
 }
@@ -175,11 +174,13 @@ static int filters_write(const Listing *l)
                 json_field_text(w, FILTER_KINDS[id].name, l->values[id]);
         json_close(w, '}');
         json_field_open(w, "selects", '[');
-        for (FilterId id = FILTER_STATE; id <= (l->query.lists_comments ? FILTER_PERIOD : FILTER_SORT); id++)
+        for (FilterId id = FILTER_STATE; id < FILTER_PERIOD; id++)
                 select_write(l, id,
                              id == FILTER_OWNER || id == FILTER_UNIT || id == FILTER_TERRITORY
                                      ? facet_values(facets, (size_t)count, id, arena)
                                      : (TextList){ 0 });
+        if (!l->query.lists_comments)
+ select_write(l, FILTER_SORT, (TextList){ 0 });
         json_close(w, ']');
         chips_write(l);
         json_field_text(w, "same", query_string(l, 0));
@@ -365,11 +366,10 @@ int feedback_page(const PageView *p)
                 return rejection_write(&l);
         topics_write(&l);
         json_members(
-                &q->json, J_TEXT("period", l.values[FILTER_PERIOD]),
+                &q->json, 
                 J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
                 J_BOOL("is_estimate", l.results.sample_step > 1), J_BOOL("has_cases", l.shows_case),
-                J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)),
-                J_TEXT("any_period", query_string(&l, 1U << FILTER_PERIOD | 1U << FILTER_FROM | 1U << FILTER_UNTIL)));
+                J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)));
         json_close(&q->json, '}');
         return 0;
 }

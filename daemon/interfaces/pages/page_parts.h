@@ -101,6 +101,7 @@ int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_own
 int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;
 
 /* page_work.c */
+void page_work_write(const PageView *p, const WorkItem *item, const Case *c); /* for part-work-tag.html */
 Text page_work_excerpt(const WorkItem *item, Arena *arena);         /* its `what`; a customer's message is shortened */
 void page_facts_write(const PageView *p, const CaseSight *s);       /* severity, account value and attempts */
 int page_next_write(const PageView *p, int64_t current) MUST_CHECK; /* the reader's next due item in another case */

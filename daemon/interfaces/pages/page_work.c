@@ -20,7 +20,7 @@ void page_facts_write(const PageView *p, const CaseSight *s)
         json_field_text(w, "severity", s->values[WORDING_SEVERITY]);
         json_field_bool(w, "is_severe", c->severity >= SEVERITY_HIGH);
         if (c->measure.value.is_known && s->role != RECIPIENT_INFORM)
-                json_field_text(w, "account_value", page_money(p, c->measure.value));
+                json_field_text(w, "case_value", page_money(p, c->measure.value));
         if (c->attempts == 0 || c->state != CASE_OPEN)
                 return;
         const bool is_outdated = c->is_corrected && !wall_is_set(c->apart_until); /* it was about the former number */
@@ -46,10 +46,21 @@ static int note_write(const PageView *p, const Case *c, Arena *scratch)
                 json_field_bool(&p->q->json, "declines_contact", true);
                 return 0;
         }
-        json_key(&p->q->json, "note");
+        json_key(&p->q->json, "unread_note");
         json_object(&p->q->json, J_TEXT("by", event_kind_is_customers(note->kind) ? TEXT_NONE : page_name(p, note->by)),
                     J_TEXT("text", grapheme_excerpt(scratch, note->note, EXCERPT_CHARACTERS)));
         return 0;
+}
+
+void page_work_write(const PageView *p, const WorkItem *item, const Case *c)
+{
+        const WallTime deadline = c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE;
+        json_members(&p->q->json, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
+                     J_BOOL("is_overdue", item->is_overdue), J_BOOL("is_planned", item->event > 0),
+                     J_TEXT("deadline", page_time(p, deadline)),
+                     J_BOOL("is_deadline", item->due.us == deadline.us || item->due.us == c->window_ends_at.us),
+                     J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(deadline, item->due)),
+                     J_TEXT("resolve_by", page_time(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)));
 }
 
 /* The keeper of a task may be a former owner, so only the owner's row has the comment and the attempts. */
@@ -66,21 +77,18 @@ static int item_write(const PageView *p, const WorkItem *item)
         json_members(w, J_INTEGER("number", c->number), J_TEXT("token", page_token(p, c, c->sequence)),
                      J_TEXT("customer", c->unit.data ? c->unit : s.values[WORDING_CUSTOMER_FIRST]),
                      J_TEXT("account", s.values[WORDING_ACCOUNT]), J_TEXT("score", s.values[WORDING_SCORE]));
-        json_members(w, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
-                     J_BOOL("is_late", item->is_overdue), J_BOOL("is_planned", item->event > 0),
-                     J_TEXT("what", page_work_excerpt(item, scratch)),
+        page_work_write(p, item, c);
+        json_members(w, J_TEXT("what", page_work_excerpt(item, scratch)),
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));
-        json_members(w, J_TEXT("deadline", page_time(p, c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE)),
-                     J_TEXT("resolve_by", page_time(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)),
-                     J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(case_call_by(c), item->due)));
         if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP || item->kind == WORK_REPLY) {
                 json_field_text(w, "comment", grapheme_excerpt(scratch, s.comment, EXCERPT_CHARACTERS));
+                json_field_text(w, "attempt", c->state == CASE_OPEN ? wording_attempt(scratch, &p->eyes, p->now, c) : TEXT_NONE);
                 page_facts_write(p, &s);
         }
         if (s.role == RECIPIENT_OWNER)
                 r = note_write(p, c, scratch);
         else
-                json_field_text(w, "owner", page_name(p, c->owner));
+                json_field_text(w, "task_of", page_name(p, c->owner));
         if (r >= 0 && (s.role == RECIPIENT_OWNER || item->kind == WORK_REPLY))
                 r = page_wish_write(p, c, scratch);
         json_close(w, '}');

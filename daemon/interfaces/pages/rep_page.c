@@ -194,9 +194,11 @@ static bool day_read(const PageView *p, const char *name, int64_t *day)
                listing_reject(&(Listing){ *p }, text_from(name), value);
 }
 
-static bool period_read(const PageView *p, ReportPeriod *ret)
+static bool period_read(const PageView *p, Text name, ReportPeriod *ret)
 {
         int64_t last = zone_day(p->eyes.zone, p->now);
+        if (name.len > 0)
+                return report_period_named(name, last, ret) || listing_reject(&(Listing){ *p }, TEXT("period"), name);
         if (!day_read(p, "until", &last))
                 return false;
         const Civil end = civil_from_days(last);
@@ -233,7 +235,9 @@ int rep_page(const PageView *p)
         if (access_decide(&p->principal, OPERATION_READ_CASES, &(Case){ .owner = id }) == ACCESS_NONE ||
             !owner_is_known(p, id))
                 return -ENOENT;
-        if (!period_read(p, &request.period))
+        const Text period = web_parameter(p->q->arena, p->query, "period");
+        request.period_name = period.len > 0 ? period : TEXT_NONE;
+        if (!period_read(p, period, &request.period))
                 return -EINVAL;
         request.reach.has_cases =
                 text_equal(id, p->reader->id) || p->principal.is_case_reader || principal_has_team(&p->principal);

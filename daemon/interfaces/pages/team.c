@@ -55,11 +55,8 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
                 view.principal.linked_case = c.number;
         r = list_row_load(&view, &(CaseHit){ .number = c.number, .c = &c }, scratch, &row);
         json_open(w, '{');
-        json_members(
-                w, J_INTEGER("case", c.number), J_WORD("kind", work_kind_text(item->kind)),
-                J_TEXT("due", page_time(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
-                J_BOOL("is_deadline", item->due.us == case_call_by(&c).us || item->due.us == c.window_ends_at.us),
-                J_TEXT("who", page_name(p, person)),
+        page_work_write(p, item, &c);
+        json_members(w, J_INTEGER("case", c.number), J_TEXT("who", page_name(p, person)),
                 J_TEXT("what", r >= 0 && (!has_words || row.is_full) ? page_work_excerpt(item, scratch) : TEXT_NONE));
         if (r >= 0)
                 r = list_row_write(p, &row, false, scratch);

@@ -21,7 +21,7 @@ static int entry_write(const PageView *p, const EventRow *action, const char *re
                 return r == -ENOENT ? 0 : r;
         const Text words = phrase_with(scratch, p->eyes.language, reason, { "who", page_name(p, action->event.by) });
         json_open(w, '{');
-        json_members(w, J_TEXT("reason", arena_capital(scratch, words)), J_TEXT("at", page_time(p, action->event.at)),
+        json_members(w, J_TEXT("check", arena_capital(scratch, words)), J_TEXT("at", page_time(p, action->event.at)),
                      J_TEXT("ended", row.c.state == CASE_CLOSED ? page_outcome(p, &row.c) : TEXT_NONE));
         r = list_row_write(p, &row, false, scratch);
         json_close(w, '}');

@@ -243,6 +243,25 @@ Text visit_parameter(const Visit *v, const char *name)
         return TEXT_NONE;
 }
 
+/* For part-period.html: the named periods, and the parameters that choosing one keeps. */
+static void period_control_write(const Visit *v, JsonWriter *w)
+{
+        static const char *const DROPPED[] = { "period", "from", "until", "to", "reassigned", "unchanged", "failed", "skipped" };
+        json_field_open(w, "period_control", '{');
+        json_field_open(w, "choices", '[');
+        for (const FilterChoice *choice = FILTER_KINDS[FILTER_PERIOD].choices; choice->value; choice++)
+                json_object(w, J_WORD("value", choice->value), J_WORD("label", choice->label));
+        json_close(w, ']');
+        json_field_open(w, "kept", '[');
+        for (Text rest = v->request->query, name, value; web_pair(v->request->arena, &rest, &name, &value);) {
+                const bool is_page_number = text_is(name, "page") && text_integer(value, &(int64_t){ 0 });
+                if (name.len > 0 && text_is_word(name, "-") && !text_is_one_of(name, DROPPED) && !is_page_number)
+                        json_object(w, J_TEXT("name", name), J_TEXT("value", value.data ? value : TEXT("")));
+        }
+        json_close(w, ']');
+        json_close(w, '}');
+}
+
 static void file_answer(Visit *v, const JsonValue *page)
 {
         Buffer b = buffer_in(v->request->arena);
@@ -304,6 +323,7 @@ void visit_render(Request *q)
                      J_TEXT("own_token", own_path(v)), J_BOOL("is_stable", v->link.is_stable),
                      J_TEXT("restored", arena_textf(q->arena, "%lld", (long long)v->restored_at.us)));
         navigation_write(v, &w);
+        period_control_write(v, &w);
         given_write(v, &w);
         json_field_open(&w, "errors", '[');
         buffer_put(&b, buffer_text(&v->errors));
