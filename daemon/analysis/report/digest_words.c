@@ -32,6 +32,11 @@ static Text say(const Digesting *g, const char *english)
         return text_from(phrase(g->notation.language, english));
 }
 
+static Text say_count(const Digesting *g, const char *one, const char *many, int64_t count)
+{
+        return localize_count(one, many, count, g->notation.language, g->arena);
+}
+
 static Text day_text(const Digesting *g, WallTime t)
 {
         return wording_day(g->arena, &(Reader){ g->reader->zone, g->notation.language }, t);
@@ -217,8 +222,7 @@ static void bars_write(const Digesting *g)
         const Figures *rest = causes.count > 0 ? &all.items[all.count - 1] : NULL;
         const bool has_rest =
                 rest && !rest->name.data && rest->of[FIGURE_COST].is_enough && rest->of[FIGURE_COST].moments.sum > 0;
-        const double longest = fmax(fmax(1, rest ? causes.items->of[FIGURE_COST].estimate.value : 0),
-                                    has_rest ? rest->of[FIGURE_COST].estimate.value : 0);
+        const double longest = fmax(1, rest ? causes.items->of[FIGURE_COST].estimate.value : 0);
         json_field_text(g->json, "bars_title",
                         say(g, is_of_causes ? PHRASE("What the causes cost") : PHRASE("Contacted on time")));
         json_field_open(g->json, "bars", '[');
@@ -226,7 +230,7 @@ static void bars_write(const Digesting *g)
                 bar_write(g, cause_text(g, causes.items[i].name), &causes.items[i], FIGURE_COST, longest,
                           figure_url(g, 0, &causes.items[i], FIGURE_COST));
         if (is_of_causes && has_rest)
-                bar_write(g, say(g, PHRASE("No cause yet")), rest, FIGURE_COST, longest,
+                bar_write(g, say(g, PHRASE("No cause yet")), rest, FIGURE_COST, INFINITY,
                           g->reach.has_cases ? list_url(g, "/cases/", 0, "cost", TEXT("group=cause%3D")) : TEXT_NONE);
         for (int i = DIGEST_PERIODS - 1; has_course && i >= 0; i--)
                 bar_write(g,
@@ -315,6 +319,7 @@ typedef struct DigestNote {
                 const char *name;
                 Text url; /* absent: the reader has no access */
         } actions[3];
+        const char *kind; /* "decision" leads the digest, and "loss" follows the figures; NULL: any other note */
 } DigestNote;
 
 static void note_write(const Digesting *g, DigestNote note)
@@ -323,7 +328,8 @@ static void note_write(const Digesting *g, DigestNote note)
                 return;
         json_open(g->json, '{');
         json_members(g->json, J_TEXT("name", both(g, say(g, note.name), ": ", note.subject)), J_TEXT("text", note.text),
-                     J_TEXT("url", note.url), J_TEXT("in_full", note.in_full), J_BOOL("is_in_mail", !note.is_left_out));
+                     J_TEXT("url", note.url), J_TEXT("in_full", note.in_full), J_BOOL("is_in_mail", !note.is_left_out),
+                     J_WORD("kind", note.kind));
         json_field_open(g->json, "actions", '[');
         for (size_t i = 0; i < COUNT_OF(note.actions); i++)
                 if (note.actions[i].url.data)
@@ -390,13 +396,13 @@ static Text owner_text(const Digesting *g, const Improvement *m)
         return both(g, name_text(g, name), ", ", name_text(g, m->department));
 }
 
-/* An open improvement answers the question. */
-static DigestNote cause_note(const Digesting *g, Text cause, Text question)
+/* Asks for an owner, unless an improvement is in progress. */
+static DigestNote cause_note(const Digesting *g, Text cause, Text finding)
 {
         const Text filter = filter_text(g, "cause", cause);
         const Text start =
                 both(g, filter, "&", filter_text(g, "unit", g->query.scope == BY_UNIT ? g->query.name : TEXT_NONE));
-        DigestNote note = { .text = question,
+        DigestNote note = { .text = both(g, finding, " ", say(g, PHRASE("Assign an owner."))),
                             .actions = {
                                     { PHRASE("Show the cases"), cases_url(g, 0, "cases", cause) },
                                     { PHRASE("Read the comments"), cause_comments_url(g, cause) },
@@ -407,7 +413,7 @@ static DigestNote cause_note(const Digesting *g, Text cause, Text question)
                 const Improvement *m = g->improvements[i].row;
                 if (m->state != IMPROVEMENT_OPEN || !text_equal(m->cause, cause))
                         continue;
-                note.text = both(g, question, " ",
+                note.text = both(g, finding, " ",
                                  say_with(g, PHRASE("In progress: %title% (%who%)."),
                                           { "title", grapheme_isolate(g->arena, m->title) },
                                           { "who", both(g, owner_text(g, m), "; ", name_text(g, m->unit)) }));
@@ -427,16 +433,16 @@ static DigestNote cause_question(const Digesting *g)
         for (const Figures *other = causes.items; other < causes.items + causes.count; other++)
                 frequent = other->cases > frequent->cases ? other : frequent;
         cause = is_costliest ? cause : frequent;
-        const Text question = say_with(
+        const Text finding = say_with(
                 g,
                 is_costliest
-                        ? PHRASE("The costliest cause is %cause%: %n% cases, %cost% lost or at risk. Who takes it on?")
-                        : PHRASE("The most frequent cause is %cause%: %n% cases. Who takes it on?"),
-                { "cause", cause_text(g, cause->name) }, { "n", count_text(g, cause->cases) },
+                        ? PHRASE("Top cause by revenue: %cause% (%cases%, %cost% lost or at risk).")
+                        : PHRASE("Most common cause: %cause% (%cases%)."),
+                { "cause", cause_text(g, cause->name) }, { "cases", say_count(g, PHRASES("%n% case", "%n% cases"), cause->cases) },
                 { "cost", figure_text(g, cause, FIGURE_COST) });
         const Text coverage =
                 summary_cause_coverage(&g->tables[0].all, g->tables[0].by[DIGEST_BY_CAUSE], &g->notation, g->arena);
-        return cause_note(g, cause->name, both(g, question, " ", coverage));
+        return cause_note(g, cause->name, both(g, finding, " ", coverage));
 }
 
 static Text promise_question(const Digesting *g)
@@ -461,10 +467,17 @@ static void decision_write(const Digesting *g)
                 promise.text.data && (!cause.text.data || g->role == ROLE_MANAGER || g->role == ROLE_SERVICE);
         const Figures *all = &g->tables[0].all;
         DigestNote first = is_promise ? promise : cause, second = is_promise ? cause : promise;
-        const bool has_overdue = all->unresolved > 0 || (g->improvement_count > 0 && g->improvements[0].is_overdue);
-        if (!first.text.data && !has_overdue && (all->cases > 0 || all->untold == 0))
-                first.text = say(g, PHRASE("Nothing is overdue, and no cause stands out."));
         first.name = PHRASE("To decide");
+        first.kind = "decision";
+        if (!first.text.data && all->unresolved > 0)
+                first.text = say_count(g, PHRASES("%n% case is past its resolution deadline. Ask what help is needed.",
+                                                  "%n% cases are past their resolution deadline. Ask what help is needed."), all->unresolved);
+        if (!first.text.data && g->improvement_count > 0 && g->improvements[0].is_overdue)
+                first.text = say(g, PHRASE("An improvement is overdue. Agree a new date with its owner."));
+        if (!first.text.data && (all->cases > 0 || all->untold == 0)) {
+                first.name = PHRASE("No decision needed");
+                first.text = say(g, PHRASE("Nothing is overdue, and no cause stands out."));
+        }
         second.name = PHRASE("Also open");
         second.is_left_out = true;
         note_write(g, first);
@@ -476,10 +489,10 @@ static void resolution_write(const Digesting *g)
         const Figures *all = &g->tables[0].all;
         Text text = TEXT_NONE;
         if (all->unresolved > 0)
-                text = say_with(g, PHRASE("Unresolved: %n%."), { "n", count_text(g, all->unresolved) });
+                text = say_count(g, PHRASES("%n% resolution is overdue.", "%n% resolutions are overdue."), all->unresolved);
         if (all->resolutions_missed > 0)
-                text = both(g, text, " ", say_with(g, PHRASE("Resolution deadlines missed in this period's cases: %n%."),
-                                                   { "n", count_text(g, all->resolutions_missed) }));
+                text = both(g, text, " ", say_count(g, PHRASES("This period's cases missed %n% resolution deadline.",
+                                                               "This period's cases missed %n% resolution deadlines."), all->resolutions_missed));
         note_write(g, (DigestNote){ PHRASE("Resolution deadlines"), text,
                                     cases_url(g, 0, all->unresolved > 0 ? "unresolved" : "resolutions-missed", TEXT_NONE) });
 }
@@ -498,9 +511,9 @@ static void losses_write(const Digesting *g)
                 earlier = say_with(g, PHRASE("Lost in this period, from earlier cases: %amount%."),
                                    { "amount", figure_text(g, all, FIGURE_LOST_EARLIER) });
         if (all->unvalued_losses > 0)
-                unvalued = say_with(g, PHRASE("Lost cases without a known value, and so in no sum: %unvalued_losses%."),
-                                    { "unvalued_losses", count_text(g, all->unvalued_losses) });
-        note_write(g, (DigestNote){ PHRASE("Revenue lost"), both(g, both(g, own, " ", earlier), " ", unvalued), .actions = {
+                unvalued = say_count(g, PHRASES("%n% lost case has no known value and isn't included.",
+                                                "%n% lost cases have no known value and aren't included."), all->unvalued_losses);
+        note_write(g, (DigestNote){ PHRASE("Revenue lost"), both(g, both(g, own, " ", earlier), " ", unvalued), .kind = "loss", .actions = {
                 { PHRASE("Show the lost cases"), own.data ? figure_url(g, 0, all, FIGURE_LOST) : TEXT_NONE },
                 { PHRASE("Show the earlier cases"), figure_url(g, 0, all, FIGURE_LOST_EARLIER) } } });
 }
@@ -692,12 +705,12 @@ static int notes_write(const Digesting *g)
 /* What the numbers do not say by themselves. */
 static Text aside_text(const Digesting *g, const Figures *all)
 {
-        const char *late = PHRASE("Cases that reached the rep late, through no fault of theirs: %delayed%.");
-        const char *left_out = PHRASE("Cases not counted because their unit gets no alerts: %untold%.");
-        const Text delayed =
-                all->delayed > 0 ? say_with(g, late, { "delayed", count_text(g, all->delayed) }) : TEXT_NONE;
-        const Text untold =
-                all->untold > 0 ? say_with(g, left_out, { "untold", count_text(g, all->untold) }) : TEXT_NONE;
+        Text delayed = TEXT_NONE, untold = TEXT_NONE;
+        if (all->delayed > 0)
+                delayed = say_count(g, PHRASES("%n% alert reached the rep late.", "%n% alerts reached reps late."), all->delayed);
+        if (all->untold > 0)
+                untold = say_count(g, PHRASES("%n% case isn't counted because its unit doesn't get alerts.",
+                                              "%n% cases aren't counted because their units don't get alerts."), all->untold);
         return both(g, both(g, g->added, " ", untold), " ", delayed);
 }
 
@@ -729,9 +742,8 @@ static void head_write(const Digesting *g)
         const Text whose = g->query.name.data
                                    ? name_text(g, g->query.name)
                                    : say(g, g->query.under.count ? PHRASE("Your teams") : PHRASE("Whole company"));
-        const Text cases =
-                say_with(g, is_first ? PHRASE("cases in the last twelve months: %n%") : PHRASE("new cases: %n%"),
-                         { "n", count_text(g, all->cases) });
+        const Text cases = is_first ? say_count(g, PHRASES("%n% case in the last 12 months", "%n% cases in the last 12 months"), all->cases)
+                                    : say_count(g, PHRASES("%n% new case", "%n% new cases"), all->cases);
         json_members(g->json, J_WORD("language", language_tag(g->notation.language)),
                      J_WORD("kind", digest_kind_text(g->digest.kind)),
                      J_TEXT("from", tally_day_text(g->arena, g->days[1])),
@@ -756,7 +768,7 @@ static void links_write(const Digesting *g)
                      J_TEXT("report", leaders_url(g, "/report/", query)),
                      J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));
         json_field_open(g->json, "links", '[');
-        link_write(g, PHRASE("All figures, and how they are counted"), TEXT("#all"));
+        link_write(g, PHRASE("View the full digest"), TEXT(""));
         link_write(g, PHRASE("Useful"), TEXT("?useful"));
         link_write(g, PHRASE("Not useful"), TEXT("?not-useful"));
         json_close(g->json, ']');

@@ -274,8 +274,8 @@ static void put_heading(Buffer *b, const Wording *wording, bool has_value)
                                     TEXT_ARG(sink_html(b->arena, wording->severe)));
                 buffer_putf(b, TEXT_F "</td></tr>" CRLF, TEXT_ARG(sink_html(b->arena, has_value ? wording->value : TEXT(""))));
         }
-        put_row(b, "padding:0 0 8px 0;font-size:22px;line-height:28px;font-weight:bold",
-                text_from_offset(wording->title, is_marked ? mark.len : 0));
+        buffer_putf(b, "<tr><td dir=\"auto\"><h1 style=\"margin:0 0 8px 0;font-size:22px;line-height:28px\">" TEXT_F "</h1></td></tr>" CRLF,
+                    TEXT_ARG(sink_html_lines(b->arena, text_from_offset(wording->title, is_marked ? mark.len : 0))));
 }
 
 /* Is this value alone in the line? Right-to-left templates put isolation marks around it. */
@@ -352,7 +352,7 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
                     "<!DOCTYPE html>" CRLF "<html lang=\"%s\"%s><head><meta charset=\"utf-8\">" CRLF
                     "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">" CRLF
                     "<meta name=\"color-scheme\" content=\"light dark\">" CRLF "<title>" TEXT_F "</title></head>" CRLF
-                    "<body style=\"margin:0;padding:0\">" CRLF
+                    "<body style=\"margin:0;padding:0\"><div role=\"main\">" CRLF
                     "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\">"
                     "<tr><td style=\"padding:16px\">" CRLF
                     "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\" "
@@ -377,7 +377,7 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
                 buffer_putf(&b, "<tr><td style=\"padding:12px 0 0 0;font-size:13px\"><a href=\"" TEXT_F "\">" TEXT_F
                             "</a></td></tr>" CRLF, TEXT_ARG(sink_html(arena, d->about->customer->unsubscribe_url)),
                             TEXT_ARG(sink_html(arena, unsubscribe_label(d))));
-        buffer_put_literal(&b, "</table></td></tr></table>" CRLF "</body></html>" CRLF);
+        buffer_put_literal(&b, "</table></td></tr></table>" CRLF "</div></body></html>" CRLF);
         return buffer_text(&b);
 }
 

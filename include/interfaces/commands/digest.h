@@ -20,10 +20,12 @@ int digest_opened(Session *session, Text reader, const Text *addresses, size_t c
 /* What follows title and days, as a view for plain text. Each paragraph stands between `begin` and `end`. */
 #define DIGEST_TEXT(begin, end)                                                                                        \
         "{?welcome}\n" begin "{welcome}" end "{/}"                                                                     \
+        "{*notes}{?kind=decision}" DIGEST_NOTE(begin, end) "{/}{/}"                                                    \
         "{?scores}\n" begin "{scores}" end "{/}"                                                                       \
         "\n{*numbers}{name}: {text}{?before} ({before}){/}\n{/}{?aside}" begin "{aside}" end "{/}"                      \
         "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
         FUNNEL_TEXT                                                                                                    \
         "{*voices}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}"                                        \
-        "{*notes}{?is_in_mail}\n{name}\n" begin "{text}" end "{?url}{url}\n{/}{*actions}{name}:\n{url}\n{/}{/}{/}"     \
+        "{*notes}{?is_in_mail}{?kind!=decision}" DIGEST_NOTE(begin, end) "{/}{/}{/}"                                   \
         "{?link}\n{*links}{name}:\n{url}\n{/}\n{small_print}\n{/}"
+#define DIGEST_NOTE(begin, end) "\n{name}\n" begin "{text}" end "{?url}{url}\n{/}{*actions}{name}:\n{url}\n{/}"
