@@ -270,7 +270,7 @@ static void time_detect(Detector *d)
         if (!best || time_tier(d, best) == TIME_OF_RESPONSE)
                 return;
         if (time_tier(d, best) == TIME_UNNAMED)
-                *doubt = "it holds times, but its name does not say of what";
+                *doubt = "it contains times, but they may not be submission times";
         /* A plain "created_at" may be when the survey was sent, or when the customer signed up. */
         for (const SampleLeaf *leaf = d->sample->leaves; leaf < d->sample->leaves + d->sample->leaf_count; leaf++) {
                 const double days_later = leaf->mean_day - best->mean_day;

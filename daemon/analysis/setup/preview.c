@@ -71,7 +71,7 @@ static void response_count(Previewer *x, size_t index)
 static void fields_put(Buffer *b, Response *r)
 {
         Arena *arena = b->arena;
-        buffer_putf(b, "\nField mapping (source \"" TEXT_F "\"), with the values of one response:\n",
+        buffer_putf(b, "\nField mapping (source \"" TEXT_F "\"), with example values from one response:\n",
                     TEXT_ARG(r->source->name));
         for (FieldId field = 0; field < r->fields->count; field++) {
                 const FieldPlace *place = r->source->place_of[field];
@@ -123,8 +123,8 @@ static void unused_put(Previewer *x, const SourcePlan *plan)
                         continue;
                 if (x->p.unused.count == 0)
                         buffer_putf(b,
-                                    "\nLeft out (to use one, add it to fields in sources.d/%s.conf afterwards,\n"
-                                    "as in territory = \"PATH\";):\n",
+                                    "\nThese fields are not used. To use one later, add a line such as\n"
+                                    "territory = \"PATH\"; to the fields in sources.d/%s.conf.\n",
                                     plan->preset->name);
                 leaves_add(s->arena, &x->p.unused, leaf);
                 const Text question = sample_question(s, leaf);
@@ -135,56 +135,54 @@ static void unused_put(Previewer *x, const SourcePlan *plan)
         }
 }
 
-static void count_put(Buffer *b, const char *label, size_t count)
+static void count_put(Buffer *b, const char *indent, size_t count, const char *predicate)
 {
         if (count > 0)
-                buffer_putf(b, "%s: %zu.\n", label, count);
+                buffer_putf(b, "%s%zu response%s %s.\n", indent, count, count == 1 ? "" : "s", predicate);
 }
 
 static void counts_put(Preview *p, size_t count, Text rule)
 {
         Buffer *b = &p->text;
-        buffer_putf(b, "\nDissatisfied (%s): %zu of %zu sampled responses.\n", rule.data, p->flagged,
-                    count - p->ignored);
-        count_put(b, "  Would cause an alert if they arrived today", p->alerted);
-        count_put(b, "  Too old to alert now (source.max_age)", p->too_old);
-        count_put(b, "  Anonymous: without a customer id or contact details, and so only counted", p->anonymous);
-        count_put(b, "  Repeating an earlier response id", p->repeated);
-        count_put(b, "Ignored as previews or tests", p->ignored);
-        count_put(b, "Without an id or a score on the scale", count - p->ignored - p->judged);
-        count_put(b, "With an unreadable time, for which Kafka's is used (see source.timestamp_format)", p->undated);
+        buffer_putf(b, "\nDissatisfied (%s): %zu of %zu sampled response%s.\n", rule.data, p->flagged,
+                    count - p->ignored, count - p->ignored == 1 ? "" : "s");
+        count_put(b, "  ", p->alerted, "would trigger an alert if received today");
+        count_put(b, "  ", p->too_old, "would be too old for an alert (source.max_age)");
+        count_put(b, "  ", p->anonymous, "had no customer ID or contact details and would only be counted");
+        count_put(b, "  ", p->repeated, "repeated an earlier response ID");
+        count_put(b, "", p->ignored, "came from previews or tests and would be ignored");
+        count_put(b, "", count - p->ignored - p->judged, "had no ID or no valid score");
+        count_put(b, "", p->undated, "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
 }
 
 static const char *why_nobody(const Preview *p)
 {
         if (p->flagged == 0)
                 return p->judged == 0 ? "all responses are previews or tests"
-                                      : "no response is dissatisfied; check --score, --scale and --threshold";
-        return p->too_old == 0 ? "the dissatisfied customers are anonymous; check --customer"
-                               : "the dissatisfied responses are too old; if they are recent, check --time";
+                                      : "no response is dissatisfied. Check --score, --scale and --threshold";
+        return p->too_old == 0 ? "the dissatisfied customers are anonymous. Check --customer"
+                               : "the dissatisfied responses are too old. If they are recent, check --time";
 }
 
 static void outcome_warn(Previewer *x)
 {
         Preview *p = &x->p;
         if (p->alerted == 0)
-                buffer_putf(&p->warnings, "nobody in the sample would be alerted: %s\n", why_nobody(p));
+                buffer_putf(&p->warnings, "the sample would trigger no alerts because %s\n", why_nobody(p));
         if (p->judged > 0 && p->flagged == p->judged)
                 buffer_put_literal(&p->warnings,
                                    "every scored response is dissatisfied, so everybody who responds from now on "
-                                   "may cause an alert; check --score, --scale and --threshold\n");
+                                   "may trigger an alert. Check --score, --scale and --threshold\n");
         else if (p->judged >= 10 && p->flagged * 3 > p->judged * 2)
-                buffer_put_literal(&p->warnings,
-                                   "most responses are dissatisfied; check that a low score is a bad one\n");
+                buffer_put_literal(&p->warnings, "most responses are dissatisfied. Check that low scores are bad\n");
         if (x->unrouted > 0)
-                buffer_putf(
-                        &p->warnings,
-                        "sampled responses that match no row of --territories, and would go to --rep: %zu of %zu%s%s\n",
-                        x->unrouted, x->sample->count - p->ignored, x->unknown_territory.data ? ", such as " : "",
-                        sample_example_text(x->sample->arena, x->unknown_territory));
+                buffer_putf(&p->warnings,
+                            "%zu of %zu sampled responses would go to --rep because of an unknown territory%s%s\n",
+                            x->unrouted, x->sample->count - p->ignored, x->unknown_territory.data ? ", such as " : "",
+                            sample_example_text(x->sample->arena, x->unknown_territory));
         if (x->customer_count == 1 && x->with_customer - p->repeated >= 3)
                 buffer_put_literal(&p->warnings,
-                                   "all responses have the same customer and would share one case; check --customer\n");
+                                   "all responses have the same customer and would share one case. Check --customer\n");
 }
 
 static void doubts_warn(Previewer *x, const SourcePlan *plan)
@@ -198,14 +196,14 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
                 const FieldPlace *place = x->config->sources->place_of[field];
                 const char *doubt = plan->chosen[field] ? NULL : plan->detected.doubts[field];
                 if (doubt && place && text_equal(place->paths->text, plan->detected.fields[field]->path))
-                        buffer_putf(b, "unsure of --%s " TEXT_F ": %s\n", OPTIONS[field], TEXT_ARG(place->paths->text),
-                                    doubt);
+                        buffer_putf(b, "unsure about --%s " TEXT_F ": %s\n", OPTIONS[field],
+                                    TEXT_ARG(place->paths->text), doubt);
         }
         if (plan->is_score_guessed)
-                buffer_putf(b, "unsure of --score %s: its values fill a scale, but its name does not say so\n",
+                buffer_putf(b, "unsure about --score %s: its values look like scores, but its name does not\n",
                             score->leaf->path.data);
         if (plan->questions && !plan->question.data)
-                buffer_putf(b, "%s holds the answers to different kinds of question; choose one with --question\n",
+                buffer_putf(b, "%s holds the answers to different kinds of question. Choose one with --question\n",
                             score->leaf->path.data);
         if (plan->value.mixes_currencies)
                 buffer_putf(b, "%s has amounts in several currencies, which reports add up without converting them\n",
@@ -220,7 +218,7 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (unread)
                 buffer_putf(b, "%s\n", unread);
         if (score->doubt)
-                buffer_putf(b, "unsure of --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
+                buffer_putf(b, "unsure about --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
         else if (score->leaf && x->sample->count > 0 && score_warning(score))
                 buffer_putf(b, "%s\n",
                             score_phrase(score, leaf_title(score->leaf), score_warning(score), NULL, b->arena).data);
@@ -235,10 +233,10 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
                 fields_put(&x.p.text, &x.shown);
         if (plan->scores->is_reversed)
                 buffer_putf(&x.p.text,
-                            "The scale runs %s, from worst to best. Scores are mirrored, so that higher is better.\n",
+                            "The scale runs %s, from worst to best. Scores are reversed so that higher is better.\n",
                             score_scale_text(plan->scores, s->arena).data);
         for (size_t i = 0; i < plan->detected.guessed_comments.count && !plan->chosen[FIELD_COMMENT]; i++)
-                buffer_putf(&x.p.text, "Taken for a comment because of its answers (see --comment): " TEXT_F "\n",
+                buffer_putf(&x.p.text, "Used as a comment, based on its content (see --comment): " TEXT_F "\n",
                             TEXT_ARG(sink_terminal(s->arena, plan->detected.guessed_comments.items[i]->path)));
         unused_put(&x, plan);
         if (x.p.judged + x.p.ignored > 0) {

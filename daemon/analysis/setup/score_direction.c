@@ -63,7 +63,7 @@ void score_direction_check(const ResponseSample *s, LeafList comments, const Sco
         if (agreement <= -2.5 && is_assumed && !score->needs_answer) {
                 score->is_reversed = score->needs_answer = true;
                 score->doubt =
-                        "the comments of low scores are the friendly ones, so the lowest score seems to be the best";
+                        "low scores come with the most positive comments, so the lowest score seems to be the best";
                 score->evidence = EVIDENCE_COMMENTS;
         } else if (agreement <= -2.5) {
                 score->evidence = EVIDENCE_AGAINST;

@@ -293,15 +293,15 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
                 buffer_putf(b, "  ignore = %s;    # %s\n", conf_quote(b->arena, text_from(ignore)),
                             plan->question.data ? "each record is one answer" : "previews and tests");
         if (is_generic && id && id->distinct < id->filled)
-                buffer_put_literal(b, "  updates = \"7 days\";    # the sample has several records of one response\n");
+                buffer_put_literal(b, "  updates = \"7 days\";    # the sample has several records per response\n");
         if (!is_mapped[FIELD_CUSTOMER])
                 buffer_put_literal(
-                        b, "  anonymous = \"case\";    # a response without a customer id opens its own case\n");
+                        b, "  anonymous = \"case\";    # a response without a customer ID opens its own case\n");
         if (s->is_debezium)
                 buffer_put_literal(b, "  tombstones = \"ignore\";    # Debezium writes one after each deleted row\n");
         if (plan->webhook.data)
                 buffer_putf(b, "  webhook = { %s };\n", plan->webhook.data);
-        buffer_putf(b, "  start = \"%s\";    # \"earliest\" reads all that is already in the topic\n",
+        buffer_putf(b, "  start = \"%s\";    # \"earliest\" also reads the records already in the topic\n",
                     plan->start.data ? plan->start.data : "latest");
 }
 
@@ -364,7 +364,7 @@ Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
                 const FieldId field = line_field(line);
                 const bool is_kept = line_is_kept(plan, s, line);
                 if (plan->split.data && text_is(line, "  fields = {"))
-                        buffer_putf(&b, "  split = %s;    # the array of responses; paths start at an item\n",
+                        buffer_putf(&b, "  split = %s;    # the array of responses; paths are relative to each item\n",
                                     conf_quote(s->arena, plan->split));
                 if (plan->polling.data && text_is(line, "};"))
                         buffer_put(&b, plan->polling);

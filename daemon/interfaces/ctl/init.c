@@ -62,15 +62,16 @@ static bool is_signature(Text text)
 }
 
 static const InitQuestion BROKERS = { "brokers", "Kafka brokers", brokers_are_good,
-                                      "HOST:PORT, or several with commas" };
+                                      "HOST:PORT, or several separated by commas" };
 static const InitQuestion TOPIC = { "topic", "Topic with the survey responses", topic_is_good, "a Kafka topic name" };
 static const InitQuestion TIME_ZONE = { "time-zone", "Time zone", is_zone, "a time zone such as Europe/Berlin" };
-static const InitQuestion HOURS = { "hours", "Working hours, in which reminders and escalations are sent", is_hours,
+static const InitQuestion HOURS = { "hours", "Working hours for sending reminders and escalations", is_hours,
                                     "hours such as \"Mo-Fr 09:00-17:00\", or always" };
 static const InitQuestion WINDOW = { "window", "Deadline for contacting the customer", is_window,
                                      "a duration such as 24 hours or 8 working hours" };
 static const InitQuestion WEBHOOK = { "webhook",
-                                      "Receive responses by webhook, with this signature (" WEBHOOK_SIGNATURES "|none)",
+                                      "To receive responses by webhook, choose a signature type (" WEBHOOK_SIGNATURES
+                                      "|none)",
                                       is_signature, "one of " WEBHOOK_SIGNATURES "|none" };
 
 /* For every score but the top fifth of the scale: up to 8 of 0-10, 4 of 1-5. */
@@ -132,7 +133,8 @@ static bool kafka_ask(InitRun *x)
         Buffer properties = buffer_in(q->arena);
         x->source.preset = preset.data ? preset_find(preset) : &PRESET_GENERIC;
         if (!x->source.preset)
-                return request_fail(q, ERROR_USAGE, "--preset is one of %s", preset_names(q->arena, PRESETS_ALL).data);
+                return request_fail(q, ERROR_USAGE, "--preset must be one of %s",
+                                    preset_names(q->arena, PRESETS_ALL).data);
         for (size_t i = 0; i < x->args->kafka_property.count; i++)
                 buffer_putf(&properties, "%s%s", i > 0 ? ", " : "",
                             conf_quote(q->arena, x->args->kafka_property.texts[i]));
@@ -189,8 +191,8 @@ static bool window_ask(InitRun *x)
                                                     "Friday", "Saturday", "Sunday" };
                 fprintf(x->prompt.out,
                         "A case escalates if nobody reaches the customer in time. For a complaint on Friday at 15:00:\n"
-                        "  24 hours         due on Saturday at 15:00, even if nobody works then\n"
-                        "  8 working hours  due on %s at %02d:%02d; only working hours count\n",
+                        "  24 hours         due on Saturday at 15:00, even if nobody is working\n"
+                        "  8 working hours  due on %s at %02d:%02d, as only working hours count\n",
                         DAYS[(int)due.weekday], due.hour, due.minute);
         } else {
                 fprintf(x->prompt.out, "With 24 hours, a complaint on Friday at 15:00 is due on Saturday at 15:00.\n");
@@ -226,10 +228,10 @@ static bool sample_preview(InitRun *x)
         if (p->judged + p->ignored == 0)
                 return request_fail(
                         x->q, ERROR_REFUSED,
-                        "no response in the sample has a readable id and score; check --id, --score and --scale");
+                        "no response in the sample has a readable ID and score; check --id, --score and --scale");
         if (x->input.left_out > 0)
-                fprintf(x->prompt.out, "Unreadable records left out of the sample: %zu (%s).\n", x->input.left_out,
-                        x->input.unreadable.data);
+                fprintf(x->prompt.out, "Skipped %zu unreadable record%s in the sample (%s).\n", x->input.left_out,
+                        x->input.left_out == 1 ? "" : "s", x->input.unreadable.data);
         return true;
 }
 
@@ -276,36 +278,35 @@ static void value_notes_print(const InitRun *x)
         if (x->source.value.unit.len == 0)
                 fprintf(out, "No currency was found (--currency), so amounts are shown without one.\n");
         if (!x->config->sources->place_of[FIELD_ACCOUNT])
-                fprintf(out, "No account was found (--account), so the value counts once for each customer, not each "
-                             "company.\n");
+                fprintf(out,
+                        "No account was found (--account), so revenue is counted per customer, not per company.\n");
 }
 
 static void notes_print(InitRun *x)
 {
         if (x->input.sample.count == 0)
-                fprintf(x->prompt.out,
-                        "The mapping was not checked against real responses; use closedloopctl map test.\n");
+                fprintf(x->prompt.out, "The mapping was not checked. Try it with closedloopctl map test.\n");
         if (has_avro_unions(&x->input.sample))
                 fprintf(x->prompt.out,
-                        "Warning: the sample looks like Avro printed as JSON. These paths do not fit binary Avro;\n"
-                        "for such a topic, run init with --registry URL and without --sample.\n");
+                        "Warning: the sample looks like Avro printed as JSON. These paths will not match binary Avro.\n"
+                        "If the topic uses Avro, run init with --registry URL and without --sample.\n");
         if (x->source.split.data)
                 fprintf(x->prompt.out, "Each record in Kafka must hold an array of responses at \"%s\" (--split).\n",
                         x->source.split.data);
         if (x->input.has_csv_keys)
                 fprintf(x->prompt.out, "The records in Kafka must have the CSV headings as their keys.\n");
         if (!x->config->sources->place_of[FIELD_CUSTOMER])
-                fprintf(x->prompt.out, "No customer id was found (--customer), so each response opens its own case.\n");
+                fprintf(x->prompt.out, "No customer ID was found (--customer), so each response opens its own case.\n");
         else if (x->config->sources->anonymous == ANONYMOUS_CASE)
                 fprintf(x->prompt.out,
-                        "No customer id was found (--customer), so contact details identify the customer.\n");
+                        "No customer ID was found (--customer), so contact details identify the customer.\n");
         if (!x->config->sources->place_of[FIELD_PHONE] && !x->config->sources->place_of[FIELD_EMAIL])
                 fprintf(x->prompt.out,
                         "No contact details were found (--phone, --email), so reps must look them up.\n");
         if (!x->config->sources->place_of[FIELD_ID])
-                fprintf(x->prompt.out, "No response id was found (--id), so duplicates are not detected.\n");
+                fprintf(x->prompt.out, "No response ID was found (--id), so duplicates are not detected.\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED])
-                fprintf(x->prompt.out, "No time of the response was found (--time), so Kafka's timestamp is used.\n");
+                fprintf(x->prompt.out, "No submission time was found (--time), so Kafka's timestamp is used.\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED] && x->source.detected.other_time)
                 fprintf(x->prompt.out, "If %s is when the customer responded, choose it with --time.\n",
                         sample_example_text(x->q->arena, x->source.detected.other_time->path));
@@ -313,7 +314,7 @@ static void notes_print(InitRun *x)
                 fprintf(x->prompt.out, "No comment was found (--comment), so alerts do not quote the customer.\n");
         value_notes_print(x);
         if (x->answers.is_container && x->answers.has_mail && strstr(x->answers.smtp.data, "//localhost"))
-                fprintf(x->prompt.out, "Warning: in a container, localhost is not your mail server; use --smtp.\n");
+                fprintf(x->prompt.out, "Warning: in a container, localhost is not your mail server. Use --smtp.\n");
         if (x->answers.hours.len == 0)
                 fprintf(x->prompt.out, "Without working hours (--hours), reminders are also sent at night%s.\n",
                         strstr(x->answers.window.data, "working") ? ", and the deadline includes nights and weekends"
@@ -323,14 +324,13 @@ static void notes_print(InitRun *x)
                         "The 24-hour deadline also runs on days off, so Friday's complaints are overdue on Monday. "
                         "To avoid that, set window = \"8 working hours\" in the policy.\n");
         if (x->prompt.defaults.len > 0 && !x->args->yes)
-                fprintf(x->prompt.out,
-                        "Standard input is not a terminal, so no answers were read; pass them as flags.\n");
+                fprintf(x->prompt.out, "Standard input is not a terminal, so pass your answers as flags.\n");
         if (x->prompt.defaults.len > 0)
                 fprintf(x->prompt.out, "Check these defaults before you start the service:\n%s",
                         buffer_text(&x->prompt.defaults).data);
 }
 
-static const char RECENT_WILL_ALERT[] = "Responses of the last three days will alert as soon as the service starts.\n";
+static const char RECENT_WILL_ALERT[] = "Responses from the last three days will trigger alerts at startup.\n";
 
 /* Starts at a time, not at "earliest": older responses would only become cases that are too old to alert. */
 static bool recent_ask(InitRun *x)
@@ -343,15 +343,15 @@ static bool recent_ask(InitRun *x)
                 return true;
         }
         if (!alerts && count > 0 &&
-            !prompt_confirm(&x->prompt, "Also alert for the recent responses that are already in the topic?", &alerts))
+            !prompt_confirm(&x->prompt, "Also send alerts for the recent responses already in the topic?", &alerts))
                 return false;
         if (alerts) {
                 x->source.start =
                         arena_text(x->q->arena, wall_format(wall_sub(clock_wall(), x->config->sources->max_age), iso));
                 fputs(RECENT_WILL_ALERT, x->prompt.out);
         } else if (!x->source.webhook.data) {
-                fprintf(x->prompt.out, "Only new responses will alert, not %s; see --alert-recent.\n",
-                        count > 0 ? "the recent ones above" : "those that are already in the topic");
+                fprintf(x->prompt.out, "Only new responses will trigger alerts. To include %s, use --alert-recent.\n",
+                        count > 0 ? "the recent ones above" : "recent ones from the topic");
         }
         return !alerts || config_refresh(x);
 }
@@ -374,17 +374,17 @@ static bool has_other_first_channel(const Roster *roster, const char *name)
 static void loop_print(const InitRun *x)
 {
         const InitAnswers *a = &x->answers;
-        const char *channel = rep_channel(x);
+        const char *channel = rep_channel(x), *label = strcmp(channel, "mail") == 0 ? "email" : channel;
         const Channel *chosen = config_channel(x->config, text_from(init_channel_name(a)));
         FILE *out = x->prompt.out;
         if (a->territories.data)
-                fprintf(out, "\nAlerts go to the owner of the territory by %s, and all others to %s (--rep).\n",
-                        has_other_first_channel(&x->config->roster, channel) ? "their channel in people.csv" : channel,
+                fprintf(out, "\nAlerts go to the territory's owner by %s, or to %s (--rep) if there is no owner.\n",
+                        has_other_first_channel(&x->config->roster, channel) ? "their channel in people.csv" : label,
                         a->rep.data);
         else
-                fprintf(out, "\nAlerts go to %s by %s%s.\n", a->rep.data, channel,
-                        a->people.data ? "; --territories shares them out" : "");
-        fprintf(out, "After %s without contact, a case escalates to %s.\n", a->window.data,
+                fprintf(out, "\nAlerts go to %s by %s%s.\n", a->rep.data, label,
+                        a->people.data ? ". To share them among your reps, use --territories" : "");
+        fprintf(out, "If nobody reaches the customer within %s, the case escalates to %s.\n", a->window.data,
                 a->people.data && !a->lacks_managers ? "its owner's manager" : a->manager.data);
         if (a->people.data)
                 fprintf(out, "Problems with the service are reported to %s (--manager).\n", a->manager.data);
@@ -392,12 +392,12 @@ static void loop_print(const InitRun *x)
                 fprintf(out, "Everybody in the chat channel can read the alerts and record calls.\n");
         if (a->http.driver && !a->http.driver->is_system && !a->has_mail)
                 fprintf(out, "Without email (--smtp), nobody gets a personal link to notes, case lists or reports.\n"
-                             "Absences and complaints by phone are then entered with closedloopctl.\n");
+                             "Use closedloopctl to enter absences and complaints made by phone.\n");
         if (a->hours.len > 0)
-                fprintf(out, "Public holidays count as working days until you add a calendar; see "
+                fprintf(out, "Public holidays count as working days until you add a calendar. See "
                              "docs/configuration/people.md.\n");
         if (a->http.driver && init_url_split(a->http.url).is_plain_http)
-                fprintf(out, "The URL for alerts is http://, so they are sent without encryption.\n");
+                fprintf(out, "The URL starts with http://, so alerts are sent without encryption.\n");
         fputc('\n', out);
         init_web_explain(&x->prompt, a);
         fputc('\n', out);
@@ -432,7 +432,7 @@ static void next_steps_print(const InitRun *x)
                 fprintf(x->prompt.out,
                         "\nIn the survey platform, set up a webhook:\n  URL     %s\n  Secret  the content of "
                         "%s/credentials/webhook%s\n"
-                        "Forward that URL with an HTTPS reverse proxy to port %s.\n"
+                        "Set up an HTTPS reverse proxy to forward that URL to port %s.\n"
                         "Webhooks are written to the Kafka topic " TEXT_F ", which must exist.\n\n",
                         webhook_url(x).data, directory.data,
                         x->webhook_has_token ? ",\n          as a bearer token or as ?token=SECRET in the URL" : "",
@@ -440,14 +440,14 @@ static void next_steps_print(const InitRun *x)
         if (x->source.polling.data)
                 fprintf(x->prompt.out,
                         "\nPolled responses are written to the Kafka topic " TEXT_F ", which must exist.\n"
-                        "The platform has not been contacted yet; closedloopctl doctor tries the poll.\n"
+                        "The platform has not been contacted yet. To test polling, run closedloopctl doctor.\n"
                         "To add this source to an existing installation, see \"Presets\" in "
                         "docs/integrations/polling.md.\n\n",
                         TEXT_ARG(x->source.topic));
         if (x->answers.http.signing_secret.data)
                 fprintf(x->prompt.out,
                         "\nAlerts are signed (Standard Webhooks) with the secret in %s/credentials/notify-secret.\n"
-                        "Have the receiver show data.case.url to the rep; see \"Webhooks\" in "
+                        "Your system should show data.case.url to the rep. See \"Webhooks\" in "
                         "docs/integrations/api.md.\n\n",
                         directory.data);
         if (x->answers.is_container)
@@ -458,9 +458,9 @@ static void next_steps_print(const InitRun *x)
                 fprintf(x->prompt.out, "Next: systemctl enable --now closedloopd\n");
         else
                 fprintf(x->prompt.out,
-                        "Next: copy these files to /etc/closedloop, then systemctl enable --now closedloopd\n");
-        fprintf(x->prompt.out, "Then, to test the delivery: closedloopctl notify test %s " TEXT_F "\n", rep_channel(x),
-                TEXT_ARG(init_rep_id(x->q->arena, &x->answers)));
+                        "Next: copy these files to /etc/closedloop, then run systemctl enable --now closedloopd\n");
+        fprintf(x->prompt.out, "Then send a test notification: closedloopctl notify test %s " TEXT_F "\n",
+                rep_channel(x), TEXT_ARG(init_rep_id(x->q->arena, &x->answers)));
 }
 
 /* The warnings of closedloopd -t about the team channel, a line each. loop_print() has covered its notices. */

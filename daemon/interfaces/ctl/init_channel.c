@@ -62,7 +62,7 @@ static bool mail_ask(InitPrompt *p, const InitArgs *args, InitAnswers *a)
             !prompt_secret(p, "Password for the mail server", &a->smtp_password))
                 return false;
         if ((a->smtp_user.len > 0) != (a->smtp_password.len > 0))
-                return request_fail(p->q, ERROR_USAGE, "--smtp-user and --smtp-password-file go together");
+                return request_fail(p->q, ERROR_USAGE, "--smtp-user and --smtp-password-file must be used together");
         return prompt_ask(p, &SENDER, args->from, &a->from);
 }
 
@@ -83,9 +83,9 @@ static bool may_be_private(Text url, Arena *arena)
 /* A chat's URL contains its key, so the URL is never a flag and is never printed. */
 static bool url_ask(InitPrompt *p, Text file, InitChannel *c)
 {
-        const char *prompt = c->driver->is_system  ? "URL that receives the alerts (not shown)"
-                             : c->driver->url_help ? "Webhook URL of the team's channel (not shown)"
-                                                   : "Incoming webhook URL of the team's channel (not shown)";
+        const char *prompt = c->driver->is_system  ? "URL that receives the alerts (input hidden)"
+                             : c->driver->url_help ? "Webhook URL of the team's channel (input hidden)"
+                                                   : "Incoming webhook URL of the team's channel (input hidden)";
         if (!file.data && !p->is_interactive)
                 return request_fail(p->q, ERROR_USAGE, "--notify %s needs --notify-url-file", c->driver->type);
         if (!file.data && c->driver->url_help)
@@ -182,8 +182,7 @@ static bool test_offer(InitPrompt *p, const InitAnswers *a, bool *ret_asks_again
         }
         fprintf(stderr, "The test failed: %s\n", reason);
         if (a->http.signing_secret.data)
-                fprintf(stderr,
-                        "If the receiver checks signatures, answer no: init writes the signing secret at the end.\n");
+                fprintf(stderr, "Answer no if the receiver checks signatures, as it has no signing secret yet.\n");
         *ret_asks_again = true;
         return prompt_confirm(p, "Change where alerts go?", ret_asks_again);
 }

@@ -16,9 +16,9 @@ static const ColumnQuestion QUESTIONS[] = {
         { LIST_PEOPLE, PERSON_ID, "a unique ID without spaces, such as the employee number or the email address" },
         { LIST_PEOPLE, PERSON_NAME, "the name (for first and last name, enter both numbers)" },
         { LIST_PEOPLE, PERSON_EMAIL, "the email address", .may_share = true },
-        { LIST_PEOPLE, PERSON_MANAGER, "the manager's ID, name or address" },
-        { LIST_TERRITORIES, TERRITORY_PATTERN, "the territory, as the responses have it" },
-        { LIST_TERRITORIES, TERRITORY_OWNER, "the owner's ID, name or address" },
+        { LIST_PEOPLE, PERSON_MANAGER, "the manager's ID, name or email address" },
+        { LIST_TERRITORIES, TERRITORY_PATTERN, "the territory, as it appears in the responses" },
+        { LIST_TERRITORIES, TERRITORY_OWNER, "the owner's ID, name or email address" },
 };
 
 static const ListId TABLES[] = { LIST_PEOPLE, LIST_TERRITORIES };
@@ -150,16 +150,15 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
             (!column->is_required && !(is_open && p->is_interactive)))
                 return true;
         if (!p->is_interactive)
-                return request_fail(
-                        p->q, ERROR_CONFIG,
-                        "column \"%s\" is missing in --%s, so nothing was written. Add --column "
-                        "%s.%s=HEADING for the one that has %s; likewise for %s. Or run init on a terminal. "
-                        "The file has:" TEXT_F,
-                        column->name, layout.name, layout.name, column->name, question->content,
-                        question->list == LIST_PEOPLE ? "name, email and manager" : "the other columns",
-                        TEXT_ARG(headings_text(&header, arena)));
+                return request_fail(p->q, ERROR_CONFIG,
+                                    "column \"%s\" is missing in --%s, so nothing was written. Add --column "
+                                    "%s.%s=HEADING for the column that has %s. Do the same for %s, or run init in a "
+                                    "terminal. The file has:" TEXT_F,
+                                    column->name, layout.name, layout.name, column->name, question->content,
+                                    question->list == LIST_PEOPLE ? "name, email and manager" : "the other columns",
+                                    TEXT_ARG(headings_text(&header, arena)));
         if (!*is_listed)
-                fprintf(stderr, "The file of --%s has these columns:" TEXT_F "\n", layout.name,
+                fprintf(stderr, "The %s file has these columns:" TEXT_F "\n", layout.name,
                         TEXT_ARG(headings_text(&header, arena)));
         *is_listed = true;
         (void)mapping_of(a, question->list, arena); /* the user has seen the other columns */
@@ -187,7 +186,7 @@ bool init_columns_ask(InitPrompt *p, InitAnswers *a)
 
 bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
 {
-        const char *content = arena_textf(p->q->arena, "the ID by which the chat mentions a person: %s", help).data;
+        const char *content = arena_textf(p->q->arena, "the chat ID for mentions, which is %s", help).data;
         return column_ask(p, a, &(ColumnQuestion){ LIST_PEOPLE, PERSON_CHAT_NAME, content }, &(bool){ false });
 }
 
@@ -199,7 +198,7 @@ void init_columns_explain(InitPrompt *p, const InitAnswers *a)
                 const Text unused = unused_text(&header, p->q->arena);
                 if (unused.len > 0 && setting_get(a->columns, name))
                         fprintf(p->out,
-                                "Columns left out of %s.csv: %s. To use one, add it to columns in closedloopd.conf.\n",
+                                "Unused columns in %s.csv: %s. To use one, add it to columns in closedloopd.conf.\n",
                                 name, unused.data);
         }
 }

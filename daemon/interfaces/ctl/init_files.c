@@ -124,8 +124,7 @@ static void http_channel_put(Buffer *b, const InitAnswers *a)
                 buffer_putf(b, "  secret = %s;    # signs each request\n",
                             init_secret_text(b->arena, a, "notify-secret"));
         if (!c->driver->is_system)
-                buffer_put_literal(
-                        b, "  team = true;    # one chat channel for everybody; each message names its recipient\n");
+                buffer_put_literal(b, "  team = true;    # a shared channel, so each message names its recipient\n");
         if (c->is_private)
                 buffer_put_literal(b, "  private_network = true;    # the URL's host may have a private address\n");
         if (init_url_split(c->url).is_plain_http)
@@ -163,8 +162,8 @@ static void web_put(Buffer *b, const InitAnswers *a)
 {
         Arena *arena = b->arena;
         buffer_put_literal(
-                b, "# The pages on which reps record their calls. The listen address serves plain HTTP.\n"
-                   "# For HTTPS, set url to a reverse proxy that forwards to it; see docs/start/getting-started.md.\n");
+                b, "# The web pages where reps record their calls. The listen address serves plain HTTP.\n"
+                   "# For HTTPS, set url to a reverse proxy that forwards to it. See docs/start/getting-started.md.\n");
         buffer_putf(b, "%sweb = { url = %s; listen = %s; key = %s; };\n\n", a->url.len > 0 ? "" : "# ",
                     conf_quote(arena, a->url.len > 0 ? a->url : TEXT("https://followup.example.com")),
                     conf_quote(arena, a->listen), init_secret_text(arena, a, "link-key"));
@@ -207,7 +206,7 @@ static void policy_put(Buffer *b, Text window, Text manager)
                     "policy.\n"
                     "policy = {\n  name = \"default\";\n  version = 1;\n  window = %s;\n"
                     "  resolution = { within = \"5 working days\"; repeat = \"5 working days\"; };\n"
-                    "  least_notice = \"%s\";    # the owner has this long before a manager is notified\n  ladder = (\n"
+                    "  least_notice = \"%s\";    # minimum time to act before a manager is notified\n  ladder = (\n"
                     "    { after = \"0 minutes\"; tell = [ \"owner\" ]; message = \"alert\"; at = \"any time\"; },\n",
                     conf_quote(b->arena, window), reminder ?: "0 minutes");
         if (reminder)
@@ -238,7 +237,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
         buffer_putf(&b,
-                    "# Written by closedloopctl init; see closedloopd.conf(5). The field mapping is in sources.d.\n"
+                    "# Written by closedloopctl init. See closedloopd.conf(5). The field mapping is in sources.d.\n"
                     "# Check a change with closedloopctl reload --plan, and apply it with closedloopctl reload.\n"
                     "# While the service is stopped, check it with sudo closedloopd -t.\n\n"
                     "compatibility = \"0.6\";    # use the defaults of this version; see "
@@ -251,7 +250,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
         buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
                     conf_quote(arena, manager_id(arena, a)));
         if (a->columns) {
-                buffer_put_literal(&b, "# The headings under which the CSV files have the standard columns.\n");
+                buffer_put_literal(&b, "# Maps the standard columns to the headings in your CSV files.\n");
                 setting_write(a->columns, false, 0, &b);
                 buffer_put_char(&b, '\n');
         }
@@ -275,11 +274,11 @@ static Text main_text(Arena *arena, const InitAnswers *a)
                 no_score_rule_put(&b, a);
         buffer_putf(&b,
                     "\n);\n\n"
-                    "# Who owns a case; the first match wins.\nroutes = (\n"
+                    "# Who owns a case. The first matching route applies.\nroutes = (\n"
                     "  %s{ when = \"exists territory\"; owner = \"territory\"; },    # %s\n"
                     "  { owner = %s; }\n);\n\n",
                     a->territories.data ? "" : "# ",
-                    a->territories.data ? "by territories.csv" : "needs territories.csv: territory,owner",
+                    a->territories.data ? "see territories.csv" : "needs territories.csv (territory,owner)",
                     conf_quote(arena, init_rep_id(arena, a)));
         policy_put(&b, a->window, a->lacks_managers ? a->manager_id : TEXT("manager"));
         return buffer_text(&b);
@@ -380,7 +379,7 @@ void init_table_problems_put(Buffer *b, const Report *report)
 static const char *columns_advice(Buffer *problems)
 {
         return strstr(buffer_text(problems).data, " columns.")
-                       ? "\nFor init, give a heading as in --column people.email=HEADING."
+                       ? "\nTo map a heading with init, use an option such as --column people.email=HEADING."
                        : "";
 }
 

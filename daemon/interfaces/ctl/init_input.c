@@ -19,7 +19,7 @@ typedef struct SampleReader {
 } SampleReader;
 
 static const InitQuestion SPLIT = { "split",
-                                    "Each record seems to hold several responses. Path of their array, or none" };
+                                    "Each record seems to hold several responses. Path to the array, or none" };
 
 static void record_take(void *userdata, const Record *record)
 {
@@ -154,7 +154,7 @@ static bool topic_sample(SampleReader *x)
         if (r < 0)
                 return request_fail(x->q, ERROR_UNAVAILABLE,
                                     "could not read topic \"" TEXT_F "\": " TEXT_F
-                                    ". To go on without Kafka, use --sample FILE or --preset NAME",
+                                    ". To continue without Kafka, use --sample FILE or --preset NAME",
                                     TEXT_ARG(x->source->topic), TEXT_ARG(why));
         return x->q->error == 0;
 }

@@ -69,7 +69,7 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
-        return leaf_ask(x, "Which is the score? Enter its number or path", TEXT(""), ret);
+        return leaf_ask(x, "Which field is the score? Enter its number or path", TEXT(""), ret);
 }
 
 static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
@@ -79,7 +79,7 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
                 return true;
         const LeafList choices = sample_leaves(s);
         fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_text(s->arena, choices));
-        Text prompt = arena_textf(s->arena, "Which is the %s? Enter its number or path", name);
+        Text prompt = arena_textf(s->arena, "Which field is the %s? Enter its number or path", name);
         return leaf_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
 }
 
@@ -135,7 +135,7 @@ static bool rule_ask(MappingDialog *x, const SampleLeaf *leaf)
         x->rule = arena_join(x->q->arena, text_from(field_known(score->field)->name), TEXT(" <= "),
                              number_written(highest, x->q->arena));
         return (highest >= (double)score->min && highest < (double)score->max) ||
-               request_fail(x->q, ERROR_USAGE, "the threshold must be on the scale %s and below its end",
+               request_fail(x->q, ERROR_USAGE, "the threshold must be on the scale %s and cannot be the best score",
                             score_scale_text(score, x->q->arena).data);
 }
 
@@ -210,8 +210,7 @@ static bool question_ask(MappingDialog *x, const SampleLeaf *score)
                 return request_fail(x->q, ERROR_USAGE, "%s", problem);
         for (Text answer; problem && x->prompt->is_interactive;) {
                 fprintf(stderr, "%s\n", problem);
-                if (!prompt_line(x->prompt, "Which question is the score? Enter a part of it, or all", TEXT(""),
-                                 &answer))
+                if (!prompt_line(x->prompt, "Which question is the score? Enter part of it, or all", TEXT(""), &answer))
                         return false;
                 problem = contradiction_question_choose(x->sample, score, answer, x->source);
         }
@@ -292,8 +291,8 @@ bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, S
 {
         MappingDialog x = { prompt->q, prompt, s, source };
         source->identifies_by_contact = true; /* only now, so that a real id is asked for first */
-        return (loaded->place_of[FIELD_ID] || missing_field_ask(&x, FIELD_ID, "response id")) &&
-               (loaded->place_of[FIELD_CUSTOMER] || missing_field_ask(&x, FIELD_CUSTOMER, "customer id")) &&
+        return (loaded->place_of[FIELD_ID] || missing_field_ask(&x, FIELD_ID, "response ID")) &&
+               (loaded->place_of[FIELD_CUSTOMER] || missing_field_ask(&x, FIELD_CUSTOMER, "customer ID")) &&
                (loaded->place_of[FIELD_TERRITORY] || !prompt->args->territories.data || territory_ask(&x));
 }
 
@@ -330,9 +329,9 @@ static bool value_ask(MappingDialog *x, const Config *config, const SampleLeaf *
         if (choices.count == 0 || is_answered_ahead())
                 return true;
         fprintf(stderr,
-                "Revenue figures need the account's value, such as its annual revenue. These fields have numbers:%s\n",
+                "Revenue figures need the account's value, such as its annual revenue. These fields are numeric:%s\n",
                 leaves_text(x->q->arena, choices));
-        for (Text answer; prompt_line(x->prompt, "Which is the account's value? Enter its number or path, or none",
+        for (Text answer; prompt_line(x->prompt, "Which field has the value? Enter its number or path, or none",
                                       leaves_have(choices, candidate) ? candidate->path : TEXT("none"), &answer);) {
                 if (!sample_choose(x->sample, answer, ret) && !value_problem(x, *ret))
                         return true;

@@ -108,14 +108,14 @@ static const Person *person_ask(InitPrompt *p, const StaffList *s, const InitQue
                                            question->option, answer.data, p->args->people.data);
                         break;
                 }
-                fprintf(stderr, "Please enter the ID, name or address of an active person in the file.\n");
+                fprintf(stderr, "Please enter the ID, name or email address of an active person in the file.\n");
         }
         return NULL;
 }
 
 static bool listed_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
 {
-        static const InitQuestion MANAGER = { "manager", "Manager who is notified of problems with the service" };
+        static const InitQuestion MANAGER = { "manager", "Manager to notify about problems with the service" };
         static const InitQuestion REP = { "rep", "Person who gets the cases that no territory covers" };
         const Text lists[LIST_MAX] = { [LIST_PEOPLE] = a->people };
         const WallTime now = clock_wall();
@@ -142,7 +142,7 @@ static bool listed_people_ask(InitPrompt *p, const Config *config, InitAnswers *
 bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
 {
         static const InitQuestion REP = {
-                "rep", "Email address of the rep who calls customers, as in Ana Lima <ana@example.com>",
+                "rep", "Email address of the rep who calls customers, such as Ana Lima <ana@example.com>",
                 prompt_is_mailbox, AN_ADDRESS
         };
         static const InitQuestion MANAGER = { "manager", "Email address of their manager", prompt_is_mailbox,
@@ -160,7 +160,7 @@ bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
 /* role: "rep" or "manager". */
 static bool chat_name_ask(InitPrompt *p, const ChannelDriver *driver, const char *role, Text given, Text *ret)
 {
-        const char *prompt = arena_textf(p->q->arena, "Chat ID of the %s, or Enter to skip", role).data;
+        const char *prompt = arena_textf(p->q->arena, "Chat ID of the %s, or press Enter to skip", role).data;
         *ret = given.data ? given : TEXT("");
         for (;;) {
                 if (!given.data && p->is_interactive && !driver->mentions_by_email &&
@@ -227,7 +227,7 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
                                 TEXT("closedloopd.conf"))) /* an owner without a manager */
                         buffer_putf(warnings, "%s\n", config->faults.first[i].detail.data);
         if (config_channel(config, text_from(init_channel_name(a)))->person_count == 0)
-                buffer_putf(warnings, "nobody gets alerts by %s; name it in the column \"channels\" of people.csv\n",
+                buffer_putf(warnings, "nobody gets alerts by %s. Add it to the \"channels\" column of people.csv\n",
                             init_channel_name(a));
         return true;
 }

@@ -79,13 +79,12 @@ static const InitQuestion LISTEN = { "listen", "Listen on", listen_is_good,
 /* Never a public address: the links are credentials, and would cross the internet unencrypted. */
 static Text url_propose(HostAddresses host, Text listen, Arena *arena)
 {
-        fprintf(stderr, "\nEach alert links to a web page on which the rep records the call.\n");
+        fprintf(stderr, "\nEach alert links to a web page where the rep records the call.\n");
         if (!host.private_address.data || listen.data) {
-                fprintf(stderr,
-                        "Enter the URL at which reps will reach it, such as that of your HTTPS reverse proxy.\n");
+                fprintf(stderr, "Enter the URL that reps will use, such as the URL of your HTTPS reverse proxy.\n");
                 return TEXT("none");
         }
-        fprintf(stderr, "The proposed URL opens a port to your company's network, without encryption.\n"
+        fprintf(stderr, "The suggested URL opens a port to your company's network, without encryption.\n"
                         "If you have an HTTPS reverse proxy, enter its URL instead.\n");
         return arena_textf(arena, "http://%s:%d", host.private_address.data, free_port());
 }
@@ -137,12 +136,12 @@ void init_web_explain(const InitPrompt *p, const InitAnswers *a)
 {
         if (a->url.len == 0)
                 fprintf(p->out, "Without --url, alerts have no link, and reps cannot record their calls.\n"
-                                "An administrator can, with closedloopctl contact.\n");
+                                "An administrator can record them with closedloopctl contact.\n");
         else if (init_web_is_direct(a))
                 fprintf(p->out,
                         "Reps record their calls at %s, from your network or VPN.\n"
-                        "The service will listen on %s; allow that port in the firewall, but not from the internet.\n"
-                        "A page opens only with the signed link from a notification. The traffic is not encrypted:\n"
+                        "The service will listen on %s. Open that port in your firewall, but not to the internet.\n"
+                        "A page opens only with the signed link from a notification. The traffic is not encrypted, so\n"
                         "anyone who intercepts it can read customer data and use the links.\n"
                         "To add HTTPS, see \"HTTPS\" in /usr/share/doc/closedloop/docs/start/getting-started.md.\n",
                         a->url.data, a->listen.data);
@@ -150,5 +149,5 @@ void init_web_explain(const InitPrompt *p, const InitAnswers *a)
                 fprintf(p->out, "Links to %s work only on this machine.\n", a->url.data);
         else
                 fprintf(p->out, "Links work once a reverse proxy forwards %s to %s%s.\n", a->url.data, a->listen.data,
-                        a->is_container ? " in the container" : "; --listen changes that address");
+                        a->is_container ? " in the container" : ". To change that address, use --listen");
 }

@@ -98,9 +98,9 @@ def test_a_failed_test_is_corrected_and_the_chat_alert_records_a_call(env: Env) 
     site.receivers.http("/wrong", {"status": 404, "body": "no_service"})
     site.receivers.http("/hunter2", {"status": 200, "body": "ok"})
     terminal = Terminal(env, "init", site.etc, *site.flags)
-    answer(terminal, ("Send alerts by", "telegram"), ("Send alerts by", "Slack"), ("(not shown)", "sales"),
-           ("(not shown)", site.receivers.url("/wrong")), ("Send a test", ""), ("no_service", None), ("Change where", ""), ("[slack]", ""),
-           ("(not shown)", site.receivers.url("/hunter2")), ("Send a test", ""), ("accepted the test", None),
+    answer(terminal, ("Send alerts by", "telegram"), ("Send alerts by", "Slack"), ("(input hidden)", "sales"),
+           ("(input hidden)", site.receivers.url("/wrong")), ("Send a test", ""), ("no_service", None), ("Change where", ""), ("[slack]", ""),
+           ("(input hidden)", site.receivers.url("/hunter2")), ("Send a test", ""), ("accepted the test", None),
            ("Chat ID of the rep", ""), ("Chat ID of the manager", ""), ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", site.url), ("Write", ""))
     assert terminal.process.wait(60) == 0 and "hunter2" not in site.main.read_text()
     assert ["[TEST]" in post["body"] for post in site.receivers.records("http", "/hunter2")] == [True]

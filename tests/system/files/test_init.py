@@ -24,7 +24,7 @@ def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
     done = run(CTL, "init", etc, *zone, *options, stdin=subprocess.DEVNULL, **more)
     if done.returncode == 0:
         check = run(DAEMON, "-t", "-c", etc / "closedloopd.conf")
-        announced = sum(note in done.stdout for note in ("Without --url", "Without working hours", "No response id", "cannot mention"))
+        announced = sum(note in done.stdout for note in ("Without --url", "Without working hours", "No response ID", "cannot mention"))
         loopback_keys = sum('"token_uri": "https://127.' in path.read_text() for path in etc.glob("credentials/*"))
         assert check.returncode == 0 and check.stderr.count("warning") == announced + loopback_keys, check
     return done
@@ -137,7 +137,7 @@ def test_init_asks_when_two_fields_could_be_the_score(env: Env) -> None:
     done = init(etc, "--sample", file)
     assert done.returncode == 64 and all(word in done.stderr for word in ("--score", "nps", "csat")) and not etc.exists(), done
     terminal = Terminal(env, "init", etc, "--sample", file)
-    for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which is", "7"), ("Which is", "2"), ("[1-5]", ""), ("[2]", ""),
+    for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which field is", "7"), ("Which field is", "2"), ("[1-5]", ""), ("[2]", ""),
                            ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Send alerts by", ""),
                            ("Mail server", ""), ("User name", ""), ("Sender", ""), ("Send a test", "no"), ("Time zone", "europe/berlin"),
                            ("Working hours", "9 to 5"), ("Working hours", ""), ("Deadline", ""), ("URL of the web pages", "none"), ("Write", "y")):
@@ -156,8 +156,8 @@ def test_init_shows_the_score_first_and_asks_whether_recent_responses_alert(env:
     for prompt in "[0-10]", "[6]":
         terminal.expect(prompt, "")
     terminal.accept_mail_without_pages()
-    terminal.expect("Also alert for the recent responses", "")
-    terminal.expect("Only new responses will alert")
+    terminal.expect("Also send alerts for the recent responses", "")
+    terminal.expect("Only new responses will trigger alerts")
     terminal.expect("Write", "y")
     assert terminal.process.wait(60) == 0 and 'start = "latest"' in (env.folder / "etc/sources.d/survey.conf").read_text()
 
@@ -189,7 +189,7 @@ def test_init_fits_the_steps_to_a_window_in_working_time(env: Env) -> None:
                              ("1 working day", ["4 working hours"])):
         etc = env.folder / window.replace(" ", "-")
         done = init(etc, "--sample", sample(env, *responses()), "--window", window, "--hours", "Mo-Fr 09:00-17:00", "--time-zone", "Europe/London")
-        assert f"After {window} without contact" in done.stdout, done
+        assert f"If nobody reaches the customer within {window}," in done.stdout, done
         assert re.findall(r'{ after = "(.*?)"', (etc / "closedloopd.conf").read_text()) == ["0 minutes", *reminder, "window"]
     done = run(CTL, "init", env.folder / "etc", "--sample", sample(env, *responses()), "--window", "8 working hours", stdin=subprocess.DEVNULL)
     assert "the deadline includes nights and weekends" in done.stdout, done
@@ -307,7 +307,7 @@ def test_init_reports_what_it_could_not_read(env: Env) -> None:
     file.write_text(file.read_text() + '{"rating": 1, "rating": 2}')
     done = init(env.folder / "untidy", "--sample", file, "--scale", "0-10")
     clean = init(env.folder / "clean", "--yes", "--sample", sample(env, *responses(comment="Slow", date="2026-11-20T08:00:00Z")))
-    for note in "left out of the sample: 1", "timestamp_format", "No response id", "--comment", "every scored response", "not a terminal":
+    for note in "Skipped 1 unreadable record in", "timestamp_format", "No response ID", "--comment", "every scored response", "not a terminal":
         assert note in done.stdout and note not in clean.stdout, (note, done, clean)
 
 
@@ -321,8 +321,8 @@ def test_init_asks_for_ids_that_it_cannot_find(env: Env) -> None:
     question = "How likely are you to recommend us to a friend?"
     etc, file = env.folder / "etc", sample(env, {"回答": "r-1", "顧客": "c-1", question: 2})
     terminal = Terminal(env, "init", etc, "--sample", file, "--brokers", "127.0.0.1:1", "--topic", "t", "--scale", "0-10", "--threshold", "6")
-    terminal.expect("Which is the response id", "1")
-    terminal.expect("Which is the customer id", "顧客")
+    terminal.expect("Which field is the response ID", "1")
+    terminal.expect("Which field is the customer ID", "顧客")
     terminal.accept_mail_without_pages()
     terminal.expect(question, "")
     assert terminal.process.wait(60) == 0

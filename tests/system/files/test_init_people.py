@@ -58,7 +58,7 @@ def test_unknown_territories_go_to_somebody_who_has_a_manager(env: Env) -> None:
         (PEOPLE, ("--rep", "Ben <B@shop.org>", "--manager", "Joe Marsh"), "ben"),
     ):
         trial = Trial(env, records, "--territory", "zip", *tables(env.folder, people), *options)
-        assert "4 of 8, such as 99999" in trial.warnings, trial.text
+        assert "4 of 8 sampled responses would go to --rep because of an unknown territory, such as 99999" in trial.warnings, trial.text
         results = ctl("map", "test", "-c", trial.etc, "survey", trial.file)
         assert [result["owner"] for result in results[:4]] == ["ana", "ben", catch_all, catch_all]
         assert 'operators = [ "joe" ]' in (trial.etc / "closedloopd.conf").read_text()
@@ -111,7 +111,7 @@ def test_a_terminal_asks_for_the_territory_and_for_people_of_the_file(env: Env) 
     terminal = Terminal(env, "init", env.folder / "etc", "--sample", file, *tables(env.folder))
     for prompt in "Kafka brokers", "Topic", "Scale", "Highest score":
         terminal.expect(prompt, "")
-    terminal.expect("Which is the territory?", "zip")
+    terminal.expect("Which field is the territory?", "zip")
     terminal.expect("service [joe]", "zoe")
     terminal.expect("service [joe]", "ines")
     terminal.expect("covers [joe]", "")
@@ -153,7 +153,7 @@ def test_imported_people_get_the_chosen_channels_and_keep_them(env: Env) -> None
     )):
         etc = env.folder / f"etc{i}"
         done = init(etc, *options, *tables(env.folder, people)[:2], "--rep", "ana", "--url", "https://loop.example.com")
-        assert f"Alerts go to a@shop.org by {first};" in done.stdout and "nobody gets alerts" not in done.stdout, done
+        assert f"Alerts go to a@shop.org by {first.replace('mail', 'email')}." in done.stdout and "nobody gets alerts" not in done.stdout, done
         assert f"default_channels = [ {all_of_them} ];" in (etc / "closedloopd.conf").read_text()
         alert_channel(etc, first)
         (etc / "channels.d").mkdir()
@@ -166,7 +166,7 @@ def test_init_names_the_channel_that_the_staff_list_prescribes(env: Env) -> None
     people = PEOPLE.replace("\n", ";mail\n").replace("Reports To;mail", "Reports To;channels")
     options = (*chat(env), "--smtp", "smtp://127.0.0.1:25", "--rep", "ana")
     said = run(CTL, "init", env.folder / "one", "--yes", *options, *tables(env.folder, people)[:2]).stdout
-    assert "nobody gets alerts by slack" in said and "a@shop.org by mail" in said and "notify test mail ana" in said, said
+    assert "nobody gets alerts by slack" in said and "a@shop.org by email" in said and "notify test mail ana" in said, said
     assert "Everybody in the chat channel" not in said
     files = tables(env.folder, people.replace("Marsh;mail", "Marsh;", 1))
     said = run(CTL, "init", env.folder / "two", "--yes", *options, "--territory", "zip", *files).stdout
@@ -196,7 +196,7 @@ def test_a_terminal_asks_which_column_is_which(env: Env) -> None:
     for prompt in "service [103]", "covers [101]", "Send alerts by", "Mail server", "User name", "Sender":
         terminal.expect(prompt, "")
     finish(terminal)
-    terminal.expect('Columns left out of people.csv: "Abteilung", "Slack"')
+    terminal.expect('Unused columns in people.csv: "Abteilung", "Slack"')
     terminal.expect("Write the configuration?", "")
     assert terminal.process.wait() == 0
     assert (etc / "people.csv").read_bytes() == (env.folder / "people.csv").read_bytes()
@@ -230,8 +230,8 @@ def test_a_customer_id_that_is_an_address_is_the_address_too(env: Env) -> None:
 def test_the_advice_on_further_fields_and_on_checking_can_be_followed(env: Env) -> None:
     etc, file = env.folder / "etc", sample(env, *responses(state="BY", revenue=300000))
     said = init(etc, "--sample", file, "--scale", "0-10").stdout
-    assert "add it to fields in sources.d/survey.conf" in said and "Would cause an alert if they arrived today: 1" in said, said
-    advice = re.search(r'as in (territory = .*;)\):[\s\S]*\n  (value = .*;)\n', said)
+    assert "to the fields in sources.d/survey.conf" in said and " 1 response would trigger an alert if received today" in said, said
+    advice = re.search(r'such as\n(territory = .*;) to the fields[\s\S]*\n  (value = .*;)\n', said)
     source = etc / "sources.d" / "survey.conf"
     fields = advice[1].replace("PATH", "state") + advice[2]
     source.write_text(source.read_text().replace("fields = {", "fields = {" + fields))
@@ -266,7 +266,7 @@ def test_a_terminal_asks_for_the_chat_ids(env: Env) -> None:
 def test_a_staff_list_needs_one_question_for_all_chat_ids(env: Env) -> None:
     people = PEOPLE.replace("\n", ";U012AB3CD\n").replace("Reports To;U012AB3CD", "Reports To;Slack")
     terminal = chat_terminal(env, *tables(env.folder, people)[:2], "--rep", "ana", "--manager", "joe")
-    finish(terminal, ("by which the chat mentions", "5"))
+    finish(terminal, ("chat ID for mentions", "5"))
     terminal.expect("Write the configuration?", "")
     assert terminal.process.wait() == 0 and 'chat_name = "Slack";' in (env.folder / "etc" / "closedloopd.conf").read_text()
 
