@@ -174,7 +174,7 @@ static void machine_look(const Service *s, Problems *list)
                         WALL_NONE);
         if (wall_is_set(feed.dying_since))
                 problems_add(list, NOTICE_DIES_OFTEN, "this machine's memory, or this program",
-                             arena_textf(list->arena, "the service has died %lld times in a row and was restarted",
+                             arena_textf(list->arena, "the service has crashed %lld times in a row and was restarted",
                                          (long long)feed.deaths),
                              feed.dying_since);
 }
@@ -189,7 +189,7 @@ static void kafka_look(const Service *s, Problems *list)
                 problems_add(list, KAFKA_HEALTHS[health].notice, KAFKA_HEALTHS[health].fault, words, feed.out_since);
         if (feed.unread > 0)
                 problems_add(list, NOTICE_PARTITIONS_UNREAD, "another consumer in kafka.group",
-                             arena_textf(list->arena, "%lld of them", (long long)feed.unread), WALL_NONE);
+                             arena_textf(list->arena, "%lld unassigned", (long long)feed.unread), WALL_NONE);
         if (feed.is_full)
                 problems_add(list, NOTICE_DEAD_LETTERS_FULL, "the producer, or store.dead_letters", TEXT_NONE,
                              WALL_NONE);
@@ -218,8 +218,8 @@ static void data_look(const Overview *o, Problems *list)
         if (o->counts.poison > 0)
                 problems_add(list, NOTICE_POISON, "this program",
                              arena_textf(list->arena,
-                                         "%lld record%s for a decision; closedloopctl dead-letters has the offsets",
-                                         (long long)o->counts.poison, o->counts.poison > 1 ? "s wait" : " waits"),
+                                         "%lld record%s a decision; see closedloopctl dead-letters for the offsets",
+                                         (long long)o->counts.poison, o->counts.poison > 1 ? "s need" : " needs"),
                              o->counts.poison_since);
 }
 

@@ -351,7 +351,7 @@ Text backup_trouble(const Maintenance *m)
                                  text_starts(text_from(m->last_backup.file), config->backup.directory) &&
                                  wall_since(clock_wall(), m->last_backup.at).us > OVERDUE_AFTER.us &&
                                  mono_before(mono_add(m->started_at, SPAN_HOUR), clock_mono()); /* the timer catches up */
-        return has_stopped ? TEXT("none for two days; check closedloopd-backup.timer") : TEXT_NONE;
+        return has_stopped ? TEXT("no backup for two days; check closedloopd-backup.timer") : TEXT_NONE;
 }
 
 double backup_age(const Maintenance *m, WallTime now)

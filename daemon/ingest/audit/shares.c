@@ -322,7 +322,7 @@ static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole)
         buffer_putf(b, "%s%lld of %lld %s", b->len > 0 ? ". " : "", (long long)whole.count, (long long)whole.base,
                     SIGNS[sign].finding);
         if (e->is_rise)
-                buffer_putf(b, " (up to %.0f %%, against a usual %.0f %%)", fraction(e->found) * 100, e->usual * 100);
+                buffer_putf(b, " (up to %.0f%%, normally %.0f%%)", fraction(e->found) * 100, e->usual * 100);
         buffer_put_char(b, '.');
         causes_put(b, e);
         buffer_put_literal(b, " Examples (partition/offset):");

@@ -613,13 +613,13 @@ static const char RELOAD[] =
 #define TROUBLE \
         "{~2}{?#=1}UNHEALTHY{;}ALSO{/}: {what}{?source}, source \"{source}\"{/}{?channel}, channel \"{channel}\"{/}" \
         "{?person}, person \"{person:person}\"{/}{?host}{?channel} and {other_channels} more{/} at {host}{/}." \
-        "{?fault!=unknown} At fault: {fault}{/}{/}\n" \
+        "{?fault!=unknown} Where to look: {fault}{/}{/}\n" \
         "{?words}  detail     {~}{words:prose}{/}\n{/}" \
         "{?reply}  reply      {~}{reply:log}{/}\n{/}" \
         "{?since}  since      {since}\n{/}" \
-        "{*waiting}  waiting    {~}{messages:+message}{?and_more} and more{/}, the oldest due since {since}" \
-        "{?fell_over}; {fell_over} fell back to the next channel or escalation step, and are still retried here{/}{/}\n" \
-        "{?next_at}  next       {~}{next_at}: the oldest {?next_channel}also goes to {reader:person} over \"{next_channel}\"" \
+        "{*waiting}  waiting    {~}{messages:+message}{?and_more} or more{/}, the oldest due at {since}" \
+        "{?fell_over}; {fell_over} fell back to the next channel or escalation step; retries continue on this channel{/}{/}\n" \
+        "{?next_at}  next       {~}at {next_at}, the oldest {?next_channel}also goes to {reader:person} via \"{next_channel}\"" \
         "{;}times out (channel.patience). {reader:person} has no other channel, " \
         "so if it is an owner's alert, the case escalates early{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
@@ -627,62 +627,63 @@ static const char RELOAD[] =
 
 static const char STATUS[] =
         "{*data}{?well}{?starting}Starting: waiting for a Kafka broker."
-        "{;}{?all_shadow}All is well, but nobody is notified: every route has mode = \"shadow\"."
-        "{;}All is well: responses are being read and stored, and notifications sent.{/}{/}\n"
+        "{;}{?all_shadow}All is well, but nobody is notified because every route has mode = \"shadow\"."
+        "{;}All is well. Responses are being processed and notifications are being sent.{/}{/}\n"
         "{;}{*troubles}" TROUBLE "{/}"
         "{?more_troubles}{more_troubles:+more problem}\n{/}{/}"
-        "{*hints}{~13}HINT         {what}{?source}, source \"{source}\"{/}{?person}, person \"{person:person}\"{/}: {words:prose}. {cause} {advice}{/}\n{/}\n"
+        "{*hints}{~13}HINT         {what}{?source}, source \"{source}\"{/}{?person}, person \"{person:person}\"{/}{/}\n"
+        "{?words}  detail     {~}{words:prose}{/}\n{/}  why        {~}{cause}{/}\n  what to do {~}{advice}{/}\n{/}\n"
 
         "{*restore}{~13}RESTORED     {at}: {words}{/}\n{/}"
         "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+response} read{/}\n"
-        "{~13}config       {?configuration}{configuration}, {/}loaded {configuration_loaded_at}"
+        "{~13}config       {?configuration}{configuration}, {/}loaded at {configuration_loaded_at}"
         "{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
         "{?restart_needed}{~13}restart      needed to apply {*restart_needed}{.}{,}{/}{/}\n{/}"
-        "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, seen {seen_at}, files {files}"
+        "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, last seen at {seen_at}, config {files}"
         "{?differs} (NOT ACTIVE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
         "{?state.partitions}{~13}  reads      {state.reads}; {state.lag} behind{/}\n{/}"
         "{?leases}{~13}  leases     {*leases}{?#>8}{;}{?#>1}, {/}{name}{/}{/}{?leases>8}, ...{/}{/}\n{/}{/}"
         "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+response}{?acts} and {acts_lag:+action}{/} behind"
         "{?partitions_unknown}; the lag of {partitions_unknown:+partition} is not known yet{/}{/}\n"
-        "{?gaps}{~13}gaps         {gaps}, with {gap_records} records that were never read: see v_gap{/}\n{/}{/}"
+        "{?gaps}{~13}gaps         {gaps:+gap} with {gap_records:+unread record}; see the SQL view v_gap{/}\n{/}{/}"
         "{~13}database     {?store=ok}ok{;}see above{/}"
         "{?store_check}{;}; PostgreSQL (use its tools for backups and integrity checks){/}{*store_check}"
-        "{?is_done}{?is_too_large}; too large to be checked while it is in use, a backup checks its copy"
+        "{?is_done}{?is_too_large}; too large to check while in use, so each backup is checked instead"
         "{;}; integrity check passed{/}"
         "{;}; integrity check running, {checked} of {tables} tables done{/}{/}{/}\n"
-        "{*backup}{~13}backup       {?last_at}last verified {last_at}, \"{file}\"{;}{?restore}none since the restore{;}NONE YET{/}: closedloopctl backup{/}"
-        "{?under_way}; one is under way, {percent} %{/}{/}\n{/}"
-        "{*clock}{?in_doubt}{~13}clock        see above; {cases_held:+case} with held reminders or escalations{/}\n{/}{/}"
-        "{*cases}{~13}cases        {open} open, {overdue} overdue; {contacted} contacted; {closed} closed{/}\n"
+        "{*backup}{~13}backup       {?last_at}last verified at {last_at}, \"{file}\"{;}{?restore}none since the restore{;}NONE YET{/}; run closedloopctl backup{/}"
+        "{?under_way}; a backup is running ({percent}% done){/}{/}\n{/}"
+        "{*clock}{?in_doubt}{~13}clock        see above; {cases_held:+case} with reminders or escalations on hold{/}\n{/}{/}"
+        "{*cases}{~13}cases        {open} waiting for a call ({overdue} overdue), {contacted} contacted, {closed} closed{/}\n"
         "{/}"
-        "{*webhooks}{~13}webhook      source \"{source}\": {accepted} accepted{?accepted}, the last {accepted_at}{/}"
-        "{?refused}; {refused} REFUSED, the last {refused_at} ({reason}){/}{/}\n{/}"
+        "{*webhooks}{~13}webhook      source \"{source}\": {accepted} accepted{?accepted}, the last at {accepted_at}{/}"
+        "{?refused}; {refused} REFUSED, the last at {refused_at} ({reason}){/}{/}\n{/}"
         "{*polls}{~13}poll         source \"{source}\": {produced:+record} written to Kafka; "
-        "{?polled_at}last complete poll {polled_at}{;}no complete poll yet{/}{?error}; FAILING, see above{/}"
-        "{?retry_at}; the platform asks to wait until {retry_at}{/}{/}\n{/}"
+        "{?polled_at}last complete poll at {polled_at}{;}no complete poll yet{/}{?error}; FAILING, see above{/}"
+        "{?retry_at}; paused until {retry_at} at the platform's request{/}{/}\n{/}"
         "{*funnel}{~13}last day     {responses:+response}: {satisfied} satisfied, {flagged} flagged"
         "{?unclassified}, {unclassified} unclassified{/}{?unreadable}, {unreadable} unreadable{/}"
         "{?ignored}; {ignored:+record} ignored{/}{/}\n"
         "{?flagged}{~13}  flagged    {opened} opened a case{?joined}, {joined} joined one{/}{?too_old}, {too_old} too old{/}"
         "{?anonymous}, {anonymous} anonymous{/}{?duplicate}, {duplicate:+duplicate}{/}{?updated}, {updated:+update}{/}; "
         "{delivered:+notification} reached a person{/}\n{/}{/}"
-        "{*audit}{~13}audit        {?audited_at}last complete {audited_at}{;}none yet; it runs every six hours{/}"
-        "{?missing}; {missing} MISSING{/}{?running}; one is running{;}{?due}; one is due{/}{/}"
-        "{*sources}{?error}; the last of \"{source}\" was incomplete{/}{/}{/}\n{/}"
-        "{*figures}{~13}30 days      {?in_time.text}{in_time.text} contacted on time{;}too few to say{/}"
-        "{?wait.text}, half within {wait.text}{/}{?recovery.text}; {recovery.text} won back{/}{/}\n{/}"
-        "{?silences}{~13}silences     {silences} active: closedloopctl silences{/}\n{/}"
-        "{?drill_passed_at}{~13}drill        the last one passed {drill_passed_at}{/}\n{/}"
-        "{?dead_letters}{~13}dead letters {dead_letters:+record}: see closedloopctl dead-letters{/}\n"
-        "{?paused_by_dead_letters}             dead-letter storage is full: CONSUMING IS PAUSED\n{/}{/}"
+        "{*audit}{~13}audit        {?audited_at}last completed at {audited_at}{;}none yet; it runs every six hours{/}"
+        "{?missing}; {missing} MISSING{/}{?running}; an audit is running{;}{?due}; an audit is due{/}{/}"
+        "{*sources}{?error}; the last audit of \"{source}\" was incomplete{/}{/}{/}\n{/}"
+        "{*figures}{~13}30 days      {?in_time.text}{in_time.text} contacted on time{;}not enough data{/}"
+        "{?wait.text}, half within {wait.text}{/}{?recovery.text}; {recovery.text} recovered{/}{/}\n{/}"
+        "{?silences}{~13}silences     {silences} active; see closedloopctl silences{/}\n{/}"
+        "{?drill_passed_at}{~13}drill        last passed at {drill_passed_at}{/}\n{/}"
+        "{?dead_letters}{~13}dead letters {dead_letters:+record}; see closedloopctl dead-letters{/}\n"
+        "{?paused_by_dead_letters}             dead-letter storage is full, so CONSUMING IS PAUSED\n{/}{/}"
         "{?events_waiting}{~13}events       {events_waiting} queued for Kafka, the oldest since {events_since}{/}\n{/}"
         "{?anonymous}{~13}anonymous    {anonymous_answers:+flagged response} without a customer ID opened no case; by territory: "
         "{*anonymous}{?#>6}{;}{?#>1}, {/}{?territory}{territory}{;}unknown{/} {answers}{/}{/}"
-        "{?anonymous>6}, ... (v_anonymous){/}{/}\n{/}"
+        "{?anonymous>6}, ... (see the SQL view v_anonymous){/}{/}\n{/}"
         "{*unknown_owners}{~13}owners       source \"{source}\": {words}{/}\n{/}"
         "{*unknown_territories}{~13}territories  source \"{source}\": {words}{/}\n{/}"
         "{*outbox}{~13}messages     {pending} queued, {on_their_way} in flight"
-        "{?failed}; {failed} failed: closedloopctl deliveries --failed{/}{/}\n{/}{/}";
+        "{?failed}; {failed} failed, see closedloopctl deliveries --failed{/}{/}\n{/}{/}";
 
 static const char DOCTOR[] =
         "{*data}{*findings}{~8}{<7}{?level=fault}FAULT{;}{level}{/}{/} {check}: {words:prose}{/}\n"

@@ -52,7 +52,7 @@
         X(OPERATORS_LEFT, WARNING, "cf2de85e498d417dbc6fd7239c552cf5", \
           "all operators have left", \
           "None of the configured operators is in people.csv today, so nobody is notified of problems.", \
-          "Name somebody else in operators in closedloopd.conf, then run closedloopctl reload.") \
+          "Add a current employee to operators in closedloopd.conf, then run closedloopctl reload.") \
         X(ROW_FAULTY, NOTICE, "cb81e3489f9a4765aad51767724fd044", \
           "a configuration entry is invalid", \
           "The entry is skipped or has a fallback. The rest of the configuration applies.", \
@@ -230,7 +230,7 @@
           "DNS has no address for a host in kafka.brokers or for a host that a broker advertises.", \
           "Check with getent hosts NAME. Fix kafka.brokers, DNS or the broker's advertised.listeners.") \
         X(KAFKA_TLS, WARNING, "d090a7b6d0754179acb728f2128a81ca", \
-          "TLS with Kafka fails", \
+          "TLS connection to Kafka failed", \
           "The certificate is untrusted, expired or issued for another name, or only one side uses TLS.", \
           "Check security.protocol and ssl.ca.location in kafka.properties. openssl s_client -connect HOST:PORT " \
           "shows the broker's certificate.") \
@@ -316,7 +316,7 @@
           "The log line gives the reason. The next owner of the partitions consumes any uncommitted records again.", \
           "The instance rejoins automatically. If this recurs, check the machine's load and network.") \
         X(PARTITIONS_UNREAD, ERR, "715119229bf34ab59d4f9817d9588699", \
-          "some partitions are read by no instance", \
+          "some partitions are not assigned to any instance", \
           "An unrelated consumer, such as a test installation, uses the same kafka.group and holds these " \
           "partitions. Their responses wait in Kafka.", \
           "Move that consumer to another group. kafka-consumer-groups --describe --members shows its host.") \
@@ -326,9 +326,9 @@
           "Check the connection to the partition leader at its advertised address. The daemon keeps trying and " \
           "skips nothing.") \
         X(KAFKA_TRANSACTION, WARNING, "bc17824abf564a3cb4238bd9f6de90c9", \
-          "an open Kafka transaction holds responses back", \
-          "A producer has neither committed nor aborted a transaction. All later records of the partition wait, " \
-          "also those of other producers.", \
+          "an open Kafka transaction is blocking responses", \
+          "A producer has neither committed nor aborted a transaction. This blocks all later records in the " \
+          "partition, including those from other producers.", \
           "Find the producer with kafka-transactions.sh describe-producers or find-hanging. If long transactions " \
           "are normal here, raise kafka.blocked_after.") \
         X(SCHEMA_REGISTRY, ERR, "45f3573411ff493c9d87417495a4922c", \
@@ -346,10 +346,10 @@
           "List the reasons with closedloopctl dead-letters. Fix the source or the producer, then run closedloopctl" \
           " replay --all.") \
         X(POLL_FAILED, WARNING, "bfeb56427151472dab8090a4c2b8934c", \
-          "polling a survey platform fails", \
+          "could not poll a survey platform", \
           "The platform refuses the request or is unreachable, its pages do not match the source's poll options, or " \
           "Kafka refuses the responses.", \
-          "Correct what the detail names, then reload; a systemd credential needs a restart. The responses wait on " \
+          "Fix the reported error, then reload; a systemd credential needs a restart. The responses wait on " \
           "the platform, and the next complete poll fetches them.") \
         X(POLL_RECOVERED, NOTICE, "bf951518a2d24f1caad68dd87813dbc2", \
           "polling a survey platform works again", \
@@ -361,15 +361,15 @@
           "The next recheck is within a day. If the requests run out, request larger pages or lower max_age.") \
         X(WEBHOOK_REFUSED, WARNING, "ef2a8767487c4ab3b05903fdb4e502bb", \
           "a survey webhook was refused", \
-          "The response did not reach Kafka. With 401 the secrets differ, or the sender is not your platform.", \
-          "Correct the secret, source.limits.bytes or Kafka, then redeliver from the platform what it no longer " \
-          "retries. The next accepted webhook clears this.") \
+          "The response did not reach Kafka. Status 401 means a wrong secret, or a sender other than your platform.", \
+          "Correct the secret, source.limits.bytes or Kafka, then resend any webhooks that the platform has " \
+          "stopped retrying. The next accepted webhook clears this.") \
         X(WEBHOOK_STRAYS, NOTICE, "16a207bfbb634ba78615e154385270b6", \
           "some survey webhooks are refused while others are accepted", \
           "A second sender may have the wrong secret, or somebody else is calling the public address.", \
           "Check the delivery log of each survey on the platform, and correct the secret where deliveries fail.") \
         X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", \
-          "a response id recurs with another customer", \
+          "different customers have the same response ID", \
           "The later response was treated as a duplicate and opened no case. Several surveys may share the topic " \
           "and number their responses separately.", \
           "Make the id composite: list the paths of the survey and the response in fields.id.at, and set " \
@@ -411,7 +411,7 @@
           "responses or lists may still exceed the limit.", \
           "Run systemctl edit closedloopd, set MemoryMax=64M or more under [Service], and restart.") \
         X(DESCRIPTORS_OUT, ERR, "249e4e59b86c4cb5bdd0fc18e3ab3edf", \
-          "no file descriptor is left", \
+          "out of file descriptors", \
           "The process or system limit on open files is reached. New connections for notifications and Kafka have " \
           "to wait.", \
           "Inspect /proc/PID/fd; the unit sets LimitNOFILE=65536. The daemon recovers when descriptors are free.") \
@@ -465,14 +465,14 @@
           "skipped responses have not been replayed", \
           "The responses arrived while the field mapping was wrong. The source's settings have changed since, but " \
           "these responses have caused no alerts.", \
-          "Run the command in the detail; known responses do not alert twice. If it opens no case, check the " \
+          "Run the command shown. No alert is sent twice. If it opens no case, check the " \
           "mapping again, or accept the result with closedloopctl audit --dismiss.") \
         X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", \
           "some responses have an unreadable score or field", \
           "A rule, route or alert needs a score or another field whose value the mapping cannot read. These responses " \
           "may have opened no case, gone to the wrong person, or shown a wrong amount.", \
           "Correct the field in its source, reload, then run closedloopctl replay --source SOURCE --since TIME. " \
-          "Cases that have opened keep their owner.") \
+          "Existing cases keep their owner.") \
         X(TERRITORY_UNKNOWN, WARNING, "13bc7ad08028478385ed4d4f42978be4", \
           "responses name territories that are not in territories.csv", \
           "Their cases go to the owner of a later route.", \
@@ -558,23 +558,23 @@
           "closedloopctl deliveries shows them. Check the receiver, raise in_flight or rate_limit, or set " \
           "quiet.together.") \
         X(DELIVERIES_GIVEN_UP, ERR, "27186e45101443d8a54388148ac00732", \
-          "notifications were given up", \
+          "notifications failed and will not be retried", \
           "Notifications that are still needed have failed on all of their recipients' channels, and are no longer " \
           "retried.", \
           "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed, or " \
           "accept the loss with closedloopctl audit --dismiss.") \
         X(SENDER_REFUSED, ERR, "2decf83814c6430bb84f3fc6b1db08ca", \
-          "mail to customers is refused because of its sender", \
+          "the sender of emails to customers is being rejected", \
           "A mail server rejects our sender address, server or account. The customers' addresses stay in use.", \
           "closedloopctl deliveries --failed lists the messages. Check the sender's SPF, DKIM and DMARC records, " \
-          "its permission to relay, and block lists, then run closedloopctl retry --failed. The problem ends with a " \
-          "later message that does not bounce, or with closedloopctl audit --dismiss.") \
+          "its permission to relay, and block lists, then run closedloopctl retry --failed. This clears when a " \
+          "later message does not bounce, or when you run closedloopctl audit --dismiss.") \
         X(CUSTOMERS_UNREACHED, ERR, "2886d64982ef4db88c79d719ad693eda", \
-          "no message reaches a customer", \
+          "messages are not reaching customers", \
           "The addresses of many customers in a row were invalid or refused, and none was accepted.", \
           "closedloopctl case NUMBER shows why. Check the source's email or phone field, " \
-          "customer_messages.calling_code, and the relay's DNS. The problem ends with a later message that does not " \
-          "bounce, or with closedloopctl audit --dismiss.") \
+          "customer_messages.calling_code, and the relay's DNS. This clears when a " \
+          "later message does not bounce, or when you run closedloopctl audit --dismiss.") \
         X(CHANNEL_WORKS, NOTICE, "8fc5b51d4d0748f1931295d6965eac72", \
           "a channel works again", \
           "The receiver accepted a notification after several failures.", \
@@ -602,12 +602,12 @@
           "Create the topic or grant WRITE on it. The records stay in the database and are retried every minute.") \
         X(AUDIT_MISSING, ERR, "db899a67a3ef42d48d662f15cb510811", \
           "nobody was alerted to some flagged responses", \
-          "Kafka has flagged responses about which no person was notified, and none is scheduled to be.", \
+          "Kafka has flagged responses that nobody was notified about, and no notification is scheduled.", \
           "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts (first raise " \
-          "source.max_age if they are older), or --dismiss to accept the loss, also if Kafka no longer holds the " \
+          "source.max_age if they are older), or --dismiss to accept the loss, even if Kafka no longer holds the " \
           "records.") \
         X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", \
-          "unusually many responses cause no alert", \
+          "too many responses cause no alert", \
           "The survey may have changed, or a field mapping, rule or route may be wrong.", \
           "Check a record with closedloopctl map test, fix the cause, reload and run closedloopctl audit. If " \
           "this is intended, run closedloopctl audit --dismiss.") \
@@ -624,9 +624,9 @@
           "The survey may be paused, or it no longer writes to the topic.", \
           "Check the survey and its connection to Kafka. If this is intended, no action is needed.") \
         X(CASES_UNNOTIFIED, WARNING, "5e9f337fa302496494de431120eee6c9", \
-          "nobody is notified of some cases for over a week", \
-          "A silence, a calendar, an escalation step's delay or a failing channel holds the first notification of " \
-          "these cases.", \
+          "some cases have no notification for over a week", \
+          "A silence, a calendar, an escalation step's delay or a failing channel is delaying the first notification " \
+          "for these cases.", \
           "closedloopctl when NUMBER shows the schedule. End the silence, or correct the calendar or policy and " \
           "reload. If this is intended, run closedloopctl audit --dismiss.") \
         X(SOURCE_REMOVED, WARNING, "c2f37ad9d9c243a4a8eab3dc14150fec", \

@@ -133,10 +133,10 @@ def test_a_stranger_in_the_group_is_noticed(env: Env):
                                  "session.timeout.ms=3000", "-G", topic, topic], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     env.cleanup.callback(stranger.kill)
     daemon.start()
-    eventually(lambda: "read by no instance" in str(daemon.ctl("status")), "status says so")
+    eventually(lambda: "not assigned to any instance" in str(daemon.ctl("status")), "status says so")
     produced = kafka.produce(topic, answers(40))
     stranger.terminate()
     count(env, group, receivers, produced)
-    eventually(lambda: "read by no instance" not in str(daemon.ctl("status")), "and that it is over")
+    eventually(lambda: "not assigned to any instance" not in str(daemon.ctl("status")), "and that it is over")
     env.fault("Instances: another program consumes under the name of their group", within=60, over=60,
-              logged="some partitions are read by no instance", noticed="status, after kafka.stuck_after")
+              logged="some partitions are not assigned to any instance", noticed="status, after kafka.stuck_after")

@@ -109,8 +109,8 @@ def test_status_says_what_waits_for_a_broken_channel_since_when_and_where_it_goe
     assert 100 < parsed(said["next_at"]) - before < 180, said
     assert eventually(lambda: waiting("hook-ben"), "Ben's, too")["next_channel"] is None
     text = subprocess.run([str(CTL), "-s", crew.daemon.socket, "status"], capture_output=True, text=True, check=True).stdout
-    assert "12 messages, the oldest due since 2" in text, text
-    assert 'also goes to ana over "hook-joe"' in " ".join(text.split()), text
+    assert "12 messages, the oldest due at 2" in text, text
+    assert 'also goes to ana via "hook-joe"' in " ".join(text.split()), text
     assert "ben has no other channel" in " ".join(text.split()), text
     crew.stop()
 

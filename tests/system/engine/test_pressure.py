@@ -117,7 +117,7 @@ def test_a_service_that_dies_again_and_again_says_so(env: Env):
     said = [trouble["what"] for trouble in daemon.ctl("status")["troubles"]]
     assert said == ["memory limit is low", "the service is in a crash loop"], said
     assert daemon.metric("closedloop_deaths_in_a_row") == 3
-    eventually(lambda: "has died 3 times" in str(list(receivers.records())), "operators are told")
+    eventually(lambda: "has crashed 3 times" in str(list(receivers.records())), "operators are told")
     assert daemon.stop() == 0
     daemon.start()
     assert daemon.metric("closedloop_deaths_in_a_row") == 0, "a stop in good order ends the row"
@@ -181,15 +181,15 @@ def test_without_file_descriptors_the_loop_rests_and_status_still_answers(env: E
     time.sleep(2)
     spent = cpu_seconds(pid) - spent
     assert spent < 0.4, f"{spent} s of 2 with nothing to do"
-    eventually(lambda: "no file descriptor is left" in env.logs(), "it has noticed")
-    assert daemon.ctl("status")["troubles"][0]["what"] == "no file descriptor is left"
+    eventually(lambda: "out of file descriptors" in env.logs(), "it has noticed")
+    assert daemon.ctl("status")["troubles"][0]["what"] == "out of file descriptors"
     for connection in waiting:
         connection.close()
     resource.prlimit(pid, resource.RLIMIT_NOFILE, before)
     produced += kafka.produce(topic, [dict(answer, response_id=f"later-{i}") for i, answer in enumerate(answers(20))])
     eventually(lambda: read_to(daemon, topic, 40) and daemon.is_settled(), "it goes on")
     eventually(lambda: daemon.ctl("status")["well"], "all is well again")
-    assert env.logs().count("no file descriptor is left") == 1
+    assert env.logs().count("out of file descriptors") == 1
     env.fault("Memory: no file descriptor is left", within=60, over=60,
               noticed="status says so, and answers still: some descriptors are kept for those who ask",
-              logged="no file descriptor is left")
+              logged="out of file descriptors")

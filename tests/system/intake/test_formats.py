@@ -218,12 +218,12 @@ def test_an_id_shared_by_two_surveys_is_reported_and_a_composite_id_recovers_it(
                      for name in ("sales", "repair"))
     consume(t, first, first, second)
     eventually(lambda: 'id "907" at partition 0, offset 2' in output(t.daemon, "status"), "the conflict is reported")
-    assert env.logs().count("recurs with another customer") == 1
+    assert env.logs().count("different customers have the same response ID") == 1
 
     configure(t, {"fields": {"nps": "nps", "id": {"at": ["survey", "response_id"], "join": "/"}}}, False)
     t.daemon.ctl("reload")
     status = output(t.daemon, "status")
-    assert "another customer" not in status and "replay --source survey" in status, status
+    assert "same response ID" not in status and "replay --source survey" in status, status
     t.daemon.ctl("replay", "--source", "survey", "--since", "1 hour")
     await_alerts(t, {"907", "repair/907"})
 

@@ -172,13 +172,13 @@ def test_kafka_logins_certificates_and_permissions_that_fail_are_named(env: Env)
             "security_protocol": "SSL", "sasl_mechanism": None, "sasl_username": None}),
         ("a mechanism that the broker has not", "auth", "Kafka authentication failed", "mechanism", {
             "sasl_mechanism": "SCRAM-SHA-256"}),
-        ("certificate of an unknown authority", "tls", "TLS with Kafka fails", "certificate verify failed", {
+        ("certificate of an unknown authority", "tls", "TLS connection to Kafka failed", "certificate verify failed", {
             "ssl_ca_location": secure["other_authority"]}),
-        ("certificate that has expired", "tls", "TLS with Kafka fails", "certificate verify failed", {
+        ("certificate that has expired", "tls", "TLS connection to Kafka failed", "certificate verify failed", {
             "listener": "expired"}),
-        ("certificate of another host", "tls", "TLS with Kafka fails", "certificate verify failed", {
+        ("certificate of another host", "tls", "TLS connection to Kafka failed", "certificate verify failed", {
             "listener": "misnamed"}),
-        ("plain text to a port that speaks TLS", "tls", "TLS with Kafka fails", "SSL listener", {
+        ("plain text to a port that speaks TLS", "tls", "TLS connection to Kafka failed", "SSL listener", {
             "security_protocol": "SASL_PLAINTEXT"}),
         ("host name that does not exist", "dns", "cannot resolve a Kafka broker's host name", "resolve", {
             "listener": "nowhere"}),

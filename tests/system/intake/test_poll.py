@@ -425,4 +425,4 @@ def test_links_are_followed_unchanged_if_the_first_parameters_do_harm(env: Env):
     site.await_polls()
     site.api.add(2, 0)
     site.await_alerts(1, 2)
-    assert "polling a survey platform fails" not in env.logs()
+    assert "could not poll a survey platform" not in env.logs()

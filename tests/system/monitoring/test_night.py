@@ -481,7 +481,7 @@ def unwell(daemon: Daemon, what: str, fault: str, advice: str) -> str:
     """Waits for the fault in the first line; returns all of it, in one line."""
     eventually(lambda: story(daemon)[0].startswith(f"UNHEALTHY: {what}"), f"status begins with {what}")
     text = " ".join(" ".join(story(daemon)).split())
-    assert f"At fault: {fault}" in text and f"what to do {advice}" in text, text
+    assert f"Where to look: {fault}" in text and f"what to do {advice}" in text, text
     trouble = daemon.ctl("status")["troubles"][0]
     assert trouble["what"] == what and trouble["fault"] == fault and trouble["message_id"] in message_ids().values(), trouble
     assert not daemon.ctl("status")["well"]
@@ -493,7 +493,7 @@ def test_status_says_first_that_all_is_well_and_counts_like_a_person(env: Env):
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     kafka.produce(topic, unhappy(1))
-    eventually(lambda: "1 response read" in "\n".join(story(daemon)) and "1 open" in "\n".join(story(daemon)), "the answer")
+    eventually(lambda: "1 response read" in "\n".join(story(daemon)) and "1 waiting for a call" in "\n".join(story(daemon)), "the answer")
     eventually(lambda: "1 partition, 0 responses behind" in "\n".join(story(daemon)), "the partition")
     assert story(daemon)[0].startswith("All is well"), story(daemon)
     assert daemon.ctl("status")["well"] and daemon.ctl("status")["troubles"] == []
@@ -507,7 +507,7 @@ def test_status_says_that_nobody_is_told_while_every_route_is_in_shadow(env: Env
     kafka, receivers = env.kafka(), env.receivers()
     routes = ({"owner": "ana", "mode": "shadow"},)
     daemon = env.daemon(env.config(kafka, env.topic(kafka), receivers, {"closedloopd.conf": {"routes": routes}})).start()
-    eventually(lambda: story(daemon)[0] == 'All is well, but nobody is notified: every route has mode = "shadow".',
+    eventually(lambda: story(daemon)[0] == 'All is well, but nobody is notified because every route has mode = "shadow".',
                "the first line")
 
 
@@ -524,7 +524,7 @@ def test_status_names_a_receiver_that_fails_for_a_while_for_good_or_is_gone(env:
         text = unwell(daemon, what, fault, advice)
         assert 'channel "hook-ana"' in text and f"detail HTTP {status}" in text, text
         daemon.ctl("reload")
-    eventually(lambda: "failed: closedloopctl deliveries --failed" in " ".join(" ".join(story(daemon)).split()),
+    eventually(lambda: "failed, see closedloopctl deliveries --failed" in " ".join(" ".join(story(daemon)).split()),
                "the line of messages, wrapped, names those that have failed")
     assert daemon.stop() == 0
 
@@ -538,7 +538,7 @@ def test_status_says_what_is_wrong_with_kafka_and_that_a_reload_was_refused(env:
     daemon.send(signal.SIGHUP)
     eventually(lambda: any(line.startswith("ALSO:") for line in story(daemon)), "the second fault")
     text = " ".join(" ".join(story(daemon)).split())
-    assert "ALSO: reload failed; keeping the previous configuration. At fault: the configuration" in text, text
+    assert "ALSO: reload failed; keeping the previous configuration. Where to look: the configuration" in text, text
     assert len(daemon.ctl("status")["troubles"]) == 2
     assert daemon.stop() == 0
 

@@ -166,7 +166,7 @@ def test_a_dismissal_enables_a_disabled_address(env: Env):
     site = Watched(env).start()
     site.receivers.http("/hook/ana", {"status": 410})
     site.produce([response("first")])
-    site.await_note("notifications were given up")
+    site.await_note("notifications failed and will not be retried")
     site.receivers.clear()
     assert site.daemon.ctl("audit", "--dismiss")["dismissed"] > 0 and site.is_well()
     site.produce([response("second")])

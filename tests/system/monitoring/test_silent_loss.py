@@ -166,7 +166,7 @@ def test_everyday_noise_is_quiet_and_a_rise_above_it_is_not(env: Env):
     [note] = eventually(lambda: site.notes(""), "the operator hears of the dead letters, and of nothing else")
     assert "new dead letter" in note and "unknown fields" not in note, note
     site.send(batch("c", lambda r: r.update(call_me=False), every=2))
-    site.reported("exempted by a rule", 'rule "declines"', "against a usual")
+    site.reported("exempted by a rule", 'rule "declines"', "%, normally ")
     site.send(batch("d", lambda r: r.update(call_me=False), every=2))
     site.is_quiet()
 

@@ -147,7 +147,7 @@ static bool cause_is_news(const Intake *intake, KafkaHealth cause, const char *t
 const char *health_hint(KafkaHealth cause, const char *text)
 {
         if (cause == KAFKA_AUTH && strstr(text, "mechanism SCRAM") && rd_kafka_version() < SCRAM_VERSION)
-                return "; this may also be said of the right password: Kafka 3.8.0 and 4.x refuse SCRAM from this "
+                return "; the password may still be correct, as Kafka 3.8.0 and 4.x refuse SCRAM from this "
                        "machine's librdkafka, which is older than 2.6.1";
         if (cause == KAFKA_AUTH && (strstr(text, "invalid_token") || strstr(text, "insufficient_scope")))
                 return "; the broker rejects the token of kafka.oauth: check its scope, audience and issuer";
@@ -264,9 +264,9 @@ static void topic_look(const Intake *intake, const Topic *topic, Finding *f)
                 return;
         bool is_awaited = topic_is_awaited(intake, topic);
         snprintf(text, sizeof text, "topic \"" TEXT_F "\" %s", TEXT_ARG(topic->name),
-                 is_awaited                    ? "is being looked for"
-                 : topic->missing == KAFKA_ACL ? "may not be seen by this user, if it is there at all"
-                                               : "is not there");
+                 is_awaited                    ? "is being looked up"
+                 : topic->missing == KAFKA_ACL ? "is not visible to this user, or does not exist"
+                                               : "does not exist");
         finding_add(f, is_awaited ? KAFKA_CONNECTING : topic->missing, 1, text);
 }
 
@@ -306,10 +306,10 @@ static void connection_look(const Intake *intake, Finding *f)
                             CONNECTION_RANK, has_cause ? intake->cause_text : "no broker has answered yet");
         else if (intake->is_down)
                 finding_add(f, has_cause ? intake->cause : KAFKA_UNREACHABLE, CONNECTION_RANK,
-                            has_cause ? intake->cause_text : "no broker is reachable that leads a partition we read");
+                            has_cause ? intake->cause_text : "none of the partition leaders can be reached");
         else if (intake->is_foreign)
                 finding_add(f, KAFKA_OTHER_CLUSTER, CONNECTION_RANK,
-                            "these brokers are not the cluster that was read before: its offsets mean nothing here");
+                            "these brokers belong to a different cluster, so the stored offsets do not apply");
 }
 
 void health_update(Intake *intake)
