@@ -54,9 +54,9 @@ static const Total *totals_of(const Rehearsal *r, Arena *arena)
         const Total totals[] = {
                 { "cases", "cases", QUANTITY_COUNT, (double)r->figures.cases },
                 { "alerts", "alerts", QUANTITY_COUNT, (double)r->all.alerts },
-                { "per_week", "alerts per rep and week", QUANTITY_SCORE,
+                { "per_week", "alerts per rep per week", QUANTITY_SCORE,
                   reps > 0 ? per_week(r, r->all.alerts) / (double)reps : 0 },
-                { "work", "work per rep and week", QUANTITY_SECONDS,
+                { "work", "work per rep per week", QUANTITY_SECONDS,
                   reps > 0 ? per_week(r, r->figures.cases * r->reaction.minutes * 60) / (double)reps : 0 },
                 { "most", "one rep's weekly maximum", QUANTITY_COUNT, (double)most },
                 { "reminders", "reminders", QUANTITY_COUNT, (double)r->all.reminders },

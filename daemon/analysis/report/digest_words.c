@@ -129,13 +129,13 @@ static Text figure_text(const Digesting *g, const Figures *figures, FigureId id)
 {
         const Figure *f = &figures->of[id];
         if (!f->is_enough)
-                return say(g, PHRASE("too few to say"));
+                return say(g, PHRASE("not enough data"));
         const Text text = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &g->notation, g->arena);
-        return text.data ? text : say(g, PHRASE("most were not contacted"));
+        return text.data ? text : say(g, PHRASE("most not contacted"));
 }
 
-static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("week before: %figure%"), PHRASE("month before: %figure%"),
-                                                     PHRASE("year before: %figure%") };
+static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("previous week: %figure%"), PHRASE("previous month: %figure%"),
+                                                     PHRASE("previous year: %figure%") };
 
 static void number_write(const Digesting *g, const char *key, Text name, Text text, Text before, bool is_number,
                          Text url)
@@ -224,17 +224,17 @@ static void bars_write(const Digesting *g)
                 rest && !rest->name.data && rest->of[FIGURE_COST].is_enough && rest->of[FIGURE_COST].moments.sum > 0;
         const double longest = fmax(1, rest ? causes.items->of[FIGURE_COST].estimate.value : 0);
         json_field_text(g->json, "bars_title",
-                        say(g, is_of_causes ? PHRASE("What the causes cost") : PHRASE("Contacted on time")));
+                        say(g, is_of_causes ? PHRASE("Causes by revenue lost or at risk") : PHRASE("Contacted on time")));
         json_field_open(g->json, "bars", '[');
         for (size_t i = 0; is_of_causes && i < MIN_OF(causes.count, (size_t)BARS_MAX); i++)
                 bar_write(g, cause_text(g, causes.items[i].name), &causes.items[i], FIGURE_COST, longest,
                           figure_url(g, 0, &causes.items[i], FIGURE_COST));
         if (is_of_causes && has_rest)
-                bar_write(g, say(g, PHRASE("No cause yet")), rest, FIGURE_COST, INFINITY,
+                bar_write(g, say(g, PHRASE("No cause recorded")), rest, FIGURE_COST, INFINITY,
                           g->reach.has_cases ? list_url(g, "/cases/", 0, "cost", TEXT("group=cause%3D")) : TEXT_NONE);
         for (int i = DIGEST_PERIODS - 1; has_course && i >= 0; i--)
                 bar_write(g,
-                          say_with(g, PHRASE("from %day%"),
+                          say_with(g, PHRASE("From %day%"),
                                    { "day", day_text(g, zone_day_begins(g->reader->zone, g->days[i + 1])) }),
                           &g->tables[i].all, FIGURE_IN_TIME, 1, figure_url(g, i, &g->tables[i].all, FIGURE_IN_TIME));
         json_close(g->json, ']');
@@ -267,7 +267,7 @@ static void topic_write(const Digesting *g)
 {
         const TopicCount *top = g->topics.items;
         const Text label = name_text(g, topic_label(top->topic, g->notation.language));
-        const Text share = say_with(g, PHRASE("Comments about it: %n% of %all%"), { "n", count_text(g, top->count) },
+        const Text share = say_with(g, PHRASE("Mentioned in %n% of %all% comments"), { "n", count_text(g, top->count) },
                                     { "all", count_text(g, g->topics.comments) });
         const Text before = say_with(g, BEFORE[g->digest.kind], { "figure", count_text(g, top->previous) });
         const Text url = list_url(g, "/feedback/", 0, FIGURE_OF_COMMENTS, filter_text(g, "topic", top->topic->name));
@@ -282,10 +282,10 @@ static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
         Text who = TEXT_NONE;
         int r = customer_text(g, v, &who);
         who = both(g, say_with(g, sentence, { "customer", who }), " ",
-                   v->may_quote || leads_with_topic(g) ? TEXT_NONE : say(g, PHRASE("No consent to be quoted.")));
+                   v->may_quote || leads_with_topic(g) ? TEXT_NONE : say(g, PHRASE("They haven't agreed to be quoted.")));
         if (v->second_score.is_known && v->may_quote)
                 who = both(g, who, " ",
-                           say_with(g, PHRASE("Their next score: %score% of 10."),
+                           say_with(g, PHRASE("Their next score was %score% out of 10."),
                                     { "score",
                                       quantity_text(QUANTITY_COUNT, v->second_score.number, &g->notation, g->arena) }));
         json_object(g->json, J_TEXT(v->may_quote ? "words" : "masked", v->words), J_TEXT("who", who));
@@ -301,7 +301,7 @@ static int voices_write(const Digesting *g)
         int r = g->unhappy.count > 0 ? voice_write(g, g->unhappy.items, PHRASE("Dissatisfied: %customer%.")) : 0;
         if (r >= 0 && g->won.count > 0)
                 r = voice_write(g, &g->won.items[g->won.items[1].may_quote && g->won.items[1].words.data],
-                                PHRASE("Recovered since: %customer%."));
+                                PHRASE("Recovered: %customer%."));
         json_close(g->json, ']');
         return r;
 }
@@ -371,7 +371,7 @@ static int story_write(const Digesting *g, const Voice *v)
         int r = customer_text(g, v, &customer);
         const double waited = (double)MAX_OF(wall_since(v->reached_at, v->asked_at).us, SPAN_MINUTE.us) / 1e6;
         const Text story = say_with(
-                g, PHRASE("%customer% responded on %day%. %who% contacted them %time% later. Recovered on %end%."),
+                g, PHRASE("%customer% responded on %day%. %who% contacted them %time% later, and the case was closed as recovered on %end%."),
                 { "customer", customer }, { "day", day_text(g, v->asked_at) },
                 { "who", caller.data ? caller : say(g, PHRASE("A colleague")) },
                 { "time", quantity_text(QUANTITY_SECONDS, waited, &g->notation, g->arena) },
@@ -380,10 +380,10 @@ static int story_write(const Digesting *g, const Voice *v)
                                          : TEXT_NONE;
         const Text note =
                 both(g, cause, " ",
-                     v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending }) : TEXT_NONE);
+                     v->ending.data ? say_with(g, PHRASE("Closing note: %note%"), { "note", v->ending }) : TEXT_NONE);
         const Text url = url_of(g, "/story/", arena_textf(g->arena, "?%lld", (long long)v->number));
         note_write(g,
-                   (DigestNote){ PHRASE("One story"), both(g, story, " ", note), v->is_forgotten ? TEXT_NONE : url });
+                   (DigestNote){ PHRASE("Example case"), both(g, story, " ", note), v->is_forgotten ? TEXT_NONE : url });
         return r;
 }
 
@@ -404,9 +404,9 @@ static DigestNote cause_note(const Digesting *g, Text cause, Text finding)
                 both(g, filter, "&", filter_text(g, "unit", g->query.scope == BY_UNIT ? g->query.name : TEXT_NONE));
         DigestNote note = { .text = both(g, finding, " ", say(g, PHRASE("Assign an owner."))),
                             .actions = {
-                                    { PHRASE("Show the cases"), cases_url(g, 0, "cases", cause) },
-                                    { PHRASE("Read the comments"), cause_comments_url(g, cause) },
-                                    { PHRASE("Start an improvement"),
+                                    { PHRASE("View cases"), cases_url(g, 0, "cases", cause) },
+                                    { PHRASE("Read comments"), cause_comments_url(g, cause) },
+                                    { PHRASE("Add improvement"),
                                       leaders_url(g, "/improvements/", both(g, TEXT("?"), "", start)) },
                             } };
         for (size_t i = 0; i < g->improvement_count; i++) {
@@ -414,7 +414,7 @@ static DigestNote cause_note(const Digesting *g, Text cause, Text finding)
                 if (m->state != IMPROVEMENT_OPEN || !text_equal(m->cause, cause))
                         continue;
                 note.text = both(g, finding, " ",
-                                 say_with(g, PHRASE("In progress: %title% (%who%)."),
+                                 say_with(g, PHRASE("Check progress on “%title%” (%who%)."),
                                           { "title", grapheme_isolate(g->arena, m->title) },
                                           { "who", both(g, owner_text(g, m), "; ", name_text(g, m->unit)) }));
                 note.url = improvement_url(g, m);
@@ -452,8 +452,8 @@ static Text promise_question(const Digesting *g)
         return say_with(
                 g,
                 g->promise.is_call
-                        ? PHRASE("The oldest overdue call was due on %day% (case #%number%). Who calls today?")
-                        : PHRASE("The oldest open commitment was due on %day% (case #%number%). What is missing?"),
+                        ? PHRASE("The oldest overdue call was due on %day% (case #%number%). Decide who will call today.")
+                        : PHRASE("The oldest open commitment was due on %day% (case #%number%). Find out what is holding it up."),
                 { "day", day_text(g, g->promise.due_at) },
                 { "number", arena_textf(g->arena, "%lld", (long long)g->promise.number) });
 }
@@ -467,7 +467,7 @@ static void decision_write(const Digesting *g)
                 promise.text.data && (!cause.text.data || g->role == ROLE_MANAGER || g->role == ROLE_SERVICE);
         const Figures *all = &g->tables[0].all;
         DigestNote first = is_promise ? promise : cause, second = is_promise ? cause : promise;
-        first.name = PHRASE("To decide");
+        first.name = PHRASE("Decision needed");
         first.kind = "decision";
         if (!first.text.data && all->unresolved > 0)
                 first.text = say_count(g, PHRASES("%n% case is past its resolution deadline. Ask what help is needed.",
@@ -478,7 +478,7 @@ static void decision_write(const Digesting *g)
                 first.name = PHRASE("No decision needed");
                 first.text = say(g, PHRASE("Nothing is overdue, and no cause stands out."));
         }
-        second.name = PHRASE("Also open");
+        second.name = PHRASE("Also needs attention");
         second.is_left_out = true;
         note_write(g, first);
         note_write(g, second);
@@ -504,18 +504,18 @@ static void losses_write(const Digesting *g)
         const Figure *lost = &all->of[FIGURE_LOST];
         Text own = TEXT_NONE, earlier = TEXT_NONE, unvalued = TEXT_NONE;
         if (lost->moments.sum > 0 && !lost->is_enough)
-                own = say(g, PHRASE("This period's cases include a loss, but are too few to show its amount."));
+                own = say(g, PHRASE("Revenue was lost in this period, but there are too few cases to show the amount."));
         else if (lost->moments.sum > 0 && g->role != ROLE_FINANCE)
-                own = say_with(g, PHRASE("In this period's cases: %amount%."), { "amount", figure_text(g, all, FIGURE_LOST) });
+                own = say_with(g, PHRASE("%amount% from this period's cases."), { "amount", figure_text(g, all, FIGURE_LOST) });
         if (all->of[FIGURE_LOST_EARLIER].moments.n > 0)
-                earlier = say_with(g, PHRASE("Lost in this period, from earlier cases: %amount%."),
+                earlier = say_with(g, PHRASE("%amount% in this period from earlier cases."),
                                    { "amount", figure_text(g, all, FIGURE_LOST_EARLIER) });
         if (all->unvalued_losses > 0)
                 unvalued = say_count(g, PHRASES("%n% lost case has no known value and isn't included.",
                                                 "%n% lost cases have no known value and aren't included."), all->unvalued_losses);
         note_write(g, (DigestNote){ PHRASE("Revenue lost"), both(g, both(g, own, " ", earlier), " ", unvalued), .kind = "loss", .actions = {
-                { PHRASE("Show the lost cases"), own.data ? figure_url(g, 0, all, FIGURE_LOST) : TEXT_NONE },
-                { PHRASE("Show the earlier cases"), figure_url(g, 0, all, FIGURE_LOST_EARLIER) } } });
+                { PHRASE("View lost cases"), own.data ? figure_url(g, 0, all, FIGURE_LOST) : TEXT_NONE },
+                { PHRASE("View earlier cases"), figure_url(g, 0, all, FIGURE_LOST_EARLIER) } } });
 }
 
 static Text overdue_text(const Digesting *g, const Improvement *m)
@@ -539,9 +539,9 @@ static Text credit_text(const Digesting *g, const Improvement *m, const Improvem
         if (effect->others.finding == RATE_BETTER)
                 text = both(g, text, " ", say(g, PHRASE("They also fell in the other units.")));
         if (effect->is_preliminary)
-                text = both(g, text, " ", say(g, PHRASE("Preliminary until 90 days after completion.")));
+                text = both(g, text, " ", say(g, PHRASE("Results are provisional until 90 days after completion.")));
         return both(g, text, " ",
-                    say(g, PHRASE("A before-and-after comparison is no proof: other things may have changed too.")));
+                    say(g, PHRASE("A before-and-after comparison isn't proof, as other things may have changed too.")));
 }
 
 /* Either those that have worked or the overdue ones. The page has all, the mail the first few. */
@@ -554,7 +554,7 @@ static void improvement_notes_write(const Digesting *g, bool have_worked)
                 if (!(have_worked ? item->has_worked : item->is_overdue))
                         continue;
                 const Text text = have_worked ? credit_text(g, item->row, &item->effect) : overdue_text(g, item->row);
-                DigestNote note = { have_worked ? PHRASE("It worked") : PHRASE("Overdue improvement"), text,
+                DigestNote note = { have_worked ? PHRASE("Successful improvement") : PHRASE("Overdue improvement"), text,
                                     improvement_url(g, item->row), text,
                                     .subject = grapheme_isolate(g->arena, item->row->title) };
                 note.is_left_out = ++written > IMPROVEMENTS_MAX;
@@ -577,8 +577,8 @@ static void praise_write(const Digesting *g)
         for (size_t i = 0; i < g->callers.count; i++)
                 if (!text_equal(g->callers.items[i], g->reader->id))
                         name_add(g->arena, &names, colleague_text(g, g->callers.items[i]));
-        names_write(g, PHRASE("Worth a thank-you"), names,
-                    say(g, PHRASE("For a customer recovered, or nine in ten contacted on time.")), TEXT_NONE);
+        names_write(g, PHRASE("People to thank"), names,
+                    say(g, PHRASE("They recovered a customer or contacted at least 9 in 10 on time.")), TEXT_NONE);
 }
 
 /* A cause is a common one if it went beyond its limit in none of the reader's units. */
@@ -609,10 +609,10 @@ static int variation_write(const Digesting *g)
                 }
                 name_add(g->arena, &common, most == VARIATION_COMMON ? said : TEXT_NONE);
         }
-        names_write(g, PHRASE("Special causes"), special, say(g, PHRASE("More often than chance explains.")),
+        names_write(g, PHRASE("Causes above their normal range"), special, say(g, PHRASE("The increase is unlikely to be a coincidence.")),
                     leaders_url(g, "/report/", both(g, TEXT("?page=chart"), "&unit=", sink_url(g->arena, first))));
-        names_write(g, PHRASE("Common causes"), common,
-                    say(g, PHRASE("No more than usual; the last week is not judged yet.")), TEXT_NONE);
+        names_write(g, PHRASE("Causes within their normal range"), common,
+                    say(g, PHRASE("The most recent week isn't included yet.")), TEXT_NONE);
         return 0;
 }
 
@@ -631,8 +631,8 @@ static void rules_write(const Digesting *g)
                                           { "n", count_text(g, c->no_complaint) },
                                           { "all", count_text(g, c->closed) }));
         }
-        names_write(g, PHRASE("Rules to look at"), names,
-                    say(g, PHRASE("So many of their recent cases were closed as not a complaint.")), TEXT_NONE);
+        names_write(g, PHRASE("Rules to review"), names,
+                    say(g, PHRASE("The figures show how many of each rule's recent cases were closed as “not a complaint”.")), TEXT_NONE);
 }
 
 /* The last that they have said of their last few digests, or else whether they have opened any; RATING_MAX: they have not had
@@ -668,12 +668,12 @@ static int ratings_write(const Digesting *g)
                 if (person && person != g->reader)
                         name_add(g->arena, &names[rating], name_text(g, party_name((Party){ person })));
         }
-        names_write(g, PHRASE("Digests found not useful"), names[RATING_NOT_USEFUL],
-                    say(g, PHRASE("Ask what is missing.")), TEXT_NONE);
-        names_write(g, PHRASE("Digests that may go unread"), names[RATING_NONE],
+        names_write(g, PHRASE("Readers who rated the digest not useful"), names[RATING_NOT_USEFUL],
+                    say(g, PHRASE("Ask them what's missing.")), TEXT_NONE);
+        names_write(g, PHRASE("People who may not be reading the digest"), names[RATING_NONE],
                     say(g, plan->asks_receipts
-                                   ? PHRASE("No read receipt and no answer for the last three.")
-                                   : PHRASE("No answer to the last three. Whether a mail is opened is not tracked.")),
+                                   ? PHRASE("We received no read receipt or rating for their last three digests.")
+                                   : PHRASE("They didn't rate their last three digests. We don't track whether emails are opened.")),
                     TEXT_NONE);
         return 0;
 }
@@ -730,12 +730,12 @@ static Text scores_text(const Digesting *g)
 
 static void head_write(const Digesting *g)
 {
-        static const char *const TITLES[DIGEST_KIND_MAX] = { PHRASE("Dissatisfied customers: the week to %day%"),
-                                                             PHRASE("Dissatisfied customers: the month to %day%"),
-                                                             PHRASE("Welcome: what we do for dissatisfied customers") };
+        static const char *const TITLES[DIGEST_KIND_MAX] = { PHRASE("Dissatisfied customers: week ending %day%"),
+                                                             PHRASE("Dissatisfied customers: month ending %day%"),
+                                                             PHRASE("Welcome: how we follow up with dissatisfied customers") };
         static const char *const WELCOME[] = {
-                PHRASE("When a survey says that a customer is dissatisfied, their rep calls before a deadline."),
-                PHRASE("If nobody does, a manager helps. Here is what came of it, and what your customers say."),
+                PHRASE("When a survey shows that a customer is dissatisfied, their rep calls them by a set deadline."),
+                PHRASE("If no one calls, a manager steps in. Here are the results, and what your customers are saying."),
         };
         const Figures *all = &g->tables[0].all;
         const bool is_first = g->digest.kind == DIGEST_FIRST;
@@ -766,7 +766,7 @@ static void links_write(const Digesting *g)
                                 g->has_board && !g->sees_all ? TEXT_NONE : summary_scope_query(&g->query, g->arena));
         json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))),
                      J_TEXT("report", leaders_url(g, "/report/", query)),
-                     J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));
+                     J_TEXT("small_print", say(g, PHRASE("These links are personal to you. Please don't forward this email."))));
         json_field_open(g->json, "links", '[');
         link_write(g, PHRASE("View the full digest"), TEXT(""));
         link_write(g, PHRASE("Useful"), TEXT("?useful"));

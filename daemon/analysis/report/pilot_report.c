@@ -12,12 +12,12 @@
 static const FigureKind GAUGES[GAUGE_MAX] = {
         [GAUGE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("contacted on time"),
                 PHRASE("Share of all dissatisfied customers, including those who needed no call.") },
-        [GAUGE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("mean wait for a contact"),
-                PHRASE("Longer waits than a week, and customers never contacted, count as one week.") },
+        [GAUGE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("average time to first contact"),
+                PHRASE("Waits longer than a week count as one week, as do customers who were never contacted.") },
         [GAUGE_SECOND_SCORE] = { "second_score", QUANTITY_SCORE, PHRASE("second score"),
-                PHRASE("The customer's next score within %days% days, from 0 to 10. A call may change who responds.") },
-        [GAUGE_KEPT] = { "kept", QUANTITY_SHARE, PHRASE("customers kept"),
-                PHRASE("No churn was recorded within %days% days. Outcomes reported by reps are not used here.") },
+                PHRASE("The customer's next score (0 to 10) within %days% days. Calling customers may affect which of them respond.") },
+        [GAUGE_KEPT] = { "kept", QUANTITY_SHARE, PHRASE("customers retained"),
+                PHRASE("Share of customers with no churn recorded within %days% days. Outcomes reported by reps are not used here.") },
 };
 
 static const struct {
@@ -26,14 +26,14 @@ static const struct {
         [ARM_CONTROL] = { "control", PHRASE("control") },
         [ARM_SHADOW] = { "shadow", PHRASE("not live yet") },
         [ARM_LIVE] = { "live", PHRASE("live") },
-        [ARM_MIXED] = { "mixed", PHRASE("partly live, so left out") },
+        [ARM_MIXED] = { "mixed", PHRASE("partly live (excluded)") },
 }, FINDINGS[FINDING_MAX] = {
         [FINDING_UNRECORDED] = { "unrecorded", PHRASE("unknown") },
         [FINDING_NO_CONTROL] = { "no-control", PHRASE("no control unit to compare with") },
-        [FINDING_NO_BEFORE] = { "no-before", PHRASE("too little from before to compare with") },
-        [FINDING_TOO_FEW] = { "too-few", PHRASE("too few to say") },
+        [FINDING_NO_BEFORE] = { "no-before", PHRASE("not enough baseline data") },
+        [FINDING_TOO_FEW] = { "too-few", PHRASE("not enough data") },
         [FINDING_TOO_EARLY] = { "too-early", PHRASE("too early to say") },
-        [FINDING_SAME] = { "same", PHRASE("no difference that matters") },
+        [FINDING_SAME] = { "same", PHRASE("no meaningful difference") },
         [FINDING_BETTER] = { "better", PHRASE("better by %range%") },
         [FINDING_WORSE] = { "worse", PHRASE("worse by %range%") },
 };
@@ -110,10 +110,10 @@ static void head_write(const PilotSheet *s)
         if (!s->pilot.is_recorded[GAUGE_KEPT])
                 json_put_text(s->w, WORDS(s, PHRASE("No churn data is available.")));
         if (s->pilot.has_churn_gap)
-                json_put_text(s->w, WORDS(s, PHRASE("Churn data is missing for part of the period; retention leaves out those days.")));
+                json_put_text(s->w, WORDS(s, PHRASE("Churn data is missing for part of the period, so those days are excluded from retention.")));
         for (Gauge g = 0; g < GAUGE_MAX; g++)
                 if (s->pilot.effects[g].drift.low > 0 || s->pilot.effects[g].drift.high < 0)
-                        json_put_text(s->w, SAY(s, PHRASE("Take care with “%figure%”: the units were moving apart before the pilot began."),
+                        json_put_text(s->w, SAY(s, PHRASE("Treat “%figure%” with caution: the units were already diverging before the pilot began."),
                                                 { "figure", WORDS(s, GAUGES[g].title) }));
         json_close(s->w, ']');
 }
@@ -123,17 +123,17 @@ static void method_write(const PilotSheet *s)
         const PilotPlan *plan = &s->config->pilot;
         const PilotReturn *r = &s->pilot.roi;
         json_field_open(s->w, "method", '[');
-        json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units less the change in the control units over the same days. It assumes that both would have changed alike without the pilot.")));
-        json_put_text(s->w, WORDS(s, PHRASE("Ranges are 95 percent confidence intervals, valid if the decision date was fixed in advance. They cover random variation among customers, not events that affected only one unit.")));
+        json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units minus the change in the control units over the same days. This assumes that both would have changed in the same way without the pilot.")));
+        json_put_text(s->w, WORDS(s, PHRASE("Ranges are 95%% confidence intervals, valid if the decision date was fixed in advance. They cover random variation among customers, not events that affected only one unit.")));
         if (!isnan(r->gain.value))
-                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike, and that leaving is not merely put off. Later years are not counted."),
+                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in retention, multiplied by the value of %n% customers (%value%) and a margin of %margin%. This assumes that large and small customers respond in the same way, and that customers are not just leaving later. Later years are not counted."),
                                         { "value", amount_text(s, QUANTITY_MONEY, r->value) }, { "n", count_text(s, r->customers) },
                                         { "margin", amount_text(s, QUANTITY_SHARE, (double)plan->margin / 100) }));
         if (!isnan(r->gain.value + r->won))
-                json_put_text(s->w, SAY(s, PHRASE("Reps report %won% of new business with %n% of them. Anything from none to all of it might have come anyway, so its margin raises only the upper end of the range."),
+                json_put_text(s->w, SAY(s, PHRASE("Reps reported %won% of new business with %n% of these customers. Some or all of it might have been won anyway, so it only raises the upper end of the range."),
                                         { "won", amount_text(s, QUANTITY_MONEY, r->won) }, { "n", count_text(s, r->buyers) }));
         if (!isnan(r->cost))
-                json_put_text(s->w, SAY(s, PHRASE("The cost is %recorded% recorded minutes, and %minutes% for each of %calls% calls without any, at %rate% an hour. Refunds and running the service are not counted."),
+                json_put_text(s->w, SAY(s, PHRASE("The cost covers %recorded% recorded minutes, plus %minutes% for each of the %calls% calls with no recorded duration, at %rate% an hour. Refunds and the cost of running the service are not included."),
                                         { "recorded", count_text(s, r->minutes) }, { "minutes", count_text(s, plan->minutes) },
                                         { "calls", count_text(s, r->untimed) },
                                         { "rate", amount_text(s, QUANTITY_MONEY, (double)plan->hourly_rate) }));
@@ -185,7 +185,7 @@ static void effect_plot(const PilotSheet *s)
                 without[i] = fmin(fmax(since - without[i], 0), most);
         const PlotPoint points[] = {
                 { WORDS(s, PHRASE("with the pilot")), since },
-                { WORDS(s, PHRASE("without it, estimated")), without[0], without[1], without[2] },
+                { WORDS(s, PHRASE("without the pilot (estimated)")), without[0], without[1], without[2] },
         };
         json_key(s->w, "plot");
         plot_write(s->w, &(Plot){ PLOT_BARS, WORDS(s, GAUGES[g].title), GAUGES[g].quantity, points, COUNT_OF(points) },
@@ -206,7 +206,7 @@ static Text outlook_text(const PilotSheet *s)
         const Text day = tally_day_text(s->arena, p->live_day + s->config->reports.second_score.us / SPAN_DAY.us);
         if (p->live_day == p->until || p->roi.customers > 0 || p->effects[GAUGE_KEPT].finding != FINDING_TOO_EARLY)
                 return TEXT_NONE;
-        return SAY(s, PHRASE("Whether customers stay will not show before %day%."),
+        return SAY(s, PHRASE("Retention results won't be available until %day%."),
                    { "day", localize_date(day, true, s->notation.language, s->arena) });
 }
 
@@ -226,7 +226,7 @@ int pilot_return_words(Store *store, const Config *config, const FigureQuery *qu
 {
         PilotSheet s = { arena, NULL, config, *notation };
         const Zone *zone = s.config->zone;
-        *ret = WORDS(&s, PHRASE("Some of the revenue kept would have stayed without a call."));
+        *ret = WORDS(&s, PHRASE("Some of the revenue kept would have been kept even without a call."));
         if (!s.config->pilot.is_on || query->under.count || query->scope ||
             wall_since(query->until, query->from).us < 27 * SPAN_DAY.us)
                 return 0;
@@ -234,8 +234,8 @@ int pilot_return_words(Store *store, const Config *config, const FigureQuery *qu
         int r = pilot_make(store, s.config, 0, until, query->now, arena, &s.pilot);
         if (r >= 0 && s.pilot.roi.finding >= FINDING_TOO_EARLY && s.pilot.live_day < s.pilot.until)
                 *ret = SAY(&s,
-                           PHRASE("Much of the revenue kept might have stayed anyway. What the calls have added in the "
-                                  "pilot, after their cost: %finding%."),
+                           PHRASE("Much of the revenue kept might have been kept anyway. Net result of the calls in "
+                                  "the pilot: %finding%."),
                            { "finding", return_text(&s) });
         return r;
 }

@@ -84,7 +84,9 @@ static void score_write(const ScoreReport *p, const ScoreCounts *counts, ScoreKi
         const Notation *notation = &p->request->notation;
         const Estimate e = estimate_of(p, counts, kind);
         const char *key = KINDS[kind].key;
-        const char *missing = phrase(notation->language, e.n == 0 ? PHRASE("no data") : PHRASE("too few to say"));
+        const char *missing = phrase(notation->language, e.n == 0                    ? PHRASE("no data")
+                                                         : notation->is_for_programs ? PHRASE("too few to say")
+                                                                                     : PHRASE("not enough data"));
         json_field_number(w, key, e.value);
         json_field_integer(w, key_of(p, key, "_responses"), e.n);
         json_field_number(w, key_of(p, key, "_low"), e.low);

@@ -220,9 +220,9 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
                         summary_cause_coverage(&p->table.all, p->table.by[OF_CAUSES], &p->request->notation,
                                                p->request->arena));
         causes.count = MIN_OF(causes.count, (size_t)CAUSES_PLOTTED_MAX);
-        groups_plot(p, "costs", PLOT_BARS, PHRASE("What the causes cost"), causes, FIGURE_COST);
-        const char *course = query->by[OF_TIME] == BY_WEEK ? PHRASE("Contacted on time, by week")
-                                                           : PHRASE("Contacted on time, by month");
+        groups_plot(p, "costs", PLOT_BARS, PHRASE("Causes by revenue lost or at risk"), causes, FIGURE_COST);
+        const char *course = query->by[OF_TIME] == BY_WEEK ? PHRASE("Contacted on time by week")
+                                                           : PHRASE("Contacted on time by month");
         groups_plot(p, "course", PLOT_LINE, course, p->table.by[OF_TIME], FIGURE_IN_TIME);
         if (query->scope == BY_REP)
                 groups_plot(p, "own_course", PLOT_LINE, course, p->table.by[OF_TIME], FIGURE_IN_TIME_OWN);

@@ -127,7 +127,7 @@ static void guesses_write(const Writer *x)
         json_field_open(x->w, "guesses", '[');
         for (const ScoreChoice *s = scores; s < scores + COUNT_OF(x->plan->scores) && s->leaf; s++) {
                 guess_write(x, "scale",
-                            s->is_range_guessed ? PHRASE("The scale of “%question%” is guessed from its values.")
+                            s->is_range_guessed ? PHRASE("The scale of “%question%” was inferred from its values.")
                                                 : NULL,
                             s, s->leaf);
                 guess_write(
@@ -138,9 +138,10 @@ static void guesses_write(const Writer *x)
                                 : NULL,
                         s, s->leaf);
                 guess_write(x, "scale",
-                            s->evidence == EVIDENCE_VALUES ? PHRASE("High scores are taken as good, as few are low.")
+                            s->evidence == EVIDENCE_VALUES
+                                    ? PHRASE("High scores are treated as good because few scores are low.")
                             : s->evidence == EVIDENCE_COMMENTS
-                                    ? PHRASE("High scores are taken as good, as other answers agree.")
+                                    ? PHRASE("High scores are treated as good because this matches the other answers.")
                                     : NULL,
                             s, s->leaf);
         }
@@ -204,8 +205,8 @@ static void value_warnings_write(const Writer *x)
         Buffer sums = buffer_in(x->arena);
         if (column->rivals.count > 0)
                 json_put_text(x->w, say(x,
-                                        PHRASE("Revenue at risk is taken from “%column%”, but there is also %others%; "
-                                               "choose with --value"),
+                                        PHRASE("Revenue at risk is based on “%column%”, but the file also has "
+                                               "%others%. Use --value to choose a column"),
                                         { "column", leaf_title(column->leaf) },
                                         { "others", titles_join(x, column->rivals) }));
         if (column->possible_account)
@@ -220,40 +221,50 @@ static void value_warnings_write(const Writer *x)
                         buffer_putf(&sums, "%s" TEXT_F, sums.len > 0 ? "; " : "",
                                     TEXT_ARG(money(x, sum->value, sum->currency)));
         if (sums.len > 0)
-                json_put_text(x->w,
-                              say(x, PHRASE("Revenue at risk is in several currencies, which are not added up: %sums%"),
-                                  { "sums", buffer_text(&sums) }));
+                json_put_text(
+                        x->w,
+                        say(x, PHRASE("Revenue at risk is in several currencies, so there is no single total: %sums%"),
+                            { "sums", buffer_text(&sums) }));
         if (r->unreadable > 0)
-                json_put_text(x->w, say(x, PHRASE("Values that are not amounts, missing from revenue at risk: %n%"),
-                                        { "n", count(x, r->unreadable) }));
+                json_put_text(x->w,
+                              counted(x,
+                                      PHRASES("%n% value is not an amount, so it is excluded from revenue at risk",
+                                              "%n% values are not amounts, so they are excluded from revenue at risk"),
+                                      r->unreadable));
 }
 
 static void volume_warnings_write(const Writer *x)
 {
         const Volume *v = &x->volume;
         if (x->a->lookalikes * 10 > x->a->responses)
-                json_put_text(x->w, say(x,
-                                        PHRASE("Rows that seem to repeat another one, and are counted again: %n%. If "
-                                               "they are duplicates, these results are wrong: remove them"),
-                                        { "n", count(x, x->a->lookalikes) }));
+                json_put_text(x->w, counted(x,
+                                            PHRASES("%n% row looks like a duplicate but was counted. If it is a "
+                                                    "duplicate, these results are wrong: remove it",
+                                                    "%n% rows look like duplicates but were counted. If they are "
+                                                    "duplicates, these results are wrong: remove them"),
+                                            x->a->lookalikes));
         if (x->a->conflicts > 0)
-                json_put_text(x->w, say(x,
-                                        PHRASE("Rows that repeat a response ID with another time or score, and are not "
-                                               "counted: %n%. If they are different responses, use --id none"),
-                                        { "n", count(x, x->a->conflicts) }));
+                json_put_text(x->w, counted(x,
+                                            PHRASES("%n% row repeats a response ID with a different time or score, and "
+                                                    "was not counted. If it is a separate response, use --id none",
+                                                    "%n% rows repeat a response ID with a different time or score, and "
+                                                    "were not counted. If they are separate responses, use --id none"),
+                                            x->a->conflicts));
         if (x->a->anonymous * 10 > x->a->all.flagged && !x->plan->chosen[FIELD_CUSTOMER])
-                json_put_text(x->w, say(x,
-                                        PHRASE("The hours leave out dissatisfied responses without a customer: %n%. To "
-                                               "count them, use --customer none"),
-                                        { "n", count(x, x->a->anonymous) }));
+                json_put_text(x->w, counted(x,
+                                            PHRASES("The hours exclude %n% dissatisfied response with no customer. To "
+                                                    "include it, use --customer none",
+                                                    "The hours exclude %n% dissatisfied responses with no customer. To "
+                                                    "include them, use --customer none"),
+                                            x->a->anonymous));
         if (x->a->columns->has_swapped_dates)
                 json_put_text(x->w,
-                              words(x, PHRASE("Day and month seem to be swapped in some dates, so the trend and the "
-                                              "figures per week may be wrong. Export the dates as YYYY-MM-DD")));
+                              words(x, PHRASE("The day and month seem to be swapped in some dates, so the trend and "
+                                              "weekly figures may be wrong. Export the dates as YYYY-MM-DD")));
         if (v->stragglers > 0)
                 json_put_text(x->w, say(x,
-                                        PHRASE("Weekly figures end on %date%, when the survey seems to have ended. "
-                                               "Later responses: %n%"),
+                                        PHRASE("Weekly figures stop on %date%, when the survey seems to have ended. "
+                                               "They exclude later responses (%n% in total)"),
                                         { "date", date(x, v->last_day) }, { "n", count(x, v->stragglers) }));
         if (v->paused_weeks > 0)
                 json_put_text(x->w, say(x,
@@ -299,11 +310,10 @@ static void warnings_write(const Writer *x)
                   PHRASE("Many rows repeat a response ID and are not counted. If they are different responses, use "
                          "--id none") },
                 { a->undated * 4 > a->all.scored, FIELD_SUBMITTED,
-                  PHRASE("Many responses have no date, so the trend and the figures per week may be wrong; check "
-                         "--time") },
+                  PHRASE("Many responses have no date, so the trend and weekly figures may be wrong; check --time") },
                 { x->plan->detected.comments.count > JOINED_COMMENTS_MAX, FIELD_COMMENT,
-                  PHRASE("The topics join the answers to many questions. If some do not ask for complaints, choose one "
-                         "with --comment") },
+                  PHRASE("The topics combine answers to several questions. If some of them do not ask about "
+                         "complaints, choose one with --comment") },
                 { x->plan->detected.comments.count <= JOINED_COMMENTS_MAX &&
                           x->plan->detected.guessed_comments.count > 0,
                   FIELD_COMMENT,
@@ -318,7 +328,7 @@ static void warnings_write(const Writer *x)
         volume_warnings_write(x);
         if (a->columns->is_unit_guessed)
                 json_put_text(x->w,
-                              words(x, PHRASE("The unit column may hold answers instead of units; check --unit")));
+                              words(x, PHRASE("The unit column may contain answers instead of units; check --unit")));
         for (size_t i = 0; i < a->file->warnings.count; i++)
                 json_put_text(x->w, arena_capital(x->arena, a->file->warnings.texts[i]));
         json_close(x->w, ']');
@@ -364,42 +374,52 @@ static void omissions_write(const Writer *x)
         const Assessment *a = x->a;
         const struct {
                 int64_t count;
-                const char *option, *text;
+                const char *option, *text, *plural;
         } omissions[] = {
                 { !source_plan_leaf(x->plan, FIELD_SUBMITTED), "time",
-                  PHRASE("No date column, so no trend and no figures per week.") },
+                  PHRASE("There is no date column, so the trend and weekly figures are not shown.") },
                 { a->days.count > 0 && isnan(x->volume.weeks), NULL,
-                  PHRASE("The responses cover less than a week, so no figures per week.") },
+                  PHRASE("The responses cover less than a week, so weekly figures are not shown.") },
                 { !source_plan_leaf(x->plan, FIELD_CUSTOMER), "customer",
-                  PHRASE("No customer column, so each response counts as another customer.") },
-                { !a->columns->unit, "unit", PHRASE("No unit column, so units are not compared.") },
+                  PHRASE("There is no customer column, so each response counts as a separate customer.") },
+                { !a->columns->unit, "unit", PHRASE("There is no unit column, so units are not compared.") },
                 { source_plan_comments(x->plan, x->arena).count == 0, "comment",
-                  PHRASE("No comment column, so no topics.") },
-                { !a->columns->value.leaf, "value", PHRASE("No value column, so no revenue at risk.") },
+                  PHRASE("There is no comment column, so topics are not shown.") },
+                { !a->columns->value.leaf, "value",
+                  PHRASE("There is no value column, so revenue at risk is not shown.") },
                 { !source_plan_leaf(x->plan, FIELD_ID), "id",
-                  PHRASE("No response ID, so duplicate rows are not detected.") },
-                { a->responses - a->all.scored, "scale", PHRASE("Responses without a score on the scale: %n%.") },
-                { a->undated, "time", PHRASE("Responses without a plausible date, missing from the trend: %n%.") },
-                { a->anonymous, "customer", PHRASE("Dissatisfied but anonymous, so not called: %n%.") },
-                { a->duplicates, "id", PHRASE("Rows that repeat a response ID, not counted: %n%.") },
-                { a->other_answers, "question", PHRASE("Answers to other questions, not counted: %n%.") },
-                { a->ignored, NULL,
-                  x->plan->detected.status
-                          ? PHRASE("Rows with the status of a preview, a test, spam or no response, not counted: %n%.")
-                          : PHRASE("Previews and tests, not counted: %n%.") },
-                { a->unreadable, NULL, PHRASE("Unreadable rows, not counted: %n%.") },
+                  PHRASE("There is no response ID, so duplicate rows cannot be detected.") },
+                { a->responses - a->all.scored, "scale",
+                  PHRASES("%n% response has no valid score.", "%n% responses have no valid score.") },
+                { a->undated, "time",
+                  PHRASES("%n% response has no valid date and is not in the trend.",
+                          "%n% responses have no valid date and are not in the trend.") },
+                { a->anonymous, "customer",
+                  PHRASES("%n% dissatisfied response is anonymous and cannot be followed up.",
+                          "%n% dissatisfied responses are anonymous and cannot be followed up.") },
+                { a->duplicates, "id", PHRASES("%n% row repeats a response ID.", "%n% rows repeat a response ID.") },
+                { a->other_answers, "question",
+                  PHRASES("%n% row answers a different question.", "%n% rows answer a different question.") },
+                { x->plan->detected.status ? a->ignored : 0, NULL,
+                  PHRASES("%n% row is marked as a preview, test, spam or no response.",
+                          "%n% rows are marked as a preview, test, spam or no response.") },
+                { x->plan->detected.status ? 0 : a->ignored, NULL,
+                  PHRASES("%n% row is a preview or test.", "%n% rows are previews or tests.") },
+                { a->unreadable, NULL, PHRASES("%n% row could not be read.", "%n% rows could not be read.") },
                 { a->has_forgotten ? ASSESS_REMEMBERED_MAX : 0, NULL,
-                  PHRASE("IDs were compared in batches of %n%, so some repeats may count twice.") },
+                  PHRASES("IDs were compared in batches of %n% row, so some duplicates may be counted twice.",
+                          "IDs were compared in batches of %n% rows, so some duplicates may be counted twice.") },
         };
         json_field_open(x->w, "left_out", '[');
         if (a->columns->unused_ratings.count > 0)
                 json_object(x->w, J_WORD("option", "score"),
-                            J_TEXT("text", say(x, PHRASE("Other ratings, not counted: %others%."),
+                            J_TEXT("text", say(x, PHRASE("These other ratings were not counted: %others%."),
                                                { "others", titles_join(x, a->columns->unused_ratings) })));
         for (size_t i = 0; i < COUNT_OF(omissions); i++)
                 if (omissions[i].count > 0)
-                        json_object(x->w, J_WORD("option", omissions[i].option),
-                                    J_TEXT("text", say(x, omissions[i].text, { "n", count(x, omissions[i].count) })));
+                        json_object(
+                                x->w, J_WORD("option", omissions[i].option),
+                                J_TEXT("text", counted(x, omissions[i].text, omissions[i].plural, omissions[i].count)));
         json_close(x->w, ']');
 }
 

@@ -95,10 +95,10 @@ static Text change_text(const Writer *x, bool must_be_clear)
                                          : hypot(early.value - early.low, late.high - late.value);
         if (must_be_clear && !(fabs(change) > margin))
                 return TEXT_NONE;
-        const char *english = change > margin ? PHRASE("Up from %early% in the earlier half to %late% in the later")
-                              : change < -margin
-                                      ? PHRASE("Down from %early% in the earlier half to %late% in the later")
-                                      : PHRASE("No clear change between the earlier and the later half");
+        const char *english =
+                change > margin    ? PHRASE("Up from %early% in the first half of the period to %late% in the second")
+                : change < -margin ? PHRASE("Down from %early% in the first half of the period to %late% in the second")
+                                   : PHRASE("No significant change between the first and second half of the period");
         return say(x, english, { "early", amount(x, MEASURE(score).quantity, early.value) },
                    { "late", amount(x, MEASURE(score).quantity, late.value) });
 }
@@ -194,8 +194,8 @@ static void workload_write(const Writer *x, int64_t minutes)
                         v->recent_weeks == 0
                                 ? TEXT_NONE
                                 : say(x,
-                                      PHRASE("Weekly figures are those of the last %weeks% weeks. Calls per week over "
-                                             "the whole file: %average%."),
+                                      PHRASE("Weekly figures are based on the last %weeks% weeks. Across the whole "
+                                             "file, the weekly average is %average%."),
                                       { "weeks", count(x, v->recent_weeks) }, { "average", rounded(x, average, 2) }));
         json_field_number(x->w, "weeks", v->weeks);
         json_field_number(x->w, "average_calls_per_week", average);
@@ -228,13 +228,11 @@ static void pilot_write(const Writer *x)
                 is_feasible |= isnan(x->volume.weeks) || weeks <= PILOT_WEEKS_MAX;
         }
         json_close(x->w, ']');
-        json_field_text(
-                x->w, "pilot_advice",
-                is_feasible
-                        ? TEXT_NONE
-                        : words(x,
-                                PHRASE("The volume is too low to measure retention within a year. Measure instead how "
-                                       "many are contacted on time, and whether their next score rises.")));
+        json_field_text(x->w, "pilot_advice",
+                        is_feasible ? TEXT_NONE
+                                    : words(x, PHRASE("There are too few responses to measure retention within a year. "
+                                                      "Instead, measure how many customers are contacted on time and "
+                                                      "whether their next score rises.")));
 }
 
 /* ---- The finding ---- */
@@ -244,14 +242,19 @@ static void card_write(const Writer *x, Text title, Text text, Text note, Text c
         json_object(x->w, J_TEXT("title", title), J_TEXT("text", text), J_TEXT("note", note), J_TEXT("change", change));
 }
 
-static const char *revenue_note(const Writer *x)
+static Text revenue_note(const Writer *x)
 {
         const ValueColumn *column = &x->a->columns->value;
         if (column->account)
-                return PHRASE("dissatisfied accounts, each counted once: %n%");
+                return counted(x, PHRASES("from %n% dissatisfied account", "from %n% dissatisfied accounts"),
+                               x->revenue.accounts);
         return !column->is_per_case && source_plan_leaf(x->plan, FIELD_CUSTOMER)
-                       ? PHRASE("dissatisfied customers, each counted once: %n%")
-                       : PHRASE("dissatisfied responses with a value: %n%");
+                       ? counted(x, PHRASES("from %n% dissatisfied customer", "from %n% dissatisfied customers"),
+                                 x->revenue.accounts)
+                       : counted(x,
+                                 PHRASES("from %n% dissatisfied response with a value",
+                                         "from %n% dissatisfied responses with a value"),
+                                 x->revenue.accounts);
 }
 
 static void revenue_write(const Writer *x)
@@ -283,17 +286,19 @@ static void cards_write(const Writer *x, Text hours)
                 const Text range = quantity_range(MEASURE(score).quantity, e.low, e.high, &x->notation, x->arena);
                 if (e.n > 0)
                         card_write(x, text_from(MEASURE(score).name), amount(x, MEASURE(score).quantity, e.value),
-                                   range.data ? say(x, PHRASE("probably %range%"), { "range", range }) : range,
+                                   range.data ? say(x, PHRASE("likely range: %range%"), { "range", range }) : range,
                                    i == 0 ? change_text(x, true) : TEXT_NONE);
         }
         card_write(x, words(x, PHRASE("Dissatisfied")), count(x, a->all.flagged),
-                   say(x, PHRASE("of %n% responses with a score"), { "n", count(x, a->all.scored) }), TEXT_NONE);
+                   counted(x, PHRASES("out of %n% response with a score", "out of %n% responses with a score"),
+                           a->all.scored),
+                   TEXT_NONE);
         if (!isnan(x->volume.weeks))
                 card_write(x, words(x, PHRASE("Calls per week")), rounded(x, a->cases * x->volume.weekly_share, 2),
-                           say(x, PHRASE("hours of work: %n%"), { "n", hours }), TEXT_NONE);
+                           say(x, PHRASE("%n% h of work"), { "n", hours }), TEXT_NONE);
         if (x->has_revenue)
                 card_write(x, words(x, PHRASE("Revenue at risk")), money(x, x->revenue.value, x->notation.currency),
-                           say(x, revenue_note(x), { "n", count(x, x->revenue.accounts) }), TEXT_NONE);
+                           revenue_note(x), TEXT_NONE);
         json_close(x->w, ']');
 }
 
@@ -304,8 +309,8 @@ static void finding_write(const Writer *x, int64_t minutes)
         const Text hours = rounded(x, a->cases * (double)minutes / 60 * weekly, 2);
         const char *english =
                 a->all.flagged == 0 && a->tallies[0].unknown_count > 0
-                        ? PHRASE("No counted response is dissatisfied, but some answers are not on the scale")
-                : a->all.flagged == 0 ? PHRASE("No response is dissatisfied")
+                        ? PHRASE("No dissatisfied responses were found, but some answers are not on the scale")
+                : a->all.flagged == 0 ? PHRASE("No dissatisfied responses were found")
                 : isnan(x->volume.weeks)
                         ? PHRASE("%share% are dissatisfied; calling them back would take about %hours% h")
                         : PHRASE("%share% are dissatisfied; calling them back would take about %hours% h a week");

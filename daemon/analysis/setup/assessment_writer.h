@@ -30,6 +30,11 @@ static inline Text count(const Writer *x, int64_t n)
         return quantity_text(QUANTITY_COUNT, (double)n, &x->notation, x->arena);
 }
 
+static inline Text counted(const Writer *x, const char *one, const char *many, int64_t n)
+{
+        return localize_count(one, many, n, x->notation.language, x->arena);
+}
+
 static inline Text date(const Writer *x, int64_t day)
 {
         const Civil c = civil_from_days(day);

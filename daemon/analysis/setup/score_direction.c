@@ -78,20 +78,19 @@ const char *score_warning(const ScoreChoice *score)
 {
         if (score_kinds_are_mixed(score->leaf))
                 return PHRASE(
-                        "“%question%” holds the answers to different kinds of question, and these results pool them");
+                        "“%question%” contains answers to different kinds of question, and these results combine them");
         if (score->evidence == EVIDENCE_AGAINST)
                 return PHRASE(
                         "The wording or the comments suggest that the scale of “%question%” runs the other way. If so, "
                         "these results are wrong: use --scale %reversed%");
         if (score->may_be_summary)
-                return PHRASE("“%question%” may hold averages or percentages. If its rows are not single responses, "
-                              "these results are wrong");
+                return PHRASE("“%question%” may contain averages or percentages. If its rows are not individual "
+                              "responses, these results are wrong");
         if (score->is_top_unsure)
-                return PHRASE(
-                        "The values of “%question%” do not show where its scale ends. It is read as %scale%, from "
-                        "worst to best; correct that with --scale");
+                return PHRASE("The scale of “%question%” is unclear from its values. It is read as %scale%, from worst "
+                              "to best. Use --scale to change this");
         if (score->evidence == EVIDENCE_NONE)
-                return PHRASE("Nothing shows that a low score in “%question%” is a bad one. If it is a good one, these "
+                return PHRASE("It is unclear whether a low score in “%question%” is bad. If a low score is good, these "
                               "results are wrong: use --scale %reversed%");
         return NULL;
 }

@@ -256,7 +256,7 @@ static int resolve_claim(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!owner.person)
                 return act_refuse(tx->batch, act, "only a person can claim a case");
         if (absence_at(session_absences(tx->session), act->by, tx->now))
-                return act_refuse(tx->batch, act, PHRASE("you are away; say first that you are back"));
+                return act_refuse(tx->batch, act, PHRASE("you are marked as away; end your absence first"));
         if (!s->c.owner_is_group || s->c.state != CASE_OPEN)
                 return 0; /* the table knows what to say */
         StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
@@ -312,7 +312,7 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_refuse_stranger(tx, act, act->to);
         const Staff staff = txn_staff(tx);
         if (act->to.data && staff_is_away(&staff, owner))
-                return act_reject(act, "to", PHRASE("they are away; choose somebody else"));
+                return act_reject(act, "to", PHRASE("this person is away; choose someone else"));
         if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
             (r = owner_choose_member(tx, s, &owner, event)) < 0)
                 return r;
@@ -554,9 +554,9 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
         if (!is_said && !wall_is_set(act->told_at))
                 return 0;
         if (is_said && at.us > wall_add(tx->now, little).us)
-                return act_reject(act, "at", PHRASE("this time is still to come"));
+                return act_reject(act, "at", PHRASE("the time cannot be in the future"));
         if (is_said && at.us < asked_at.us)
-                (void)act_reject(act, "at", PHRASE("this time is before the customer's response"));
+                (void)act_reject(act, "at", PHRASE("the time cannot be before the customer's response"));
         if (at.us < asked_at.us && (is_said || act->kind != EVENT_NOTE))
                 return act_refuse(tx->batch, act,
                                   "%s before the answer that the case is about, or before it was opened again: " TEXT_F,

@@ -145,7 +145,7 @@ int unread_check(Txn *tx, const Subject *s, Act *act)
                                   : 0;
         for (int i = 0; i < count; i++)
                 if (is_unread(act, &newest[i]))
-                        act->reason = PHRASE("the customer has written again; please read that first");
+                        act->reason = PHRASE("the customer has written again; please read their message first");
         return MIN_OF(count, 0);
 }
 
@@ -183,9 +183,9 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count >= 0 && !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
                 act->is_done = act->is_repeated = yes_is_unanswered(newest, count);
-                return act->is_done
-                               ? 0
-                               : act_refuse(tx->batch, act, PHRASE("no message from the customer awaits an answer"));
+                return act->is_done ? 0
+                                    : act_refuse(tx->batch, act,
+                                                 PHRASE("no message from the customer is waiting for a reply"));
         }
         Text words = unanswered_threat(newest, count, tx->arena);
         bool is_doubtful = words.data != NULL;
@@ -200,9 +200,9 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (is_doubtful)
                 event_notify_above(event, &s->scene, MESSAGE_NOTE, tx->arena);
         if (event->tells.count > 0)
-                act->customer_warning =
-                        PHRASE("the customer has written again, or threatens to leave; the manager is notified");
-        subject_say(s, PHRASE("%who% says that the customer needs no answer to this: %what%"), act->by,
+                act->customer_warning = PHRASE(
+                        "the customer has written again or is threatening to leave, so the manager will be notified");
+        subject_say(s, PHRASE("%who% marked this message as not needing a reply: %what%"), act->by,
                     outside_words(tx->arena, words, QUOTED_CHARACTERS));
         return MIN_OF(count, 0);
 }
@@ -240,8 +240,9 @@ const char *message_refusal(const Txn *tx, const Case *c, AddressState state)
         if (!tx->config->customers.channel)
                 return PHRASE("messages to customers are not set up");
         if (c->is_drill || (c->mode != MODE_LIVE && c->mode != MODE_TOO_OLD))
-                return PHRASE("the customer of this case gets no messages");
-        return customer_silence(tx, c) ? PHRASE("the customer is silenced") : address_state_problem(state);
+                return PHRASE("messages to the customer are turned off for this case");
+        return customer_silence(tx, c) ? PHRASE("notifications are paused for this customer")
+                                       : address_state_problem(state);
 }
 
 static int address_state_load(Txn *tx, Subject *s, AddressState *ret)
@@ -257,13 +258,13 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (r < 0 || (act->reason = message_refusal(tx, &s->c, state)))
                 return r;
         if (text_trim(act->note).len == 0)
-                return act_reject(act, "text", PHRASE("write a message"));
+                return act_reject(act, "text", PHRASE("enter a message"));
         if (!customer_uses_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)
-                return act_reject(act, "text", PHRASE("Please shorten your text."));
+                return act_reject(act, "text", PHRASE("Please shorten your message."));
         if (link_is_in_text(tx->config, act->note, tx->arena))
                 return act_reject(
                         act, "text",
-                        PHRASE("remove the link to the staff pages: the customer could act in your name with it"));
+                        PHRASE("remove the link to the staff pages, as the customer could use it to act in your name"));
         event->channel = customer_uses_email(tx->config) ? TEXT("email") : TEXT("sms");
         event->result = TEXT("written");
         return resolve_attempt(tx, s, act, event);
@@ -295,7 +296,7 @@ static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, con
         if (!group_has(s->scene.owner.group, writer))
                 steps_append(&event.tells, ladder_tell(&s->scene, writer, RECIPIENT_PERSON, MESSAGE_NOTE, tx->arena),
                              tx->arena);
-        subject_say(s, PHRASE("The message that %who% wrote to the customer was not delivered: %what%"), writer,
+        subject_say(s, PHRASE("%who%'s message to the customer was not delivered: %what%"), writer,
                     row->detail.data ? row->detail : TEXT("?"));
         return case_apply(tx, s, &event, &outcome);
 }
@@ -330,7 +331,7 @@ int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *even
                 r = address_state_load(tx, s, &state);
         if (!is_told || state == ADDRESS_AT_LIMIT || (begins && customer_silence(tx, &s->c)))
                 act->customer_warning =
-                        PHRASE("the customer gets no message about the appointment; please tell them yourself");
+                        PHRASE("the customer will not be notified about the appointment; please tell them yourself");
         return r;
 }
 
@@ -345,8 +346,7 @@ int resolve_consent(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (state >= ADDRESS_OF_STAFF)
                 act->reason = address_state_problem(state);
         else if (event->kind == EVENT_UNBLOCK && state == ADDRESS_UNSUBSCRIBED)
-                act->reason =
-                        PHRASE("the customer has unsubscribed, and only they can resume the messages, on their page");
+                act->reason = PHRASE("the customer has unsubscribed, and only they can resubscribe");
         else
                 act->is_done = act->is_repeated =
                         event->kind == EVENT_UNBLOCK ? state < ADDRESS_BOUNCED : state >= ADDRESS_STOPPED;

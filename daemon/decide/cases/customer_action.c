@@ -29,10 +29,10 @@ static StepList owner_notify(Txn *tx, const Subject *s)
 static void no_say(Subject *s, const CaseEvent *event, Text words)
 {
         subject_say(s,
-                    event->is_mark && !words.data ? PHRASE("The customer has told %who% that it is not resolved.")
-                    : event->is_mark ? PHRASE("%who% has marked the customer's message as “not resolved”: %what%")
-                    : words.data     ? PHRASE("The customer says that it is not resolved: %what%")
-                                     : PHRASE("The customer says that it is not resolved."),
+                    event->is_mark && !words.data ? PHRASE("The customer told %who% that the problem is not resolved.")
+                    : event->is_mark ? PHRASE("%who% marked the customer's message as “not resolved”: %what%")
+                    : words.data     ? PHRASE("The customer says the problem is not resolved: %what%")
+                                     : PHRASE("The customer says the problem is not resolved."),
                     event->is_mark ? event->by : TEXT_NONE, words);
 }
 
@@ -84,13 +84,12 @@ int customer_no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
 static const char *saying_of(const Act *act, Text words)
 {
         if (act->kind == EVENT_CONFIRM)
-                return words.data ? PHRASE("The customer confirms that it is resolved: %what%")
-                                  : PHRASE("The customer confirms that it is resolved.");
-        if (act->kind == EVENT_NOTE)
-                return PHRASE("The customer writes: %what%");
-        return !wall_is_set(act->due) ? PHRASE("The customer asks: %what%")
-               : words.data           ? PHRASE("The customer asks for a call %when%: %what%")
-                                      : PHRASE("The customer asks for a call %when%.");
+                return words.data ? PHRASE("The customer confirmed that the problem is resolved: %what%")
+                                  : PHRASE("The customer confirmed that the problem is resolved.");
+        if (act->kind == EVENT_NOTE || !wall_is_set(act->due))
+                return PHRASE("The customer wrote: %what%");
+        return words.data ? PHRASE("The customer asked for a call %when%: %what%")
+                          : PHRASE("The customer asked for a call %when%.");
 }
 
 /* A person may have written it after all, so the owner gets to read it, but without a deadline. */
@@ -101,7 +100,7 @@ static int automatic_mail_resolve(Txn *tx, Subject *s, Act *act, const EventRow 
                 return act_reject(act, "comment", "the case has too many events");
         while (in_a_row < count && text_is(newest[in_a_row].event.channel, CHANNEL_AUTOMATIC))
                 in_a_row++;
-        subject_say(s, PHRASE("This mail from the customer may be automatic: %what%"), TEXT_NONE,
+        subject_say(s, PHRASE("This email from the customer may be an automatic reply: %what%"), TEXT_NONE,
                     outside_words(tx->arena, text_trim(act->note), NOTE_QUOTE_CHARACTERS));
         if (in_a_row < NOTIFIED_MAX)
                 event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
@@ -143,10 +142,10 @@ static int message_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest
         event->wants_answer = true;
         unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
         if (unanswered == UNANSWERED_MAX - 1)
-                subject_say(s,
-                            PHRASE("The customer has written %what% messages. Further ones are refused until somebody "
-                                   "answers."),
-                            TEXT_NONE, arena_textf(tx->arena, "%d", (int)UNANSWERED_MAX));
+                subject_say(
+                        s,
+                        PHRASE("The customer has sent %what% messages and cannot send any more until someone replies."),
+                        TEXT_NONE, arena_textf(tx->arena, "%d", (int)UNANSWERED_MAX));
         else if (unanswered >= NOTIFIED_MAX && !is_new_yes(&s->c, act))
                 return 0;
         event->tells = owner_notify(tx, s);

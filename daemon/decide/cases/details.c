@@ -49,7 +49,7 @@ static const struct {
         Text (*parse)(Text typed, Arena *arena); /* absent: invalid */
         const char *problem;
 } PARSERS[DETAIL_MAX] = {
-        [DETAIL_NAME] = { name_parse, PHRASE("enter a name of at most 100 characters") },
+        [DETAIL_NAME] = { name_parse, PHRASE("enter a name of 100 characters or fewer") },
         [DETAIL_PHONE] = { phone_parse, PHRASE("enter one phone number, such as +44 20 7946 0958") },
         [DETAIL_EMAIL] = { email_normalise, PHRASE("enter one email address, such as name@example.com") },
 };
@@ -66,8 +66,8 @@ static int opt_out_warn(const Txn *tx, const Subject *s, Act *act)
         const bool is_address = act->details[customer_uses_email(tx->config) ? DETAIL_EMAIL : DETAIL_PHONE].data;
         const int r = is_address && !act->is_repeated ? customer_address_state(tx, s, &state) : 0;
         if (address_is_opted_out(state))
-                act->customer_warning = PHRASE("messages to the customer stay stopped; allow them again only if the "
-                                               "former address was somebody else's");
+                act->customer_warning = PHRASE("messages to the customer are still stopped; only unblock them if the "
+                                               "previous address belonged to someone else");
         return r;
 }
 
@@ -97,7 +97,7 @@ int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const Text phone = event->correction.value[DETAIL_PHONE];
         if (phone.data && !customer_uses_email(tx->config) &&
             !phone_normalise(phone, tx->config->customers.calling_code, tx->arena).data)
-                act->warning = PHRASE("no SMS can be sent to this number; enter it with + and the country code");
+                act->warning = PHRASE("we cannot text this number; enter it with + and the country code");
         act->is_done = act->is_repeated = is_given && !is_changed;
         return is_given ? opt_out_warn(tx, s, act)
                         : act_refuse(tx->batch, act, "a correction needs a phone number, email address or name");

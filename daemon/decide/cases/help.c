@@ -30,7 +30,7 @@ int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->tells = ladder_tell_above(&scene, MESSAGE_HELP_NEEDED, tx->arena);
         }
         if (event->tells.count == 0)
-                return act_refuse(tx->batch, act, PHRASE("nobody is above them who could help"));
+                return act_refuse(tx->batch, act, PHRASE("there is no manager to ask for help"));
 
         const FollowUp request = { s->c.sequence + 1, FOLLOW_UP_HELP, helper_id(&scene, event->tells),
                                    .due_at = tx->now };
@@ -40,7 +40,7 @@ int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         follow_up_end(f, tx->arena, event);
         }
         follow_up_add(event, request, tx->arena);
-        subject_say(s, PHRASE("%who% asks: %what%"), act->by, act->note);
+        subject_say(s, PHRASE("%who% asked for help: %what%"), act->by, act->note);
         return 0;
 }
 
@@ -48,7 +48,7 @@ int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (!case_mode_tells_nobody(s->c.mode) && !owner_is_gone(tx, s->c.owner))
                 event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena), act->by);
-        subject_say(s, PHRASE("%who% writes: %what%"), act->by, text_trim(act->note));
+        subject_say(s, PHRASE("%who% wrote: %what%"), act->by, text_trim(act->note));
         return 0;
 }
 

@@ -47,7 +47,7 @@ static const char *line_check(Text *value, Arena *arena)
 {
         *value = grapheme_clean(arena, *value, value->len);
         const bool fits = value->len <= RESPONSE_ID_BYTES_MAX && grapheme_count(arena, *value) <= LINE_CHARACTERS_MAX;
-        return value->len > 0 && fits ? NULL : PHRASE("enter at most 100 characters");
+        return value->len > 0 && fits ? NULL : PHRASE("enter 100 characters or fewer");
 }
 
 /* Returns the problem, if there is one. */
@@ -63,7 +63,7 @@ static const char *value_check(ComplaintField field, Text *value, const Roster *
         if (field == COMPLAINT_COMMENT)
                 return value->len > 0 && grapheme_count(arena, *value) <= COMMENT_CHARACTERS_MAX
                                ? NULL
-                               : PHRASE("describe the complaint in at most 4,000 characters");
+                               : PHRASE("describe the complaint in 4,000 characters or fewer");
         if (field == COMPLAINT_SEVERITY)
                 return severity_parse(*value, &severity) ? NULL : PHRASE("choose low, normal, high or critical");
         if (field == COMPLAINT_OWNER) {
@@ -76,7 +76,7 @@ static const char *value_check(ComplaintField field, Text *value, const Roster *
         *value = arena_text(arena, roster_canonical_territory(roster, *value));
         return roster->territory_count == 0 || roster_territory(roster, *value, now)
                        ? NULL
-                       : PHRASE("there is no such territory; choose another or leave it empty");
+                       : PHRASE("this territory does not exist; choose another or leave it blank");
 }
 
 ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, WallTime now, Arena *arena)

@@ -63,8 +63,7 @@ const char *mark_undo_refusal(const EventRow *newest, int32_t sequence)
         for (; row->sequence > sequence; row++)
                 if (row->event.kind != EVENT_DUE && row->event.kind != EVENT_NOTE)
                         return PHRASE("the case has changed since the message was marked");
-        return row->event.is_joined_no ? PHRASE("this cannot be undone, because it has changed another case too")
-                                       : NULL;
+        return row->event.is_joined_no ? PHRASE("this cannot be undone because it also changed another case") : NULL;
 }
 
 static bool is_repeated(const Case *c, const EventRow *newest, int count, EventKind kind)
@@ -83,10 +82,10 @@ static void threat_report(Txn *tx, Subject *s, Act *act, Text threat, CaseEvent 
 {
         const size_t notified = event->tells.count;
         event_notify_above(event, &s->scene, MESSAGE_NOTE, tx->arena);
-        subject_say(s, PHRASE("%who% says that the customer needs no answer to this: %what%"), act->by,
+        subject_say(s, PHRASE("%who% marked this message as not needing a reply: %what%"), act->by,
                     outside_words(tx->arena, threat, NOTE_QUOTE_CHARACTERS));
         if (event->tells.count > notified)
-                act->customer_warning = PHRASE("the customer threatens to leave; the manager is notified");
+                act->customer_warning = PHRASE("the customer is threatening to leave, so the manager will be notified");
 }
 
 int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
@@ -109,8 +108,8 @@ int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return customer_no_resolve(tx, s, words, event);
 
         subject_say(s,
-                    is_stop ? PHRASE("%who% has stopped the messages to the customer, who wrote: %what%")
-                            : PHRASE("%who% has marked the customer's message as “resolved”: %what%"),
+                    is_stop ? PHRASE("%who% stopped messages to the customer, who wrote: %what%")
+                            : PHRASE("%who% marked the customer's message as “resolved”: %what%"),
                     act->by, words);
         if (s->c.mode == MODE_LIVE && !owner_is_gone(tx, s->c.owner))
                 event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena), act->by);

@@ -16,8 +16,9 @@ static bool cause_is_known(const Txn *tx, Text cause)
 const char *outcome_warning(const Case *c, Outcome outcome)
 {
         if (follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT))
-                return outcome == OUTCOME_PARTLY ? NULL : PHRASE("a commitment is still open, and has to be kept");
-        return outcome == OUTCOME_PARTLY ? PHRASE("something is still open, but no commitment says what, or by when")
+                return outcome == OUTCOME_PARTLY ? NULL
+                                                 : PHRASE("a commitment is still open and needs to be completed");
+        return outcome == OUTCOME_PARTLY ? PHRASE("add a commitment to record what still needs to be done, and by when")
                                          : NULL;
 }
 
@@ -25,13 +26,12 @@ int closing_warning(const Txn *tx, const Case *c, const char **ret)
 {
         CustomerHistory h = { 0 };
         const int r = c->informs_customer && c->state == CASE_OPEN ? customer_history_load(tx, c->number, &h) : 0;
-        *ret = customer_expects_appointment(tx, c) ? PHRASE("closing cancels the appointment that the customer expects")
+        *ret = customer_expects_appointment(tx, c) ? PHRASE("closing the case cancels the customer's appointment")
                : follow_up_appointment(c->follow_ups, tx->now)
-                       ? PHRASE("closing cancels the appointment; please tell the customer")
-               : follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)
-                       ? PHRASE("the customer's message still awaits an answer")
+                       ? PHRASE("closing the case cancels the appointment; please tell the customer")
+               : follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) ? PHRASE("the customer is still waiting for a reply")
                : customer_contact_is_promised(&h, c)
-                       ? PHRASE("the customer was promised a personal contact, and nobody has tried")
+                       ? PHRASE("we told the customer that someone would be in touch, and no one has tried yet")
                        : NULL;
         return r;
 }
@@ -68,7 +68,7 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
         const WallTime began_at = attempt && !wall_is_set(attempt->ended_at) ? attempt->began_at : tx->now;
         if (!wall_before(ladder_delay_from(&s->scene, s->policy->resolve_at_most, began_at), due_at))
                 return;
-        s->doubt = PHRASE("The case is closed as resolved, but a commitment to the customer is not due until %when%.");
+        s->doubt = PHRASE("The case was closed as resolved, but a commitment to the customer is still due %when%.");
         s->when = due_at;
         event_notify_above(event, &s->scene,
                            tx->config->quiet.has_daily_summary ? MESSAGE_OUTCOME_CHECK : MESSAGE_OUTCOME_QUESTIONED,

@@ -75,28 +75,28 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
                 if (is_yes_or_no(&newest[i].event) && !events_is_undone(newest, i))
                         return NULL;
         if (e->leaves_unmarked)
-                return PHRASE(
-                        "%who% has not recorded whether the customer's message after the closing means yes or no.");
+                return PHRASE("The customer wrote after the case was closed. %who% has not recorded whether they said "
+                              "it was resolved.");
         const PriorState before = prior_state(newest, count, index);
         if (is_recovery(e))
                 return before.has_reopened_loss
-                               ? PHRASE("The customer was recorded as lost. %who% has changed the outcome.")
+                               ? PHRASE("The customer was recorded as lost, but %who% changed the outcome.")
                                : NULL;
         if (e->kind == EVENT_DECLINE)
-                return PHRASE("%who% has declined a commitment.");
+                return PHRASE("%who% declined a commitment.");
         if (e->kind == EVENT_CLOSE && e->overrides_no)
-                return PHRASE(
-                        "The customer said that it is not resolved. %who% has closed the case without a new contact.");
+                return PHRASE("The customer said the problem was not resolved. %who% closed the case without "
+                              "contacting them again.");
         if (e->kind == EVENT_CLOSE)
-                return before.has_contact ? PHRASE("Closed by %who%.") : PHRASE("Closed by %who%, without a contact.");
+                return before.has_contact ? PHRASE("Closed by %who%.")
+                                          : PHRASE("Closed by %who% without contacting the customer.");
         if (e->kind == EVENT_AMEND && before.outcome == OUTCOME_LOST && e->outcome != OUTCOME_LOST)
-                return PHRASE("The customer was recorded as lost. %who% has changed the outcome.");
+                return PHRASE("The customer was recorded as lost, but %who% changed the outcome.");
         if (e->kind == EVENT_AMEND)
                 return PHRASE("Amended by %who%.");
         if (before.outcome == OUTCOME_LOST)
-                return PHRASE("The customer was recorded as lost. %who% has reopened the case.");
-        return before.outcome != OUTCOME_MAX && before.closings > 1 ? PHRASE("%who% has reopened the case again.")
-                                                                    : NULL;
+                return PHRASE("The customer was recorded as lost, but %who% reopened the case.");
+        return before.outcome != OUTCOME_MAX && before.closings > 1 ? PHRASE("%who% reopened the case again.") : NULL;
 }
 
 /* The amount of a loss, after a space; absent: none was entered. */
@@ -175,7 +175,7 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
         if (r <= 0 || !case_is_lost(&s->c))
                 return MIN_OF(r, 0);
         return managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK,
-                               PHRASE("The customer was recorded as lost. %who% has undone that."));
+                               PHRASE("The customer was recorded as lost, but %who% undid this."));
 }
 
 /* After a yes or a no, an unmarked reply needs no check. */

@@ -95,39 +95,38 @@ static int doubt_find(Txn *tx, const Case *c, const CaseEvent *event, const char
         const bool is_uncalled = !wall_is_set(c->contacted_at), is_closing = event->kind == EVENT_CLOSE;
         int r;
         if (event->overrides_no && is_closing) {
-                *ret = PHRASE("The customer said that it is not resolved. %who% has closed the case without a new "
-                              "contact.");
+                *ret = PHRASE("The customer said the problem was not resolved. %who% closed the case without "
+                              "contacting them again.");
                 return 1;
         }
         if (attempt && attempt->outcome == OUTCOME_LOST && (is_closing || case_is_lost(c))) {
-                *ret = PHRASE("The customer was recorded as lost. %who% has changed the outcome.");
+                *ret = PHRASE("The customer was recorded as lost, but %who% changed the outcome.");
                 return 1;
         }
         if (is_closing && event->outcome == OUTCOME_LOST && event->has_amount && c->measure.value.is_known &&
             event->amount * 10 < c->measure.value.number) {
-                *ret = PHRASE("%who% has recorded a loss of less than a tenth of the customer's value.");
+                *ret = PHRASE("%who% recorded a loss of less than a tenth of the customer's value.");
                 return 1;
         }
         const bool is_unchecked = is_closing || text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE));
         if (is_uncalled && is_unchecked && event->outcome != OUTCOME_UNREACHABLE && (r = has_recent_threat(tx, c))) {
-                *ret = PHRASE("The customer threatens to leave. %who% has closed the case without a contact.");
+                *ret = PHRASE("The customer threatened to leave. %who% closed the case without contacting them.");
                 return r;
         }
         if (!is_uncalled && denies_complaint(event->outcome) && (r = has_recent_threat(tx, c))) {
-                *ret = PHRASE("The customer has threatened to leave. %who% has closed the case as needing no call.");
+                *ret = PHRASE("The customer threatened to leave. %who% closed the case as not needing a call.");
                 return r;
         }
         if (event->outcome == OUTCOME_RECOVERED && source_is_manual(c->source) && (r = follows_loss(tx, c))) {
                 *ret = PHRASE(
-                        "The account was recorded as lost. %who% has closed a case that staff entered as recovered.");
+                        "The account was recorded as lost, but %who% closed a manually entered case as recovered.");
                 return r;
         }
         if (event->outcome == OUTCOME_DUPLICATE && c->customer.data) {
-                *ret = PHRASE(
-                        "%who% has closed the case as a duplicate, but no other current case has this customer ID.");
+                *ret = PHRASE("%who% closed the case as a duplicate, but no other current case has this customer ID.");
                 return case_is_only_one(tx, c);
         }
-        *ret = PHRASE("%who% has closed the case as resolved, although a commitment to the customer was declined.");
+        *ret = PHRASE("%who% closed the case as resolved, although a commitment to the customer was declined.");
         return outcome_claims_resolution(event->outcome) && !case_claims_resolution(c) ? commitment_is_declined(tx, c)
                                                                                        : 0;
 }
@@ -151,10 +150,10 @@ int outcome_doubt_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->tells = steps_without(event->tells, above.items[i].recipient);
         steps_append(&event->tells, above, tx->arena);
         if (above.count > 0 && event->overrides_no)
-                act->warning = PHRASE("the customer has said that it is not resolved, and was not contacted again; the "
-                                      "manager is notified");
+                act->warning = PHRASE("the customer said the problem was not resolved and has not been contacted "
+                                      "since, so the manager will be notified");
         else if (above.count > 0 && !act->warning)
-                act->warning = PHRASE("the manager is asked to check this outcome");
+                act->warning = PHRASE("the manager will be asked to check this outcome");
         return 0;
 }
 

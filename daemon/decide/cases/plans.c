@@ -25,9 +25,9 @@ static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
         if (!wall_is_set(act->due))
                 return act_refuse(tx->batch, act, "it takes a time: when it is to be") != 0;
         if (act->due.us <= tx->now.us)
-                return act_reject(act, "due", PHRASE("this time has passed")) != 0;
+                return act_reject(act, "due", PHRASE("the time must be in the future")) != 0;
         if (act->due.us > wall_add(tx->now, AHEAD_MAX).us)
-                return act_reject(act, "due", PHRASE("this time is more than a year ahead")) != 0;
+                return act_reject(act, "due", PHRASE("the time must be within the next year")) != 0;
         return true;
 }
 
@@ -62,7 +62,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!due_is_ahead(tx, act, event) || !is_told_of(s))
                 return 0;
         if (s->c.state == CASE_OPEN && !ladder_allows_appointment(&s->scene, act->due)) {
-                (void)act_reject(act, "due", PHRASE("the customer would wait too long; choose an earlier day"));
+                (void)act_reject(act, "due", PHRASE("the customer would have to wait too long; choose an earlier date"));
                 return act_refuse(tx->batch, act, "the customer would wait too long: an appointment is within " TEXT_F,
                                   TEXT_ARG(delay_text(tx->arena, s->policy->appointment_within)));
         }
@@ -74,7 +74,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event_steps(event, ladder_pause(&s->scene, &s->c, event->paused_until, tx->arena));
                 if (s->c.appointments >= s->policy->appointments_max) {
                         event->tells = steps_without(ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, tx->arena), act->by);
-                        subject_say(s, PHRASE("Appointments without a recorded contact: %what%. The next is %when%."), act->by,
+                        subject_say(s, PHRASE("%what% appointments have been booked with no contact recorded. The next one is %when%."), act->by,
                                     arena_textf(tx->arena, "%d", (int)s->c.appointments + 1));
                         s->when = act->due;
                 } else if (resolution_is_due_before(attempt, act->due)) {
@@ -104,7 +104,7 @@ int resolve_cancel(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, tx->arena));
         }
         event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena), act->by);
-        subject_say(s, PHRASE("%who% has cancelled the appointment of %when%."), act->by, TEXT_NONE);
+        subject_say(s, PHRASE("%who% cancelled the appointment %when%."), act->by, TEXT_NONE);
         return 0;
 }
 
@@ -190,7 +190,7 @@ int resolve_kept(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!f)
                 return 0;
         follow_up_end(f, tx->arena, event);
-        subject_say(s, PHRASE("Done, says %who%: %what%"), act->by, f->what);
+        subject_say(s, PHRASE("Marked as done by %who%: %what%"), act->by, f->what);
         return 0;
 }
 
@@ -205,7 +205,7 @@ int resolve_reschedule(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!f || !due_is_ahead(tx, act, event))
                 return 0;
         follow_up_reschedule(&s->scene, f, tx->arena, event);
-        subject_say(s, PHRASE("Rescheduled by %who% to %when%: %what%"), act->by, with_reason(tx, f, act));
+        subject_say(s, PHRASE("Rescheduled by %who%, now due %when%: %what%"), act->by, with_reason(tx, f, act));
         s->when = act->due;
         return 0;
 }
@@ -218,7 +218,7 @@ int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         follow_up_end(f, tx->arena, event);
         outcome_question(tx, s, event);
         if (s->c.informs_customer)
-                act->customer_warning = PHRASE("the customer gets no message about this; please tell them yourself");
+                act->customer_warning = PHRASE("the customer will not be notified about this; please tell them yourself");
         subject_say(s, PHRASE("Declined by %who%, so it will not be done: %what%"), act->by, with_reason(tx, f, act));
         return 0;
 }
@@ -266,6 +266,6 @@ int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason)
 
 int act_refuse_stranger(const Txn *tx, Act *act, Text given)
 {
-        (void)act_reject(act, "to", PHRASE("there is no such person or group"));
+        (void)act_reject(act, "to", PHRASE("this person or group does not exist"));
         return act_refuse_unknown(tx, act, given, act->problem);
 }

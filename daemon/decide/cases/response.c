@@ -339,7 +339,7 @@ static int answer_case(Txn *tx, Answer *answer, const Routed *routed, const Case
         }
         r = event_resolve(tx, s, mode, &event);
         if (r >= 0 && answer->entry && event.has_steps)
-                r = reopening_report(tx, s, PHRASE("%who% has reopened the case with another complaint."), &event);
+                r = reopening_report(tx, s, PHRASE("%who% reopened the case with another complaint."), &event);
         if (r < 0)
                 return r;
         if (waits)

@@ -79,7 +79,8 @@ static int case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
         Response *r = arena_new_of(memory, Response);
         response_restore(tx, row, memory, r);
         if (!config_source(tx->config, row->source))
-                return act_reject(act, NULL, PHRASE("its source no longer exists; enter it as a new case"));
+                return act_reject(act, NULL,
+                                  PHRASE("the source of this response no longer exists; enter it as a new case"));
         Answer answer = { .memory = memory,
                           .response = r,
                           .source = r->source,

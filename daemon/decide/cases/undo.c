@@ -65,7 +65,7 @@ static int refuse_undone(const Txn *tx, const Past *p, Act *act, int32_t number)
         while (i > 0 && (past_event(p, i)->kind == EVENT_UNDO || undone_by(p, i) > 0))
                 i = act_last(p, act, i - 1);
         if (i == 0)
-                return act_refuse(tx->batch, act, PHRASE("that was taken back already"));
+                return act_refuse(tx->batch, act, PHRASE("this has already been undone"));
         return act_refuse(tx->batch, act, "that was taken back already. --event %d takes back the %s before it", i,
                           event_kind_text(past_event(p, i)->kind));
 }
@@ -91,7 +91,7 @@ static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
         WallTime until = wall_add(e->at, span_times(SPAN_MINUTE, UNDO_MINUTES));
         const WallTime asked_at = wall_before(e->at, act->told_at) ? wall_earlier(act->told_at, tx->now) : tx->now;
         if (!is_administrator && (!text_equal(e->by, act->by) || asked_at.us >= until.us)) {
-                act->problem = PHRASE("you can undo only your own actions, and only for ten minutes");
+                act->problem = PHRASE("you can only undo your own actions, and only within 10 minutes");
                 return act_refuse(tx->batch, act,
                                   "the %s was told by " TEXT_F
                                   ", who can take it back for %d minutes; then an administrator can",
@@ -333,17 +333,17 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
 {
         const FollowUp *kept = follow_up_find(back->follow_ups, undone->keeps);
         if (undone->kind == EVENT_RESCHEDULE || undone->kind == EVENT_DECLINE) {
-                subject_say(s, kept && !wall_before(s->scene.now, kept->due_at) ? PHRASE("Undone by %who%; it has been overdue since %when%: %what%")
-                                                                                : PHRASE("Undone by %who%; it is due %when% again: %what%"),
+                subject_say(s, kept && !wall_before(s->scene.now, kept->due_at) ? PHRASE("%who% undid the change. This commitment was due %when% and is overdue: %what%")
+                                                                                : PHRASE("%who% undid the change. This commitment is due %when%: %what%"),
                             act->by, kept ? kept->what : TEXT(""));
                 s->when = kept ? kept->due_at : WALL_NONE;
         } else if (undone->kind == EVENT_CANCEL) {
-                subject_say(s, PHRASE("%who% has undone the cancellation. The appointment of %when% stands."), act->by, TEXT_NONE);
+                subject_say(s, PHRASE("%who% undid the cancellation. The appointment %when% is going ahead."), act->by, TEXT_NONE);
                 s->when = undone->due_at;
         } else if (undone->kind == EVENT_KEPT)
-                subject_say(s, PHRASE("It is not done yet, says %who%: %what%"), act->by, kept ? kept->what : TEXT(""));
+                subject_say(s, PHRASE("%who% marked this commitment as not done yet: %what%"), act->by, kept ? kept->what : TEXT(""));
         else if (undone->is_mark)
-                subject_say(s, PHRASE("Marking the customer's message was a mistake, says %who%. The case is closed as before."),
+                subject_say(s, PHRASE("%who% marked the customer's message by mistake. The case is closed again."),
                             act->by, TEXT_NONE);
         else if (undone->kind != EVENT_ESCALATE && undone->kind != EVENT_AMEND && is_beside_ladder(undone))
                 subject_say(s, PHRASE("Undone by %who%: %what%"), act->by, undone->note);
@@ -353,8 +353,8 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
                 s->note = party_name(s->scene.owner);
         else
                 subject_say(s,
-                            undone->kind == EVENT_CLOSE ? PHRASE("%who% has undone the closing of the case.")
-                                                        : PHRASE("%who% has undone the contact with the customer."),
+                            undone->kind == EVENT_CLOSE ? PHRASE("%who% closed the case by mistake, so it is open again.")
+                                                        : PHRASE("%who% recorded a contact by mistake and has removed it."),
                             act->by, TEXT_NONE);
 }
 
@@ -428,7 +428,7 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_refuse(tx->batch, act, "it takes a reason: what has happened since");
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
-        subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));
+        subject_say(s, PHRASE("Reopened by %who%: %what%"), act->by, text_trim(act->note));
         reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
         return reopening_report(tx, s, NULL, event);
 }

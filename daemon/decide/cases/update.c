@@ -225,10 +225,10 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
                 s->when = appointment->due_at;
         }
         if (another_stands)
-                subject_say(s, PHRASE("Another response of theirs no longer asks for a call. This one stands."),
+                subject_say(s, PHRASE("The customer changed another response, which no longer needs a call. This one still does."),
                             TEXT_NONE, TEXT_NONE);
         if (g->declines)
-                subject_say(s, PHRASE("They do not want to be called any more."), TEXT_NONE, TEXT_NONE);
+                subject_say(s, PHRASE("The customer no longer wants a call."), TEXT_NONE, TEXT_NONE);
         int r = goes_on ? cooldown_find_contact(tx, s->c.customer, g->rule->severity, &event.reached_in) : 0;
         bool is_spared = event.reached_in != 0;
         if (r >= 0 && s->c.mode == MODE_LIVE && (is_told || is_spared))

@@ -18,8 +18,8 @@ static Text request_text(const Txn *tx, const Improvement *m, Text by, const Lan
         if (m->unit.data)
                 subject = arena_join(tx->arena, subject, TEXT(" ("), m->unit, TEXT(")"));
         return phrase_with(tx->arena, language,
-                           asker ? PHRASE("%who% asks you to reduce complaints about: %subject%.")
-                                 : PHRASE("An administrator asks you to reduce complaints about: %subject%."),
+                           asker ? PHRASE("%who% has asked you to reduce complaints about %subject%.")
+                                 : PHRASE("An administrator has asked you to reduce complaints about %subject%."),
                            { "who", grapheme_isolate(tx->arena, asker ? party_name((Party){ asker }) : TEXT("")) },
                            { "subject", grapheme_isolate(tx->arena, subject) });
 }

@@ -48,8 +48,8 @@ static Text percent(Arena *arena, const Language *language, double share)
 static Text shift_words(Arena *arena, const Language *language, Text cause, const Chart *chart)
 {
         static const char *const WORDS[] = {
-                PHRASE("%n% of %all% responses were negative (%share%, %days%). Usual: %usual%. Limit: %limit%."),
-                PHRASE("%cause%: %n% cases in %all% responses (%share%, %days%). Usual: %usual%. Limit: %limit%."),
+                PHRASE("%n% of %all% responses were negative (%share%, %days%). The usual rate is %usual% and the alert threshold is %limit%."),
+                PHRASE("%cause%: %n% cases from %all% responses (%share%, %days%). The usual rate is %usual% and the alert threshold is %limit%."),
         };
         const ChartPoint *p = &chart->points[0];
         Text days = tally_day_text(arena, p->last_day);
@@ -116,13 +116,13 @@ static int shift_begin(Txn *tx, SignalRow signal, const ChartSeries *series, con
         const Party leader = unit_leader(tx, series->unit);
         Shift shift = { 0, series->unit, series->cause, chart->points[0].first_day, chart->points[0].last_day };
         int r = case_find(tx, &shift);
-        const Text with = shift.case_number > 0 ? TEXT("is about those days")
-                                                : arena_join(tx->arena, TEXT("is with "), party_name(leader));
+        const Text with = shift.case_number > 0 ? TEXT("already covers those days")
+                                                : arena_join(tx->arena, TEXT("is assigned to "), party_name(leader));
         if (r >= 0 && shift.case_number == 0)
                 r = case_open(tx, leader, signal.name, chart, &shift);
         signal.words = arena_textf(
                 tx->arena,
-                TEXT_F " Rule: Laney %c', 3 sigma; a false alarm on fewer than 1 in %d days. Case %lld " TEXT_F ".",
+                TEXT_F " Method: Laney %c' chart, 3 sigma, with fewer than one false alarm every %d days. Case %lld " TEXT_F ".",
                 TEXT_ARG(shift_words(tx->arena, NULL, shift.cause, chart)), shift.cause.data ? 'u' : 'p',
                 CHART_FALSE_ALARM_DAYS, (long long)shift.case_number, TEXT_ARG(with));
         return r < 0 ? r : store_signal_add(tx->store, &signal);

@@ -83,27 +83,27 @@ static int watch_begin(Txn *tx, const Round *round, Text name)
 static Text answers_words(Arena *arena, TallyKind kind, const Rhythm *r)
 {
         Buffer b = buffer_in(arena);
-        buffer_putf(&b, "Nothing for %lld days, since %s" TEXT_F ". ", (long long)r->quiet_days,
+        buffer_putf(&b, "No activity for %lld days, since %s" TEXT_F ". ", (long long)r->quiet_days,
                     r->heard_days > 0 ? "" : "counting began on ", TEXT_ARG(tally_day_text(arena, r->last_day)));
         if (r->is_learnt)
                 buffer_putf(&b,
-                            "Before, it %s on %lld of %lld days. Rule: longer than its usual pauses, and a chance "
+                            "Previously, it %s on %lld of %lld days. This gap is longer than usual, with a probability "
                             "below 1 in %d%s.",
                             kind == TALLY_RULE ? "fired" : "had responses", (long long)r->heard_days,
-                            (long long)r->days, RHYTHM_ODDS, kind == TALLY_RULE ? "; two weeks at least" : "");
+                            (long long)r->days, RHYTHM_ODDS, kind == TALLY_RULE ? ", and has lasted at least two weeks" : "");
         else
-                buffer_putf(&b, "Rule: %lld days, since there is too little data to know the usual pauses.", (long long)r->limit);
+                buffer_putf(&b, "The threshold is %lld days, as there is not enough data to know the usual gaps.", (long long)r->limit);
         return buffer_text(&b);
 }
 
 static Text acts_words(Arena *arena, const Rhythm *r)
 {
-        Text before = r->is_learnt ? arena_textf(arena, "Before, they acted on %lld of %lld such days. ",
+        Text before = r->is_learnt ? arena_textf(arena, "Previously, they acted on %lld of %lld such days. ",
                                                  (long long)r->heard_days, (long long)r->days)
                                    : TEXT("");
         return arena_textf(arena,
-                           "Asked to call on %lld days since " TEXT_F ", and nothing was recorded. " TEXT_F
-                           "Rule: %lld such days in a row. Do the messages arrive?",
+                           "Asked to call on %lld days since " TEXT_F ", but recorded nothing. " TEXT_F
+                           "The threshold is %lld days in a row. Check that their notifications arrive.",
                            (long long)r->quiet_days, TEXT_ARG(tally_day_text(arena, r->last_day)), TEXT_ARG(before),
                            (long long)r->limit);
 }
@@ -170,9 +170,9 @@ static Text news_words(Arena *arena, const SignalRow *rows, int count)
                 [TALLY_SOURCE] = { "Source", "is silent", "sources are silent" },
                 [TALLY_TERRITORY] = { "Territory", "is silent", "territories are silent" },
                 [TALLY_ACCOUNT] = { "Key account", "is silent", "key accounts are silent" },
-                [TALLY_RULE] = { "Rule", "does not fire", "rules do not fire" },
+                [TALLY_RULE] = { "Rule", "is not firing", "rules are not firing" },
                 [TALLY_UNIT] = { "Unit", "has more negative responses", "units have more negative responses" },
-                [TALLY_OWNER] = { "Messages to", "are not acted on", "owners do not act on their messages" },
+                [TALLY_OWNER] = { "Messages to", "are not being acted on", "owners are not acting on their messages" },
                 [TALLY_CAUSE] = { "In", "is the cause more often", "causes are more frequent" },
         };
         const TallyKind kind = rows[0].kind;
@@ -180,7 +180,7 @@ static Text news_words(Arena *arena, const SignalRow *rows, int count)
         if (count == 1)
                 return arena_textf(arena, "%s " TEXT_F " %s\n" TEXT_F, WORDS[kind].one, TEXT_ARG(name), WORDS[kind].is,
                                    TEXT_ARG(rows[0].words));
-        return arena_textf(arena, "%d %s\n" TEXT_F ": " TEXT_F " All of them: closedloopctl signals", count,
+        return arena_textf(arena, "%d %s\n" TEXT_F ": " TEXT_F " For the full list, run closedloopctl signals", count,
                            WORDS[kind].many, TEXT_ARG(name), TEXT_ARG(rows[0].words));
 }
 

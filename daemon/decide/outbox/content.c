@@ -226,7 +226,7 @@ Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row)
 {
         Subject answer = *subject;
         subject_say(&answer,
-                    subject->answer.len > 0 ? PHRASE("%who% has answered your request for help: %what%")
+                    subject->answer.len > 0 ? PHRASE("%who% replied to your request for help: %what%")
                                             : PHRASE("%who% has acted on your request for help."),
                     subject->answered_by, subject->answer);
         const bool is_for_asker = subject->answered_by.data && row->why == subject->asker_role;
@@ -243,7 +243,7 @@ Text outbox_note(const Txn *tx, const Subject *subject, const Delivery *row)
                 return s->note;
         Text who = sayer ? sayer->name : text_from(phrase(language, PHRASE("an administrator")));
         Text when = wording_time(tx->arena, &(Reader){ reader ? reader->zone : NULL, language }, WALL_NONE, s->when,
-                                 DAY_NAMED);
+                                 DAY_NAMED_AT);
         return arena_capital(tx->arena, phrase_with(tx->arena, language, s->saying, { "who", who }, { "when", when },
                                                     { "what", s->note }));
 }

@@ -72,11 +72,11 @@ static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Read
                                   ? store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row)
                                   : 0;
         const Text what = outside_words(tx->arena, count > 0 ? row->event.note : f->what, STEP_CHARACTERS);
-        const char *words = !f->is_appointment ? PHRASE("Commitment, due %when%: %what%")
+        const char *words = !f->is_appointment ? PHRASE("Commitment due by %when%: %what%")
                             : what.data        ? PHRASE("Appointment %when%: %what%")
                                                : PHRASE("Appointment %when%.");
         const Reader dated = { reader->zone, reader->language, .dates_past = true };
-        const Text when = f->is_appointment ? wording_time(tx->arena, &dated, tx->now, f->due_at, DAY_NAMED)
+        const Text when = f->is_appointment ? wording_time(tx->arena, &dated, tx->now, f->due_at, DAY_NAMED_AT)
                                             : wording_deadline(tx->arena, reader, tx->now, f->due_at);
         *ret = phrase_with(tx->arena, reader->language, words, { "what", what }, { "when", when });
         return MIN_OF(count, 0);

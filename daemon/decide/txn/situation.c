@@ -20,7 +20,7 @@ void situation_add(Subject *s, Text sentence)
 static void sentence_add(const Txn *tx, Subject *s, const Reader *reader, const char *words, WallTime when)
 {
         situation_add(s, phrase_with(tx->arena, reader->language, words, { "what", s->occasion.excerpt },
-                                     { "when", wording_time(tx->arena, reader, tx->now, when, DAY_NAMED) }));
+                                     { "when", wording_time(tx->arena, reader, tx->now, when, DAY_NAMED_AT) }));
 }
 
 static void message_quote(Subject *s, const CaseEvent *e, size_t characters)
@@ -69,9 +69,10 @@ static bool asks_about_customer(const Case *c, const Delivery *row)
 static const char *wish_phrase(const CaseEvent *e, bool has_words)
 {
         if (wall_is_set(e->due_at))
-                return has_words ? PHRASE("The customer asks for a call %when%: %what%")
-                                 : PHRASE("The customer asks for a call %when%.");
-        return has_words ? PHRASE("The customer writes: %what%") : PHRASE("The customer says that it is not resolved.");
+                return has_words ? PHRASE("The customer asked for a call %when%: %what%")
+                                 : PHRASE("The customer asked for a call %when%.");
+        return has_words ? PHRASE("The customer wrote: %what%")
+                         : PHRASE("The customer says the problem is not resolved.");
 }
 
 /* The last thing that the customer has written since the case was opened, or that awaits an answer, and any wish for no
@@ -101,7 +102,7 @@ static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader
         if (i >= count || newest[i].event.kind != EVENT_REJECT ||
             newest[i].event.wants_answer) /* see wish_describe() */
                 return;
-        sentence_add(tx, s, reader, PHRASE("Reopened %when%: the customer says that it is not resolved."),
+        sentence_add(tx, s, reader, PHRASE("Reopened %when% because the customer says the problem is not resolved."),
                      newest[i].event.at);
         if (wall_is_set(c->first_contact_at))
                 sentence_add(tx, s, reader, PHRASE("They were first contacted %when%."), c->first_contact_at);
@@ -128,7 +129,7 @@ static TableRow earlier_row(Txn *tx, Corrections known, const ResponseRow *row, 
         const Text when = wording_time(tx->arena, reader, tx->now, row->submitted_at, DAY_NAMED);
         const Text score = wording_score(tx->arena, reader->language, &tx->config->rules, &response);
         const Text comment = layout_quote(tx->arena, response_text(&response, FIELD_COMMENT), QUOTE_CHARACTERS);
-        return (TableRow){ phrase_with(arena, reader->language, PHRASE("Earlier feedback, %when%"), { "when", when }),
+        return (TableRow){ phrase_with(arena, reader->language, PHRASE("Earlier feedback (%when%)"), { "when", when }),
                            text_trim(arena_join(arena, score, TEXT(" "), comment,
                                                 other_author(known, &response, latest, tx->arena))) };
 }
@@ -200,7 +201,7 @@ static int customer_describe(Txn *tx, Subject *s, const Case *c, const Delivery 
                 return count;
         s->occasion.awaits_mark = may_await_mark && events_await_mark(c, newest, count);
         if (hides_message)
-                sentence_add(tx, s, reader, PHRASE("A message from the customer is waiting."), WALL_NONE);
+                sentence_add(tx, s, reader, PHRASE("The customer is waiting for a reply."), WALL_NONE);
         if (shows_wish)
                 wish_describe(tx, s, c, reader, newest, count);
         if (shows_no)
@@ -225,7 +226,7 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (reply && (row->message == MESSAGE_HANDED_OVER || row->message == MESSAGE_NOTE))
-                situation_add(s, phrase_with(tx->arena, reader.language, PHRASE("Please answer by %when%."),
+                situation_add(s, phrase_with(tx->arena, reader.language, PHRASE("Please reply by %when%."),
                                              { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
         if (with_planned_call && call && wall_before(tx->now, call->due_at))
                 sentence_add(tx, s, &reader,

@@ -683,7 +683,7 @@ static void verb_give(CaseWork *w)
 static const char *end_refusal(const Case *c, const CaseEvent *e)
 {
         if (e->outcome < OUTCOME_LOST && !wall_is_set(c->contacted_at))
-                return PHRASE("this outcome needs a contact: nobody has reached the customer yet");
+                return PHRASE("the customer must be contacted before you can choose this outcome");
         if (e->outcome == OUTCOME_UNREACHABLE && c->attempts_apart < e->attempts_needed)
                 return "the policy asks for more attempts, with its pause between them, before a customer counts as "
                        "unreachable";

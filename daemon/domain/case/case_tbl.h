@@ -105,7 +105,7 @@
         X(CONTACTED, DUE,         ASK,    CONTACTED, NULL)                                          \
         X(CONTACTED, ATTEMPT,     NOTE,   CONTACTED, NULL)                                          \
         X(CONTACTED, CONTACT,     NOTE,   CONTACTED, NULL)                                          \
-        X(CONTACTED, CLAIM,       REFUSE, CONTACTED, PHRASE("the customer has been reached already"))       \
+        X(CONTACTED, CLAIM,       REFUSE, CONTACTED, PHRASE("the customer has already been contacted"))       \
         X(CONTACTED, ASSIGN,      GIVE,   CONTACTED, NULL)                                          \
         X(CONTACTED, CLOSE,       END,    CLOSED,    NULL)                                          \
         X(CONTACTED, FORGET,      FORGET, CLOSED,    NULL)                                          \
@@ -121,7 +121,7 @@
         X(CONTACTED, RESCHEDULE,  SETTLE, CONTACTED, NULL)                                          \
         X(CONTACTED, DECLINE,     SETTLE, CONTACTED, NULL)                                          \
         X(CONTACTED, AMEND,       REFUSE, CONTACTED, PHRASE("the case is not closed"))              \
-        X(CONTACTED, PREFER,      REFUSE, CONTACTED, PHRASE("the customer has been reached already"))\
+        X(CONTACTED, PREFER,      REFUSE, CONTACTED, PHRASE("the customer has already been contacted"))\
         X(CONTACTED, CONFIRM,     REFUSE, CONTACTED, PHRASE("the case is not closed"))              \
         X(CONTACTED, REJECT,      GO_ON,  OPEN,      NULL)                                          \
         X(CONTACTED, MESSAGE,     NOTE,   CONTACTED, NULL)                                          \

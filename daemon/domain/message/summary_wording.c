@@ -10,10 +10,10 @@ enum {
 };
 
 static const char *const HEADINGS[SUMMARY_SECTION_MAX] = {
-        [SUMMARY_UNREACHED] = PHRASE("Not reached yet"),
-        [SUMMARY_UNANSWERED] = PHRASE("Waiting for an answer"),
-        [SUMMARY_UNRESOLVED] = PHRASE("Unresolved, or a commitment is overdue"),
-        [SUMMARY_TOO_OLD] = PHRASE("Arrived too late for an alert: does a call still help?"),
+        [SUMMARY_UNREACHED] = PHRASE("Not contacted yet"),
+        [SUMMARY_UNANSWERED] = PHRASE("Waiting for a reply"),
+        [SUMMARY_UNRESOLVED] = PHRASE("Resolution or commitment overdue"),
+        [SUMMARY_TOO_OLD] = PHRASE("Arrived too late for an alert: decide whether to call"),
         [SUMMARY_OUTCOMES] = PHRASE("Outcomes to check"),
         [SUMMARY_REVIEWS] = PHRASE("Responses to review: open a case if they need a call"),
         [SUMMARY_SETTLED] = PHRASE("Contacted or closed since the escalation"),
@@ -49,15 +49,15 @@ Text summary_wording_title(const SummaryCounts *counts, const Language *language
                            { "value", all });
 }
 
-static Text time_text(const Facts *entry, WallTime t, Arena *arena)
+static Text time_text(const Facts *entry, WallTime t, WordingDay day, Arena *arena)
 {
-        return wording_time(arena, &(Reader){ entry->reader_zone, entry->language }, entry->now, t, DAY_NAMED);
+        return wording_time(arena, &(Reader){ entry->reader_zone, entry->language }, entry->now, t, day);
 }
 
 static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text what, Arena *arena)
 {
-        const char *words = work->kind == FOLLOW_UP_REPLY           ? PHRASE("the answer was due %time%")
-                            : work->kind == FOLLOW_UP_RESOLUTION    ? PHRASE("was to be resolved by %time%")
+        const char *words = work->kind == FOLLOW_UP_REPLY           ? PHRASE("reply was due %time%")
+                            : work->kind == FOLLOW_UP_RESOLUTION    ? PHRASE("resolution was due %time%")
                             : wall_before(entry->now, work->due_at) ? PHRASE("due %time%: %what%")
                                                                     : PHRASE("was due %time%: %what%");
         return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
@@ -75,7 +75,7 @@ static Text other_work_text(const Facts *entry, const Roster *roster, Arena *are
                 if (work == entry->follow_up ||
                     !(work->kind == FOLLOW_UP_COMMITMENT || daily_summary_is_overdue(c, work, entry->now)))
                         continue;
-                Text text = work_text(entry, work, time_text(entry, work->due_at, arena),
+                Text text = work_text(entry, work, time_text(entry, work->due_at, DAY_NAMED_AT, arena),
                                       grapheme_isolate(arena, outside_name(arena, work->what, WORK_CHARACTERS)), arena);
                 const Party who =
                         roster_party(roster, work->kind == FOLLOW_UP_RESOLUTION ? c->owner : work->who, entry->now);
@@ -92,31 +92,34 @@ static Text assignee_text(const Facts *entry, Text name, Arena *arena)
         const Occasion *o = &entry->occasion;
         if (!wall_is_set(o->back_at))
                 return name;
-        return phrase_with(arena, entry->language,
-                           o->substitute.data ? PHRASE("%name%, covering for %who% until %time%")
-                                              : PHRASE("%who%, back %time%"),
-                           { "name", o->substitute }, { "who", name }, { "time", time_text(entry, o->back_at, arena) });
+        return phrase_with(
+                arena, entry->language,
+                o->substitute.data ? PHRASE("%name%, covering for %who% until %time%") : PHRASE("%who%, back %time%"),
+                { "name", o->substitute }, { "who", name },
+                { "time", time_text(entry, o->back_at, o->substitute.data ? DAY_NAMED : DAY_NAMED_AT, arena) });
 }
 
 static Text state_text(const Facts *entry, const Text *values, Arena *arena)
 {
         const Language *language = entry->language;
         if (entry->follow_up)
-                return work_text(entry, entry->follow_up, values[WORDING_DUE], values[WORDING_PROMISED], arena);
+                return work_text(entry, entry->follow_up, values[WORDING_DUE_AT], values[WORDING_PROMISED], arena);
         if ((entry->message == MESSAGE_CONTACTED || entry->message == MESSAGE_CLOSED) &&
             daily_summary_is_correction(entry->c, entry->now))
-                return wording_join((Text[]){ phrase_with(arena, language, PHRASE("contacted %time%, in time"),
-                                                          { "time", time_text(entry, entry->c->contacted_at, arena) }),
-                                              values[WORDING_OUTCOME] },
-                                    2, arena);
+                return wording_join(
+                        (Text[]){
+                                phrase_with(arena, language, PHRASE("contacted %time%, before the deadline"),
+                                            { "time", time_text(entry, entry->c->contacted_at, DAY_NAMED_AT, arena) }),
+                                values[WORDING_OUTCOME] },
+                        2, arena);
         if (entry->c->state == CASE_CLOSED)
                 return phrase_with(arena, language, PHRASE("outcome: %outcome%"),
                                    { "outcome", values[WORDING_OUTCOME] });
         if (entry->c->state == CASE_CONTACTED)
-                return phrase_with(arena, language, PHRASE("contacted %time%"), { "time", values[WORDING_REACHED] });
+                return phrase_with(arena, language, PHRASE("contacted %time%"), { "time", values[WORDING_REACHED_AT] });
         if (values[WORDING_ENDED].data)
                 return phrase_with(arena, language, PHRASE("deadline was %ends%"), { "ends", values[WORDING_ENDED] });
-        return phrase_with(arena, language, PHRASE("to be called by %time%"), { "time", values[WORDING_ENDS] });
+        return phrase_with(arena, language, PHRASE("call due by %time%"), { "time", values[WORDING_ENDS] });
 }
 
 static Text details_text(const Facts *entry, SummarySection section, const Roster *roster, const Text *values,

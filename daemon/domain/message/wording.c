@@ -126,7 +126,7 @@ static Wording drill_marks(WordingPage *page, const Facts *facts)
                 return (Wording){ 0 };
         for (int i = WORDING_CUSTOMER; i <= WORDING_CUSTOMER_FIRST; i++)
                 page->values[i] = text_from_offset(page->values[i], strlen(DRILL_MARK));
-        const char *words = phrase(facts->language, PHRASE("This is only a drill. Do not call anybody."));
+        const char *words = phrase(facts->language, PHRASE("This is only a drill. Do not call anyone."));
         return (Wording){ .title = TEXT(DRILL_MARK), .body = arena_textf(page->arena, DRILL_MARK "%s\n", words) };
 }
 
@@ -215,7 +215,7 @@ static void button_put(Wording *wording, const Facts *facts, const Text *values)
         if (asks == KIND_ASKS_FOR_CALL && values[WORDING_TO_GROUP].data)
                 asks = 0;
         wording->link = facts->link;
-        const char *label = facts->message == MESSAGE_LINK   ? PHRASE("See your cases")
+        const char *label = facts->message == MESSAGE_LINK   ? PHRASE("Sign in")
                             : facts->message == MESSAGE_IMPROVEMENT ? PHRASE("Open the improvement")
                             : facts->message == MESSAGE_TEST ? PHRASE("Test the link")
                             : facts->message == MESSAGE_LIST ? PHRASE("Open the list")
@@ -224,19 +224,19 @@ static void button_put(Wording *wording, const Facts *facts, const Text *values)
                                                              : PHRASE("Record what happened");
         wording->label = text_from(phrase(facts->language, label));
         wording->lead = asks == KIND_ASKS_FOR_CALL
-                                ? text_from(phrase(facts->language, PHRASE("After the call, tell us here:")))
+                                ? text_from(phrase(facts->language, PHRASE("After the call, record what happened:")))
                                 : TEXT_NONE;
 }
 
 Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cover cover, WallTime now)
 {
         static const char *const words[COVER_WHY_MAX] = {
-                [COVER_AWAY] = PHRASE("You cover for %who%, who is away."),
-                [COVER_DAY_OFF] = PHRASE("You cover for %who% because of a day off."),
-                [COVER_LEFT] = PHRASE("You take over from %who%, who has left."),
-                [COVER_BUDGET] = PHRASE("You help out: %who% has had many cases this week."),
-                [COVER_BACK] = PHRASE("It is yours again: %who% covered while you were away."),
-                [COVER_UNREACHABLE] = PHRASE("You get this because messages to %who% cannot be delivered."),
+                [COVER_AWAY] = PHRASE("You're covering for %who%, who is away."),
+                [COVER_DAY_OFF] = PHRASE("You're covering for %who%, who has a day off."),
+                [COVER_LEFT] = PHRASE("You're taking over from %who%, who has left."),
+                [COVER_BUDGET] = PHRASE("You're helping out because %who% has had a lot of cases this week."),
+                [COVER_BACK] = PHRASE("This case is back with you. %who% covered it while you were away."),
+                [COVER_UNREACHABLE] = PHRASE("You're receiving this because we can't deliver messages to %who%."),
         };
         if (cover.why == COVER_NONE || !reader)
                 return TEXT_NONE;
@@ -245,7 +245,7 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
         Text name = grapheme_isolate(arena, grapheme_excerpt(arena, who, 40));
         return phrase_with(arena, language_find(reader->language),
                            text_equal(cover.of, reader->id)
-                                   ? PHRASE("This has waited for the morning: you have had many cases this week.")
+                                   ? PHRASE("We held this until the morning because you've had a lot of cases this week.")
                                    : words[cover.why],
                            { "who", name });
 }
@@ -254,9 +254,9 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
 static void foot_put(Wording *wording, const Facts *facts, const Text *values, Arena *arena)
 {
         static const char *const WHY[HOLD_MAX] = {
-                [HOLD_STORM] = PHRASE("Held back for %time%, so that what comes close together is one message."),
-                [HOLD_LIMIT] = PHRASE("Held back for %time%: the limit of messages to you was reached."),
-                [HOLD_MORNING] = PHRASE("Held back for %time%, until the start of your day."),
+                [HOLD_STORM] = PHRASE("Held for %time% to combine several notifications into one message."),
+                [HOLD_LIMIT] = PHRASE("Held for %time% because you had reached your message limit."),
+                [HOLD_MORNING] = PHRASE("Held for %time%, until the start of your working day."),
         };
         if (!facts->lines.data && !values[WORDING_HELD].data)
                 return;
@@ -361,7 +361,7 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
                                        ? phrase_with(arena, facts->language, PHRASE("%left% left"), { "left", values[WORDING_LEFT] })
                                        : TEXT_NONE,
                                facts->message == MESSAGE_HELP_TOLD
-                                       ? phrase_with(arena, facts->language, PHRASE("%who% is asked to help"), { "who", values[WORDING_MANAGER] })
+                                       ? phrase_with(arena, facts->language, PHRASE("%who% has been asked to help"), { "who", values[WORDING_MANAGER] })
                                        : TEXT_NONE,
                                values[WORDING_LINKED],
                                facts->next_steps,

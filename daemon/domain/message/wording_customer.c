@@ -73,7 +73,7 @@ const char *wording_customer_label(Message message)
         return message == MESSAGE_CUSTOMER_RESOLVED  ? PHRASE("Answer yes or no")
                : message <= MESSAGE_CUSTOMER_TRIED   ? PHRASE("Tell us when to call")
                : message == MESSAGE_CUSTOMER_MESSAGE ? PHRASE("Write to us")
-                                                     : PHRASE("See the progress");
+                                                     : PHRASE("Check progress");
 }
 
 Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena)

@@ -18,7 +18,7 @@ static const char *const ROOM_DEFAULTS[MESSAGE_MAX] = {
 };
 
 /* An operator's note may speak of anything. */
-static const char ROOM_OPERATOR[] = "closedloopd: please look at its status\n"
+static const char ROOM_OPERATOR[] = "closedloopd: please check the service status\n"
                                     "More: closedloopctl status\n";
 
 /* What is not for rooms at all says only that somebody has it. */

@@ -103,14 +103,27 @@ Text wording_day(Arena *arena, const Reader *reader, WallTime t)
                           wording_date(arena, reader->language, at));
 }
 
+static const struct {
+        const char *weekday, *dated;
+        const char *near[3]; /* yesterday, today, tomorrow; NULL: like any other day */
+} TIME_PATTERNS[] = {
+        [DAY_NAMED] = { PHRASE("%day% %time%"), PHRASE("%day% %date% %time%"), { NULL, "%time%", NULL } },
+        [DAY_TOMORROW] = { PHRASE("%day% %time%"), PHRASE("%day% %date% %time%"), { NULL, "%time%", PHRASE("tomorrow %time%") } },
+        [DAY_NEAR] = { PHRASE("%day% %time%"), PHRASE("%day% %date% %time%"),
+                       { PHRASE("yesterday %time%"), PHRASE("today %time%"), PHRASE("tomorrow %time%") } },
+        [DAY_NEAR_AT] = { PHRASE("%day% at %time%"), PHRASE("%day% %date% at %time%"),
+                          { PHRASE("yesterday at %time%"), PHRASE("today at %time%"), PHRASE("tomorrow at %time%") } },
+        [DAY_NEAR_LAST] = { PHRASE("%time% on %day%"), PHRASE("%time% on %day% %date%"),
+                            { PHRASE("%time% yesterday"), PHRASE("%time% today"), PHRASE("%time% tomorrow") } },
+        [DAY_NAMED_AT] = { PHRASE("on %day% at %time%"), PHRASE("on %day% %date% at %time%"), { NULL, PHRASE("at %time%"), NULL } },
+};
+
 Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, WordingDay day)
 {
         enum {
                 NAME_IS_ENOUGH = 6,
                 YEAR_IS_CLEAR = 300
         };
-        static const char *const NEAR[] = { PHRASE("yesterday %time%"), PHRASE("today %time%"),
-                                            PHRASE("tomorrow %time%") };
         if (!wall_is_set(t) || t.us == WALL_NEVER.us)
                 return TEXT_NONE;
         const Zone *zone = reader->zone ? reader->zone : &ZONE_UTC;
@@ -119,16 +132,14 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
         int64_t distance = ahead < 0 ? -ahead : ahead;
         Text time = arena_textf(arena, "%02d:%02d%s", at.hour, at.minute, reader->zone ? "" : " UTC");
         Text name = text_from(phrase(reader->language, DAYS[(int)at.weekday]));
-        if (distance <= 1 && (day == DAY_NEAR || (day == DAY_TOMORROW && ahead == 1)))
-                return phrase_with(arena, reader->language, NEAR[ahead + 1], { "time", time });
-        if (distance == 0)
-                return time;
+        if (distance <= 1 && TIME_PATTERNS[day].near[ahead + 1])
+                return phrase_with(arena, reader->language, TIME_PATTERNS[day].near[ahead + 1], { "time", time });
         if (distance <= NAME_IS_ENOUGH && (ahead > 0 || !reader->dates_past))
-                return phrase_with(arena, reader->language, PHRASE("%day% %time%"), { "day", name }, { "time", time });
+                return phrase_with(arena, reader->language, TIME_PATTERNS[day].weekday, { "day", name }, { "time", time });
         Text date = wording_date(arena, reader->language, at);
         if (distance > YEAR_IS_CLEAR)
                 date = arena_textf(arena, TEXT_F " %d", TEXT_ARG(date), (int)at.year);
-        return phrase_with(arena, reader->language, PHRASE("%day% %date% %time%"), { "day", name }, { "date", date },
+        return phrase_with(arena, reader->language, TIME_PATTERNS[day].dated, { "day", name }, { "date", date },
                            { "time", time });
 }
 
@@ -143,14 +154,14 @@ Text wording_deadline(Arena *arena, const Reader *reader, WallTime now, WallTime
         return mark.data ? arena_join(arena, time, TEXT(" "), mark) : time;
 }
 
-static Text time_text(const Values *v, WallTime t, bool says_tomorrow)
+static Text time_text(const Values *v, WallTime t, WordingDay day)
 {
         /* These two messages have no tense that tells last Tuesday from the next. */
         const bool is_tenseless = v->facts->message == MESSAGE_COMMITMENT || v->facts->message == MESSAGE_APPOINTMENT;
         /* Nor should a contact last Friday stand beside a deadline next Friday. */
         const bool has_both = v->facts->has_full_layout && wall_before(v->facts->now, v->c->resolve_by);
         const Reader reader = { v->facts->reader_zone, v->language, v->facts->dates_past || is_tenseless || has_both };
-        return wording_time(v->arena, &reader, v->facts->now, t, says_tomorrow ? DAY_TOMORROW : DAY_NAMED);
+        return wording_time(v->arena, &reader, v->facts->now, t, day);
 }
 
 static Text say_count(const Values *v, const char *one, const char *many, int64_t n)
@@ -203,7 +214,7 @@ static Text span_rounded(const Values *v, Span span)
 static void promise_put(Values *v)
 {
         const WallTime due_at = case_call_by(v->c);
-        Text end = time_text(v, due_at, false);
+        Text end = time_text(v, due_at, DAY_NAMED);
         if (!end.data)
                 return;
         if (!wall_before(v->facts->now, due_at)) {
@@ -219,16 +230,17 @@ static void promise_put(Values *v)
 static void times_put(Values *v)
 {
         promise_put(v);
-        v->texts[WORDING_SINCE] = time_text(v, v->c->submitted_at, false);
-        v->texts[WORDING_NEXT] = time_text(v, v->facts->next_at, true);
-        v->texts[WORDING_REACHED] = time_text(v, v->c->contacted_at, false);
-        v->texts[WORDING_RESOLVE_BY] = time_text(v, v->c->resolve_by, false);
+        v->texts[WORDING_SINCE] = time_text(v, v->c->submitted_at, DAY_NAMED);
+        v->texts[WORDING_NEXT] = time_text(v, v->facts->next_at, DAY_TOMORROW);
+        v->texts[WORDING_REACHED] = time_text(v, v->c->contacted_at, DAY_NAMED);
+        v->texts[WORDING_REACHED_AT] = time_text(v, v->c->contacted_at, DAY_NAMED_AT);
+        v->texts[WORDING_RESOLVE_BY] = time_text(v, v->c->resolve_by, DAY_NAMED);
         const FollowUp *f = v->facts->follow_up;
         const bool has_own_deadline = f && (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY);
         v->texts[WORDING_OVERDUE] = overdue_mark(v->language, v->facts->now, has_own_deadline ? f->due_at : v->c->resolve_by);
         if (wall_is_set(v->c->silenced_until) && v->c->silence == 0)
-                v->texts[WORDING_SILENCED] = say_with(v, PHRASE("It was held back on purpose until %time%."),
-                                                      { "time", time_text(v, v->c->silenced_until, false) });
+                v->texts[WORDING_SILENCED] = say_with(v, PHRASE("Notifications for this case were paused until %time%."),
+                                                      { "time", time_text(v, v->c->silenced_until, DAY_NAMED) });
 }
 
 /* --- the customer --- */
@@ -367,7 +379,7 @@ static Text wish_text(const Values *v)
         const Value *wish = v->facts->response ? response_value(v->facts->response, FIELD_CONTACT_ME) : NULL;
         if (!wish || wish->type != VALUE_FLAG)
                 return TEXT_NONE;
-        return say(v, wish->flag ? PHRASE("asks for a call") : PHRASE("asked not to be contacted"));
+        return say(v, wish->flag ? PHRASE("asked for a call") : PHRASE("asked not to be contacted"));
 }
 
 /* "2 of 10, after installation, asks for a call", or what there is of it. */
@@ -450,7 +462,7 @@ static void contact_put(Values *v)
                                   : v->texts[WORDING_EMAIL].data
                                           ? v->texts[WORDING_EMAIL]
                                   : is_manual(v) ? say(v, PHRASE("No phone number was entered."))
-                                          : say(v, PHRASE("No phone number came with the response"));
+                                          : say(v, PHRASE("No phone number provided"));
 }
 
 static void answer_put(Values *v)
@@ -499,13 +511,13 @@ static void who_put(Values *v)
 static Text attempt_text(const Values *v)
 {
         const Case *c = v->c;
-        Text when = time_text(v, c->last_attempt_at, false);
+        Text when = time_text(v, c->last_attempt_at, DAY_NAMED_AT);
         if (c->attempts < 1 || !when.data)
                 return TEXT_NONE;
         const char *bounced = text_is(c->last_attempt_channel, "phone") ? PHRASE("number did not work")
-                                                                        : PHRASE("message came back");
+                                                                        : PHRASE("message bounced");
         const char *unanswered = text_is(c->last_attempt_channel, "email")   ? PHRASE("email sent")
-                                 : text_is(c->last_attempt_channel, "visit") ? PHRASE("visit unanswered")
+                                 : text_is(c->last_attempt_channel, "visit") ? PHRASE("missed on visit")
                                                                              : PHRASE("no answer");
         Text result = say(v, text_is(c->last_attempt_result, "no-answer")   ? unanswered
                              : text_is(c->last_attempt_result, "bounced")   ? bounced
@@ -515,7 +527,7 @@ static Text attempt_text(const Values *v)
         if (c->attempts == 1)
                 return say_with(v, PHRASE("%first% %more%"), { "first", result }, { "more", when });
         return say_both(v, say_count(v, PHRASES("%n% attempt", "%n% attempts"), c->attempts),
-                        say_with(v, PHRASE("last %result% %time%"), { "result", result }, { "time", when }));
+                        say_with(v, PHRASE("latest: %result% %time%"), { "result", result }, { "time", when }));
 }
 
 Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c)
@@ -526,36 +538,38 @@ Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Cas
 
 static void history_put(Values *v)
 {
-        Text told = time_text(v, wall_is_set(v->facts->told_at) ? v->facts->told_at : v->c->told_at, false);
+        const WallTime told_at = wall_is_set(v->facts->told_at) ? v->facts->told_at : v->c->told_at;
+        Text told = time_text(v, told_at, DAY_NAMED_AT);
         Text attempt = attempt_text(v), owner = v->texts[WORDING_OWNER_FIRST];
-        v->texts[WORDING_TOLD] = told;
+        v->texts[WORDING_TOLD] = time_text(v, told_at, DAY_NAMED);
+        v->texts[WORDING_TOLD_AT] = told;
         v->texts[WORDING_ATTEMPT] = attempt;
         if (v->c->state != CASE_OPEN && v->texts[WORDING_REACHED].data) {
-                v->texts[WORDING_HISTORY] = say_with(v, PHRASE("%owner% has the case; the customer was contacted %time%"),
-                                                     { "owner", owner }, { "time", v->texts[WORDING_REACHED] });
+                v->texts[WORDING_HISTORY] = say_with(v, PHRASE("%owner% owns this case. The customer was contacted %time%"),
+                                                     { "owner", owner }, { "time", v->texts[WORDING_REACHED_AT] });
                 return;
         }
         /* The ladder waits for the owner's alert: who was not told has not had it. */
         const bool is_request = v->facts->message == MESSAGE_HELP_NEEDED && v->facts->note.len > 0;
-        const char *words = told.data      ? PHRASE("%owner% was notified %time%")
-                            : attempt.data ? PHRASE("%owner% tried: %attempt%")
-                            : is_request   ? PHRASE("%owner% has the case")
-                                           : PHRASE("%owner% may not know yet");
-        Text history = say_with(v, words, { "owner", owner }, { "time", told }, { "attempt", attempt });
-        v->texts[WORDING_HISTORY] = told.data ? say_both(v, history, attempt) : history;
+        const char *words = told.data && attempt.data ? PHRASE("%owner% was notified %time% and tried to reach them: %attempt%")
+                            : told.data    ? PHRASE("%owner% was notified %time%")
+                            : attempt.data ? PHRASE("%owner% tried to reach them: %attempt%")
+                            : is_request   ? PHRASE("%owner% owns this case")
+                                           : PHRASE("%owner% may not have been notified yet");
+        v->texts[WORDING_HISTORY] = say_with(v, words, { "owner", owner }, { "time", told }, { "attempt", attempt });
 }
 
 Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked)
 {
         static const char *const WORDS[2][2] = {
-                { PHRASE("%who% is to call somebody else at this company (#%number%)."),
-                  PHRASE("%who% is in touch with this company: contacted %time% (#%number%).") },
-                { PHRASE("%who% is also to call this customer (#%number%): agree who does."),
-                  PHRASE("%who% is in touch with this customer: contacted %time% (#%number%).") },
+                { PHRASE("%who% is due to call someone else at this company (#%number%)."),
+                  PHRASE("%who% contacted someone else at this company %time% (#%number%).") },
+                { PHRASE("%who% is also due to call this customer (#%number%). Agree who will make the call."),
+                  PHRASE("%who% contacted this customer %time% (#%number%).") },
         };
         return phrase_with(arena, reader->language, WORDS[linked->is_same_customer][wall_is_set(linked->reached_at)],
                            { "who", grapheme_isolate(arena, grapheme_excerpt(arena, linked->owner_name, NAME_CHARACTERS)) },
-                           { "time", wording_time(arena, reader, now, linked->reached_at, DAY_NEAR) },
+                           { "time", wording_time(arena, reader, now, linked->reached_at, DAY_NEAR_AT) },
                            { "number", arena_textf(arena, "%lld", (long long)linked->number) });
 }
 
@@ -619,7 +633,8 @@ static void follow_up_put(Values *v)
         if (!f)
                 return;
         v->texts[WORDING_PROMISED] = inside_text(v, f->what, v->facts->has_full_layout ? QUOTE_CHARACTERS : NOTE_CHARACTERS);
-        v->texts[WORDING_DUE] = time_text(v, f->due_at, false);
+        v->texts[WORDING_DUE] = time_text(v, f->due_at, DAY_NAMED);
+        v->texts[WORDING_DUE_AT] = time_text(v, f->due_at, DAY_NAMED_AT);
         if (f->is_appointment)
                 v->texts[WORDING_APPOINTMENT] = TEXT("yes");
         if (!is_theirs)
@@ -672,11 +687,11 @@ static void how_to_mark_put(Values *v)
         const bool takes_answer = case_takes_customer_view(v->c);
         if (!(is_message || (facts->message == MESSAGE_UNANSWERED && takes_answer)) || (!facts->link.data && !by.data))
                 return;
-        const Text question = say(v, takes_answer ? PHRASE("Does the message mean yes (resolved), no (not resolved) or stop (no more messages)?")
+        const Text question = say(v, takes_answer ? PHRASE("Does the message say yes (resolved), no (not resolved) or stop (no more messages)?")
                                                   : PHRASE("Does the message ask us to stop writing?"));
-        const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("Then mark it:")), TEXT("\n"),
+        const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("If so, record it:")), TEXT("\n"),
                                                         command(v, "mark", by, takes_answer ? " --as ANSWER" : " --as stop"))
-                                           : say(v, PHRASE("Then open the case and mark it."));
+                                           : say(v, PHRASE("If so, open the case and record it."));
         v->texts[WORDING_HOW_TO_MARK] = arena_join(v->arena, question, TEXT(" "), how);
 }
 
@@ -754,7 +769,7 @@ static const bool IS_FOR_ROOMS[WORDING_MAX] = {
         [WORDING_WHO_FIRST] = true, [WORDING_WIN] = true,         [WORDING_TO_GROUP] = true,
         [WORDING_HELD] = true,      [WORDING_OF_ALERTS] = true,   [WORDING_OF_UPDATES] = true,
         [WORDING_COUNT] = true,     [WORDING_CALLER] = true,      [WORDING_HELPERS] = true,
-        [WORDING_FIXERS] = true,
+        [WORDING_FIXERS] = true,    [WORDING_SINGLE] = true,
 };
 
 static void occasion_put(Values *v)
@@ -786,7 +801,7 @@ static void message_put(Values *v)
                 v->texts[WORDING_NOTE] = inside_text(
                         v, note, facts->has_full_layout ? QUOTE_CHARACTERS : facts->message == MESSAGE_OPERATOR ? OPERATOR_NOTE_CHARACTERS : NOTE_CHARACTERS);
         if (facts->message == MESSAGE_REOPENED && !v->texts[WORDING_NOTE].data && is_manual(v))
-                v->texts[WORDING_NOTE] = say(v, PHRASE("They have complained again, so the case is open again."));
+                v->texts[WORDING_NOTE] = say(v, PHRASE("The customer has complained again, so the case has been reopened."));
         _Static_assert(WORDING_OF_SUMMARY - WORDING_OF_ALERTS == LIST_KIND_MAX - 1, "a name for each kind");
         if (facts->message == MESSAGE_LIST)
                 v->texts[WORDING_OF_ALERTS + (int)facts->list_kind] = TEXT("yes");
@@ -801,6 +816,7 @@ static void message_put(Values *v)
                 v->texts[WORDING_HELD] = span_rounded(v, facts->held);
         if (facts->message == MESSAGE_LIST || (facts->count > 1 && !facts->is_shared))
                 v->texts[WORDING_COUNT] = arena_textf(v->arena, "%lld", (long long)facts->count);
+        flag_put(v, WORDING_SINGLE, facts->message == MESSAGE_LIST && facts->count == 1);
         if (facts->late.us >= SPAN_MINUTE.us)
                 v->texts[WORDING_LATE] = span_rounded(v, facts->late);
         manager_put(v);

@@ -133,7 +133,7 @@ static void row_put(const Drawing *d, const JsonValue *point)
         const bool is_gap = json_is_true(json_get(d->plot, TEXT("has_gaps"))) && number_at(point, "n") < 1;
         if (isnan(number_at(point, "value")))
                 buffer_putf(d->b, "<td class=\"n soft\">%s</td>",
-                            phrase(d->language, is_gap ? PHRASE("no data") : PHRASE("too few to say")));
+                            phrase(d->language, is_gap ? PHRASE("no data") : PHRASE("not enough data")));
         else
                 words_put(d, "<td class=\"n\">", point, "text", "</td>");
         words_put(d, "<td class=\"n soft wide\">", point, "range", "</td><td class=\"n soft\">");
@@ -154,7 +154,7 @@ void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language)
         words_put(&d, "<figure class=\"plot\"><figcaption>", plot, "title", "</figcaption>");
         if (is_folded) {
                 course_put(&d);
-                buffer_putf(b, "<details><summary>%s</summary>", phrase(language, PHRASE("As a table")));
+                buffer_putf(b, "<details><summary>%s</summary>", phrase(language, PHRASE("Show as a table")));
         }
         buffer_put_literal(b, "<table>");
         for (JsonWalk walk = json_walk(d.points); json_next(&walk);)

@@ -285,7 +285,11 @@ static void phrase_put(const Rendering *v, Text english)
         rest = text_from(many.data ? phrase_of(v->language, key, arena_text(arena, many).data, count) : phrase(v->language, key));
         while (text_split(&rest, '%', &words)) {
                 buffer_put(v->out.b, words);
-                if (text_split(&rest, '%', &path))
+                if (!text_split(&rest, '%', &path))
+                        break;
+                if (path.len == 0)
+                        buffer_put_char(v->out.b, '%');
+                else
                         value_put(v, value_find(v, path), text_equal(path, counted) ? TEXT("number") : TEXT_NONE);
         }
 }

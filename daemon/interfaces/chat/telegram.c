@@ -227,7 +227,7 @@ static void reply_try(ChatAnswer *a)
         else if (a->reply.person) /* one of ours, with a message that names no case of theirs */
                 answer_say(a,
                            text_from(phrase(language_find(a->reply.person->language),
-                                            PHRASE("nobody knows any more what this was about"))),
+                                            PHRASE("we can no longer tell which case this is about"))),
                            true);
         else if (a->query.data)
                 answer_say(a, TEXT(""), false);
@@ -305,7 +305,7 @@ static void hint_say(ChatAnswer *a)
         if (person)
                 answer_say(a,
                            text_from(phrase(language_find(person->language),
-                                            PHRASE("Reply to the message that it is about, please."))),
+                                            PHRASE("Please reply directly to the message about the case."))),
                            false);
         else
                 answer_end(a, false);

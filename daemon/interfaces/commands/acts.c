@@ -123,7 +123,7 @@ static bool take_time(Request *q, const char *option, Text at, bool is_ahead, Wa
                                               "as 2026-11-20T15:10:00+01:00");
         }
         q->act.invalid = "due";
-        q->act.problem = PHRASE("this is not a valid date or time");
+        q->act.problem = PHRASE("enter a valid date and time");
         return false;
 }
 

@@ -169,22 +169,22 @@ static int messages_add(Tale *tale)
 static void act_add(Tale *tale, const CaseEvent *e)
 {
         static const char *const WORDS[EVENT_KIND_MAX] = {
-                [EVENT_ATTEMPT] = PHRASE("%who% tried."),
-                [EVENT_CONTACT] = PHRASE("%who% contacted them."),
-                [EVENT_CLAIM] = PHRASE("%who% took it."),
-                [EVENT_ASSIGN] = PHRASE("%who% took it."),
+                [EVENT_ATTEMPT] = PHRASE("%who% tried to reach the customer."),
+                [EVENT_CONTACT] = PHRASE("%who% contacted the customer."),
+                [EVENT_CLAIM] = PHRASE("%who% took the case."),
+                [EVENT_ASSIGN] = PHRASE("%who% took the case."),
                 [EVENT_APPOINTMENT] = PHRASE("%who% made an appointment."),
                 [EVENT_COMMIT] = PHRASE("%who% made a commitment."),
                 [EVENT_REFER] = PHRASE("%who% was asked to help."),
-                [EVENT_KEPT] = PHRASE("%who% kept the commitment."),
-                [EVENT_CLOSE] = PHRASE("%who% closed it."),
+                [EVENT_KEPT] = PHRASE("%who% marked the commitment as done."),
+                [EVENT_CLOSE] = PHRASE("%who% closed the case."),
         };
         if (!WORDS[e->kind] || case_event_is_nobodys(e) || (e->kind == EVENT_CLOSE && e != tale->deeds.close))
                 return;
         const WallTime at = case_event_done_at(e);
         bool is_contact = e->kind == EVENT_CONTACT,
              is_visit = is_contact && (text_is(e->channel, "visit") || text_is(e->result, "visited"));
-        step_add(tale, at, is_visit ? PHRASE("%who% went to see them.") : WORDS[e->kind],
+        step_add(tale, at, is_visit ? PHRASE("%who% visited the customer.") : WORDS[e->kind],
                  e->kind == EVENT_ASSIGN  ? e->owner
                  : e->kind == EVENT_REFER ? e->keeper
                                           : e->by,
@@ -240,11 +240,11 @@ static int tale_read(Tale *tale)
         tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
         for (size_t i = 0; i < deeds->answer_count; i++)
                 step_add(tale, deeds->answers[i].submitted,
-                         deeds->answers[i].source == &SOURCE_MANUAL ? PHRASE("%who% entered their complaint.")
-                                                                    : PHRASE("They answered the survey."),
+                         deeds->answers[i].source == &SOURCE_MANUAL ? PHRASE("%who% entered the complaint.")
+                                                                    : PHRASE("The customer responded to the survey."),
                          deeds->answers[i].entered_by, TEXT_NONE, false);
         if (case_mode_tells_nobody(tale->fact.mode))
-                step_add(tale, at, PHRASE("No one was alerted: the unit was not live yet."), TEXT_NONE, TEXT_NONE,
+                step_add(tale, at, PHRASE("No one was alerted because the unit was not live yet."), TEXT_NONE, TEXT_NONE,
                          true);
         r = messages_add(tale);
         for (size_t i = deeds->act_count; i-- > 0;)
@@ -339,7 +339,7 @@ static void tale_write(const Tale *tale, const char *key)
         const Credit credit = case_is_won(&tale->c) ? tale->deeds.credit : (Credit){ 0 };
         const char *ending = tale->fact.outcome == OUTCOME_RECOVERED ? PHRASE("recovered")
                              : tale->fact.outcome != OUTCOME_MAX     ? outcome_words(tale->fact.outcome)
-                             : tale->c.state == CASE_OPEN            ? PHRASE("waits for a call")
+                             : tale->c.state == CASE_OPEN            ? PHRASE("waiting for a call")
                              : is_missed(&tale->fact, t->now)        ? PHRASE("contacted late")
                                                                      : PHRASE("contacted");
         json_field_open(w, key, '{');

@@ -163,7 +163,7 @@ void command_run(const Principal *principal, Request *q)
         const bool names_case = number && *number > 0;
         q->principal = *principal;
         if (command->is_action && !principal_may_record(principal, command->event)) {
-                (void)request_fail(q, ERROR_FORBIDDEN, "%s", PHRASE("this is not possible from a team channel"));
+                (void)request_fail(q, ERROR_FORBIDDEN, "%s", PHRASE("you cannot do this from a team channel"));
                 request_end(q);
         } else if (!(command->interfaces & q->interface & ~(unsigned)INTERFACE_LOCAL) || level == ACCESS_NONE ||
                    (level == ACCESS_PARTIAL && !names_case && !command->is_filtered)) {

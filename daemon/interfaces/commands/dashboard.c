@@ -85,7 +85,7 @@ static void cause_write(const Dashboard *d, const Figures *f, bool has_costs, do
         const Language *language = d->view->eyes.language;
         row_open(d, "cause", f->name,
                  f->name.data ? cause_label(d->view->config, f->name, language)
-                              : text_from(phrase(language, PHRASE("No cause yet"))),
+                              : text_from(phrase(language, PHRASE("No cause recorded"))),
                  f->cases, (has_costs ? cost_of(f) : (double)f->cases) / longest);
         json_field_number(d->w, "cost", cost_of(f));
         json_field_bool(d->w, "has_cost", !isnan(cost_of(f)));

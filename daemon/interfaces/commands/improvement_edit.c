@@ -37,7 +37,7 @@ static bool line_read(const PageView *p, const char *field, Text written, Text *
                 return true;
         *line = grapheme_clean(p->q->arena, written, REQUEST_TEXT_BYTES_MAX);
         return grapheme_count(p->q->arena, *line) <= LINE_CHARACTERS_MAX ||
-               reject(p, field, written, PHRASE("This is too long: 120 characters at most"));
+               reject(p, field, written, PHRASE("Enter 120 characters or fewer"));
 }
 
 static bool day_check(const PageView *p, const char *field, Text written, bool is_read, int64_t day)
@@ -83,7 +83,7 @@ static void choices_append(const PageView *p, bool of_causes)
 
 static bool subject_read(const PageView *p, Text cause, Text topic, Improvement *m)
 {
-        const char *unknown = PHRASE("There is no such cause or topic");
+        const char *unknown = PHRASE("This cause or topic does not exist");
         const Config *config = p->config;
         if (m->number > 0 &&
             ((!cause.data && !topic.data) || (text_equal(cause, m->cause) && text_equal(topic, m->topic))))
@@ -111,9 +111,9 @@ static bool fields_read(const PageView *p, const ImprovementUpdateArgs *a, Impro
         if (!m->title.data)
                 return reject(p, "title", a->title, PHRASE("Enter a title"));
         if (a->owner.data && !text_equal(a->owner, m->owner) && !roster_person(roster, a->owner, p->now))
-                return reject(p, "owner", a->owner, PHRASE("The owner must be one person on the current staff list"));
+                return reject(p, "owner", a->owner, PHRASE("The owner must be a current member of staff"));
         if (unit.data && !text_equal(unit, m->unit) && !roster_has_unit(roster, unit) &&
-            !name_has_cases(p, "unit", unit, (CaseFilter){ .unit = unit }, PHRASE("There is no such unit")))
+            !name_has_cases(p, "unit", unit, (CaseFilter){ .unit = unit }, PHRASE("This unit does not exist")))
                 return false;
         m->unit = unit;
         m->owner = a->owner.data ? a->owner : m->owner;
@@ -185,7 +185,7 @@ static int edit_apply(const PageView *p, Txn *tx, const ImprovementEdit *edit, I
                 return 0;
         if (edit->fields.if_version > 0 && edit->fields.if_version != before.version) {
                 (void)request_fail(p->q, ERROR_REFUSED, "%s",
-                                   PHRASE("somebody has changed this improvement; check it and save again"));
+                                   PHRASE("someone else has changed this improvement; check it and save again"));
                 return 0;
         }
         return m->number == 0 ? add_once(tx, m) : improvement_save(tx, p->principal.person, &before, m);

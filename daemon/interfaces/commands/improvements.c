@@ -17,7 +17,7 @@ static const char *const FINDINGS[RATE_FINDING_MAX] = {
         [RATE_TOO_EARLY] = PHRASE("The comparison starts one full week after completion."),
         [RATE_TOO_FEW] = PHRASE("There are too few matching cases to compare."),
         [RATE_UNCLASSIFIED] = PHRASE("Cases without a cause, or with an erased comment, could explain the difference."),
-        [RATE_WITHIN_CHANCE] = PHRASE("The difference could be chance."),
+        [RATE_WITHIN_CHANCE] = PHRASE("The difference could be due to chance."),
         [RATE_BETTER] = PHRASE("Matching cases have become less frequent."),
         [RATE_WORSE] = PHRASE("Matching cases have become more frequent."),
 };

@@ -39,7 +39,7 @@ static const FilterChoice SEVERITIES[] = {
 static const FilterChoice PERIODS[] = {
         { "all", PHRASE("All time") },
         { "week", PHRASE("This week") },
-        { "30-days", PHRASE("30 days") },
+        { "30-days", PHRASE("Last 30 days") },
         { "month", PHRASE("This month") },
         { "last-month", PHRASE("Last month") },
         { "quarter", PHRASE("This quarter") },
@@ -136,8 +136,9 @@ static bool period_read(Listing *l)
                 return false;
         l->is_period_reversed = last < first;
         if (l->is_period_reversed)
-                return request_fail(l->view.q, ERROR_USAGE, "%s",
-                                    phrase(l->view.eyes.language, PHRASE("The period ends before it begins.")));
+                return request_fail(
+                        l->view.q, ERROR_USAGE, "%s",
+                        phrase(l->view.eyes.language, PHRASE("The end date cannot be before the start date.")));
         if (l->values[FILTER_FROM].data || l->values[FILTER_UNTIL].data) {
                 *name = TEXT_NONE;
                 period = report_period_of(first, last + 1, today);

@@ -27,8 +27,7 @@ const char *message_reply_outdated(const MessageReply *r)
 {
         const Language *language = language_find(r->person->language);
         return arena_textf(r->arena, "%s\n%s", phrase(language, PHRASE("Nothing was recorded")),
-                           phrase(language, PHRASE("That message is from before a database restore. Please use a newer "
-                                                   "one.")))
+                           phrase(language, PHRASE("That message was sent before the database was restored. Please use a newer one.")))
                 .data;
 }
 
@@ -155,19 +154,19 @@ static const struct {
         const char *value, *done; /* value: the result, outcome or mark */
 } ACTS[REPLY_KIND_MAX] = {
         [REPLY_NOTE] = { COMMAND_NOTE, NULL, PHRASE("saved as a note") },
-        [REPLY_SPOKE] = { COMMAND_CONTACT, "spoke", PHRASE("you spoke to them; the reminders have stopped") },
-        [REPLY_VOICEMAIL] = { COMMAND_ATTEMPT, "voicemail", PHRASE("you left a message; we ask again later") },
-        [REPLY_NO_ANSWER] = { COMMAND_ATTEMPT, "no-answer", PHRASE("no answer yet; we ask again later") },
-        [REPLY_NOT_MINE] = { COMMAND_NOT_MINE, NULL, PHRASE("somebody else has it now") },
-        [REPLY_CLAIM] = { COMMAND_CLAIM, NULL, PHRASE("you have it now") },
+        [REPLY_SPOKE] = { COMMAND_CONTACT, "spoke", PHRASE("call recorded, reminders stopped") },
+        [REPLY_VOICEMAIL] = { COMMAND_ATTEMPT, "voicemail", PHRASE("voicemail recorded, we'll remind you later") },
+        [REPLY_NO_ANSWER] = { COMMAND_ATTEMPT, "no-answer", PHRASE("attempt recorded, we'll remind you later") },
+        [REPLY_NOT_MINE] = { COMMAND_NOT_MINE, NULL, PHRASE("the case is now assigned to someone else") },
+        [REPLY_CLAIM] = { COMMAND_CLAIM, NULL, PHRASE("assigned to you") },
         [REPLY_UNDO] = { COMMAND_UNDO, NULL, PHRASE("undone") },
-        [REPLY_RECOVERED] = { COMMAND_CLOSE, "recovered", PHRASE("closed; well done") },
-        [REPLY_PARTLY] = { COMMAND_CLOSE, "partly", PHRASE("closed") },
+        [REPLY_RECOVERED] = { COMMAND_CLOSE, "recovered", PHRASE("closed as recovered") },
+        [REPLY_PARTLY] = { COMMAND_CLOSE, "partly", PHRASE("closed as partly recovered") },
         [REPLY_LOST] = { COMMAND_CLOSE, "lost", PHRASE("closed as lost") },
-        [REPLY_KEPT] = { COMMAND_KEPT, NULL, PHRASE("It is done") },
+        [REPLY_KEPT] = { COMMAND_KEPT, NULL, PHRASE("marked as done") },
         [REPLY_MARK_YES] = { COMMAND_MARK, "yes", PHRASE("marked as resolved") },
         [REPLY_MARK_NO] = { COMMAND_MARK, "no", PHRASE("marked as not resolved") },
-        [REPLY_DISMISS] = { COMMAND_DISMISS, NULL, PHRASE("marked as needing no answer") },
+        [REPLY_DISMISS] = { COMMAND_DISMISS, NULL, PHRASE("marked as not needing a reply") },
 };
 
 /* advice may be NULL. */
@@ -187,13 +186,11 @@ static void ask_when(MessageReply *r, const char *words)
         r->asks_when = true;
         r->choices = undo;
         if (!r->words.data)
-                say(r, words, PHRASE("When was the call? If it was earlier, enter the time on the case's page."));
+                say(r, words, PHRASE("When was the call? If it was earlier, enter the time on the case page."));
         else if (r->kind == REPLY_NOTE)
-                say(r, words, PHRASE("When was the call? Give a day and time between the complaint and the recorded contact, "
-                                     "such as “yesterday 11:00”."));
+                say(r, words, PHRASE("When was the call? Reply with a day and time after the complaint and before the contact was recorded, such as “yesterday 11:00”."));
         else
-                say(r, words, PHRASE("When was the call? It counts as late unless you reply with an earlier time, such as "
-                                     "“yesterday 11:00”. If you did not reach them, reply “undo” within ten minutes."));
+                say(r, words, PHRASE("When was the call? It will count as late unless you reply with an earlier time, such as “yesterday 11:00”. If you did not reach them, reply “undo” within 10 minutes."));
 }
 
 bool message_reply_choose(MessageReply *r, Text pressed)
@@ -262,16 +259,16 @@ static void ask_back(MessageReply *r)
                 question = phrase_with(r->arena, language_find(r->person->language),
                                        PHRASE("your note was passed on to %name%"), { "name", asker }).data;
         } else if (r->awaits_answer) { /* the reply may have been meant for the customer */
-                question = PHRASE("saved as an internal note, not sent to the customer; answer them on the case's page");
+                question = PHRASE("saved as an internal note, not sent to the customer; reply to them from the case page");
         } else if (r->state == CASE_OPEN) {
                 r->choices = results;
                 question = PHRASE("saved as a note; did you reach them?");
         } else if (r->state == CASE_CONTACTED) {
                 r->choices = outcomes;
-                question = PHRASE("saved as a note; how did it end?");
+                question = PHRASE("saved as a note; what was the outcome?");
         }
         if (r->refusal)
-                say(r, r->refusal, PHRASE("Your reply is saved as a note."));
+                say(r, r->refusal, PHRASE("Your reply has been saved as a note."));
         else if (r->asks_when && !r->awaits_answer)
                 ask_when(r, ACTS[REPLY_NOTE].done);
         else
@@ -323,7 +320,7 @@ static void say_dated(MessageReply *r)
 {
         const Reader reader = { r->person->zone, language_find(r->person->language), .dates_past = true };
         const Text when = wording_time(r->arena, &reader, clock_wall(), r->called_at, DAY_NAMED);
-        say_done(r, phrase_with(r->arena, reader.language, PHRASE("you spoke to them (%when%)"), { "when", when }).data);
+        say_done(r, phrase_with(r->arena, reader.language, PHRASE("call recorded (%when%)"), { "when", when }).data);
 }
 
 static void on_closed(Request *q)
@@ -419,7 +416,7 @@ void message_reply_act(MessageReply *r)
                 r->outcome = NULL;
         r->is_refused = !r->is_theirs && !reports_own_call && r->kind != REPLY_UNDO; /* of "not mine" */
         if (r->is_refused)
-                refuse(r, PHRASE("somebody else has it now"));
+                refuse(r, PHRASE("the case is now assigned to someone else"));
         else if (r->kind == REPLY_NOTE && r->outcome)
                 close_start(r, intent.note);
         else if (ACTS[r->kind].command == COMMAND_MARK && intent.note.data) /* a mark has the customer's words as its note */

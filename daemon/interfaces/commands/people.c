@@ -199,11 +199,11 @@ const char *absence_parse(Request *q, const AwayArgs *args, const Roster *roster
         if (args->back) /* the absence of that moment */
                 a.until = wall_later(a.until, wall_add(a.from, SPAN_SECOND));
         else if (!wall_before(now, a.until))
-                return argument_refuse(q, "until", PHRASE("this time has passed"));
+                return argument_refuse(q, "until", PHRASE("the time must be in the future"));
         else if (!wall_before(a.from, a.until))
-                return argument_refuse(q, "until", PHRASE("the last day is before the first"));
+                return argument_refuse(q, "until", PHRASE("the last day cannot be before the first day"));
         else if (wall_since(a.until, now).us > 366 * SPAN_DAY.us)
-                return argument_refuse(q, "until", PHRASE("this time is more than a year ahead"));
+                return argument_refuse(q, "until", PHRASE("the time must be within the next year"));
         else if (a.delegate.data &&
                  (text_equal(a.delegate, a.person) || !roster_has(roster, a.delegate, wall_later(now, a.from))))
                 return argument_refuse(q, "delegate", "--delegate takes the id of another person, or of a group");

@@ -77,7 +77,7 @@ static bool is_scope_allowed(Request *q, const ReportRequest *request, const Fig
         return !query->scope || query->scope == BY_UNIT || query->scope == BY_ACCOUNT || q->interface != INTERFACE_PAGE ||
                (!request->under.count && digest_scope(request->config, q->caller, &own) == query->scope &&
                 text_equal(own, query->name)) ||
-               request_fail(q, ERROR_USAGE, "this page is not for you: go back to your digest, or to your board");
+               request_fail(q, ERROR_USAGE, "you do not have access to this report");
 }
 
 static bool reach_take(Request *q, Session *session, FigureQuery *query, ReportRequest *request)

@@ -74,6 +74,6 @@ bool sheet_period(Request *q, OptionalInteger first, OptionalInteger last, const
                                        : NULL;
         return request_fail(
                 q, ERROR_USAGE, "%s",
-                reader ? phrase(language_find(reader->language), PHRASE("The period ends before it begins."))
+                reader ? phrase(language_find(reader->language), PHRASE("The end date cannot be before the start date."))
                        : "the period ends before it begins");
 }

@@ -88,7 +88,7 @@ static void chart_write(Charting *k, Text cause, Text from, const char *kind, in
         }
         k->with_limits += kind != NULL;
         k->unusual += beyond > 0;
-        const Text rate = phrase_with(k->q->arena, notation->language, PHRASE("less than one false alarm in %n% days"),
+        const Text rate = phrase_with(k->q->arena, notation->language, PHRASE("fewer than one false alarm every %n% days"),
                                       { "n", arena_textf(k->q->arena, "%d", days) });
         json_open(w, '{');
         json_members(w, J_TEXT("cause", cause), J_WORD("kind", kind), J_BOOL("has_line", kind != NULL),
@@ -120,7 +120,7 @@ static int series_write(Charting *k, Text cause, Chart *chart)
                 };
         }
         const Text title = phrase_with(arena, k->reader.notation.language,
-                                       cause.data ? PHRASE("%cause%, share of responses") : PHRASE("negative responses"),
+                                       cause.data ? PHRASE("%cause% (share of responses)") : PHRASE("negative responses"),
                                        { "cause", cause.data ? cause_label(k->config, cause, k->reader.notation.language) : cause });
         if (!cause.data || chart->count > 0)
                 chart_write(k, cause, chart->count > 0 ? tally_day_text(arena, chart->points[chart->count - 1].first_day) : TEXT_NONE,
@@ -161,7 +161,7 @@ static int waits_write(Charting *k)
                 p->high = band.high;
                 p->is_marked = p->value > band.high || p->value < band.low;
         }
-        const Text title = text_from(phrase(k->reader.notation.language, PHRASE("median wait, by week")));
+        const Text title = text_from(phrase(k->reader.notation.language, PHRASE("time to first contact by week")));
         chart_write(k, TEXT_NONE, points[0].label, has_line ? "XmR" : NULL, 7 * CHART_FALSE_ALARM_POINTS,
                     &(Plot){ PLOT_LINE, title, QUANTITY_SECONDS, points, count, band.centre });
         return 0;

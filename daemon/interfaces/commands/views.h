@@ -342,13 +342,14 @@ static const char REPORT[] =
         "{?unvalued_losses}lost without a known value, and so in no sum: {unvalued_losses:+case}\n{/}"
         "{?untold}not counted: {untold:+case} of units in which nobody is notified\n{/}\n"
         "{<46}{/}      n  95% interval\n"
-        "{*definitions}{?is_hidden}{;}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
+        "{*definitions}{?is_hidden}{;}{?key=in_time_own,working_wait,kept_confirmed}{title}\n{<31}{/}{;}{title:31}{/}"
+        "{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;}not enough data{/}{/} {n:>6}"
         "{?range}  {range}{/}{/}\n{/}{/}"
         "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT
-        "{?groups}\n{<person=17}{by}{/}  cases       in time   median wait      won back          kept{?by=account}  lost or at risk{?all.lost_earlier.n}  lost earlier{/}{/}\n"
+        "{?groups}\n{<person=17}{by}{/}  cases       on time   median wait     recovered          kept{?by=account}  lost or at risk{?all.lost_earlier.n}  lost earlier{/}{/}\n"
         "{*groups}" GROUP_NAME "{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
-        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}without our delays; waits in working hours\n{/}{/}"
+        CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}excluding delays outside the rep's control; waits in working hours\n{/}{/}"
         "{?all.unresolved|all.answered.n}\n{<person=17}{by}{/}unresolved    to resolve{?all.answered.n}     confirmed      answered    noes{/}\n"
         "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
@@ -391,10 +392,10 @@ static const char PILOT[] =
         "{?outlook}  {outlook}\n{/}\n{*method}{~0}{.}{/}\n{/}{/}";
 
 static const char BASELINE[] =
-        "{*data}{from} to {until}\n" CAUTIONS "\n{<35}{/}  95% interval         n  a pilot sees\n"
-        "{*figures}{title:24}{*all}{?text}{text:>11}  {range:16}{n:>6}  {can_see.text}"
-        "{;}{?is_recorded}too few to say{;}unknown{/}{/}{/}\n{/}"
-        "\nunit          customers      in time    mean wait second score         kept\n"
+        "{*data}{from} to {until}\n" CAUTIONS "\n{<41}{/}  95% interval         n  detectable\n"
+        "{*figures}{title:30}{*all}{?text}{text:>11}  {range:16}{n:>6}  {can_see.text}"
+        "{;}{?is_recorded}not enough data{;}unknown{/}{/}{/}\n{/}"
+        "\nunit          customers      on time    mean wait second score         kept\n"
         "{*units}{<16}{?name}{name:name=16}{;}(none){/}{/}{customers:>7}"
         "{%.}{?@!=name,customers}{?text}{text:>13}{;}            -{/}{/}{/}\n{/}{/}";
 

@@ -23,6 +23,7 @@ static Text known_text(const Txn *tx, const Subject *s, const CustomerHistory *h
                         buffer_putf(&b, TEXT_F "\n", TEXT_ARG(h->events[i].event.note));
         for (Message m = MESSAGE_CUSTOMER_RECEIVED; is_for_customer(m); m++)
                 buffer_putf(&b, "%s\n", phrase(language, wording_customer_label(m)));
+        buffer_put_literal(&b, "See the progress\n"); /* the English label up to 0.6.0 */
         buffer_put(&b, text_from(phrase(language, PHRASE("Stop these messages"))));
         return buffer_text(&b);
 }

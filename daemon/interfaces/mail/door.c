@@ -132,8 +132,7 @@ static int unmatched_answer(const Letter *d, Session *session, WallTime now)
 {
         const Language *language = language_find(d->sender->language);
         const Text words = arena_textf(d->arena, "%s\n%s", phrase(language, PHRASE("Nothing was recorded")),
-                                       phrase(language, PHRASE("Your mail matched no case. Summaries and lists take no replies; use "
-                                                               "their links, or reply to a notification about the case.")));
+                                       phrase(language, PHRASE("We couldn't match your email to a case. You can't reply to summaries or lists, so use their links or reply to a notification about the case.")));
         const Text key = arena_textf(d->arena, "unmatched %lld", (long long)(now.us / SPAN_HOUR.us));
         return outbox_reply(session, 0, d->sender->id, REPLIES_BY_MAIL, key, words, now);
 }
@@ -205,7 +204,7 @@ static void on_reply(MessageReply *r)
                         message_reply_act(r);
                 else
                         letter_refuse(d,
-                                      PHRASE("we found no text in your reply; please write above the quoted message"));
+                                      PHRASE("your reply was empty; please write above the quoted message"));
         }
 }
 
@@ -329,12 +328,10 @@ static void on_addressee(Request *q)
                 customer_note_record(d);
         } else if (!to->address.data) {
                 ignored_log(d, "it has no valid reply address");
-                letter_refuse(d, PHRASE("your mail was not recorded, because it did not go to the case's reply address; "
-                                        "please reply to this message"));
+                letter_refuse(d, PHRASE("your email was not recorded because it was not sent to the case's reply address; please reply to this message"));
         } else if (!has_address(to->person, d->mail.from)) {
                 ignored_log(d, "the notification went to another address");
-                letter_refuse(d, PHRASE("a reply from %address% was not recorded; please answer this message from the "
-                                        "address it was sent to"));
+                letter_refuse(d, PHRASE("a reply from %address% was not recorded; please reply to this message from the address it was sent to"));
         } else {
                 message_reply_find(&d->reply);
         }

@@ -51,7 +51,7 @@ static AwayArgs form_default(const PageView *p, const Person *person)
 static void error_show(Visit *v, const char *argument, const AwayArgs *form, const Request *check)
 {
         if (!form->until.data)
-                visit_error(v, "until", PHRASE("Say which day is the last"));
+                visit_error(v, "until", PHRASE("Enter the last day"));
         else if (v->kind == &FORM_OF_OWN_PAGE) /* it answers 409 with the command's reason */
                 return;
         else if (strcmp(argument, "delegate") == 0)

@@ -37,7 +37,7 @@ static void pending_write(const PageView *p, const Case *c)
                 if (work_is_pending_call(c, f) && (!call || wall_before(f->due_at, call->due_at)))
                         call = f;
         }
-        json_members(&p->q->json, J_TEXT("answer_by", page_time(p, reply ? reply->due_at : WALL_NONE)),
+        json_members(&p->q->json, J_TEXT("answer_by", page_deadline(p, reply ? reply->due_at : WALL_NONE)),
                      J_BOOL("is_answer_late", reply && wall_before(reply->due_at, p->now)),
                      J_TEXT("next_call", page_time(p, call ? call->due_at : WALL_NONE)),
                      J_BOOL("is_appointment", call && call->is_appointment));
@@ -63,7 +63,8 @@ static Text status_label(const PageView *p, const ListRow *row)
 {
         if (case_is_unresolved(&row->c, p->now))
                 return text_from(phrase(p->eyes.language, PHRASE("Resolution overdue")));
-        return case_is_overdue(&row->c, p->now) ? text_from(phrase(p->eyes.language, PHRASE("Call overdue"))) : row->status;
+        return case_is_overdue(&row->c, p->now) ? text_from(phrase(p->eyes.language, PHRASE("Call overdue")))
+                                                : row->status;
 }
 
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
@@ -84,13 +85,14 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                         w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),
                         J_BOOL("can_select", page_can_reassign(p, c)),
                         J_TEXT("selection", arena_textf(scratch, "%lld.%d", (long long)c->number, (int)c->sequence)),
-                        J_WORD("state", case_state_text(c->state)), J_WORD("severity", phrase(p->eyes.language, severity_text(c->severity))), J_BOOL("is_severe", c->severity >= SEVERITY_HIGH),
-                        J_TEXT("owner", page_name(p, c->owner)),
+                        J_WORD("state", case_state_text(c->state)),
+                        J_WORD("severity", phrase(p->eyes.language, severity_text(c->severity))),
+                        J_BOOL("is_severe", c->severity >= SEVERITY_HIGH), J_TEXT("owner", page_name(p, c->owner)),
                         J_TEXT("attempt", wording_attempt(scratch, &p->eyes, p->now, c)),
                         J_TEXT("territory", grapheme_excerpt(scratch, c->territory, NAME_CHARACTERS)),
                         J_TEXT("settled", page_time(p, c->state == CASE_CLOSED ? c->closed_at : c->contacted_at)),
                         J_BOOL("is_late", case_is_overdue(c, p->now) || case_is_unresolved(c, p->now)),
-                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
+                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_deadline(p, case_call_by(c))
                                                                                      : TEXT_NONE));
         const int r = value_write(p, row);
         if (r < 0)

@@ -72,7 +72,7 @@ static void page_answer(const CustomerVisit *x)
 
 /* ---- forms ------------------------------------------------------------------------------------------------------ */
 
-#define CHANGED PHRASE("Your request has moved on since this page was opened. Nothing was sent.")
+#define CHANGED PHRASE("Your request has been updated since you opened this page, so nothing was sent.")
 
 static void form_refuse(CustomerVisit *x, unsigned status, const char *error)
 {
@@ -93,7 +93,8 @@ static void on_recorded(void *userdata, Act *act)
                 form_refuse(x, 422, PHRASE("Please choose a time in the next three months."));
         else if (act->invalid)
                 form_refuse(x, 429,
-                            PHRASE("This message was not sent. We have your earlier messages, and will contact you."));
+                            PHRASE("This message was not sent. We've received your earlier messages and will be in "
+                                   "touch."));
         else
                 form_refuse(x, 409, CHANGED);
 }
@@ -149,7 +150,7 @@ static void message_post(CustomerVisit *x)
         else if (!has_time && comment.len == 0)
                 form_refuse(x, 422,
                             kind == EVENT_PREFER ? PHRASE("Please tell us when to call.")
-                                                 : PHRASE("Please write your message."));
+                                                 : PHRASE("Please enter a message."));
         else
                 form_record(x, kind, due, key);
 }
@@ -158,7 +159,7 @@ static void form_post(CustomerVisit *x)
 {
         const Text resolved = web_field(x->v->request, "resolved");
         if (comment_read(x->v).len > REQUEST_TEXT_BYTES_MAX)
-                form_refuse(x, 422, PHRASE("Please shorten your text."));
+                form_refuse(x, 422, PHRASE("Please shorten your message."));
         else if (resolved.data)
                 answer_post(x, resolved);
         else

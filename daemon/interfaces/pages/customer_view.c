@@ -46,7 +46,7 @@ static Text full_day_text(const Writing *x, WallTime t)
 
 static Text time_text(const Writing *x, WallTime t)
 {
-        return wording_time(x->tx->arena, &x->reader, WALL_NONE, t, DAY_NAMED);
+        return wording_time(x->tx->arena, &x->reader, WALL_NONE, t, DAY_NEAR_AT);
 }
 
 /* Absent: they have left, or it is no person. */

@@ -35,7 +35,7 @@ Text form_field(Visit *v, const char *field, const char *missing)
         if (value.len == 0 && missing)
                 visit_error(v, field, missing);
         if (value.len > REQUEST_TEXT_BYTES_MAX)
-                visit_error(v, field, PHRASE("This is too long: 2000 characters at most"));
+                visit_error(v, field, PHRASE("Enter 2,000 characters or fewer"));
         return value.len > 0 ? value : TEXT_NONE;
 }
 
@@ -72,7 +72,7 @@ static bool promise_is_typed(const Visit *v)
 static void promise_take(Visit *v)
 {
         ActionArgs *a = action_add(v, COMMAND_COMMIT);
-        a->what = form_field(v, "promise", PHRASE("Say what needs to be done"));
+        a->what = form_field(v, "promise", PHRASE("Describe what needs to be done"));
         a->due = due_read(v, "due");
 }
 
@@ -102,7 +102,7 @@ static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
         if (a->amount.data && amount_parse(a->amount, &amount))
                 a->amount = number_written(amount, v->request->arena);
         else if (a->amount.data)
-                visit_error(v, "amount", PHRASE("Write the amount as a number"));
+                visit_error(v, "amount", PHRASE("Enter the amount as a number"));
         if (v->actions[v->action_count - 1].command->id == COMMAND_AMEND)
                 return;
         a->reference = form_field(v, "reference", NULL);
@@ -116,7 +116,7 @@ static Text edit_read(Visit *v, const char *field, const char *shown)
         const Text typed = web_field(v->request, field);
         if (!typed.data || text_equal(text_trim(typed), text_trim(web_field(v->request, shown))))
                 return TEXT_NONE;
-        return form_field(v, field, web_field(v->request, shown).len > 0 ? PHRASE("This cannot be empty") : NULL);
+        return form_field(v, field, web_field(v->request, shown).len > 0 ? PHRASE("This field cannot be blank") : NULL);
 }
 
 static void correction_fill(Visit *v, ActionArgs *a)
@@ -161,29 +161,29 @@ static const FormChoice CHOICES[] = {
         { "appointment", "plan", COMMAND_APPOINTMENT, .time = "appointment-at" },
         { "move", "move", COMMAND_APPOINTMENT, .time = "moved-at" },
         { "cancel", "move", COMMAND_CANCEL },
-        { "message", "write", COMMAND_MESSAGE, "text", PHRASE("Write your message") },
+        { "message", "write", COMMAND_MESSAGE, "text", PHRASE("Enter a message") },
         { "dismiss", "", COMMAND_DISMISS },
         { "mark-yes|mark-no|mark-stop", "", COMMAND_MARK },
         { "unsubscribe", "consent", COMMAND_UNSUBSCRIBE },
         { "unblock", "consent", COMMAND_UNBLOCK },
         { "correct-address", "address", COMMAND_CORRECT },
         { "later", "later", COMMAND_PLAN, .time = "when" },
-        { "note", "note", COMMAND_NOTE, "note", PHRASE("Write your note") },
-        { "answer", "answer", COMMAND_NOTE, "answer-note", PHRASE("Write your answer") },
-        { "commit", "plan", COMMAND_COMMIT, "commit-what", PHRASE("Say what needs to be done"), "commit-due" },
-        { "refer", "plan", COMMAND_REFER, "refer-what", PHRASE("Say what needs to be done"), "refer-due" },
+        { "note", "note", COMMAND_NOTE, "note", PHRASE("Enter a note") },
+        { "answer", "answer", COMMAND_NOTE, "answer-note", PHRASE("Enter a reply") },
+        { "commit", "plan", COMMAND_COMMIT, "commit-what", PHRASE("Describe what needs to be done"), "commit-due" },
+        { "refer", "plan", COMMAND_REFER, "refer-what", PHRASE("Describe what needs to be done"), "refer-due" },
         { "kept-", "commitment-", COMMAND_KEPT },
-        { "reschedule-", "commitment-", COMMAND_RESCHEDULE, "reschedule-note-", PHRASE("Say why, in a few words"),
+        { "reschedule-", "commitment-", COMMAND_RESCHEDULE, "reschedule-note-", PHRASE("Enter a short reason"),
           "reschedule-due-" },
-        { "decline-", "commitment-", COMMAND_DECLINE, "decline-note-", PHRASE("Say why, in a few words") },
+        { "decline-", "commitment-", COMMAND_DECLINE, "decline-note-", PHRASE("Enter a short reason") },
         { "correct", "note", COMMAND_CORRECT },
-        { "help", "help", COMMAND_ESCALATE, "help-note", PHRASE("Say why, in a few words") },
+        { "help", "help", COMMAND_ESCALATE, "help-note", PHRASE("Enter a short reason") },
         { "mine", "claim", COMMAND_CLAIM },
         { "not-mine", "assign", COMMAND_NOT_MINE, "assign-note" },
         { OUTCOME_NAMES, "close", COMMAND_CLOSE, "close-note" },
         { "amend", "amend", COMMAND_AMEND, "amend-note" },
         { "undo", "", COMMAND_UNDO },
-        { "reopen", "reopen", COMMAND_REOPEN, "reopen-note", PHRASE("Say why, in a few words") },
+        { "reopen", "reopen", COMMAND_REOPEN, "reopen-note", PHRASE("Enter a short reason") },
 };
 
 /* The "7" of "kept-7"; empty for other results. */
@@ -413,7 +413,7 @@ static void conversation_check(Visit *v, const JsonValue *page)
         if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) && !has_meaning(v))
                 return;
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
-                v->refused = text_from(PHRASE("you cannot read the conversation of this case"));
+                v->refused = text_from(PHRASE("you do not have access to this case's conversation"));
         else if (text_is(result, "message") &&
                  is_same_but_spaces(form_lines(v, "text"), json_text(json_get(page, TEXT("draft")))))
                 visit_error(v, "text", PHRASE("Write your message between the greeting and your name"));
@@ -429,7 +429,7 @@ static void closing_check(Visit *v, const JsonValue *page)
         if (json_is_true(json_get(page, TEXT("needs_cause"))) && !is_uncontacted &&
             outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) &&
             outcome <= OUTCOME_LOST)
-                (void)form_field(v, "cause", PHRASE("Say what the cause was"));
+                (void)form_field(v, "cause", PHRASE("Choose a cause"));
         if (text_is(result, "partly") && web_field(v->request, "form-name").data && !promise_is_typed(v) &&
             json_count(json_get(page, TEXT("commitments"))) == 0 && !v->link.team.data)
                 promise_take(v);
@@ -474,9 +474,9 @@ static void on_looked(Request *q)
         const bool hands_over = text_is(result, "not-mine");
         v->link.is_summary |= json_is_true(json_get(page, TEXT("is_limited"))); /* see access_team_narrow() */
         if (json_is_true(json_get(page, TEXT("is_read_only"))))
-                v->refused = text_from(PHRASE("You can read this case, but not change it."));
+                v->refused = text_from(PHRASE("You can view this case, but you can't change it."));
         else if (json_is_true(json_get(page, TEXT("is_former_owner"))) && (hands_over || text_is(result, "mine")))
-                v->refused = text_from(PHRASE("somebody else has it now"));
+                v->refused = text_from(PHRASE("the case is now assigned to someone else"));
         else if (is_theirs && text_is(result, "amend") && text_is(json_text(json_get(page, TEXT("state"))), "closed") &&
                  !json_is_true(json_get(page, TEXT("can_amend"))))
                 v->refused = text_from(PHRASE("only the owner and their managers can correct the outcome"));

@@ -40,8 +40,8 @@ bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret)
         for (Text rest = p->query, name, value; web_pair(arena, &rest, &name, &value);) {
                 if (!parameter_is_known(name))
                         return request_fail(p->q, ERROR_USAGE, "%s",
-                                            phrase_with(arena, p->eyes.language, PHRASE("There is no filter “%name%”."),
-                                                        { "name", name })
+                                            phrase_with(arena, p->eyes.language,
+                                                        PHRASE("There is no filter called “%name%”."), { "name", name })
                                                     .data);
                 if (name.len > 0 && !value.data)
                         return listing_reject(ret, name, TEXT("\ufffd"));
@@ -147,7 +147,8 @@ static void chips_write(const Listing *l)
         Request *q = l->view.q;
         json_field_open(&q->json, "active", '[');
         for (FilterId id = 0; id < FILTER_MAX; id++) {
-                if (!l->values[id].data || id == FILTER_SORT || id == FILTER_PERIOD || id == FILTER_FROM || id == FILTER_UNTIL)
+                if (!l->values[id].data || id == FILTER_SORT || id == FILTER_PERIOD || id == FILTER_FROM ||
+                    id == FILTER_UNTIL)
                         continue;
                 /* A reader may be allowed a figure only for their own row of the report. */
                 const unsigned omitted = 1U << id | (id == FILTER_GROUP ? 1U << FILTER_FIGURE : 0);
@@ -180,7 +181,7 @@ static int filters_write(const Listing *l)
                                      ? facet_values(facets, (size_t)count, id, arena)
                                      : (TextList){ 0 });
         if (!l->query.lists_comments)
- select_write(l, FILTER_SORT, (TextList){ 0 });
+                select_write(l, FILTER_SORT, (TextList){ 0 });
         json_close(w, ']');
         chips_write(l);
         json_field_text(w, "same", query_string(l, 0));
@@ -365,11 +366,9 @@ int feedback_page(const PageView *p)
         if (!listing_begin_page(p, true, &l) || !listing_write(&l))
                 return rejection_write(&l);
         topics_write(&l);
-        json_members(
-                &q->json, 
-                J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
-                J_BOOL("is_estimate", l.results.sample_step > 1), J_BOOL("has_cases", l.shows_case),
-                J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)));
+        json_members(&q->json, J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
+                     J_BOOL("is_estimate", l.results.sample_step > 1), J_BOOL("has_cases", l.shows_case),
+                     J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)));
         json_close(&q->json, '}');
         return 0;
 }

@@ -142,8 +142,8 @@ static void on_saved(Request *q)
                                               (long long)q->act.after.number));
                 return;
         }
-        v->refused = q->act.invalid ? TEXT(PHRASE("This form has already opened a case, which is listed below. Save "
-                                                  "again to enter this as another complaint."))
+        v->refused = q->act.invalid ? TEXT(PHRASE("This form has already been used to open the case listed below. Save "
+                                                  "again to record it as a separate complaint."))
                                     : request_plain_reason(q);
         visit_show(v);
 }

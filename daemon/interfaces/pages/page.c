@@ -34,7 +34,7 @@ Text page_outcome(const PageView *p, const Case *c)
                 return say(p, outcome_words(OUTCOME_FORGOTTEN));
         if (c->outcome.data && outcome_parse(c->outcome, &outcome))
                 return say(p, outcome_words(outcome));
-        return say(p, c->state == CASE_OPEN        ? PHRASE("waits for a call")
+        return say(p, c->state == CASE_OPEN        ? PHRASE("waiting for a call")
                       : c->state == CASE_CONTACTED ? PHRASE("contacted")
                                                    : PHRASE("closed"));
 }
@@ -58,7 +58,7 @@ static void customer_write(JsonWriter *w, const CaseSight *s)
         json_members(w, J_TEXT("customer", v[WORDING_CUSTOMER_FIRST]), J_TEXT("account", v[WORDING_ACCOUNT]),
                      J_TEXT("territory", v[WORDING_TERRITORY]), J_TEXT("phone", v[WORDING_PHONE]),
                      J_TEXT("email", v[WORDING_EMAIL]), J_TEXT("answer", v[WORDING_ANSWER]),
-                     J_TEXT("rating", v[WORDING_RATING]), J_TEXT("unit", s->outlook.c.unit), J_TEXT("comment", s->comment), J_TEXT("left", v[WORDING_LEFT]),
+                     J_TEXT("rating", v[WORDING_RATING]), J_TEXT("unit", s->outlook.c.unit), J_TEXT("comment", s->comment),
                      J_TEXT("owner", v[WORDING_OWNER]), J_TEXT("flagged_for", v[WORDING_FLAGGED_FOR]));
 }
 
@@ -372,7 +372,7 @@ static int entry_write(const PageView *p, const Delivery *entry)
                              J_TEXT("attempt", s.values[WORDING_ATTEMPT]));
         }
         json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
-                     J_TEXT("ends", page_time(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
+                     J_TEXT("ends", page_deadline(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
                      J_TEXT("ended", page_outcome(p, c)),
                      J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : page_name(p, c->owner)));
         json_close(w, '}');

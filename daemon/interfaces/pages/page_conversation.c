@@ -91,7 +91,7 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
         for (size_t i = 0; i < all->count; i++)
                 left += is_quoted_as_waiting(&all->entries[i]);
         json_field_open(w, "waiting", '{');
-        json_members(w, J_TEXT("answer_by", page_time(p, reply->due_at)),
+        json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)),
                      J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
         json_field_open(w, "items", '[');

@@ -30,6 +30,7 @@ int page_wish_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK
 
 /* page_values.c */
 Text page_time(const PageView *p, WallTime t);
+Text page_deadline(const PageView *p, WallTime t); /* after "by" or "since" */
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* of the reader's link to a case */
 Text page_listed_token(const PageView *p, const Case *c);             /* the same, with no more than access_decide() allows */
 

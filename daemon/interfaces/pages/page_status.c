@@ -23,10 +23,10 @@ static void progress_write(const CasePage *page)
                 has_entry |= source_is_manual(page->newest[i].event.source);
         json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)), J_BOOL("has_entry", has_entry),
                      J_BOOL("is_entered", source_is_manual(page_last_event(page, EVENT_FLAGGED)->source)),
-                     J_TEXT("ends", page_time(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
+                     J_TEXT("ends", page_deadline(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
                      J_TEXT("contacted", page_time(p, c->contacted_at)), J_TEXT("closed", page_time(p, c->closed_at)));
         json_members(
-                &p->q->json, J_TEXT("resolve_by", page_time(p, c->resolve_by)),
+                &p->q->json, J_TEXT("resolve_by", page_deadline(p, c->resolve_by)),
                 J_TEXT("moved_from", page_time(p, is_moved ? c->resolve_by_policy : WALL_NONE)),
                 J_BOOL("is_unresolved", case_is_unresolved(c, p->now)),
                 J_BOOL("asks_customer", c->informs_customer && (c->state != CASE_CLOSED || case_claims_resolution(c))),

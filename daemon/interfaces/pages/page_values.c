@@ -4,7 +4,12 @@
 
 Text page_time(const PageView *p, WallTime t)
 {
-        return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR);
+        return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR_AT);
+}
+
+Text page_deadline(const PageView *p, WallTime t)
+{
+        return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR_LAST);
 }
 
 Text page_token(const PageView *p, const Case *c, int32_t sequence)

@@ -56,11 +56,11 @@ void page_work_write(const PageView *p, const WorkItem *item, const Case *c)
 {
         const WallTime deadline = c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE;
         json_members(&p->q->json, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
-                     J_BOOL("is_overdue", item->is_overdue), J_BOOL("is_planned", item->event > 0),
-                     J_TEXT("deadline", page_time(p, deadline)),
+                     J_TEXT("due_by", page_deadline(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
+                     J_BOOL("is_planned", item->event > 0), J_TEXT("deadline", page_deadline(p, deadline)),
                      J_BOOL("is_deadline", item->due.us == deadline.us || item->due.us == c->window_ends_at.us),
                      J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(deadline, item->due)),
-                     J_TEXT("resolve_by", page_time(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)));
+                     J_TEXT("resolve_by", page_deadline(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)));
 }
 
 /* The keeper of a task may be a former owner, so only the owner's row has the comment and the attempts. */
@@ -82,7 +82,8 @@ static int item_write(const PageView *p, const WorkItem *item)
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));
         if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP || item->kind == WORK_REPLY) {
                 json_field_text(w, "comment", grapheme_excerpt(scratch, s.comment, EXCERPT_CHARACTERS));
-                json_field_text(w, "attempt", c->state == CASE_OPEN ? wording_attempt(scratch, &p->eyes, p->now, c) : TEXT_NONE);
+                json_field_text(w, "attempt",
+                                c->state == CASE_OPEN ? wording_attempt(scratch, &p->eyes, p->now, c) : TEXT_NONE);
                 page_facts_write(p, &s);
         }
         if (s.role == RECIPIENT_OWNER)

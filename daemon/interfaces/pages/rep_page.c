@@ -207,8 +207,9 @@ static bool period_read(const PageView *p, Text name, ReportPeriod *ret)
         if (!day_read(p, "from", &first))
                 return false;
         *ret = (ReportPeriod){ first, last + 1, first, first }; /* the months are the comparison */
-        return first <= last || request_fail(p->q, ERROR_USAGE, "%s",
-                                             phrase(p->eyes.language, PHRASE("The period ends before it begins.")));
+        return first <= last ||
+               request_fail(p->q, ERROR_USAGE, "%s",
+                            phrase(p->eyes.language, PHRASE("The end date cannot be before the start date.")));
 }
 
 /* A leaver's row may have been removed from the roster. */

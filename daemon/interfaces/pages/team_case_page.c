@@ -81,9 +81,9 @@ static int body_write(CasePage *page)
                 return r;
         page->has_messages = false;
         json_members(w, J_TEXT("customer", values[WORDING_CUSTOMER_FIRST]), J_TEXT("account", values[WORDING_ACCOUNT]),
-                     J_TEXT("rating", values[WORDING_RATING]), J_TEXT("left", values[WORDING_LEFT]),
-                     J_TEXT("unit", c->unit), J_BOOL("is_drill", c->is_drill), J_BOOL("is_group", c->owner_is_group),
-                     J_BOOL("is_summary", !page->has_words), J_WORD("state", case_state_text(c->state)));
+                     J_TEXT("rating", values[WORDING_RATING]), J_TEXT("unit", c->unit), J_BOOL("is_drill", c->is_drill),
+                     J_BOOL("is_group", c->owner_is_group), J_BOOL("is_summary", !page->has_words),
+                     J_WORD("state", case_state_text(c->state)));
         json_members(w, J_BOOL("is_owner", text_equal(c->owner, p->principal.person)),
                      J_BOOL("takes_calls", c->state != CASE_CLOSED || follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0), J_BOOL("is_limited", !page->has_words),

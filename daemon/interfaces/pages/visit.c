@@ -65,7 +65,8 @@ void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
         json_field_open(w, "typed", '[');
         for (Text rest = v->request->body, name, value; rest.len > 0 && web_pair(arena, &rest, &name, &value);) {
                 const Text escaped = sink_html(arena, text_trim(value));
-                if (escaped.len > 0 && page_typed_label(name) && !memmem(html.data, html.len, escaped.data, escaped.len))
+                if (escaped.len > 0 && page_typed_label(name) &&
+                    !memmem(html.data, html.len, escaped.data, escaped.len))
                         json_object(w, J_WORD("label", page_typed_label(name)), J_TEXT("value", value),
                                     J_BOOL("is_long", value.len > LINE_BYTES || text_has_control(value)));
         }
@@ -100,7 +101,9 @@ static void page_answer(Visit *v, unsigned status, const char *view, Text docume
         sheet_put_framed(&b, view, root, v->language);
         if (v->request->is_post)
                 visit_header_add(v, "Cache-Control", "private, max-age=0");
-        visit_end(v, status, HTML, v->request->is_post && v->is_verified ? with_unsaved_text(v, buffer_text(&b)) : buffer_text(&b), headers_of(v));
+        visit_end(v, status, HTML,
+                  v->request->is_post && v->is_verified ? with_unsaved_text(v, buffer_text(&b)) : buffer_text(&b),
+                  headers_of(v));
 }
 
 /* What head.html and nav.html show to everybody. The versions in the URLs let browsers cache the style and the logo. */
@@ -246,7 +249,8 @@ Text visit_parameter(const Visit *v, const char *name)
 /* For part-period.html: the named periods, and the parameters that choosing one keeps. */
 static void period_control_write(const Visit *v, JsonWriter *w)
 {
-        static const char *const DROPPED[] = { "period", "from", "until", "to", "reassigned", "unchanged", "failed", "skipped" };
+        static const char *const DROPPED[] = { "period",     "from",      "until",  "to",
+                                               "reassigned", "unchanged", "failed", "skipped" };
         json_field_open(w, "period_control", '{');
         json_field_open(w, "choices", '[');
         for (const FilterChoice *choice = FILTER_KINDS[FILTER_PERIOD].choices; choice->value; choice++)

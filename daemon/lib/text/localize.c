@@ -27,8 +27,7 @@ Text localize_percent(double percent, const Notation *notation, Arena *arena)
         const Text number = localize_whole(percent, notation, arena);
         if (notation->is_for_programs)
                 return arena_join(arena, number, TEXT(" %"));
-        return phrase_with(arena, notation->language, PHRASE("%n%%percent_sign%"), { "n", number },
-                           { "percent_sign", TEXT("%") });
+        return phrase_with(arena, notation->language, PHRASE("%n%%%"), { "n", number });
 }
 
 Text localize_tenths(double value, bool with_sign, const Language *language, Arena *arena)

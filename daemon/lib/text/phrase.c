@@ -147,7 +147,7 @@ Text phrase_make(Arena *arena, const char *words, const PhrasePart *parts)
                 const PhrasePart *part = parts;
                 while (part->name && !text_is(name, part->name))
                         part++;
-                buffer_put(&b, part->text);
+                buffer_put(&b, name.len > 0 ? part->text : TEXT("%"));
         }
         return buffer_text(&b);
 }

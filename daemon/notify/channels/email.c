@@ -158,9 +158,9 @@ static void put_quoted(Buffer *b, Text text)
 
 static const char *replies_heading(const Wording *wording)
 {
-        return wording->link.data       ? PHRASE("Or answer this mail, with one tap:")
-               : wording->asks_for_call ? PHRASE("After the call, answer this mail, with one tap:")
-                                        : PHRASE("Answer this mail, with one tap:");
+        return wording->link.data       ? PHRASE("Or reply with one tap:")
+               : wording->asks_for_call ? PHRASE("After the call, reply with one tap:")
+                                        : PHRASE("Reply with one tap:");
 }
 
 static Text part_text(const Delivery *d, const Wording *wording, Text small_print, Arena *arena)
@@ -180,7 +180,7 @@ static Text part_text(const Delivery *d, const Wording *wording, Text small_prin
         if (wording->asks_for_call) {
                 buffer_put_literal(&b, "\n\n");
                 buffer_put(&b, phrase_with(arena, language,
-                                           PHRASE("You can answer this mail in your own words: \"%yes%\", \"%no%\"."),
+                                           PHRASE("You can reply to this email in your own words, such as \"%yes%\" or \"%no%\"."),
                                            { "yes", text_from(phrase(language, reply_ready(REPLY_SPOKE))) },
                                            { "no", text_from(phrase(language, reply_ready(REPLY_NO_ANSWER))) }));
         }

@@ -461,13 +461,13 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
                 wording.more = (size_t)MAX_OF(facts.more, INT64_C(0));
         }
         if (wording.link.data && delivery_links_to_team(d))
-                wording.label = text_from(phrase(facts.language, PHRASE("Team overview")));
+                wording.label = text_from(phrase(facts.language, PHRASE("View your team")));
         if (d->about->channel->is_team && d->about->reader)
                 wording.title = team_title(d, wording.title, arena);
         if (shows_reply_address(d, &wording))
                 wording.body =
                         arena_join(arena, wording.body, TEXT("\n"),
-                                   phrase_with(arena, facts.language, PHRASE("To reply, send an e-mail to %address%"),
+                                   phrase_with(arena, facts.language, PHRASE("To reply, send an email to %address%"),
                                                { "address", d->about->reply_to }));
         return wording;
 }
@@ -502,11 +502,18 @@ bool delivery_opens_incident(const Delivery *d)
 }
 
 static const char *const ROLES[] = {
-        [RECIPIENT_OWNER] = PHRASE("Sent to you as its owner."),
-        [RECIPIENT_MANAGER] = PHRASE("Sent to you as the rep's manager."),
-        [RECIPIENT_DIRECTOR] = PHRASE("Sent to you as the rep's director."),
-        [RECIPIENT_DELEGATE] = PHRASE("Sent to you as the rep's delegate."),
+        [RECIPIENT_OWNER] = PHRASE("Sent to you as the case owner."),
+        [RECIPIENT_MANAGER] = PHRASE("Sent to you as a manager."),
+        [RECIPIENT_DIRECTOR] = PHRASE("Sent to you as a director."),
+        [RECIPIENT_DELEGATE] = PHRASE("Sent to you as the owner's delegate."),
 };
+
+/* A manager may also be notified as a substitute, or about a task of their own team. */
+static bool manages_owner(const Delivery *d)
+{
+        const Person *owner = d->about->config ? roster_person(&d->about->config->roster, d->about->c->owner, d->due_at) : NULL;
+        return owner && d->about->owner_name.data && text_equal(owner->manager, d->recipient);
+}
 
 Text delivery_small_print(const Delivery *d, Arena *arena)
 {
@@ -517,19 +524,22 @@ Text delivery_small_print(const Delivery *d, Arena *arena)
                 { "number", arena_textf(arena, "%lld", (long long)d->about->c->number) },
                 { "severity", text_from(phrase(language, severity_text(d->about->c->severity))) },
                 { "group", d->about->c->owner },
+                { "owner", grapheme_isolate(arena, d->about->owner_name) },
                 { NULL, TEXT_NONE },
         };
         const char *more = NULL;
         if (d->about->reader && delivery_is_to_group(d))
-                more = PHRASE("Sent to everybody in the group %group%.");
+                more = PHRASE("Sent to everyone in the %group% group.");
         else if (d->about->reader && d->why == RECIPIENT_OWNER && !text_equal(d->recipient, d->about->c->owner))
                 more = d->instead_of.data ? ROLES[RECIPIENT_DELEGATE] : NULL;
+        else if (d->about->reader && d->why == RECIPIENT_MANAGER && manages_owner(d))
+                more = PHRASE("Sent to you as %owner%'s manager.");
         else if (d->about->reader && d->why < COUNT_OF(ROLES))
                 more = ROLES[d->why];
         Text head = phrase_make(arena,
                                 phrase(language, d->about->channel->is_shared
                                                          ? PHRASE("Case #%number%.")
-                                                         : PHRASE("Case #%number%, severity %severity%.")),
+                                                         : PHRASE("Case #%number%, %severity% severity.")),
                                 parts);
         return more ? arena_textf(arena, TEXT_F " " TEXT_F, TEXT_ARG(head),
                                   TEXT_ARG(phrase_make(arena, phrase(language, more), parts)))

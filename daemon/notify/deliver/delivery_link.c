@@ -58,6 +58,7 @@ Text delivery_link(const Delivery *d, Arena *arena)
         if (is_improvement)
                 return link_page_url(&about->config->web, &link, "improvements",
                                      arena_textf(arena, "?number=%d", (int)d->sequence), arena);
-        const Text renewed = d->message == MESSAGE_LINK ? link_renew(&about->config->web, d->note, &link, arena) : TEXT_NONE;
+        const Text renewed =
+                d->message == MESSAGE_LINK ? link_renew(&about->config->web, d->note, &link, arena) : TEXT_NONE;
         return renewed.data ? renewed : link_url(&about->config->web, &link, arena);
 }

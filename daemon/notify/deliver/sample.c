@@ -36,7 +36,7 @@ void sample_fill(Delivery *d, About *about, Message message)
                 .unsubscribe_url = arena_join(d->memory, url, TEXT("?unsubscribe")),
                 .staff_name = colleague->name,
                 .text = message == MESSAGE_CUSTOMER_MESSAGE
-                                ? text_from(phrase(language, PHRASE("This is where a colleague's own words appear.")))
+                                ? text_from(phrase(language, PHRASE("A colleague's note will appear here.")))
                                 : TEXT_NONE,
                 .appointment = message == MESSAGE_CUSTOMER_APPOINTMENT ? appointment : WALL_NONE,
                 .former_appointment = message == MESSAGE_CUSTOMER_CANCELLED ? appointment : WALL_NONE,

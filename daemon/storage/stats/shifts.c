@@ -162,7 +162,7 @@ static Text share_write(JsonWriter *w, const char *key, const ChartPoint *p, int
 {
         const double share = p->answers >= MAX_OF(at_least, (int64_t)CHART_POINT_ANSWERS) ? chart_share(p) : NAN;
         json_field_number(w, key, share);
-        return isnan(share) ? text_from(phrase(notation->language, PHRASE("too few to say")))
+        return isnan(share) ? text_from(phrase(notation->language, PHRASE("not enough data")))
                             : quantity_text(QUANTITY_SHARE, share, notation, arena);
 }
 
@@ -176,7 +176,7 @@ static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sig
         const Text after = share_write(w, "after", &sight->after, at_least, notation, arena);
         const Text words = phrase_with(
                 arena, notation->language,
-                PHRASE("Share of responses in the four weeks before: %before%. During: %during%. After: %after%."),
+                PHRASE("Share of responses in the previous four weeks: %before%. During the increase: %during%. Afterwards: %after%."),
                 { "before", before }, { "during", during }, { "after", after });
         json_members(w, J_INTEGER("case", shift->case_number), J_TEXT("cause", shift->cause),
                      J_TEXT("from", tally_day_text(arena, shift->first_day)),

@@ -12,7 +12,7 @@ const char *contradiction_headings(const ResponseSample *s);
 
 /* The plan has its first score and the detected fields. If the rows may be responses after all, this only sets plan->counts. */
 const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan);
-#define COUNTS_WARNING PHRASE("“%column%” may hold numbers of responses. If the rows are not single responses, these results are wrong")
+#define COUNTS_WARNING PHRASE("“%column%” may contain response counts. If the rows are not individual responses, these results are wrong")
 
 /* The plan has the detected fields. given: a question, a part of one, "all", or absent. Sets plan->questions if the answers
  * are to several; once one is chosen, sets plan->question and narrows the sample to it. */
@@ -20,7 +20,7 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
 
 /* A column that has scores only where the first score is missing, as with one column per language; NULL: none. */
 const SampleLeaf *contradiction_twin(const ResponseSample *s, const SourcePlan *plan);
-#define TWIN_WARNING PHRASE("Responses without a score have one in “%column%” and are not counted. If it is the same question, merge the two columns")
+#define TWIN_WARNING PHRASE("Some responses only have a score in “%column%” and are not counted. If it is the same question, merge the two columns")
 
 typedef struct UnreadAnswers {
         const char *message;

@@ -7,7 +7,7 @@
 #include "cases/inputs.h"
 #include "text/phrase.h"
 
-#define MARK_UNCLOSED_WARNING PHRASE("the case goes on; close it if the customer wants no call either")
+#define MARK_UNCLOSED_WARNING PHRASE("the case stays open; close it if the customer does not want a call either")
 
 /* Makes the action a mark. False: the meaning is not "yes", "no" or "stop". */
 bool mark_parse(Text meaning, Act *act);

@@ -147,6 +147,9 @@ typedef enum WordingDay {
         DAY_NAMED,
         DAY_TOMORROW, /* that is said as well */
         DAY_NEAR,     /* yesterday, today and tomorrow */
+        DAY_NEAR_AT,  /* for pages: "tomorrow at 09:00", "Fri at 09:00" */
+        DAY_NEAR_LAST, /* for pages, after "by" or "since": "09:00 tomorrow", "09:00 on Fri" */
+        DAY_NAMED_AT, /* for messages, after a verb: "at 09:00", "on Fri at 09:00" */
 } WordingDay;
 typedef struct Reader {
         const Zone *zone;
@@ -158,7 +161,7 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
 Text wording_deadline(Arena *arena, const Reader *reader, WallTime now, WallTime t); /* "Mon 10:00 (overdue)" once it has passed */
 Text wording_score(Arena *arena, const Language *language, const RuleSet *rules, Response *response); /* "2 of 10"; absent: none */
 TextList wording_other_scores(const Facts *facts, Arena *arena); /* than that of {{rating}}: "Satisfaction: 4 of 5" */
-Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c); /* "voicemail 10:05"; absent: none */
+Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c); /* "voicemail at 10:05"; absent: none */
 
 /* Who else is in touch: one sentence. */
 Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked);

@@ -13,7 +13,7 @@
         X(TERRITORY, "territory", "the territory")                                                      \
         X(PHONE, "phone", "the customer's phone number")                                                \
         X(EMAIL, "email", "the customer's mail address")                                                \
-        X(REACH, "reach", "phone, else email, else \"No phone number came with the response\"")           \
+        X(REACH, "reach", "phone, else email, else \"No phone number provided\"")           \
         X(SCORE, "score", "the score that opened the case: \"2 of 10\"")                                \
         X(TOUCHPOINT, "touchpoint", "what the survey was about: \"installation\"")                      \
         X(ANSWER, "answer", "score and touchpoint: \"2 of 10, after installation\"")                    \
@@ -30,7 +30,7 @@
         X(ENDED, "ended", "the response deadline, once that has passed")                                \
         X(LEFT, "left", "how long until the deadline: \"2 h\"")                                         \
         X(NEXT, "next", "when reminders resume: \"tomorrow 10:00\"")                                    \
-        X(SILENCED, "silenced", "\"It was held back on purpose until Fri 09:00.\", after a silence") \
+        X(SILENCED, "silenced", "\"Notifications for this case were paused until Fri 09:00.\", after a silence") \
         X(OWNER, "owner", "the owner's name, or \"the group desk\"")                                    \
         X(OWNER_FIRST, "Owner", "the same at the start of a sentence")                                  \
         X(MANAGER, "manager", "the manager's name, or \"your manager\"")                                \
@@ -38,8 +38,8 @@
         X(OUR_NAME, "our_name", "in messages to the customer: company.name")                              \
         X(READER, "reader", "the recipient's name")                                                     \
         X(TOLD, "told", "when the owner was notified")                                                  \
-        X(ATTEMPT, "attempt", "the last attempt: \"voicemail 11:10\"")                                  \
-        X(HISTORY, "history", "\"Ana Lima was notified 09:02, voicemail 11:10\"")                           \
+        X(ATTEMPT, "attempt", "the last attempt: \"voicemail at 11:10\"")                                  \
+        X(HISTORY, "history", "\"Ana Lima was notified at 09:02\"")                           \
         X(WHO, "who", "who has claimed the case or reached the customer")                               \
         X(WHO_FIRST, "Who", "the same at the start of a sentence")                                      \
         X(REACHED, "reached", "when the customer was reached")                                          \
@@ -100,7 +100,11 @@
         X(AMEND_COMMAND, "amend_command", "command to run to correct the outcome; set whenever there is no link") \
         X(OVERDUE, "overdue", "\"(overdue)\" once due has passed, for a commitment or an answer; otherwise once resolve_by has") \
         X(REOPEN_COMMAND, "reopen_command", "command to run to reopen the case; likewise") \
-        X(ACCOUNT_VALUE, "account_value", "value, in the number format of the recipient's language: \"Account value: $240,000\"")
+        X(ACCOUNT_VALUE, "account_value", "value, in the number format of the recipient's language: \"Account value: $240,000\"") \
+        X(REACHED_AT, "reached_at", "reached, with its preposition: \"at 09:02\", \"on Fri at 09:02\"") \
+        X(TOLD_AT, "told_at", "told, with its preposition") \
+        X(DUE_AT, "due_at", "due, with its preposition") \
+        X(SINGLE, "single", "set if a list has only one entry")
 
 #define WORDING_CONSTANT(constant, name, meaning) WORDING_##constant,
 enum {

@@ -27,7 +27,7 @@ const char *phrase(const Language *language, const char *english);
 /* The form for so many. */
 const char *phrase_of(const Language *language, const char *one, const char *many, int64_t count);
 
-/* With values in it: phrase_with(arena, language, "by %time%", { "time", time }). */
+/* With values in it: phrase_with(arena, language, "by %time%", { "time", time }). "%%" is a percent sign. */
 typedef struct PhrasePart {
         const char *name;
         Text text;
