@@ -90,7 +90,7 @@ def measure_cases(b: Bench) -> Pair:
             open_cases = daemon.client.ctl("status")["cases"]["open"]
             posts_check(open_cases, cases)
         daemon.stop()
-    say(f"{cases:,} open cases: ready after {ours.median('ready_ms'):.0f} ms, {ours.median('rss'):.1f} MB")
+    say(f"{cases:,} ready open cases after {ours.median('ready_ms'):.0f} ms, {ours.median('rss'):.1f} MB")
     return Figures(), ours
 
 

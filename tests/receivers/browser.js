@@ -26,7 +26,8 @@ async function faults(page, url, colorScheme) {
       found.push(`a ranking is cut off at ${width} pixels`);
   }
   await page.setViewportSize({ width: 360, height: 780 });
-  const small = await page.evaluate(() => [...document.querySelectorAll("a, button, .choice, select")]
+  // Mail programs ignore padding on inline links, so mail is left to axe, which also accepts enough space around them.
+  const small = await page.evaluate(() => !document.querySelector("main") ? [] : [...document.querySelectorAll("a, button, .choice, select")]
     .filter(e => e.getClientRects().length && e.getBoundingClientRect().height < 24).map(e => e.outerHTML.slice(0, 100)));
   found.push(...small.map(html => `smaller than 24 pixels: ${html}`));
   await page.addStyleTag({ content: "html { font-size: 200% }" });
@@ -61,11 +62,10 @@ async function story(browser) {
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByText("Undone.").waitFor();
   seen.undone = await page.locator("main").innerText();
-  await page.getByText("Ask for help, or hand over").click();
-  await page.getByLabel("Not mine").check();
-  await page.getByLabel("Who should take it?").selectOption("ben");
-  await page.getByRole("button", { name: "Save" }).first().click();
-  await page.getByText("has this case now").waitFor();
+  await page.locator("summary", { hasText: "Reassign" }).click();
+  await page.getByLabel("New owner").first().selectOption("ben");
+  await page.getByRole("button", { name: "Reassign" }).click();
+  await page.getByText("This case is now assigned to").waitFor();
   await page.goBack();
   await context.close();
   return seen;

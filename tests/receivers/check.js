@@ -36,7 +36,7 @@ const run = object({ type: { const: "TextRun" }, text: text(28000), size: { enum
 const rich_text = object({ type: { const: "RichTextBlock" }, spacing: { enum: ["None", "Default"] }, separator: { const: true },
                            inlines: list(run, 1) }, ["type", "inlines"]);
 const PAGE = "https://loop\\.example\\.com/(?:(?:c|t|list|board)/[-_A-Za-z0-9]{30,})?";
-const LABEL = "Record what happened|Open the case|Open the list|Team overview|Test the link";
+const LABEL = "Record what happened|Open the case|Open the list|View your team|Test the link";
 const url = { type: "string", maxLength: 200, pattern: `^${PAGE}$` };
 const label = { enum: LABEL.split("|") };
 const quote = object({ type: { const: "rich_text_quote" },

@@ -1,4 +1,4 @@
-// remote - a Chromium without JavaScript, driven by tests/system/web/test_journey.py. Reads one JSON command per line, and answers
+// remote - a Chromium without JavaScript, driven by the Browser of test_journey.py. Reads one JSON command per line, and answers
 // each with what the page then shows. Controls are found by their visible label, so hidden or disabled ones cannot be used.
 "use strict";
 const [modules, executablePath] = process.argv.slice(2);
@@ -21,6 +21,10 @@ const COMMANDS = {
   unfold: (page, hasText) => page.locator("summary", { hasText }).first().click().then(() => ({})),
   check: (page, label) => labelled(page, label).check(),
   fill: (page, label, text) => page.getByLabel(label).and(page.locator(":not([type=radio]):visible")).first().fill(text),
+  type: (page, label, keys) => labelled(page, label).pressSequentially(keys),
+  tap: (page, name) => page.getByRole("button", { name }).click().then(() => ({})),
+  size: (page, width, height) => page.setViewportSize({ width, height }),
+  evaluate: async (page, expression) => ({ text: await page.evaluate(expression) }),
   async select(page, label, hasText) {
     const select = labelled(page, label);
     await select.selectOption({ label: await select.locator("option:enabled", { hasText }).textContent() });

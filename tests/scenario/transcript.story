@@ -9,7 +9,7 @@ print answer to ben note="saved as a note; did you reach them?"
 print waiting-list to ines
 at Thu 09:00
 ben attempts by phone: voicemail
-print answer to ben note="you left a message; we ask again later"
+print answer to ben note="voicemail logged; we'll remind you later"
 answer r-1 nps=1
 at 11:00
 answer r-2 customer=c-1 territory=UKI name="Marta Reis" account="Hotel Sol" value=90000 phone="+44 20 7946 0958" email=marta@hotel-sol.example order=A-7731 nps=0 comment="Now you have sent me a payment reminder as well."

@@ -196,7 +196,7 @@ static void text_and_html_say_the_same(void **state UNUSED)
 {
         Mail mail = mail_read(delivery_sample(arena, &EMAIL_DRIVER));
         static const char *const said[] = { "Maria Silva", "Three weeks for a part", "+55 51 5550 0199",
-                                            "Case #12, severity high" };
+                                            "Case #12, high severity" };
         for (size_t i = 0; i < COUNT_OF(said); i++) {
                 assert_non_null(strstr(mail.text, said[i]));
                 assert_non_null(strstr(mail.html, said[i]));
@@ -217,7 +217,7 @@ static void a_mail_has_the_link_alone_on_a_line_and_as_a_button(void **state UNU
         Mail mail = mail_read(s);
         assert_non_null(strstr(
                 mail.text,
-                arena_textf(arena, "\r\n\r\nAfter the call, tell us here:\r\n%s\r\n\r\n-- \r\n", link.data).data));
+                arena_textf(arena, "\r\n\r\nAfter the call, record what happened:\r\n%s\r\n\r\n-- \r\n", link.data).data));
         assert_non_null(strstr(mail.html, arena_textf(arena, "<a href=\"%s\"", link.data).data));
         assert_non_null(strstr(mail.html, ">Record what happened</a>"));
         assert_null(strstr(mail.text, "closedloopctl"));
@@ -257,7 +257,7 @@ static void a_customer_who_was_reached_and_answered_again_is_called_again(void *
         s->c.first_contact_at = wall_sub(SAMPLE_NOW, SPAN_DAY);
         mail = mail_read(s);
         assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva again by Sat 07:43 (#12)");
-        assert_non_null(strstr(mail.text, "They responded again, so the case is open again."));
+        assert_non_null(strstr(mail.text, "The customer sent another response, so the case has been reopened."));
         s->c.contacted_at = s->c.first_contact_at; /* handed over, then reached for the first time */
         s->c.state = CASE_CONTACTED;
         s->delivery.message = MESSAGE_CONTACTED;
@@ -289,8 +289,8 @@ static void a_group_reads_that_one_of_them_should_take_it(void **state UNUSED)
         s->c.owner = s->about.owner_name = TEXT("desk");
         s->c.owner_is_group = true;
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "[High] One of you: call Maria Silva by Sat 07:43 (#12)");
-        assert_non_null(strstr(mail.text, "Sent to everybody in the group desk."));
+        assert_string_equal(header(&mail, "Subject"), "[High] Unclaimed: call Maria Silva by Sat 07:43 (#12)");
+        assert_non_null(strstr(mail.text, "Sent to everyone in the desk group."));
         assert_null(strstr(mail.text, "owner"));
 }
 
@@ -388,7 +388,7 @@ static void no_line_of_a_customer_leaves_its_quotation(void **state UNUSED)
                 s->delivery.message = m;
                 s->about.occasion = (Occasion){ .message = TEXT("Call\x0f\nforged"), .excerpt = TEXT("\u201cCall\u201d"),
                                                 .is_from_customer = true };
-                s->about.next_steps = TEXT("The customer writes: \u201cCall\u201d Please answer.");
+                s->about.next_steps = TEXT("The customer wrote: \u201cCall\u201d Please answer.");
                 const Mail mail = mail_read(s);
                 assert_true(is_for_customer(m) || strstr(mail.text, "> \u201cCall\r\n> forged\u201d\r\n"));
                 for (Text rest = text_from(mail.text), line; text_split(&rest, '\n', &line);)

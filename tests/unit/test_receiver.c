@@ -97,7 +97,7 @@ static void every_receiver_is_told_who_and_what(void **state UNUSED)
                 const char *said = texts_of(receiver_body(&s->delivery, SAMPLE_NOW, arena)).data;
                 assert_non_null(strstr(said, "Maria Silva"));
                 assert_non_null(strstr(said, "Three weeks for a part"));
-                assert_non_null(strstr(said, "severity high"));
+                assert_non_null(strstr(said, "high severity"));
                 count++;
         }
         assert_true(count >= 9); /* a new type needs no change here */

@@ -139,7 +139,7 @@ static void the_alert_says_who_by_when_what_and_how(void **state)
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "Listen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "Listen first. You don't need a solution yet.\n" AFTER_THE_CALL);
 }
 
 static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
@@ -147,10 +147,10 @@ static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
         Scene *s = *state;
         s->facts.why = RECIPIENT_INFORM;
         s->facts.reader_id = TEXT("ines");
-        assert_wording(s, "FYI: Ana Lima calls Maria Silva by Fri 16:40 (#12)",
+        assert_wording(s, "FYI: Ana Lima to call Maria Silva by Fri 16:40 (#12)",
                        "Maria Silva, Hotel Sol\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
-                       "Ana Lima has the case. Nothing for you to do.");
+                       "Ana Lima owns this case. You don't need to do anything.");
 }
 
 static void a_group_is_asked_who_takes_it(void **state)
@@ -159,12 +159,12 @@ static void a_group_is_asked_who_takes_it(void **state)
         s->c.owner = s->facts.owner_name = TEXT("desk");
         s->c.owner_is_group = true;
         s->facts.reader_id = TEXT("joe");
-        assert_wording(s, "One of you: call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
+        assert_wording(s, "Unclaimed: call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "Listen first; you need no solution yet.\n"
-                       "If you take it, say so before you call:\n"
+                       "Listen first. You don't need a solution yet.\n"
+                       "Take the case before you call:\n"
                        "closedloopctl claim 12 --by joe\n"
                        "After the call:\n"
                        "closedloopctl contact 12 --by joe");
@@ -178,7 +178,7 @@ static void a_reminder_to_a_group_says_that_nobody_has_taken_it(void **state)
         s->c.owner_is_group = true;
         s->facts.reader_id = TEXT("joe");
         assert_true(says(wording_make(&s->facts, NULL, s->arena).body,
-                         "Nobody has taken it yet. If you do:\nclosedloopctl claim 12 --by joe\n"));
+                         "No one has taken this case yet. To take it:\nclosedloopctl claim 12 --by joe\n"));
 }
 
 static void a_late_alert_says_how_late_and_asks_for_no_lost_time(void **state)
@@ -191,8 +191,8 @@ static void a_late_alert_says_how_late_and_asks_for_no_lost_time(void **state)
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "Listen first; you need no solution yet.\n"
-                       "This message is 3 h late.\n"
+                       "Listen first. You don't need a solution yet.\n"
+                       "This message was delayed by 3 h.\n"
                        "The deadline was 16:40.\n" AFTER_THE_CALL);
 }
 
@@ -205,7 +205,7 @@ static void a_short_reminder_repeats_no_comment(void **state)
         assert_wording(s, "Reminder: call Maria Silva, Hotel Sol, by 16:40 (#12)",
                        "+55 51 5550 0199\n"
                        "2 h left.\n"
-                       "If you cannot reach them, record the attempt; reminders then pause until tomorrow 10:00.\n"
+                       "If you can't reach them, record the attempt and we'll pause reminders until tomorrow 10:00.\n"
                        "closedloopctl attempt 12 --by ana\n" AFTER_THE_CALL);
 }
 
@@ -223,7 +223,7 @@ static void help_is_asked_for_as_a_question(void **state)
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "Ana Lima was notified 09:02, voicemail 11:10. The deadline is 16:40.\n"
+                       "Ana Lima was notified at 09:02 and tried to reach them: voicemail at 11:10. The deadline is 16:40.\n"
                        "To assign it to a colleague:\n"
                        "closedloopctl assign 12 --by joe --to PERSON\n"
                        "If you contact them yourself:\n"
@@ -238,16 +238,16 @@ static void the_history_says_what_is_known_and_no_more(void **state)
         to_manager(s);
         Text values[WORDING_MAX];
         wording_values(&s->facts, s->arena, values);
-        assert_true(text_is(values[WORDING_HISTORY], "Ana Lima may not know yet"));
+        assert_true(text_is(values[WORDING_HISTORY], "Ana Lima may not have been notified yet"));
         s->c.attempts = 2;
         s->c.last_attempt_at = wall("2026-11-19T20:10:00Z");
         s->c.last_attempt_result = TEXT("no-answer");
         wording_values(&s->facts, s->arena, values);
-        assert_true(text_is(values[WORDING_HISTORY], "Ana Lima tried: 2 attempts, last no answer Thu 17:10"));
+        assert_true(text_is(values[WORDING_HISTORY], "Ana Lima tried to reach them: 2 attempts, latest: no answer on Thu at 17:10"));
         s->c.told_at = wall("2026-11-19T19:42:00Z");
         wording_values(&s->facts, s->arena, values);
         assert_true(
-                text_is(values[WORDING_HISTORY], "Ana Lima was notified Thu 16:42, 2 attempts, last no answer Thu 17:10"));
+                text_is(values[WORDING_HISTORY], "Ana Lima was notified on Thu at 16:42 and tried to reach them: 2 attempts, latest: no answer on Thu at 17:10"));
         s->c.last_attempt_channel = TEXT("email");
         wording_values(&s->facts, s->arena, values);
         assert_true(text_ends(values[WORDING_HISTORY], TEXT("2 attempts, last email sent Thu 17:10")));
@@ -259,7 +259,7 @@ static void the_owner_hears_that_help_was_asked_for(void **state)
         s->facts.message = MESSAGE_HELP_TOLD;
         s->facts.now = wall("2026-11-20T16:00:00Z");
         assert_wording(s, "Still to call: Maria Silva, Hotel Sol, by 16:40 (#12)",
-                       "We are asking Joe Marsh to help. Maria Silva is still yours.\n" AFTER_THE_CALL);
+                       "We're asking Joe Marsh to help. The case is still assigned to you.\n" AFTER_THE_CALL);
 }
 
 static void after_the_window_the_owner_is_encouraged(void **state)
@@ -270,8 +270,8 @@ static void after_the_window_the_owner_is_encouraged(void **state)
         s->facts.next_at = wall("2026-11-23T13:00:00Z");
         assert_wording(s, "Overdue: call Maria Silva, Hotel Sol (#12)",
                        "+55 51 5550 0199\n"
-                       "The deadline was 16:40. A call still helps.\n"
-                       "If you cannot reach them, record the attempt; reminders then pause until Mon 10:00.\n"
+                       "The deadline was 16:40. It's still worth calling.\n"
+                       "If you can't reach them, record the attempt and we'll pause reminders until Mon 10:00.\n"
                        "closedloopctl attempt 12 --by ana\n" AFTER_THE_CALL);
 }
 
@@ -282,11 +282,11 @@ static void after_the_window_the_manager_is_asked_to_decide(void **state)
         s->facts.now = wall("2026-11-20T19:40:10Z");
         s->facts.told_at = wall("2026-11-19T19:41:00Z");
         to_manager(s);
-        assert_wording(s, "Escalation: nobody has reached Maria Silva, Hotel Sol (#12)",
+        assert_wording(s, "Escalation: overdue call to Maria Silva, Hotel Sol (#12)",
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "The deadline was 16:40. Ana Lima was notified Thu 16:41.\n"
+                       "The deadline was 16:40. Ana Lima was notified on Thu at 16:41.\n"
                        "To assign it to a colleague:\n"
                        "closedloopctl assign 12 --by joe --to PERSON\n"
                        "If you contact them yourself:\n"
@@ -302,13 +302,13 @@ static void the_director_sees_who_waits_and_who_has_it(void **state)
         s->facts.why = RECIPIENT_DIRECTOR;
         s->facts.reader_id = TEXT("ines");
         assert_wording(s, "Waiting since Thu 16:40: Maria Silva, Hotel Sol (#12)",
-                       "Ana Lima has it, notified Thu 16:41. The deadline was Fri 16:40.\n"
+                       "Assigned to Ana Lima, who was notified on Thu at 16:41. The deadline was Fri 16:40.\n"
                        "More:\n"
                        "closedloopctl case 12");
         s->c.owner = s->facts.owner_name = TEXT("desk");
         s->c.owner_is_group = true;
         assert_wording(s, "Waiting since Thu 16:40: Maria Silva, Hotel Sol (#12)",
-                       "Nobody has taken it yet. The group desk was notified Thu 16:41. The deadline was Fri 16:40.\n"
+                       "No one has taken this case yet. The group desk was notified on Thu at 16:41. The deadline was Fri 16:40.\n"
                        "More:\n"
                        "closedloopctl case 12");
 }
@@ -322,7 +322,7 @@ static void an_answer_that_joins_says_that_it_is_the_same_case(void **state)
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "Same case as before, same deadline: 16:40.\n" AFTER_THE_CALL);
+                       "This has been added to the existing case. The deadline is 16:40.\n" AFTER_THE_CALL);
 }
 
 static void many_answers_that_join_are_said_as_their_number(void **state)
@@ -343,8 +343,8 @@ static void a_reopened_case_asks_for_another_call(void **state)
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "They responded again, so the case is open again.\n"
-                       "Listen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "The customer sent another response, so the case has been reopened.\n"
+                       "Listen first. You don't need a solution yet.\n" AFTER_THE_CALL);
 }
 
 /* It was told of another customer's case, and taken back. */
@@ -352,16 +352,16 @@ static void a_case_that_a_person_opens_again_says_why(void **state)
 {
         Scene *s = *state;
         s->facts.message = MESSAGE_REOPENED;
-        s->facts.note = TEXT("Joe Marsh has undone the contact with the customer.");
+        s->facts.note = TEXT("Joe Marsh recorded a contact by mistake and has removed it.");
         assert_wording(s, "Call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "Joe Marsh has undone the contact with the customer.\n"
+                       "Joe Marsh recorded a contact by mistake and has removed it.\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "Listen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "Listen first. You don't need a solution yet.\n" AFTER_THE_CALL);
         to_manager(s);
         assert_wording(s, "Reopened: Maria Silva, Hotel Sol (#12)",
-                       "Joe Marsh has undone the contact with the customer.\n"
+                       "Joe Marsh recorded a contact by mistake and has removed it.\n"
                        "Likelihood to recommend: 2 of 10, after installation");
 }
 
@@ -372,11 +372,11 @@ static void claimed_contacted_and_closed_say_who_and_how(void **state)
         s->facts.message = MESSAGE_CLAIMED;
         s->facts.note = TEXT("Ben Okoye");
         assert_wording(s, "Ben Okoye has taken over: Maria Silva, Hotel Sol (#12)",
-                       "Ben Okoye has taken it and calls by Fri 16:40. Nothing for you to do.");
+                       "Ben Okoye has taken this case and will call by Fri 16:40. You don't need to do anything.");
         s->facts.message = MESSAGE_CONTACTED;
         s->c.contacted_at = wall("2026-11-19T19:41:00Z");
         assert_wording(s, "Contacted by Ben Okoye: Maria Silva, Hotel Sol (#12)",
-                       "Ben Okoye contacted them (16:41). The reminders have stopped.");
+                       "Ben Okoye contacted the customer at 16:41. Reminders have stopped.");
         s->facts.message = MESSAGE_CLOSED;
         s->facts.note = TEXT("recovered");
         s->c.cause = TEXT("implementation");
@@ -385,7 +385,7 @@ static void claimed_contacted_and_closed_say_who_and_how(void **state)
         s->facts.note = TEXT("declined");
         s->c.cause = TEXT_NONE;
         assert_wording(s, "Closed: Maria Silva, Hotel Sol (#12)",
-                       "Outcome: no call wanted. The case was with Ana Lima.");
+                       "Outcome: no call wanted. The case was assigned to Ana Lima.");
 }
 
 /* What was planned and promised, told at 10:00 on Friday. */
@@ -406,11 +406,11 @@ static void who_planned_a_call_is_asked_whether_they_spoke(void **state)
         FollowUp f;
         planned(s, &f, MESSAGE_DID_YOU_MEET);
         assert_wording(s, "Did you reach Maria Silva, Hotel Sol? (#12)",
-                       "You had planned it for 16:00. We ask only once.\n"
+                       "This was planned for 16:00. Please record what happened. We won't ask again.\n"
                        "+55 51 5550 0199\n"
                        "If you spoke to them:\n"
                        "closedloopctl contact 12 --by ana\n"
-                       "If it did not work out:\n"
+                       "If you couldn't reach them:\n"
                        "closedloopctl attempt 12 --by ana");
 }
 
@@ -419,10 +419,10 @@ static void who_reached_a_customer_is_asked_how_it_ended(void **state)
         Scene *s = *state;
         FollowUp f;
         planned(s, &f, MESSAGE_HOW_IT_ENDED);
-        assert_wording(s, "How did it end with Maria Silva, Hotel Sol? (#12)",
-                       "Contacted Thu 17:10. If it is settled, please record the outcome. We ask only once.\n"
+        assert_wording(s, "What was the outcome for Maria Silva, Hotel Sol? (#12)",
+                       "The customer was contacted on Thu at 17:10. If the problem is resolved, please record the outcome. We won't ask again.\n"
                        "closedloopctl close 12 --by ana --outcome recovered\n"
-                       "(or partly, or lost)");
+                       "(or --outcome partly, or --outcome lost)");
 }
 
 static void what_was_promised_is_said_with_its_day(void **state)
@@ -431,23 +431,23 @@ static void what_was_promised_is_said_with_its_day(void **state)
         FollowUp f;
         planned(s, &f, MESSAGE_COMMITMENT);
         f.what = TEXT("A technician comes");
-        assert_wording(s, "Your commitment, due 16:00: Maria Silva, Hotel Sol (#12)",
+        assert_wording(s, "Your commitment, due by 16:00: Maria Silva, Hotel Sol (#12)",
                        "A technician comes\n"
-                       "We remind you of it until it is done.\n"
+                       "We'll keep reminding you until it's done.\n"
                        "+55 51 5550 0199\n"
                        "When it is done:\n"
                        "closedloopctl kept 12 --by ana --event 3");
         s->facts.message = MESSAGE_COMMITMENT_DUE;
         assert_wording(s, "Commitment due: Maria Silva, Hotel Sol (#12)",
                        "A technician comes\n"
-                       "The commitment was due 16:00.\n"
+                       "The commitment was due at 16:00.\n"
                        "When it is done:\n"
                        "closedloopctl kept 12 --by ana --event 3");
         to_manager(s);
         assert_wording(s, "Escalation: commitment to Maria Silva is overdue (#12)",
                        "Maria Silva, Hotel Sol\n"
                        "A technician comes\n"
-                       "The commitment was due 16:00. Nobody has said yet that it is done. It is with Ana Lima.\n"
+                       "The commitment was due at 16:00. It is assigned to Ana Lima and hasn't been marked as done.\n"
                        "If it is done:\n"
                        "closedloopctl kept 12 --by joe --event 3");
 }
@@ -476,7 +476,7 @@ static void an_answer_too_old_for_a_promise_asks_for_a_decision(void **state)
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
-                       "The response arrived too late to set a deadline, so no reminders follow. Please decide whether a call still helps.\n"
+                       "The response arrived too late to set a deadline, so you won't get reminders. Please decide whether it's still worth calling.\n"
                        "After the call:\n"
                        "closedloopctl contact 12 --by joe");
 }
@@ -495,8 +495,8 @@ static void several_answers_too_old_for_a_promise_are_one_list(void **state)
         s->facts.count = 5;
         s->facts.more = 4;
         s->facts.list_number = 31;
-        assert_wording(s, "Dissatisfied customers, too late for an alert: 5",
-                       "Their responses arrived too late to set a deadline, so no reminders follow. Please decide whom a call still helps.\n"
+        assert_wording(s, "5 complaints arrived too late for an alert",
+                       "There is no deadline, and you won't get reminders. Please decide who is still worth calling.\n"
                        "Late complaint from 16:40: Maria Silva, Hotel Sol (#12) · 2 of 10 · +55 51 5550 0199 · Ana Lima\n"
                        "And 4 more.\n"
                        "closedloopctl deliveries --list 31");
@@ -515,7 +515,7 @@ static void operators_and_tests_need_no_case(void **state)
         s->facts.message = MESSAGE_TEST;
         s->facts.note = TEXT_NONE;
         assert_wording(s, "[TEST] closedloopd can reach Ana Lima here",
-                       "This is only a test. No customer waits for a call.");
+                       "This is only a test. No customer needs a call.");
 }
 
 /* --- rooms --- */
@@ -526,19 +526,19 @@ static void a_room_hears_that_somebody_has_it(void **state)
         s->facts.is_shared = true;
         s->facts.why = RECIPIENT_CHANNEL;
         s->facts.reader_id = TEXT_NONE;
-        assert_wording(s, "#12: a customer in BR-S needs a call by Fri 16:40", "Ana Lima has it.");
+        assert_wording(s, "#12: a customer in BR-S needs a call by Fri 16:40", "Assigned to Ana Lima.");
         s->facts.now = wall("2026-11-21T13:00:00Z"); /* the promise has passed: a room does not hear of it */
-        assert_wording(s, "#12: a customer in BR-S needs a call", "Ana Lima has it.");
+        assert_wording(s, "#12: a customer in BR-S needs a call", "Assigned to Ana Lima.");
         s->facts.message = MESSAGE_CLAIMED;
         s->facts.note = TEXT("Ben Okoye");
-        assert_wording(s, "#12: Ben Okoye has it", "A customer in BR-S gets a call. Nobody else needs to.");
+        assert_wording(s, "#12: taken by Ben Okoye", "A customer in BR-S will get a call. No one else needs to call.");
         s->facts.message = MESSAGE_CONTACTED;
-        assert_wording(s, "#12: Ben Okoye contacted the customer in BR-S", "Nobody else needs to call.");
+        assert_wording(s, "#12: Ben Okoye contacted the customer in BR-S", "No one else needs to call.");
         s->facts.message = MESSAGE_CLOSED;
         s->facts.note = TEXT("recovered");
         assert_wording(s, "#12: closed, customer recovered", "Thanks to Ana Lima.");
         s->facts.note = TEXT("lost");
-        assert_wording(s, "#12: closed", "Nothing is left to do.");
+        assert_wording(s, "#12: closed", "No further action is needed.");
 }
 
 /* A template that says everything there is to say. */
@@ -745,7 +745,7 @@ static void a_customer_without_a_name_is_called_by_id_or_is_a_customer(void **st
         s->facts.message = MESSAGE_HELP_TOLD;
         s->facts.manager_name = TEXT_NONE;
         assert_wording(s, "Still to call: a customer, by Fri 16:40 (#12)",
-                       "We are asking your manager to help. A customer is still yours.\n" AFTER_THE_CALL);
+                       "We're asking your manager to help. The case is still assigned to you.\n" AFTER_THE_CALL);
 }
 
 static void no_command_is_shown_that_a_shell_could_misread(void **state)
@@ -790,7 +790,7 @@ static void the_button_says_what_is_asked(void **state)
         assert_null(wording_make(&s->facts, NULL, s->arena).label.data);
         s->facts.link = TEXT("https://loop.example.com/c/x");
         Wording w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(text_is(w.label, "Record what happened") && text_is(w.lead, "After the call, tell us here:"));
+        assert_true(text_is(w.label, "Record what happened") && text_is(w.lead, "After the call, record what happened:"));
         s->facts.message = MESSAGE_HOW_IT_ENDED;
         w = wording_make(&s->facts, NULL, s->arena);
         assert_true(text_is(w.label, "Record what happened") && !w.lead.data);
@@ -799,7 +799,7 @@ static void the_button_says_what_is_asked(void **state)
         s->facts.message = MESSAGE_ALERT;
         s->c.owner_is_group = true;
         w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(text_is(w.label, "Open the case") && says(w.body, "If you take it, say so before you call."));
+        assert_true(text_is(w.label, "Open the case") && says(w.body, "Take the case before you call."));
 }
 
 /* --- limits --- */
@@ -890,7 +890,10 @@ static void an_alert_leads_with_a_high_severity_and_shows_the_value(void **state
         s->c.measure.value = (Real){ 950, true };
         s->facts.currency = TEXT("USD");
         Wording w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(text_starts(w.title, TEXT("[Critical] Call Maria Silva")) && says(w.body, "Account value: 950 USD\n"));
+        assert_true(text_starts(w.title, TEXT("[Critical] Call Maria Silva")) && says(w.body, "Account value: $950\n"));
+        Text values[WORDING_MAX];
+        wording_values(&s->facts, s->arena, values);
+        assert_true(text_is(values[WORDING_VALUE], "Account value: 950 USD"));
         s->facts.why = RECIPIENT_INFORM;
         s->facts.reader_id = TEXT("joe");
         w = wording_make(&s->facts, NULL, s->arena);
@@ -1124,7 +1127,7 @@ static void the_touchpoint_is_said_in_a_sentence(void **state)
         s->response.values[FIELD_NPS] = (Value){ .type = VALUE_UNKNOWN };
         assert_answer(s, "After installation");
         s->response.values[FIELD_CONTACT_ME] = (Value){ .type = VALUE_FLAG, .flag = true };
-        assert_answer(s, "After installation, asks for a call");
+        assert_answer(s, "After installation, asked for a call");
         set_text(s, FIELD_TOUCHPOINT, TEXT_NONE);
         assert_answer(s, "Asks for a call");
         s->response.values[FIELD_CONTACT_ME] = (Value){ .type = VALUE_FLAG, .flag = false };

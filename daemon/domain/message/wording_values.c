@@ -517,7 +517,7 @@ static Text attempt_text(const Values *v)
         const char *bounced = text_is(c->last_attempt_channel, "phone") ? PHRASE("number did not work")
                                                                         : PHRASE("message bounced");
         const char *unanswered = text_is(c->last_attempt_channel, "email")   ? PHRASE("email sent")
-                                 : text_is(c->last_attempt_channel, "visit") ? PHRASE("missed on visit")
+                                 : text_is(c->last_attempt_channel, "visit") ? PHRASE("visited but missed them")
                                                                              : PHRASE("no answer");
         Text result = say(v, text_is(c->last_attempt_result, "no-answer")   ? unanswered
                              : text_is(c->last_attempt_result, "bounced")   ? bounced

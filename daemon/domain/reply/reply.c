@@ -38,6 +38,7 @@ const char *reply_label(ReplyKind kind, size_t variant)
                 [REPLY_RECOVERED] = PHRASE("They are satisfied now"),
                 [REPLY_PARTLY] = PHRASE("Partly, something is still open"),
                 [REPLY_LOST] = PHRASE("We have lost them"),
+                [REPLY_KEPT] = PHRASE("It is done"),
                 [REPLY_DISMISS] = PHRASE("No answer needed"),
         };
         return phrase(language_of(variant % LANGUAGE_MAX), variant >= LANGUAGE_MAX && FORMER[kind] ? FORMER[kind] : reply_ready(kind));

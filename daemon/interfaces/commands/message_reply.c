@@ -154,9 +154,9 @@ static const struct {
         const char *value, *done; /* value: the result, outcome or mark */
 } ACTS[REPLY_KIND_MAX] = {
         [REPLY_NOTE] = { COMMAND_NOTE, NULL, PHRASE("saved as a note") },
-        [REPLY_SPOKE] = { COMMAND_CONTACT, "spoke", PHRASE("call recorded, reminders stopped") },
-        [REPLY_VOICEMAIL] = { COMMAND_ATTEMPT, "voicemail", PHRASE("voicemail recorded, we'll remind you later") },
-        [REPLY_NO_ANSWER] = { COMMAND_ATTEMPT, "no-answer", PHRASE("attempt recorded, we'll remind you later") },
+        [REPLY_SPOKE] = { COMMAND_CONTACT, "spoke", PHRASE("call logged, reminders stopped") },
+        [REPLY_VOICEMAIL] = { COMMAND_ATTEMPT, "voicemail", PHRASE("voicemail logged; we'll remind you later") },
+        [REPLY_NO_ANSWER] = { COMMAND_ATTEMPT, "no-answer", PHRASE("attempt logged; we'll remind you later") },
         [REPLY_NOT_MINE] = { COMMAND_NOT_MINE, NULL, PHRASE("the case is now assigned to someone else") },
         [REPLY_CLAIM] = { COMMAND_CLAIM, NULL, PHRASE("assigned to you") },
         [REPLY_UNDO] = { COMMAND_UNDO, NULL, PHRASE("undone") },
@@ -320,7 +320,7 @@ static void say_dated(MessageReply *r)
 {
         const Reader reader = { r->person->zone, language_find(r->person->language), .dates_past = true };
         const Text when = wording_time(r->arena, &reader, clock_wall(), r->called_at, DAY_NAMED);
-        say_done(r, phrase_with(r->arena, reader.language, PHRASE("call recorded (%when%)"), { "when", when }).data);
+        say_done(r, phrase_with(r->arena, reader.language, PHRASE("call logged (%when%)"), { "when", when }).data);
 }
 
 static void on_closed(Request *q)

@@ -563,7 +563,7 @@ static const char STORY[] =
         "{~2}{answer}{?comment}{?answer}: {/}{comment}{/}{/}\n\n"
         "{*steps}  {day:10} {time}  {~}{words}{?note} {note}{/}{/}\n{/}"
         "{?left_out}  {=Steps left out: %left_out%.}\n{/}\n"
-        "{?numbers}{*numbers}{text} {title}{,}{/}.\n{/}{?cause}{=Cause: %cause%.}\n{/}"
+        "{?numbers}{*numbers}{title}: {text}{,}{/}.\n{/}{?cause}{=Cause: %cause%.}\n{/}"
         "{?callers}{=Thanks to %callers%.}\n{/}{?helpers}{=With help from %helpers%.}\n{/}"
         "{?departments}{=The fix came from %departments%.}\n{/}"
         "{?may_quote}{;}{=Names are masked: the customer has not agreed to be named.}\n{/}"

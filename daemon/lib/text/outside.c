@@ -73,12 +73,12 @@ static const char *const OUR_WORDS[] = {
         "ignore", "left", "may", "needed", "no", "not", "open", "promised", "reached", "recorded", "resolved", "since",
         "solved", "soon", "thank", "told", "until", "unhappy", "waiting", "wanted", "what", "who",
         "appointment", "commitment", "complaint", "contacted", "negative", "responded", "note", "now", "resolve", "unresolved",
-        "assigned", "escalation", "reopened", "please", "lost", "outcome",
+        "assigned", "escalation", "reopened", "please", "lost", "outcome", "overdue",
         /* German */
         "anruf", "anrufen", "antwort", "antworten", "ausgegangen", "bis", "danke", "erledigt", "geklappt", "helfen",
         "hilfe", "kontakt", "noch", "notiert", "weiterhin", "kritik", "kritische", "offen", "ruft", "seit", "wartet",
         "zugesagt", "zusage", "übernimmt", "unzufriedene", "abgeschlossen", "kontaktiert", "termin",
-        "gelöst", "lösen", "notiz", "jetzt", "erreicht", "zugewiesen", "prüfen", "verloren", "zugestellt",
+        "gelöst", "lösen", "notiz", "jetzt", "erreicht", "zugewiesen", "prüfen", "verloren", "zugestellt", "überfällig",
         /* Spanish and Portuguese */
         "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "descontentos", "insatisfeitos",
         "encarga", "encerrado", "espera", "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar",
@@ -87,10 +87,11 @@ static const char *const OUR_WORDS[] = {
         "respondeu", "resposta", "llamada", "ligação", "respuesta", "respondió", "tardar", "terminó", "terminou",
         "gracias", "agradeça", "cita", "compromiso", "compromisso", "contactó", "contatou", "marcado",
         "verdad", "mesmo", "resolver", "resuelto", "resolvido", "solução", "nota", "ahora", "agora", "revisar", "perdido", "entregue",
+        "resolución", "resolução",
         /* French */
         "mécontents", "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos",
         "critique", "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert",
-        "attente", "souhaité", "merci", "contacté", "contacter", "engagement", "rendez", "résolu", "résoudre", "désormais", "résultat", "vérifier", "perdu", "alerte",
+        "attente", "souhaité", "merci", "contacté", "contacter", "engagement", "rendez", "résolu", "résoudre", "désormais", "résultat", "vérifier", "perdu", "alerte", "résolution",
         /* Arabic */
         "استياء", "التنبيه", "مكالمة", "التسجيل", "بحلول", "حالة", "بشأن", "تواصل", "التواصل", "الوعد", "وعد", "الأمر", "الانتظار",
         "رد", "ردود", "مساعدة", "شكر", "موعد", "التزام", "الالتزام", "الحل", "تُحل", "حُلّت", "ملاحظة", "لديك", "للمراجعة", "خسرنا"

@@ -15,7 +15,7 @@ REQUESTS = {"alert": "call", "reminder": "call", "joined": "call", "handed-over"
             "commitment": "task"}
 ESCALATIONS = {"window-missed": "call", "reopened": "call", "unresolved": "resolution", "unanswered": "answer", "commitment-due": "task"}
 PREFER_PRIVATE = ("note", "unanswered", "commitment", "commitment-due", "commitment-settled", "lost", "outcome-questioned")
-OVERDUE_SECTIONS = ("Not reached yet", "Waiting for an answer", "Unresolved, or a commitment is overdue")
+OVERDUE_SECTIONS = ("Not contacted yet", "Waiting for a reply", "Resolution or commitment overdue")
 # By the start of which working day a manager must have heard. L5 allows for the least_notice of a rep who works two days a week.
 MORNINGS = {"call": ("L6", 2), "answer": ("L5", 6), "resolution": ("L5", 6), "task": ("L5", 6)}
 # A rejected escalation waits for the substitute's next working day, and may arrive after the repair. That grants no quotation.
@@ -44,7 +44,7 @@ def answered(case, message):
     """Who may read this message without access to the case, because it answers their own request or ends their own task."""
     if message["kind"] == "commitment-settled":
         return case.task_parties
-    return case.askers if "answered your request" in message["body"] else set()
+    return case.askers if "replied to your request" in message["body"] else set()
 
 
 class Oracle:

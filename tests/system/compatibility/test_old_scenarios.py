@@ -167,3 +167,13 @@ def test_a_change_for_the_manager_excuses_neither_the_reps_message_nor_any_words
     results = list(play(RUNNER, files).values())
     assert [result["passed"] for result in results] == [True, False, True, True, False], results
     assert ["passes_strictly_with" in result for result in results] == [True, False, True, False, False], results
+
+
+def test_a_scenario_may_quote_amounts_and_times_in_their_former_notation():
+    alert = "release 0.6.0\n" + IN_ENGLISH.replace("nps=2", "nps=2 value=48000")
+    escalation = alert + "anything may happen\nat Wed 08:00\nexpect joe gets help-needed\n"
+    quotes = [(alert, "Account value: 48\u00a0000 USD", True), (alert, "48\u00a0000", True), (alert, "49\u00a0000 USD", False),
+              (alert, "48\u00a0000 EUR", False), (escalation, "was notified Tue 09:00", True), (escalation, "was notified Mon 09:00", False)]
+    stories = {f"stories.d/{i}.scn": f'{start}expect it says "{quote}"' for i, (start, quote, _) in enumerate(quotes)}
+    results = play(RUNNER, settings_of(recordings()["5af6ffc4"]["example"]) | stories)
+    assert [result["passed"] for result in results.values()] == [passes for _, _, passes in quotes], results

@@ -246,7 +246,7 @@ def test_the_history_does_not_say_that_the_informed_were_asked_to_call(env: Env)
     kafka.produce_raw(topic, [raw_line(b'{"id": "r", "customer": "c", "nps": 0, "territory": "UKI"}')])
     eventually(lambda: daemon.ctl("cases"), "the case is open")
     text = Page(f"{web['url']}/c/{token('ana', 1)}").text
-    assert "You were asked to call" in text and "Ben Okoye was informed" in text and "Okoye was asked" not in text, text
+    assert "You were asked to call" in text and "Ben Okoye was notified" in text and "Okoye was asked" not in text, text
 
 
 def test_a_rule_without_a_policy_uses_the_default_and_routes_stay_in_the_main_file(env: Env):

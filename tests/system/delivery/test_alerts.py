@@ -182,7 +182,7 @@ def test_a_long_summary_has_each_heading_once_whole_rows_and_one_count(env: Env)
         if kind == "email":
             assert len(set(rows)) >= 26 and not more
             continue
-        assert text.count("Not reached yet") == text.count("Outcomes to check") == text.count("a duplicate") == 1 and "…" not in text, (kind, text)
+        assert text.count("Not contacted yet") == text.count("Outcomes to check") == text.count("a duplicate") == 1 and "…" not in text, (kind, text)
         assert more == [str(26 - len(rows))] and (len(rows) == 19 or (kind == "discord" and len(rows) > 10)), (kind, text)
 
 
@@ -245,8 +245,8 @@ def test_with_only_an_inbox_every_question_can_be_answered_by_mail(env: Env):
     team.pipe(tap(team.mail(1, who="ben"), "I spoke to them"))
     for task in ("Refund", "New invoice"):
         team.daemon.ctl("refer", 1, "--by", "ben", "--to", "ana", "--what", task, "--due", "3d")
-    team.pipe(tap(team.mail(1, "New invoice"), "It is done"))
-    assert "Refund" not in team.mail(1, "Done, says Ana Lima: New invoice", "ben").get_body(("plain",)).get_content()
+    team.pipe(tap(team.mail(1, "New invoice"), "Mark as done"))
+    assert "Refund" not in team.mail(1, "Marked as done by Ana Lima: New invoice", "ben").get_body(("plain",)).get_content()
 
 
 def test_a_manager_takes_an_escalated_case_by_reply(env: Env):
@@ -258,7 +258,7 @@ def test_a_manager_takes_an_escalated_case_by_reply(env: Env):
     for _ in range(2):
         team.pipe(reply)
         assert team.case(1)["owner"] == "joe"
-    assert team.mail(1, "you have it now", "joe") and team.mail(1, "has taken it")
+    assert team.mail(1, "assigned to you", "joe") and team.mail(1, "has taken it")
     assert "note" not in [event["kind"] for event in team.daemon.ctl("case", 1)["events"]], "the repeated mail changes nothing"
     team.pipe(reply_to(team.mail(1), "I take it"))
     assert team.case(1)["owner"] == "joe"
@@ -266,7 +266,7 @@ def test_a_manager_takes_an_escalated_case_by_reply(env: Env):
     escalation = team.mail(2, who="joe")
     team.daemon.ctl("contact", 2, "--by", "ana")
     team.pipe(reply_to(escalation, "I take it"))
-    assert team.mail(2, "reached already", "joe") and team.case(2)["owner"] == "ana"
+    assert team.mail(2, "already been contacted", "joe") and team.case(2)["owner"] == "ana"
 
 
 def test_a_manager_takes_a_case_that_has_missed_its_deadline(env: Env):

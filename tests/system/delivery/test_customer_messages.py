@@ -102,8 +102,8 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
 
     shop.kill()
     page = Page(url).submit(comment="After 17:00 <b>please</b>")
-    assert "We have passed this on" in page.text and not re.search("Marta|pills|5550|closedloopd", page.text)
-    shop.mail("ana@example.com", "The customer asks: > “After 17:00")
+    assert "We've passed this on" in page.text and not re.search("Marta|pills|5550|closedloopd", page.text)
+    shop.mail("ana@example.com", "The customer wrote: > “After 17:00")
     shop.ctl("attempt", 1, "--by", "ana", "--result", "voicemail")
     shop.mail(marta, "tried to reach you")
     shop.ctl("appointment", 1, "--by", "ana", "--at", f"{day(3)} 09:00")
@@ -115,8 +115,8 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     shop.ctl("contact", 1, "--by", "ana", "--note", "A secret note")
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered", "--cause", "billing")
     shop.kill()
-    assert calendar_entry(shop.mail(marta, "appointment is cancelled"))[:2] == ("CANCEL", f"{day(3)} 09:00 UTC")
-    question = Page(link(shop.mail(marta, "Is everything all right now?")))
+    assert calendar_entry(shop.mail(marta, "appointment has been cancelled"))[:2] == ("CANCEL", f"{day(3)} 09:00 UTC")
+    question = Page(link(shop.mail(marta, "Have we resolved your problem?")))
     assert not re.search("secret|billing|recovered", question.text)
     assert Page(f"{url}?resolved=no").status == 200 and Page(url, [("resolved", "maybe")]).status == 422
     assert shop.ctl("case", 1)["case"]["state"] == "closed"
@@ -130,11 +130,11 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     shop.ctl("contact", 1, "--by", "ana")
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered", "--cause", "billing")
     assert question.submit(resolved="yes").status == 409
-    again = Page(link(shop.mail(marta, "Is everything all right now?", count=2)))
+    again = Page(link(shop.mail(marta, "Have we resolved your problem?", count=2)))
     glad = again.submit(resolved="yes")
-    assert "We are glad" in glad.text and "<form" not in glad.body.partition("<summary>Not resolved after all?")[0]
+    assert "We're glad" in glad.text and "<form" not in glad.body.partition("<summary>Not resolved after all?")[0]
     shop.kill()
-    shop.mail("ana@example.com", "confirms that it is resolved")
+    shop.mail("ana@example.com", "confirmed that the problem is resolved")
 
     case = shop.ctl("case", 1)
     assert case["case"]["customer_confirmed"] is True and len(shop.mails(marta)) == 6
@@ -183,7 +183,7 @@ def test_nothing_is_sent_twice_after_a_restore(env: Env, database: str) -> None:
         shop.ctl("backup", backup)
     shop.produce(complaint("Late", "ana", mail="late@example.org"))
     shop.mail("late@example.org", "received")
-    shop.mail("early@example.org", "all right")
+    shop.mail("early@example.org", "Have we resolved your problem")
 
     replace_database(env, shop.daemon, backup)
     shop.start().produce(complaint("New", "ana", mail="new@example.org"))
@@ -231,7 +231,7 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     sender = next(envelope["from"] for envelope, _ in shop.receivers.mails() if envelope["to"] == ["marta@example.org"])
     server.deliver(f"From: marta@example.org\nTo: {ADDRESS}\nIn-Reply-To: {received['Message-ID']}\nMessage-ID: <1@example.org>\n"
                    "Subject: Re: feedback\n\nI spoke to them. All fine.\n".encode())
-    shop.mail("ana@example.com", "The customer writes: > “I spoke to them")
+    shop.mail("ana@example.com", "The customer wrote: > “I spoke to them")
     assert shop.ctl("case", 1)["case"]["state"] == "open"
 
     # Robots make no work. A person's mail does, also without the reply address, and staff never see the link in it.
@@ -240,13 +240,13 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     for number, header in enumerate(("Auto-Submitted: auto-replied", "Subject: Automatic reply: feedback", "X-Autoreply: yes")):
         server.deliver(f"From: marta@example.org\nTo: {reply_to}\n{header}\nMessage-ID: <robot{number}@x>\n\nI am away.\n".encode(), to=reply_to)
     server.deliver(f"From: Marta@example.org\nTo: {ADDRESS}\nMessage-ID: <2@example.org>\nSubject: #1 close\n\nSee {url[:60]}\n{url[60:]} too\n".encode())
-    shop.mail("ana@example.com", "The customer writes: > “close")
+    shop.mail("ana@example.com", "The customer wrote: > “close")
     case = shop.ctl("case", 1)
     assert [entry["awaits_answer"] for entry in case["conversation"] if entry["kind"] == "received"] == [True, True]
     assert url[-20:] not in json.dumps(case) and len(shop.mails("marta@example.org")) == 1
 
     # A rep who answers the notification is told that the customer does not get it.
-    note_to = parseaddr(shop.mail("ana@example.com", "The customer writes: > “close")["Reply-To"])[1]
+    note_to = parseaddr(shop.mail("ana@example.com", "The customer wrote: > “close")["Reply-To"])[1]
     server.deliver(f"From: ana@example.com\nTo: {note_to}\nMessage-ID: <3@example.com>\n\nDear Marta, the part is blue.\n".encode(), to=note_to)
     shop.mail("ana@example.com", "not sent to the customer")
 
@@ -265,7 +265,7 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
                     "--b\nContent-Type: text/plain\n\nSorry.\n--b\nContent-Type: message/delivery-status\n\n"
                     "Reporting-MTA: dns; mx\n\nFinal-Recipient: rfc822; marta@example.org\nAction: failed\nStatus: 5.1.1\n\n"
                     "--b--\n").encode(), to=sender)
-    shop.mail("ana@example.com", "wrote to the customer was not delivered")
+    shop.mail("ana@example.com", "to the customer was not delivered")
     case = shop.ctl("case", 1)
     assert [entry["message"] for entry in case["conversation"] if "5.1.1" in (entry.get("problem") or "")] == ["customer-message"]
     assert "reply" in [item["kind"] for item in case["case"]["follow_ups"]] and case["address_state"] == "bounced"

@@ -55,7 +55,7 @@ SEEDS = [
     "\U0001f1e7\U0001f1f7" * 9, "\u0645\u062d\u0645\u062f (1) abc", "\u05e9\u05dc\u05d5\u05dd <b>", "\u5c71\u7530 \u592a\u90ce",
     "\ufdd0\uffff", "\U0010ffff", "\u00ad\u034f\u180e", "\uff1cscript\uff1e", "\u2039b\u203a", "\ufe64b\ufe65", "\u0130\u0131\u017f",
     "\u115f\u1160\u3164", "\u2800", "\u0000", "a\u0000b", "\u2060@channel", "@\u200bchannel", "\ud7ff\ue000", "\ufffd",
-    "x" * 5000, "<" * 2000, "&" * 2000, "*_~`" * 500, "@all " * 400, "\U0001f621" * 900, "a\n" * 300, "(#1) Case #1, severity low.",
+    "x" * 5000, "<" * 2000, "&" * 2000, "*_~`" * 500, "@all " * 400, "\U0001f621" * 900, "a\n" * 300, "(#1) Case #1, low severity.",
 ]
 LOOKALIKES = str.maketrans("‹›∗＿∼ˋ［］｛∖∣", "<>*_~`[]{\\|")       # where a receiver has no escape
 AROUND = ["{}", "Bad {} service", "{}{}", "x{}", "\u201c{}\u201d", "{} {} {}", "({})", "a\n{}\nb"]

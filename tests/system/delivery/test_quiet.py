@@ -95,7 +95,7 @@ def test_a_list_reaches_every_receiver_and_is_answered_one_by_one(env: Env) -> N
     assert all(len(messages) == 2 and "/list/" in json.dumps(messages[1]) for messages in got.values())
     for said in checked({"type": kind, "body": json.dumps(messages[1])} for kind, messages in got.items()):
         text = " ".join(said["texts"])
-        assert all(words in text for words in ("Guest 11", "And 49 more", "Held back")) and "<!channel>" not in text, said
+        assert all(words in text for words in ("Guest 11", "And 49 more", "Held for")) and "<!channel>" not in text, said
     _, (_, letter) = receivers.mails()
     assert letter["Subject"] == "Kritische Antworten: 59" and "Guest 11" in letter.get_body(("html",)).get_content()
 
@@ -128,7 +128,7 @@ def test_promoters_come_on_one_list_and_are_ticked_off(env: Env) -> None:
     phone = phone_of("ana", anas)
     assert phone.ask().text.count("About the invoice") == 2 and "Guest" not in phone_of("ben", anas).ask().text
     text = phone.send(thanked=anas["delivery"]).text
-    assert text.count("You thanked them") == 1 and text.count("I thanked them") == 1
+    assert text.count("You thanked them") == 1 and text.count("Mark as thanked") == 1
     phone.send(thanked=bens["delivery"])
-    assert "I thanked them" in phone_of("ben", bens).ask().text
+    assert "Mark as thanked" in phone_of("ben", bens).ask().text
     assert daemon.stop() == 0

@@ -79,7 +79,7 @@ def test_the_crm_equals_the_cases_after_changes_an_outage_and_a_kill(env: Env, v
     a.ctl("amend", 2, "--by", "ana", "--outcome", "partly")
     b.ctl("undo", 3, "--by", "ana")
     for name, answer in ("confirms", "yes"), ("rejects", "no"):
-        Page(link(shop.mail(f"{name}@example.org", "Is everything all right now?"))).submit(resolved=answer)
+        Page(link(shop.mail(f"{name}@example.org", "Have we resolved your problem?"))).submit(resolved=answer)
     a.ctl("correct", 6, "--by", "ana", "--phone", "+44 20 5550 0999")
     b.ctl("note", 7, "--by", "ana", "--note", "Called")
     b.ctl("forget", "--customer", "Erased")

@@ -71,7 +71,7 @@ def test_adaptive_cards_renders_every_card_of_teams(env: Env) -> None:
         assert [[line.replace("\u2060", "") for line in lines] for lines in card["quotes"]] == [re.split("\n+", quote) for quote in record["quotes"]]
         assert not [link for link in card["links"] if "evil" in link]
     [summary] = [card for card in cards if "Your team" in card["text"]]
-    assert summary["text"].count("Not reached yet") == 1 and sum("/t/" in link for link in summary["links"]) == 20
+    assert summary["text"].count("Not contacted yet") == 1 and sum("/t/" in link for link in summary["links"]) == 20
 
 
 def test_mattermosts_parser_finds_only_our_markup_and_mentions(env: Env) -> None:

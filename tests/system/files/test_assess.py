@@ -139,7 +139,7 @@ def test_repeats_count_once_and_what_is_not_counted_is_reported(env: Env) -> Non
 
 
 def test_a_change_is_reported_only_beyond_chance(env: Env) -> None:
-    for later, verdict in (34, "No clear change"), (38, "Down from"), (22, "Up from"):
+    for later, verdict in (34, "No significant change"), (38, "Down from"), (22, "Up from"):
         rows = invented_rows(1000, nps=lambda i, later=later: 0 if i * 37 % 100 < (30 if i < 500 else later) else 10)
         assert ctl("assess", save(env.folder / "export.csv", rows, without=("csat",)))["change"].startswith(verdict)
 

@@ -59,11 +59,11 @@ def test_an_accounts_latest_value_counts_once(env: Env) -> None:
         file = export(env, dict(zip((heading, "Customer ID", "Date", "NPS", "Revenue", "Region"), zip(*rows, strict=True), strict=True)))
         result = ctl("assess", file)
         assert (result["revenue_at_risk"], {unit["name"]: unit["revenue_at_risk"] for unit in result["units"]}) == (957, {"North": 350, "South": 607})
-    assert card(result, "Revenue at risk")["note"] == "dissatisfied accounts, each counted once: 4"
+    assert card(result, "Revenue at risk")["note"] == "from 4 dissatisfied accounts"
     assert ctl("assess", file, "--account", "none")["revenue_at_risk"] == 1657
     assert ctl("assess", file, "--value-per", "case")["revenue_at_risk"] == 1697
     assert "each account once" in run(CTL, "assess", file, "--html").stdout
-    assert "every dissatisfied response" in run(CTL, "assess", file, "--html", "--value-per", "case").stdout
+    assert "all dissatisfied responses" in run(CTL, "assess", file, "--html", "--value-per", "case").stdout
     ours = export(env, {"Account": ["Our company"] * 100, "NPS": NPS, "Revenue": [50] * 100})
     assert ctl("assess", ours)["revenue_at_risk"] == 1000
 

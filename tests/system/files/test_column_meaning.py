@@ -232,7 +232,7 @@ def test_text_and_page_show_the_reading(env: Env) -> None:
                      r" +not dissatisfied +3 \(10\), 2 \(30\), 1 \(50\)\n +not counted +9 \(1\)\n", text), text
     shown = " ".join(re.sub("<[^>]*>", " ", page.partition('<section class="reading"')[2].partition("</section>")[0]).split())
     assert "How do you rate us?" in shown and "Dissatisfied 5 10× 4 0× Not dissatisfied 3 10×" in shown, shown
-    assert all("volume is too low" in form and "To detect" not in form for form in (text, page))
+    assert all("There are too few responses" in form and "To detect" not in form for form in (text, page))
 
 
 def test_assess_and_training_fit_a_memory_limit(env: Env) -> None:

@@ -129,7 +129,7 @@ def test_a_table_of_counts_is_refused(env: Env) -> None:
         assert all("is a summary" in message for message in refusals(env, file, 65))
     daily = export(env, {"Date": [f"2026-03-{1 + i:02}" for i in range(11)], "NPS": NPS[:11], "Responses": counts})
     for file in daily, export(env, {"Rating": range(1, 6), "Shop A": [1, 1, 2, 6, 9]}):
-        assert all("numbers of responses" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
+        assert all("contain response counts" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
 
 
 def test_missing_headings_are_refused_without_quoting_the_first_row(env: Env) -> None:
@@ -145,7 +145,7 @@ def test_missing_headings_are_refused_without_quoting_the_first_row(env: Env) ->
 
 def test_a_count_of_responses_beside_an_id_is_named(env: Env) -> None:
     file = export(env, {"ID": range(100), "NPS": NPS, "Number of responses": [1 + i % 7 for i in range(100)]})
-    assert all("numbers of responses" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
+    assert all("contain response counts" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
 
 
 def test_rows_whose_status_is_no_response_are_not_scored(env: Env) -> None:
@@ -276,7 +276,7 @@ def test_two_questions_about_recommending_need_a_choice(env: Env) -> None:
 def test_a_small_difference_between_few_answers_is_no_trend(env: Env) -> None:
     days = [date(2025, 3, 3)] * 12 + [date(2025, 4, 3)] * 7
     result = ctl("assess", export(env, {"Date": days, "CSAT (1-5)": [5] * 11 + [1] + [5] * 4 + [1] * 3}))
-    assert "No clear change" in result["change"]
+    assert "No significant change" in result["change"]
 
 
 def test_four_weeks_are_not_the_recent_part_of_29_days(env: Env) -> None:

@@ -169,7 +169,7 @@ def test_labels_come_from_scores_and_from_causes(env: Env) -> None:
     company.produce(response("Marta", "The courier lost my parcel", 3))
     company.ctl("contact", 33, "--by", "ana")
     page = Page(f"{company.url}/c/{token('ana', 33)}")
-    assert "Possible cause, going by the comment: delivery" in page.text
+    assert "Suggested cause, based on the comment: delivery" in page.text
     page.submit(result="recovered")
     assert (company.ctl("case", 33)["case"]["state"], company.ctl("case", 33)["case"]["cause"]) == ("closed", None)
 

@@ -93,7 +93,7 @@ def test_one_step_opens_the_case_of_a_reviewed_response(env: Env):
     [button] = page.controls("review")
     assert request(page.url, [("review", str(int(button.value) + 1))])[0] == 404, "that delivery asks for no review"
     for _ in range(2):
-        assert "read their response and opened the case" in page.submit(review=button.value).follow("Case #1").text
+        assert "reviewed the response and opened the case" in page.submit(review=button.value).follow("Case #1").text
     [review], [case] = daemon.ctl("reviews"), daemon.ctl("cases")
     assert (review["case"], case["source"], case["owner"]) == (1, review["source"], "ana") and case["submitted_at"] > review["submitted_at"]
     assert daemon.ctl("review", "open", review["review"])["repeated"] and "in case 1" in ctl(env, "why", "--response", "r1")

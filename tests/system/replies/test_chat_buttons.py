@@ -95,7 +95,7 @@ def test_a_slack_app_writes_to_people_by_their_mail_address_and_takes_their_answ
     assert office.press(choices["I left a message"]) == 200
     eventually(lambda: office.case()["attempts"] == 1, "the attempt is recorded")
     below = eventually(lambda: next(iter(office.got(POST)[1:]), None), "she reads that, as the alert does not show it")
-    assert below["thread_ts"] == "1503435956.000247" and "you left a message" in json.dumps(below), below
+    assert below["thread_ts"] == "1503435956.000247" and "voicemail logged; we'll remind you later" in json.dumps(below), below
 
     assert office.press(spoke) == 200 and office.case()["state"] == "contacted"
     changed = eventually(lambda: next(iter(office.got(UPDATE)), None), "the alert is changed")
@@ -107,7 +107,7 @@ def test_a_slack_app_writes_to_people_by_their_mail_address_and_takes_their_answ
     office.daemon.ctl("undo", 1, "--by", "ana")
     office.daemon.ctl("assign", 1, "--to", "joe")
     assert office.press(spoke) == 200 and office.case()["state"] == "open"
-    eventually(lambda: "somebody else has it now" in json.dumps(office.got(POST)), "she reads why nothing has come of it")
+    eventually(lambda: "the case is now assigned to someone else" in json.dumps(office.got(POST)), "she reads why nothing has come of it")
     assert office.daemon.stop() == 0
     assert "hunter2" not in office.daemon.log.read_text(encoding="utf-8")
 

@@ -60,7 +60,7 @@ def test_only_what_we_sent_is_removed_from_a_reply(env: Env) -> None:
             (f"Still cold.\n\n{GMAIL}{quoted}", "Still cold."),
             (f"Nobody came.\n\nSent from my iPhone\n\n________________________________\n{OUTLOOK}{ours}", "Nobody came."),
             (f"{OUTLOOK}{ours}\nI cancel on Friday.", "I cancel on Friday."),
-            (f"See below.\n\n{OUTLOOK}" + ours.replace("suits you best.", "suits you best.\nNo\n"), "See below.\n\nNo"),
+            (f"See below.\n\n{OUTLOOK}" + ours.replace("know a good time to call.", "suits you best.\nNo\n"), "See below.\n\nNo"),
             (f"Thanks.\n{GMAIL}{quoted}> Mornings only", "Thanks.\n\n> Mornings only"),
             *((same, same) for same in ("My booking was:\nFrom: London\nTo: Paris\nDate: 4 January\nI want 300 EUR back.",
                                         "You overcharged me by\n>500 EUR\nfix it", "Kind of late.\nRegards\nCall 07700 900555")),
@@ -81,7 +81,7 @@ def test_mail_that_is_not_plainly_the_customers_is_marked_and_a_refusal_is_seen(
     marta = Customer(env)
     shop, page = marta.shop, link(marta.received)
     marta.writes("A ticket was filed", Auto_Submitted="auto-generated")
-    shop.mail("ana@example.com", "may be automatic")
+    shop.mail("ana@example.com", "may be an automatic")
     marta.writes("Ring my mobile", Subject="Out of office this week")
     assert marta.send(marta.mail("Back on Monday", Subject="Automatic reply: hello", Auto_Submitted="auto-generated")) == 0
     marta.writes("Any news?", Precedence="bulk")
@@ -109,9 +109,9 @@ def test_mail_that_is_not_plainly_the_customers_is_marked_and_a_refusal_is_seen(
 def test_who_resumes_messages_hears_of_a_cancellation_that_they_missed(env: Env) -> None:
     shop = Customer(env).shop
     shop.ctl("appointment", 1, "--by", "ana", "--at", f"{day(3)} 09:00")
-    page = link(shop.mail(MARTA, "confirm your appointment"))
+    page = link(shop.mail(MARTA, "is confirmed for"))
     assert Page(f"{page}?unsubscribe", [("List-Unsubscribe", "One-Click")]).status == 200
     assert "tell them yourself" in shop.ctl("cancel", 1, "--by", "ana")["warning"]
     eventually(lambda: shop.ctl("case", 1)["conversation"][-1].get("problem") == "the customer has unsubscribed", "it is dropped")
     assert Page(f"{page}?resume", [("resume", "")]).status == 200
-    shop.mail(MARTA, "appointment is cancelled")
+    shop.mail(MARTA, "appointment has been cancelled")

@@ -139,7 +139,7 @@ def test_who_gave_the_case_away_by_mail_can_take_that_back_and_do_nothing_else(e
     office = Office(env)
     office.hand_over("Message-ID: <n1@example.com>\n\nnot mine\n")
     assert office.owner() == "joe"
-    told = office.got("ana", lambda mail: "somebody else has it now" in mail.as_string())
+    told = office.got("ana", lambda mail: "the case is now assigned to someone else" in mail.as_string())
     for i, mail in enumerate((office.alert, told)):
         office.hand_over(f"Message-ID: <s{i}@example.com>\n\nspoke to her\n", mail)
     assert office.state() == "open"

@@ -62,7 +62,7 @@ def test_a_rep_answers_with_a_thumb_and_the_message_says_how_it_is_now(env: Env)
     assert chat.case()["state"] == "open"
     eventually(lambda: "I spoke to them" in chat.labels(chat.alert), "it asks for the call again")
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
-    eventually(lambda: "They are satisfied now" in chat.labels(chat.alert), "how did it end?")
+    eventually(lambda: "They are satisfied now" in chat.labels(chat.alert), "what was the outcome?")
     chat.says(chat.bot.press(chat.alert, "They are satisfied now"))
     assert chat.case() == chat.case() | {"state": "closed", "outcome": "recovered"}
     events = chat.daemon.ctl("case", 1)["events"]
@@ -74,7 +74,7 @@ def test_a_rep_answers_with_a_thumb_and_the_message_says_how_it_is_now(env: Env)
 def test_who_was_overtaken_reads_it_and_a_late_thumb_changes_nothing(env: Env) -> None:
     chat = Chat(env)
     chat.daemon.ctl("escalate", 1, "--by", "ana", "--note", "She knows you.")
-    plea = eventually(lambda: next(iter(chat.bot.of(JOE)), None), "Joe is asked to help")[0]
+    plea = eventually(lambda: next(iter(chat.bot.of(JOE)), None), "Joe has been asked to help")[0]
     assert "I spoke to them" in chat.labels(plea)
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
     eventually(lambda: "Contacted by" in chat.bot.messages[plea]["text"], "Joe's message says that Ana has reached them")
@@ -94,7 +94,7 @@ def test_a_message_that_arrives_late_or_is_changed_late_says_how_it_is_now(env: 
     chat = Chat(env)
     chat.bot.answers.clear()
     chat.daemon.ctl("escalate", 1, "--by", "ana", "--note", "She knows you.")
-    plea = eventually(lambda: next(iter(chat.bot.of(JOE)), None), "Joe is asked to help")[0]
+    plea = eventually(lambda: next(iter(chat.bot.of(JOE)), None), "Joe has been asked to help")[0]
     chat.bot.changes_refused = 1
     chat.daemon.ctl("contact", 1, "--by", "ana", "--result", "spoke")     # Telegram has not said yet that Joe was told
     chat.bot.answers.set()
@@ -138,9 +138,9 @@ def test_a_button_is_about_what_its_message_says_whatever_has_happened_since(env
     for what in ("a new pump", "a credit"):
         chat.daemon.ctl("commit", 1, "--by", "ana", "--what", what, "--due", time.strftime("%Y-%m-%d 12:00", time.gmtime(time.time() + 30 * 86400)))
     token = chat.bot.messages[chat.alert]["buttons"][0][1].partition("+")[2]
-    chat.bot.messages[chat.alert]["buttons"].append(("It is done", f"kept-2+{token}"))    # as of a reminder of the pump
-    chat.says(chat.bot.press(chat.alert, "It is done"))
-    assert chat.says(chat.bot.press(chat.alert, "It is done"))["is_alert"]                # a second tap is not the credit
+    chat.bot.messages[chat.alert]["buttons"].append(("Mark as done", f"kept-2+{token}"))    # as of a reminder of the pump
+    chat.says(chat.bot.press(chat.alert, "Mark as done"))
+    assert chat.says(chat.bot.press(chat.alert, "Mark as done"))["is_alert"]                # a second tap is not the credit
     assert [event["kind"] for event in chat.daemon.ctl("case", 1)["events"]].count("kept") == 1
 
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
@@ -158,7 +158,7 @@ def test_words_in_reply_count_and_other_peoples_thumbs_do_not(env: Env) -> None:
     said = chat.says(chat.bot.press(chat.alert, "I spoke to them", by=JOE))           # the button was made for Ana
     assert said["is_alert"] and chat.case()["state"] == "open"
     chat.bot.write(ANA, "hello?")
-    eventually(lambda: any("Reply to the message" in message["text"] for _, message in chat.bot.of(ANA)), "she is told how")
+    eventually(lambda: any("Please reply directly to the message" in message["text"] for _, message in chat.bot.of(ANA)), "she is told how")
     chat.bot.write(STRANGER, "/start")
     eventually(lambda: any(str(STRANGER) in message["text"] for _, message in chat.bot.of(STRANGER)), "a number for `to`")
     chat.bot.write(ANA, "Called her", answers=chat.alert)

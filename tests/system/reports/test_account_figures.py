@@ -35,7 +35,7 @@ def test_a_report_by_account_counts_only_what_its_reader_may_open(env: Env) -> N
     assert company.ctl("report", "--only", "account=Secret Ltd", "--for", "joe")["all"]["cases"] == 0
     assert [company.ctl("report", "--by", "account", "--for", who)["groups"] for who in ("rita", "otto")] == [[], []]
     page = company.page("joe", "report", "by=account").text
-    assert "only the cases that you can read in full" in page and "Söhne" in page and "Secret" not in page
+    assert "only include cases you have full" in page and "Söhne" in page and "Secret" not in page
     assert [row["at_risk.value"] for row in csv.DictReader(company.output("report", "--by", "account", "--csv").splitlines())] == ["5000", "900", "70"]
 
     company.ctl("contact", 1, "--by", "ana")
@@ -66,7 +66,7 @@ def test_an_earlier_loss_is_named_and_linked(env: Env) -> None:
     number = company.ctl("cases", "--account", ACME)[0]["number"]
     company.ctl("contact", number, "--by", "ana")
     form = " ".join(company.page("ana", "cases").follow("Al").text.split())
-    assert "Yearly revenue, if not the whole 46 170 EUR" in form and "Do not enter a refund" in form
+    assert "Annual revenue (if not the full 46) 170 EUR" in form and "Do not enter a refund" in form
     company.ctl("close", number, "--by", "ana", "--outcome", "lost")
     assert "from earlier cases: 46 170 EUR" in " ".join(company.page("rita", "report").text.split())
     assert company.page("ines", "cases", "period=30-days&figure=lost_earlier").customers() == ["Al"]
@@ -102,7 +102,7 @@ def test_every_view_shows_what_a_partial_loss_has_left(env: Env) -> None:
     assert "At risk: 860 EUR Lost: 40 EUR" in " ".join(company.page("joe", "accounts").text.split())
     assert "900 EUR" in company.page("ana", "cases", "search=Bo").text
     assert "lost: 40 EUR" in company.page("ana", "cases", "search=Al").text
-    assert "Yearly revenue, if not the whole 900 EUR" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
+    assert "Annual revenue (if not the full 900 EUR)" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
 
     assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: 430 EUR") == 2
     assert "Amount counted: 40 EUR" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())

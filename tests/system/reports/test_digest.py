@@ -69,13 +69,13 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     assert "Maria" not in mails()["ben"].get_body(("plain",)).get_content(), "he manages nobody"
 
     tapped = re.findall(r'href="([^"]+)\?not-useful"', markup)[0]
-    assert "One more tap" in fetched(tapped + "?not-useful")
+    assert "Please confirm your rating" in fetched(tapped + "?not-useful")
     phone = Phone(tapped)
     seen = phone.ask().text
-    assert "You said" not in seen and "<dd>400</dd>" in seen and html.escape(COMMENT) in seen, seen
+    assert "Your rating" not in seen and "<dd>400</dd>" in seen and html.escape(COMMENT) in seen, seen
     assert seen.count("my letters.") == 3 and seen.count("my letters. Maria") == 2, "without consent it is masked"
     story, figures = map(html.unescape, re.findall(r'href="(http[^"]+/(?:story|report)/[^"]+)"', seen))
-    for name, count in ("revenue kept", 4), ("revenue lost", 2), ("Show the cases", 6), ("Read the comments", 6):
+    for name, count in ("revenue kept", 4), ("revenue lost", 2), ("View cases", 6), ("Read comments", 6):
         assert f"Results: {count}" in Page(tapped).follow(name).text and f">{name}</a>" in markup
     assert story in text and "Ana Lima contacted them." in fetched(story) and KEPT in fetched(figures)
     by_rep = html.unescape(re.findall(r'href="([^"]+by=rep)[#"]', fetched(figures))[0])

@@ -32,23 +32,23 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
     shop.ctl("correct", 2, "--by", "ana", "--email", "other@example.org")
     for n, outcome in {**dict.fromkeys(range(1, 7), "recovered"), 7: "lost", 8: "duplicate"}.items():
         shop.ctl("close", n, "--by", "ana", "--outcome", outcome)
-    pages = {n: Page(link(shop.mail(f"{'other' if n == 2 else f'c{n}'}@example.org", "all right now"))) for n in range(1, 6)}
+    pages = {n: Page(link(shop.mail(f"{'other' if n == 2 else f'c{n}'}@example.org", "Have we resolved your problem"))) for n in range(1, 6)}
     for n, answer in {1: "yes", 2: "yes", 3: "no", 4: "no"}.items():
         pages[n].submit(resolved=answer)
     shop.ctl("close", 4, "--by", "ana", "--outcome", "duplicate")
     assert "Ana Lima has closed the case without a new contact" in shop.page("joe").follow("Team").text
     again = Page(pages[4].url)
-    assert [c.value for c in again.controls("resolved")] == ["no"] and "Yes, it is resolved" not in again.text
+    assert [c.value for c in again.controls("resolved")] == ["no"] and "Yes, it's resolved" not in again.text
     eventually(lambda: shop.ctl("report")["funnel"]["asked"] == 3, "the questions are recorded as sent")
 
-    expected = {"Not contacted yet: 1": [9], "Closed without a contact: 1": [8], "In progress after a no: 1": [3],
-                "Lost or declined: 1": [7], "Closed despite a no: 1": [4], "No usable address: 1": [6], "Did not answer: 1": [5],
-                "Customer said no at least once: 2": [3, 4], "Confirmed from an address that staff had changed: 1": [2]}
+    expected = {"Not contacted yet: 1": [9], "Closed without contact: 1": [8], "In progress after “not resolved”: 1": [3],
+                "Lost or declined: 1": [7], "Closed after “not resolved”: 1": [4], "No usable address: 1": [6], "Did not reply: 1": [5],
+                "Replied “not resolved” at least once: 2": [3, 4], "Confirmed from an address that staff had changed: 1": [2]}
     page = shop.page("ines", "report")
-    assert "Customers confirm 2 of 9 cases as resolved" in page.text and "After the contact" not in page.text
+    assert "Customers confirmed 2 of 9 cases as resolved" in page.text and "After first contact" not in page.text
     assert {text: numbers(page.follow(text)) for text in expected} == expected
     digest = shop.output("digest", "ines", "--of", "first", "--until", day(0))
-    assert all(text in digest for text in expected) and "Resolved, says the customer: 2" in digest
+    assert all(text in digest for text in expected) and "Confirmed by customer: 2" in digest
 
     assert view_rows(shop, "SELECT case_number, outcome, rep, question, address_corrected, customer_confirmed, "
                            "CASE WHEN asked_at > closed_at OR asked_at = closed_at THEN 1 END FROM v_resolution ORDER BY 1") == [
@@ -63,7 +63,7 @@ def test_a_commitment_does_not_take_the_customers_no_away(env: Env) -> None:
     shop.ctl("commit", 1, "--by", "ana", "--what", "Check in", "--due", f"{day(300)} 12:00")
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
     page = Page(url)
-    assert "We are working on it" in page.text and "Yes, it is resolved" not in page.text
+    assert "We're working on it" in page.text and "Yes, it's resolved" not in page.text
     page.submit(resolved="no")
     assert shop.ctl("report")["all"]["noes"] == 1
     shop.ctl("contact", 1, "--by", "ana")
@@ -81,4 +81,4 @@ def test_the_delegate_can_close_what_falls_due_during_an_absence(env: Env) -> No
     shop.ctl("away", "ana", "--until", day(5), "--delegate", "ben")
     queue = shop.page("ben")
     case = queue.open(next(each for each in queue.links if "/c/" in each.attributes["href"]))
-    assert "Ana Lima has this case" in case.text and "Close the case" in case.text
+    assert "Assigned to Ana Lima" in case.text and "Close the case" in case.text

@@ -70,12 +70,12 @@ def test_the_effect_is_measured_on_imported_history(env: Env) -> None:
     assert effect_of(company, -3)["finding"] == "too-early"
     assert [row["number"] for row in company.ctl("improvements") if row["effect"]["verdict"] == "better"] == [1]
     assert "200.0 per 1,000 (56 of 280 responses)" in company.output("improvement", "1")
-    assert company.output("digest", "ines").count("It worked") == 1 and "Ana Lima, Finance" in company.output("digest", "joe")
-    assert "It worked" not in company.output("digest", "mia")
+    assert company.output("digest", "ines").count("Successful improvement") == 1 and "Ana Lima, Finance" in company.output("digest", "joe")
+    assert "Successful improvement" not in company.output("digest", "mia")
 
     page = company.page("joe", "improvements", "number=1")
     assert all(text in page.text for text in ("Better", "Other units", "no proof", INVOICE, "Cases98Your teams"))
-    assert "Results: 98" in page.follow("Show the cases").text and "Results: 98" in page.follow("Read the comments").text
+    assert "Results: 98" in page.follow("View cases").text and "Results: 98" in page.follow("Read comments").text
     for outsider in ("mia", "rita"):
         page = company.page(outsider, "improvements", "number=1")
         assert "Better" in page.text and INVOICE not in page.text and not page.customers()
@@ -152,7 +152,7 @@ def test_the_api_starts_changes_and_completes(env: Env) -> None:
 
 def test_forms_keep_what_was_typed_and_respect_rights(env: Env) -> None:
     company = Company(env).start(complaint("Maria", "ana", INVOICE))
-    page = company.page("joe", "cases", "topic=billing&unit=North").follow("Start an improvement")
+    page = company.page("joe", "cases", "topic=billing&unit=North").follow("Add improvement")
     typed = {"title": 'New <b> "invoices"', "owner": "ben", "due": "soon", "notes": "One\nTwo"}
     page = page.submit(**typed)
     assert page.status == 422 and 'href="#due"' in page.body and {name: page.controls(name)[0].value for name in typed} == typed

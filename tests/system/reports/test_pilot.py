@@ -62,7 +62,7 @@ def test_history_without_churn_records_has_no_retention_rate(env: Env) -> None:
     baseline, pilot = company.ctl("baseline"), company.ctl("pilot")
     assert (baseline["figures"][3]["all"]["value"], baseline["units"][0]["kept"]["value"]) == (None, None)
     assert (pilot["figures"][3]["finding"], pilot["figures"][3]["words"]) == ("unrecorded", "unknown")
-    assert re.search(r"customers kept +unknown", company.output("baseline")) and "No churn data" in company.output("baseline", "--html")
+    assert re.search(r"customers retained +unknown", company.output("baseline")) and "No churn data" in company.output("baseline", "--html")
 
 
 def test_churn_records_need_no_score_and_count_only_for_the_days_they_cover(env: Env) -> None:

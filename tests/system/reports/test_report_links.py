@@ -61,7 +61,7 @@ def check_links(page: Page, report: dict) -> set[str]:
             assert 100 * sum(numbers(listed)) == row[key]["value"], query
         elif "topic" in query:
             assert total(listed) == total(Page(listed.url.replace("/cases/", "/feedback/"))) > 0, query
-            assert "Change is against" not in listed.text, "the list has only this period's cases"
+            assert "Change is compared with" not in listed.text, "the list has only this period's cases"
         else:
             assert total(listed) == (row[key]["n"] if isinstance(row[key], dict) else row[key]), query
     return seen
@@ -75,7 +75,7 @@ def test_each_link_lists_the_cases_that_its_number_counts(env: Env) -> None:
         assert seen >= {"cases", "in_time", "missed", "wait", "recovery", "kept", "at_risk", "cost", "overdue", "cause", "topic", "group"}
 
     page = company.page("ines", "report")
-    assert "The costliest cause: delivery." in page.text and day(0) not in page.text
+    assert "Top cause by revenue: delivery." in page.text and day(0) not in page.text
     billing = page.follow("Billing")
     assert numbers(billing) == numbers(billing.submit(search="")) == list(range(1, 29, 2))
     assert numbers(company.page("ines", "cases", "figure=missed&period=30-days")) == list(range(4, 37, 4))
@@ -114,8 +114,8 @@ def test_the_report_says_how_much_has_no_cause_yet(env: Env) -> None:
     share = round(100 * sum(cause["cost"]["value"] for cause in report["causes"]) / report["all"]["cost"]["value"])
     coverage = f"Causes are known for 28 of 36 cases, and for {share} % of the revenue lost or at risk."
     assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "(no cause yet)" in company.output("report")
-    assert numbers(page.follow("No cause yet")) == list(range(29, 37))
-    assert total(page.follow("Read the comments: delivery")) == 14
+    assert numbers(page.follow("No cause recorded")) == list(range(29, 37))
+    assert total(page.follow("Read comments: delivery")) == 14
 
 
 def test_report_pages_take_a_date_range(env: Env) -> None:
@@ -126,7 +126,7 @@ def test_report_pages_take_a_date_range(env: Env) -> None:
     assert report["all"]["cases"] == 6 and check_links(page, report) >= {"cases", "missed", "group"}
     for other in (page.follow("Territory"), company.page("joe", "report", "page=scores").submit(*dates.items())):
         assert {name: other.controls(name)[0].value for name in dates} == dates
-    assert "The period ends before it begins." in page.submit(until=day(-11)).text and page.submit(until="soon").status == 400
+    assert "The end date cannot be before the start date." in page.submit(until=day(-11)).text and page.submit(until="soon").status == 400
     by_unit = company.page("rita", "report").submit(*dates.items())
     by_rep = by_unit.follow("Rep")
     assert "Cases: 9" in by_unit.text and "whole months" not in by_unit.text + page.text
@@ -162,16 +162,16 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
         store.execute("UPDATE cases SET resolve_by = contacted_at WHERE number = 11")
     company.daemon.start()
     *pages, report, text, digest = views()
-    assert re.search(r"Customers confirm 5 of 12 cases.*Did not answer: 4.*Median time to resolve 240 h .*Unresolved ?1 ", report), report
+    assert re.search(r"Customers confirm 5 of 12 cases.*Did not reply: 4.*Time to resolve 240 h .*Unresolved ?1 ", report), report
     for page in pages:
-        assert re.search(r"Unresolved ?1 .*last 7 days 1.*29 days ago 1.*Median time to resolve 240 h .*"
+        assert re.search(r"Unresolved ?1 .*last 7 days 1.*29 days ago 1.*Time to resolve 240 h .*"
                          r"as recorded 100 %.*says the customer 50 %.*who answered 60 %", page), page
     assert re.search(r"not closed: 2, of which 1 unresolved.*recovery confirmed +50 %.*answered +60 %", text, re.DOTALL), text
-    assert re.search(r"Customer asked: 10 .*Resolved, says the customer: 5 .*said no at least once: 1.* "
+    assert re.search(r"Asked to confirm: 10 .*Confirmed by customer: 5 .*said no at least once: 1.* "
                      r"Unresolved: 1\. Resolution deadlines missed .*: 1\.", digest), digest
     assert "Nothing is overdue" not in digest
     [row] = spreadsheet(company.page("joe", "report", "export").body)
-    assert list(row.items())[-8:-5] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved the first time (%)", "83.3")]
+    assert list(row.items())[-8:-5] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved first time (%)", "83.3")]
     assert row["Unresolved"] == "1"
     assert sorted(case["Status"] for case in spreadsheet(company.page("joe", "cases", "state=contacted&export").body)) == ["Contacted", "Unresolved"]
     assert company.output("cases", "--open").count("UNRESOLVED") == 1

@@ -188,7 +188,7 @@ def test_topics_and_fields_in_reports_and_digests(env: Env) -> None:
     assert ranking() == [("Signage", 3, 1), ("billing", 1, 1)] and ranking("--for", "joe")[0] == ("Schilder", 3, 1)
     assert "6 comments, 1 in no topic" in printed(daemon, "topics")
     digest = printed(daemon, "digest", "ines", "--until", str(last))
-    assert "Top topic: Signage" in digest and "3 of 4" in digest and "No consent" not in digest and "SIGNS" not in digest, digest
+    assert "Top topic: Signage" in digest and "3 of 4" in digest and "They haven't agreed" not in digest and "SIGNS" not in digest, digest
     assert f"NPS {daemon.ctl('scores', '--from', last - timedelta(6), '--until', last)['total']['nps_text']}" in digest, digest
 
     def products(*words: str) -> dict:

@@ -23,7 +23,7 @@ from web.test_api import System
 from web.test_page import Phone, token
 
 ANA = 101
-OUTDATED = "from before a database restore"
+OUTDATED = "This link was created before the database was restored"
 RESTORED = "the database was restored"
 
 

@@ -58,7 +58,7 @@ def test_each_reader_sees_accounts_through_their_own_cases(env: Env) -> None:
     assert [row["open"] for row in south.ask("accounts").said] == [1, 1] and south.ask("account?name=Kept+Ltd").status == 404
 
     case = company.page("ana").follow("Maria")
-    assert "We will cancel." in case.text and "Other open cases: 1" in case.text and "Quinn" not in case.text
+    assert "We will cancel." in case.text and "1 other open case" in case.text and "Quinn" not in case.text
     account = case.open(next(link for link in case.links if "/account/" in link.attributes["href"]))
     assert account.text == company.page("ana").follow("Accounts").follow(SOL).text == company.page("ana", "account", f"name={quote(SOL)}").text
     assert all(text in account.text for text in ("240 EUR", "Refund 2", "Maria")) and not any(text in account.text for text in ("777", "Quinn"))

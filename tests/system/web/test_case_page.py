@@ -28,7 +28,7 @@ def test_every_action_is_confirmed_and_can_be_undone(env: Env) -> None:
             ({"result": "voicemail"}, "You left a message."), ({"result": "later", "when": soon()}, "Call planned"),
             ({"result": "appointment", "appointment_at": soon()}, "Appointment"), ({"result": "note", "note": "x"}, "You added a note."),
             ({"result": "refer", "refer_to": "dan", "refer_what": "refund", "refer_due": day(2)}, "Ana Lima referred a task to Dan Roy"),
-            *(({"result": outcome}, "You closed it.") for outcome in ("wrong-person", "declined", "duplicate", "not-a-complaint"))):
+            *(({"result": outcome}, "You closed the case.") for outcome in ("wrong-person", "declined", "duplicate", "not-a-complaint"))):
         saved = page.submit(**entered)
         assert f"Saved. {confirmation}" in saved.text, saved.text
         page = saved.submit(result="undo")
@@ -51,7 +51,7 @@ def test_an_escalation_is_not_announced_as_a_reminder(env: Env) -> None:
         {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
         {"after": "window", "tell": ["owner", "manager"], "message": "window-missed", "repeat": "1 working day"}]}
     text = company.start(complaint("Maria", "ana")).page("ana").follow("Maria").text
-    assert re.search(r"Next: [\w ]+ is notified", text) and "It may wait for working hours" in text, text
+    assert re.search(r"Next: [\w ]+ is notified", text) and "It may be held until working hours" in text, text
 
 
 def test_a_required_cause_is_asked_for_before_anything_is_recorded(env: Env) -> None:
@@ -59,7 +59,7 @@ def test_a_required_cause_is_asked_for_before_anything_is_recorded(env: Env) -> 
     company.files["policies.d/one-day.conf"] = {"policy.requires_cause": True}
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria").submit(result="spoke")
     page = page.submit(result="partly", promise="a refund", due=day(2))
-    assert page.status == 422 and "Say what the cause was" in page.text and "a refund" not in json.dumps(company.ctl("case", 1))
+    assert page.status == 422 and "Choose a cause" in page.text and "a refund" not in json.dumps(company.ctl("case", 1))
     assert "Closed: partly" in page.submit(cause="billing").text
 
 
@@ -68,12 +68,12 @@ def test_managers_pick_from_their_team_and_the_new_owner_sees_why(env: Env) -> N
     company.ctl("away", "cleo", "--until", day(3))
     pages = {who: company.page(who, "board").follow("Maria") for who in ("joe", "ines")}
     joe, ines = ({option.value: option for option in page.controls("to")[0].options} for page in pages.values())
-    assert joe["ben"].text == "Ben Okoye · open cases: 1" and "away" in joe["cleo"].text and not joe["cleo"].is_enabled
+    assert joe["ben"].text == "Ben Okoye · 1 open case" and "away" in joe["cleo"].text and not joe["cleo"].is_enabled
     assert "ana" not in joe and joe["dan"].text == "Dan Roy" and {"ben", "dan", "joe"} <= set(ines)
     assert pages["joe"].submit(result="not-mine").status == 422
     pages["joe"].submit(result="not-mine", to="ben", assign_note="You know her.")
     top = company.page("ben").follow("Maria").text.partition("What happened?")[0]
-    assert "Joe Marsh handed it over to Ben Okoye. You know her." in top
+    assert "Joe Marsh reassigned the case to Ben Okoye. You know her." in top
 
 
 def test_a_commitment_stays_in_my_work_until_it_is_kept(env: Env) -> None:
@@ -151,12 +151,12 @@ def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> No
                                                 "policy.resolution": {"within": "2 days", "repeat": "1 day"}}
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     for entered, status, error in (
-            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "By when? – this time has passed"),
-            ({"next": "commit"}, 422, "Say what needs to be done"),
-            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "When? – this time is more than a year ahead"),
-            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now? – this time is still to come"),
-            ({"next": "recovered"}, 422, "Say what the cause was"),
-            ({"next": "recovered", "cause": "billing", "channel": "email"}, 409, "this outcome needs a contact")):
+            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "By when? – the time must be in the future"),
+            ({"next": "commit"}, 422, "Describe what needs to be done"),
+            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "When? – the time must be within the next year"),
+            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now? – the time cannot be in the future"),
+            ({"next": "recovered"}, 422, "Choose a cause"),
+            ({"next": "recovered", "cause": "billing", "channel": "email"}, 409, "must be contacted before")):
         refused = page.submit(result="spoke", spoke_note="typed once", **entered)
         assert refused.status == status and error in refused.text and open_form(refused) == ["reached"], refused.text
         assert refused.body.count("typed once") == 1 and recorded(company) == []
@@ -164,12 +164,12 @@ def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> No
         kept = {c.name: c.value for c in form.controls if c.kind != "radio" or "checked" in c.attributes}
         assert all(kept[name.replace("_", "-")] == value for name, value in entered.items()), kept
 
-    for entered, kind, shown in (({"next": "commit", "promise": "a refund", "due": day(5)}, "commit", "has moved the deadline"),
+    for entered, kind, shown in (({"next": "commit", "promise": "a refund", "due": day(5)}, "commit", "because of a commitment or appointment"),
                                  ({"next": "appointment", "next_at": soon(), "promise": "hidden"}, "appointment", "Resolve by"),
                                  ({"next": "lost", "cause": "billing"}, "close", "Closed: lost")):
         before = len(recorded(company))
         saved, again = (page.submit(result="spoke", **entered) for _ in range(2))
-        assert "Saved. You contacted them. " in saved.text and shown in saved.text and again.status == 200
+        assert "Saved. You contacted the customer. " in saved.text and shown in saved.text and again.status == 200
         assert [event[0] for event in recorded(company)[before:]] == ["contact", kind]
         page = saved.submit(result="undo")
         case = company.ctl("case", 1)["case"]
@@ -198,7 +198,7 @@ def test_the_real_time_the_channel_and_a_note_are_recorded(env: Env) -> None:
         ("attempt", "phone", "voicemail", None), ("attempt", "email", "no-answer", "asked for a time"), ("attempt", "visit", "no-answer", None),
         ("contact", "visit", "visited", None), ("contact", "email", "customer-replied", None),
         ("contact", "email", "customer-replied", "an old form")]
-    assert re.search(rf"{called:%H:%M} You met them in person. Recorded \w+ \d\d:\d\d", page.text), page.text
+    assert re.search(rf"{called:%H:%M} You met the customer in person. Recorded \w+ \d\d:\d\d", page.text), page.text
     assert datetime.fromisoformat(company.ctl("case", 1)["case"]["contacted_at"]) == called.replace(second=0, microsecond=0)
 
 
@@ -236,13 +236,13 @@ def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env, has
     decline = next(control.value for control in dan.controls("result") if control.value.startswith("decline-"))
     dan.submit(("result", decline), (decline.replace("-", "-note-"), "Out of warranty"))
     if has_summary:
-        assert "has declined a commitment" in company.page("joe").follow("Team").text
+        assert "declined a commitment" in company.page("joe").follow("Team").text
     else:
         page = company.page("ana").follow("Maria")
         assert "Please confirm or correct the outcome." in page.text and open_form(page) == ["amend"]
         assert "Please confirm" not in page.submit(result="amend").text
     page = Page(f"{company.url}/c/{token('joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
-    assert "Outcome reviewed (Joe Marsh): lost. Cause: delivery." in page.text
+    assert "Joe Marsh updated the outcome: lost. Cause: delivery." in page.text
     page.submit(result="amend", cause="")
     case = company.ctl("case", 1)["case"]
     assert (case["state"], case["outcome"], case["cause"]) == ("closed", "lost", None)
@@ -276,8 +276,8 @@ def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     assert len(page.controls("to")[0].options) < 10 and {"Rep 321", "r498", "r499"} <= set(page.suggestions)
     refused = page.submit(result="not-mine", to_name="Rep 498")
-    assert "Or somebody from another team – there is no such person" in refused.text and 'value="Rep 498"' in refused.body
-    assert "Rep 321 has this case now" in refused.submit(result="not-mine", to_name="rep 321").text
+    assert "Or someone from another team – there is no such person" in refused.text and 'value="Rep 498"' in refused.body
+    assert "Rep This case is now assigned to 321" in refused.submit(result="not-mine", to_name="rep 321").text
 
 
 def test_the_time_of_a_late_call_is_not_asked_after_a_reopening(env: Env) -> None:
@@ -370,4 +370,4 @@ def test_a_delegate_is_not_told_of_an_absence_that_has_ended(env: Env) -> None:
     assert "who is away" in company.page("ben").follow("Maria").text
     company.ctl("away", "ana", "--back")
     page = company.page("ben").follow("Maria")
-    assert "who is away" not in page.text and "You handed it over to Dan Roy." in page.submit(result="not-mine", to="dan").text
+    assert "who is away" not in page.text and "You reassigned the case to Dan Roy." in page.submit(result="not-mine", to="dan").text

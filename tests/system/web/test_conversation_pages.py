@@ -77,14 +77,14 @@ def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
         Page(url).submit(comment="Where is <b>my</b> refund?")
     assert kinds(shop) == ["contact", "note"]
     for listed in (shop.page("ana"), shop.page("joe", "board"), shop.page("joe", "queue", "person=ana")):
-        assert "Answer by" in listed.text and "The customer writes: Where is <b>my</b> refund?" in listed.text
+        assert "Reply by" in listed.text and "The customer wrote: Where is <b>my</b> refund?" in listed.text
     assert "Message waiting" in shop.page("joe", "cases").text and "refund" not in shop.page("otto", "board").text
     summary = case_page(shop, "otto")
     assert "refund?" not in summary.text and MARTA not in summary.text and not {"message", "dismiss"} & offered(summary)
     assert Page(summary.url, [("result", "dismiss")]).status == 409
 
     page = case_page(shop)
-    assert re.search("Answer the customer by .* The customer writes: Where is <b>my</b> refund?", top(page))
+    assert re.search("Answer the customer by .* The customer wrote: Where is <b>my</b> refund?", top(page))
     assert re.search("Automatic message We have received your feedback.* Sent", page.text) and "mailto:" not in page.body
     draft = page.controls("text")[0].value
     assert " ".join(draft.split()) == "Hello Marta, Kind regards, Ana Lima"
@@ -98,7 +98,7 @@ def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
     assert page.status == 409 and "And the valve?" in top(page)
     sent, again = (page.submit(result="message") for _ in range(2))
     assert "Saved. You wrote to the customer." in sent.text and again.status == 200 and "undo" not in offered(sent)
-    assert "Answer the customer" not in sent.text and kinds(shop).count("message") == 1
+    assert "Reply to the customer" not in sent.text and kinds(shop).count("message") == 1
     assert "On Friday.\nAna" in text(shop.mail(MARTA, "On Friday.")).replace("\r", "")
     assert re.search("You Where is .* And the valve.* Ana Lima On Friday", Page(url).text) and "secret" not in Page(url).text
 
@@ -108,12 +108,12 @@ def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
         page = case_page(shop)
         assert {"voicemail", "spoke"} <= offered(page) and "later" not in offered(page) and not page.controls("next")
         page = page.submit(**entered)
-        assert "Saved." in page.text and "Answer the customer" not in page.text and "spoke" not in offered(page)
+        assert "Saved." in page.text and "Reply to the customer" not in page.text and "spoke" not in offered(page)
 
 
 def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(env: Env) -> None:
     shop, url = started(env)
-    assert "promised a personal contact" in case_page(shop).text
+    assert "that someone would be in touch" in case_page(shop).text
     for when in (f"{day(-1)}T10:00", "soon"):
         refused = Page(url).submit(comment="Use my mobile", when=when)
         assert refused.status == 422 and refused.controls("comment")[0].value == "Use my mobile"
@@ -123,14 +123,14 @@ def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(en
         assert re.search(r"asks for a call: [\w ]+ 10:00. Use my mobile", listed.text) and re.search(r"Call planned [\w ]+ 11:00", listed.text)
 
     page = case_page(shop)
-    assert "awaits an answer, also after you close" in page.text
-    page = next(form for form in page.forms if any("Confirm the appointment" in c.text for c in form.controls)).submit([("result", "appointment")])
-    assert "Answer the customer" not in page.text and "Confirm the appointment" not in page.text
-    assert re.search(r"Closing cancels the appointment of [\w ]+ 10:00. The customer is notified.", page.text)
+    assert "is waiting for a reply. You'll still need to reply after you close" in page.text
+    page = next(form for form in page.forms if any("Confirm appointment" in c.text for c in form.controls)).submit([("result", "appointment")])
+    assert "Reply to the customer" not in page.text and "Confirm appointment" not in page.text
+    assert re.search(r"Closing cancels the appointment of [\w ]+ 10:00. We'll notify the customer.", page.text)
     shop.mail(MARTA, "10:00 (UTC)")
     late = before.submit(comment="Or later", when=f"{day(2)}T12:00")
     assert late.status == 409 and late.controls("comment")[0].value == "Or later" and not late.controls("when")
-    assert "New date and time – this time has passed" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
+    assert "New date and time – the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
     page = page.submit(result="move", moved_at=f"{day(3)}T09:30")
     assert re.search("Your appointment[^(]+09:30", Page(url).text)
     assert "Saved. Appointment cancelled" in page.submit(result="cancel").text and "Your appointment" not in Page(url).text
@@ -141,8 +141,8 @@ def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> 
     shop.receivers.smtp("RCPT", {"match": "nobody@", "reply": "550 5.1.1 no such user"})
     shop.start(complaint("Marta", "ana", mail=MARTA), complaint("Nobody", "ana", mail="nobody@example.org"), complaint("Typo", "ana", mail="typo@example"))
     url = link(shop.mail(MARTA, "received your feedback"))
-    eventually(lambda: "Does not work" in case_page(shop, customer="Nobody").text, "the bounce is shown")
-    for number, customer, state in ((2, "Nobody", "Does not work"), (3, "Typo", "Invalid address")):
+    eventually(lambda: "Not working" in case_page(shop, customer="Nobody").text, "the bounce is shown")
+    for number, customer, state in ((2, "Nobody", "Not working"), (3, "Typo", "Invalid address")):
         shop.ctl("contact", number, "--by", "ana")
         shop.ctl("close", number, "--by", "ana", "--outcome", "recovered")
         eventually(lambda customer=customer: "could not be asked" in case_page(shop, customer=customer).text, "the question is dropped")
@@ -150,20 +150,20 @@ def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> 
         assert state in page.text and "Not delivered: " in page.text and "not confirmed" not in page.text
         assert "mailto:" not in page.body and "message" not in offered(page)
     shop.receivers.clear()
-    assert "Does not work" not in case_page(shop, customer="Nobody").submit(result="unblock").text
+    assert "Not working" not in case_page(shop, customer="Nobody").submit(result="unblock").text
     assert page.submit(result="correct-address", email="typo").status == 422
     page.submit(result="correct-address", email="typo@example.org")
     eventually(lambda: "has not confirmed this yet" in case_page(shop, customer="Typo").text, "the new address is asked")
 
     open_form = case_page(shop)
     page = open_form.submit(result="unsubscribe")
-    assert "Stopped by staff" in page.text and not {"message", "undo"} & offered(page) and "cannot answer in writing" in Page(url).text
+    assert "Stopped by staff" in page.text and not {"message", "undo"} & offered(page) and "can't reply in writing" in Page(url).text
     refused = open_form.submit(result="message", text="Typed meanwhile")
     assert refused.status == 409 and refused.controls("text")[0].value == "Typed meanwhile"
     stopped = Page(url).follow("Stop these messages").forms[0].submit([])
     page = case_page(shop)
     assert "The customer unsubscribed." in page.text and "unblock" not in offered(page)
-    assert "cannot answer in writing" not in stopped.forms[0].submit([]).follow("See the progress").text
+    assert "can't reply in writing" not in stopped.forms[0].submit([]).follow("See the progress").text
     case_page(shop).submit(result="message", text="Welcome back")
     shop.mail(MARTA, "Welcome back")
     page = case_page(shop)
@@ -174,7 +174,7 @@ def test_the_customers_page_claims_only_what_happened(env: Env) -> None:
     shop, url = started(env, complaint("Tom", "ben", mail="tom@example.org"))
     shop.ctl("close", 1, "--by", "ana", "--outcome", "not-a-complaint")
     page = Page(url)
-    assert "This matter is closed" in page.text and not re.search("followed up|Dealt with|Ana", page.text)
+    assert "Your request is closed" in page.text and not re.search("followed up|Dealt with|Ana", page.text)
     page.submit(resolved="no")
     shop.ctl("contact", 1, "--by", "joe")
     shop.ctl("commit", 1, "--by", "ana", "--what", "Refund 120", "--due", f"{day(40)} 12:00")
@@ -183,7 +183,7 @@ def test_the_customers_page_claims_only_what_happened(env: Env) -> None:
     assert "Ana Lima is taking care" in page.text and not re.search("Refund|depot|Dealt with", page.text)
     assert re.search(rf"is due by{int(day(40)[8:])} \w+ \d{{4}} Your conversation", page.text), page.text
     shop.ctl("away", "ana", "--until", day(3), "--delegate", "cleo")
-    assert "We are taking care" in Page(url).text
+    assert "We're looking into the" in Page(url).text
 
     wrong = link(shop.mail("tom@example.org", "received your feedback"))
     shop.ctl("message", 2, "--by", "ben", "--text", "Dear Tom")
@@ -195,8 +195,8 @@ def test_the_customers_page_claims_only_what_happened(env: Env) -> None:
     shop.ctl("correct", 2, "--by", "ben", "--email", "thomas@example.org")
     shop.ctl("contact", 2, "--by", "joe")
     shop.ctl("close", 2, "--by", "ben", "--outcome", "recovered")
-    page = Page(link(shop.mail("thomas@example.org", "all right")))
-    assert "Joe Marsh has followed up" in page.text and "Dealt with" in page.text and "Tom" not in page.text
+    page = Page(link(shop.mail("thomas@example.org", "Have we resolved your problem")))
+    assert "Joe Marsh has followed up" in page.text and "Resolved" in page.text and "Tom" not in page.text
 
 
 def test_a_delegate_answers_in_a_closed_case_and_a_former_owner_reads_nothing_new(env: Env) -> None:

@@ -17,7 +17,7 @@ from harness.history import ROLES, company_with_history
 from web.test_case_page import filled_in
 from web.test_conversation_pages import case_page, in_conversation
 
-EMPTY = ("Nothing matches", "No cases in this period", "No data for this period", "has this case now", "no matching cases that you can open")
+EMPTY = ("No results match", "No cases in this period", "No data for this period", "This case is now assigned to", "no matching cases that you have access to")
 LINK = re.compile(r'<a\b[^>]*?\shref="([^"]+)"[^>]*>(.*?)</a>(?: \((\d+)\))?', re.DOTALL)
 SAME_KIND_MAX = 2       # links that differ only in a name or number
 NAMES = {"owner", "person", "cause", "topic", "unit", "only", "seen", "key", "name"}
@@ -63,7 +63,7 @@ def digest_links(company: Company, who: str) -> list[tuple[str, int | None]]:
     company.ctl("digest", "send", who, "--of", "month", "--until", day(0))
     markup = eventually(mails, "the digest arrives")[-1].get_body(("html",)).get_content()
     links = dict(links_of(markup, ""))
-    for pattern, label in ((r"is \w+: (\d+) cases", "Show the cases"), (r"Comments about it: (\d+)", "Top topic")):
+    for pattern, label in ((r"is \w+: (\d+) cases", "View cases"), (r"Comments about it: (\d+)", "Top topic")):
         if (count := re.search(pattern, markup)) and (link := re.search(rf'href="([^"]+)"[^>]*>{label}', markup)):
             links[html.unescape(link[1])] = int(count[1])
     return list(links.items())

@@ -139,7 +139,7 @@ class MarkedCompany(Shop):
         self.ctl("improvement", "add", "--title", "Invoices", "--owner", "ian", "--due", day(9), "--cause", "billing")
         for who in "fay", "vera", "joe":
             self.ctl("digest", "send", who, "--until", day(1))
-            self.mail(f"{who}@example.com", "One story")
+            self.mail(f"{who}@example.com", "Example case")
         self.ctl("away", "joe", "--until", day(5), "--delegate", "eva")
         self.settle()
 
@@ -313,7 +313,7 @@ def test_a_team_link_shows_its_alert_and_leads_nowhere_else(env: Env) -> None:
             targets = [urljoin(page.url, link.attributes["href"]) for link in page.links] + [form.url for form in page.forms]
             assert all(target.startswith((url, "tel:", "mailto:")) for target in targets), targets
             assert {other for other, words in own_words.items() if re.search(words, page.body)} <= {number}
-            assert page.status in (200, 409, 422) and "not possible from a team channel" not in page.text
+            assert page.status in (200, 409, 422) and "cannot do this from a team channel" not in page.text
         marks = marks_in((page.url, page.body) for page in pages).keys()
         assert marks <= ({"name", "account"} if is_informed else ALERT) | {"task"} and others_actions(number) == before
         seen |= marks
@@ -340,7 +340,7 @@ def test_a_digest_opens_only_its_own_summary_and_notes_need_full_access(env: Env
         shop.ctl("close", number, "--by", "ana", "--outcome", "recovered", "--note", "hidden-note", "--amount", 46170, *consent)
     for who, statuses, marks in ("rita", [200, 404, 404], set()), ("ines", [200] * 3, {"note", "value"}):
         shop.ctl("digest", "send", who, "--until", day(1))
-        mail = shop.mail(f"{who}@example.com", "One story").get_body(("html",)).get_content()
+        mail = shop.mail(f"{who}@example.com", "Example case").get_body(("html",)).get_content()
         assert ("hidden-note" in mail) == bool(marks and consent), who
         address = re.search(r'href="([^"]+/story/[^"]+)"', mail)[1]
         assert Page(address).status == 200 and not differences(who, [("story", Page(address).body)], marks, marks)

@@ -38,10 +38,10 @@ def test_from_the_digest_to_an_improvement_that_worked(env: Env) -> None:
     weeks_pass(company.start(), range(-29, -15), 4)
     first = digest_link(company, -16, ": 35 cases")
     assert "The costliest cause is billing: 35 cases" in browser("open", first)
-    assert "Results: 35" in browser("follow", "Show the cases")
+    assert "Results: 35" in browser("follow", "View cases")
     browser("open", first)
-    assert browser("follow", "Read the comments").count(INVOICE) == 35
-    browser("follow", "Start an improvement")
+    assert browser("follow", "Read comments").count(INVOICE) == 35
+    browser("follow", "Add improvement")
     browser("fill", "Title", "Check invoices before sending")
     browser("select", "Unit", "North")
     browser("select", "Owner", "Joe Marsh")

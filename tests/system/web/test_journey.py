@@ -26,7 +26,7 @@ from harness.mailserver import Dovecot
 from web.test_work_queue import NEW_PHONE, OLD_PHONE, fall_due, queue
 
 BILLING = " The invoice was wrong, too."
-REACHED, TRIED, HAND_OVER = "I reached them", "I tried, without success", "Ask for help, or hand over"
+REACHED, TRIED, HAND_OVER = "I reached them", "I couldn't reach them", "Reassign"
 
 
 class Browser:
@@ -43,7 +43,7 @@ class Browser:
         reply = json.loads(self.process.stdout.readline())
         assert "error" not in reply and reply.get("status", status) == status, (command, values, reply)
         self.url = reply["url"]
-        self.clicks = 0 if command == "open" else self.clicks + (command not in ("fill", "select"))
+        self.clicks = 0 if command == "open" else self.clicks + (command not in ("fill", "select", "evaluate"))
         return reply["text"]
 
     def save(self, form: str = "", choice: str = "", entries: dict[str, str] | None = None) -> str:
@@ -53,12 +53,12 @@ class Browser:
             self("check", choice)
         for label, value in (entries or {}).items():
             self("fill", label, value)
-        text = self("press", "Save")
+        text = self("press", {HAND_OVER: "Reassign", "Ask for help": "Send request"}.get(form, "Save"))
         assert "Saved." in text and "Undo" in text
         return text
 
     def next(self, customer: str) -> str:
-        return self("follow", f"Next: {customer}")
+        return self("follow", f"Continue with {customer}")
 
 
 @dataclass
@@ -139,7 +139,7 @@ class Week:
         if who not in self.homes:
             self.browser("open", self.company.url)
             self.browser("fill", "email address", f"{who}@example.com")
-            self.browser("press", "Send me the link")
+            self.browser("press", "Send me a link")
             self.open(self.mail(who, lambda mail: "/me/" in mail.get_body(("html",)).get_content()))
             self.homes[who] = self.browser.url
         return self.browser("open", self.homes[who])
@@ -210,22 +210,22 @@ def reps_use_the_page(week: Week) -> None:
 def a_number_is_dead(week: Week) -> None:
     case, = week.responses_arrive({"dan": 1})
     week.open(week.alert(case))
-    week.browser.save(TRIED, "The number doesn't work")
-    week.browser.save("Close without a contact", "The customer is unreachable")
+    week.browser.save(TRIED, "The phone number doesn't work")
+    week.browser.save("Close without contacting them", "The customer is unreachable")
     case.state, case.attempts, case.outcome = "closed", 1, "unreachable"
 
 
 def a_manager_reassigns_an_escalated_case(week: Week) -> None:
     browser = week.browser
     case, = week.responses_arrive({"finn": 1}, is_late=True)
-    assert "Finn Shaw has this case" in week.open(week.alert(case, "mia"))
+    assert "Assigned to Finn Shaw" in week.open(week.alert(case, "mia"))
     browser("unfold", HAND_OVER)
     browser("check", "Assign it to someone")
-    browser("select", "Who should take it?", "Dan Roy")
+    browser("select", "New owner", "Dan Roy")
     browser("fill", "Note for the new owner", "Finn is on the road")
     browser.save()
     case.owner = "dan"
-    assert "Mia Wolf handed it over to Dan Roy. Finn is on the road" in week.open(week.alert(case))
+    assert "Mia Wolf reassigned the case to Dan Roy. Finn is on the road" in week.open(week.alert(case))
     browser.save(REACHED)
     case.state = "contacted"
 
@@ -249,10 +249,10 @@ def a_sick_reps_twelve_cases_move(week: Week) -> None:
     week.home("joe")
     browser("follow", "Team")
     browser("figure", "Cleo Marin", "Open")
-    browser("select", "New owner", f"Ben Okoye · open cases: {len(week.open_cases('ben'))}")
+    browser("select", "New owner", f"Ben Okoye · {len open cases(week.open_cases('ben'))}")
     browser("fill", "Note for the new owner", "Cleo is ill")
     before = len(week.mails("ben"))
-    assert "Cases reassigned to Ben Okoye: 12." in browser("press", "Reassign all")
+    assert "12 cases reassigned to Ben Okoye." in browser("press", "Reassign all")
     week.task_done()
     for case in week.open_cases("cleo"):
         case.owner = "ben"
@@ -338,7 +338,7 @@ def twelve_items(company: Company) -> None:
 def dead_numbers_are_no_dead_end(browser: Browser) -> None:
     for customer in ("Nora", "Hana"):
         assert f"Call {OLD_PHONE}" in browser.next(customer)
-        text = browser.save(TRIED, "The number doesn't work")
+        text = browser.save(TRIED, "The phone number doesn't work")
         assert f"Call {OLD_PHONE}" not in text and "Email guest" in text
         if customer == "Nora":
             assert "Email sent." in browser.save(TRIED)
@@ -365,18 +365,18 @@ def test_a_rep_empties_her_queue_using_only_next(env: Env) -> None:
     company, browser = Company(env), Browser(env)
     twelve_items(company)
     text = browser("open", company.page("ana").url)
-    assert all(words in text for words in ("To do now · 11", "Record the outcome · 1", "2 of 10", "Nobody called back.", "Message left."))
+    assert all(words in text for words in ("To do now · 11", "Record the outcome · 1", "2 of 10", "Nobody called back.", "Left a message."))
     assert re.search(r"Account value: 48\s000 EUR", browser("follow", "Start with Ivy"))
     browser.save(REACHED)
     browser.next("Diego")
-    browser.save(TRIED, "Nobody answered")
+    browser.save(TRIED, "No one answered")
     dead_numbers_are_no_dead_end(browser)
     browser.next("José")
-    browser.save("Appointment, commitment or task", "We made an appointment", {"When?": f"{day(21)}T09:15"})
+    browser.save("Add an appointment, commitment or task", "We made an appointment", {"When?": f"{day(21)}T09:15"})
     back_works_after_saving(browser)
     for customer, *entered in (
-            ("Lena", HAND_OVER, "Not mine"), ("Mateo", "", "It is done"), ("Paul", "", "Reschedule", {"New due date": day(4), "Reason": "No stock"}),
-            ("Ruth", "", "Decline: it will not be done", {"Reason": "No fee was charged"}), ("Sam", TRIED, "Nobody answered"),
+            ("Lena", HAND_OVER), ("Mateo", "", "Mark as done"), ("Paul", "", "Reschedule", {"New due date": day(4), "Reason": "No stock"}),
+            ("Ruth", "", "Decline (it won't be done)", {"Reason": "No fee was charged"}), ("Sam", TRIED, "No one answered"),
             ("Grace", "", "We have lost them"), ("Ivy", "", "Recovered: they")):
         browser.next(customer)
         text = browser.save(*entered)
@@ -398,7 +398,7 @@ def others_confirm(shop: Shop, names: list[str]) -> None:
         shop.ctl("contact", number, "--by", "ben")
         shop.ctl("close", number, "--by", "ben", "--outcome", "recovered")
     for name in names[1:]:
-        Page(link(shop.mail(f"{name}@example.org", "Is everything all right now?"))).submit(resolved="yes")
+        Page(link(shop.mail(f"{name}@example.org", "Have we resolved your problem?"))).submit(resolved="yes")
 
 
 @DATABASES
@@ -410,44 +410,44 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     shop.start(complaint("Marta Vidal", "ana", "Charged twice. I will cancel.", mail=marta, phone=OLD_PHONE))
 
     assert "Ana Lima is taking care" in browser("open", link(shop.mail(marta, "Ana Lima will contact you")))
-    browser("fill", "When should we call you?", "After 17:00")
+    browser("fill", "When is a good time to call? Is there anything else we should know?", "After 17:00")
     browser("press", "Send")
 
     alert = shop.mail(ana, "Listen first")
     assert alert["Subject"].startswith("[Critical] Call Marta Vidal") and 'href="tel:+442055500199"' in alert.get_body(("html",)).get_content()
-    assert "The customer asks:\nAfter 17:00" in browser("open", link(alert))
-    assert "Resolve by" in browser.save(REACHED, "I made a commitment", {"What needs to be done?": "Refund 120", "By when?": day(2)})
+    assert "The customer wrote:\nAfter 17:00" in browser("open", link(alert))
+    assert "Resolve by" in browser.save(REACHED, "I made a commitment", {"What needs to be done?": "Refund 120", "Due date": day(2)})
 
     fall_due(shop, "reschedule", 1, "--by", "ana", "--note", "Time passes", "--due")
     eventually(lambda: ("joe", "unresolved") in {(row["recipient"], row["message"]) for row in shop.ctl("deliveries")},
                "the case has escalated into Joe's next summary")
     text = browser("open", shop.page("joe", "cases", "state=unresolved").follow("Marta Vidal").url)
-    assert "Unresolved since" in text and re.search(r"Refund 120\s+Overdue", text)
+    assert "Resolution overdue since" in text and re.search(r"Refund 120\s+Overdue", text)
     browser.save("Add a note", entries={"Note": "Refund approved"})
 
     assert "Joe Marsh added a note.\nRefund approved" in browser("open", link(shop.mail(ana, "Refund approved")))
-    browser.save(choice="It is done")
+    browser.save(choice="Mark as done")
     browser.save(choice="Recovered: they")
     eventually(lambda: "The customer has not confirmed this yet." in Page(link(alert)).text, "the question is sent")
 
-    browser("open", link(shop.mail(marta, "Is everything all right now?")))
+    browser("open", link(shop.mail(marta, "Have we resolved your problem?")))
     browser("fill", "Anything to add?", "No money has arrived")
     assert "We will contact you again" in browser("press", "No, please contact me again")
     for who in (joe, ana):
         text = browser("open", link(shop.mail(who, "No money has arrived")))
-        assert "The customer says it is not resolved.\nNo money has arrived" in text.partition("What happened?")[0] and "Call by" in text
-    browser.save(REACHED, "Nothing: it is settled")
+        assert "The customer says the problem is not resolved.\nNo money has arrived" in text.partition("What happened?")[0] and "Call by" in text
+    browser.save(REACHED, "Close as recovered")
 
-    browser("open", link(shop.mail(marta, "Is everything all right now?", 2)))
-    browser("press", "Yes, it is resolved")
-    assert "The customer confirms that it is resolved." in browser("open", link(alert)).partition("Conversation and history")[0]
+    browser("open", link(shop.mail(marta, "Have we resolved your problem?", 2)))
+    browser("press", "Yes, it's resolved")
+    assert "The customer confirmed that the problem is resolved." in browser("open", link(alert)).partition("Conversation and history")[0]
     assert "/customer/" not in Page(link(alert)).body
 
     others_confirm(shop, [f"guest{i}" for i in range(9)])
     browser("open", shop.page("joe").url)
     text = browser("follow", "Reports")
-    assert re.search(r"Resolved, says the rep\s+10\s+Customer asked\s+10\s+Resolved, says the customer\s+9\s+Did not answer: 1\s+"
-                     r"Customer said no at least once: 1\. Of those who answered, 89\s% said yes the first time", text), text
+    assert re.search(r"Marked resolved\s+10\s+Asked to confirm\s+10\s+Confirmed by customer\s+9\s+Did not reply: 1\s+"
+                     r"Replied “not resolved” at least once: 1\. Of those who replied, 89\s% said yes the first time", text), text
     assert shop.daemon.stop() == 0
 
 
@@ -474,33 +474,33 @@ def test_a_customer_writes_while_the_rep_is_away(env: Env) -> None:
     browser("open", link(shop.mail("ana@example.com", "The boiler is cold.")))
     browser.save(TRIED)
     assert browser.clicks == 2, "a voicemail takes two taps, also while a message waits"
-    assert "Saved. Appointment" in browser("press", "Confirm the appointment")
+    assert "Saved. Appointment" in browser("press", "Confirm appointment")
     confirmation = shop.mail(marta, "15:00 (UTC)")
-    browser.save(REACHED, "It is still open")
+    browser.save(REACHED, "Keep the case open")
     shop.ctl("away", "ana", "--until", day(7), "--delegate", "ben")
 
     customer_replies(inbox, confirmation, "Could you come before noon?")
     text = browser("open", link(shop.mail("ben@example.com", "before noon")))
-    assert re.search(r"Answer the customer by .*\s+The customer writes:\nCould you come before noon\?", text), text
+    assert re.search(r"Answer the customer by .*\s+The customer wrote:\nCould you come before noon\?", text), text
     assert own_page.rpartition("/")[2][-20:] not in text and link(confirmation).rpartition("/")[2][-20:] not in text
     browser("jump", "Answer")
     assert "between the greeting and your name" in browser("press", "Send email", status=422)
     browser("fill", "Write to the customer", "Hello Marta,\nyes, I will come at 9:30.\nBen")
     text = browser("press", "Send email")
-    assert "Saved. You wrote to the customer." in text and "Answer the customer" not in text and "Undo" not in text
+    assert "Saved. You wrote to the customer." in text and "Reply to the customer" not in text and "Undo" not in text
     assert "Ben Okoye" in shop.mail(marta, "I will come at 9:30")["Subject"]
 
-    browser.save("Move or cancel the appointment", entries={"New date and time": f"{day(3)}T09:30"})
+    browser.save("Reschedule or cancel the appointment", entries={"New date and time": f"{day(3)}T09:30"})
     first, moved = calendar_entry(confirmation), calendar_entry(shop.mail(marta, "09:30 (UTC)"))
     assert moved[:2] == ("PUBLISH", f"{day(3)} 09:30 UTC") and moved[3] == first[3] and moved[4] > first[4]
     ben_page = browser.url
     assert re.search(r"(?s)Your appointment.*09:30.*before noon.*Ben Okoye\s+Hello Marta,\nyes", browser("open", own_page))
 
     browser("open", ben_page)
-    assert "Closing cancels the appointment" in browser("unfold", "Close the case")
+    assert "Closing the case cancels the appointment" in browser("unfold", "Close the case")
     browser.save(choice="Recovered: they")
-    cancelled = calendar_entry(shop.mail(marta, "is cancelled"))
+    cancelled = calendar_entry(shop.mail(marta, "has been cancelled"))
     assert cancelled[0] == "CANCEL" and cancelled[3] == first[3] and cancelled[4] > moved[4]
-    browser("open", link(shop.mail(marta, "Is everything all right now?")))
-    assert "We are glad" in browser("press", "Yes, it is resolved")
+    browser("open", link(shop.mail(marta, "Have we resolved your problem?")))
+    assert "We're glad" in browser("press", "Yes, it's resolved")
     assert shop.ctl("case", 1)["case"]["customer_confirmed"] is True and shop.daemon.stop() == 0

@@ -117,8 +117,8 @@ def test_bulk_reassignment_reports_what_changed_meanwhile(env: Env) -> None:
     company.ctl("assign", 2, "--to", "eva")
     done = Page(page.submit(*boxes[:4], to="ben", note="She is ill.").url).text
     assert "Owner: Ana Lima" in done and "#1 · 2 of 10 · no answer" in done
-    assert "Cases reassigned to Ben Okoye: 2." in done and "#1 Client 1: This case has changed" in done and "#2: somebody else" in done, done
-    assert "Already with Ben Okoye: 2." in page.submit(*boxes[:4], to="ben").text
+    assert "2 cases reassigned to Ben Okoye." in done and "#1 Client 1: This case has changed" in done and "#2: somebody else" in done, done
+    assert "2 cases were already assigned to Ben Okoye." in page.submit(*boxes[:4], to="ben").text
     assert TOM not in Page(page.url, [("case", "6.1"), ("case", "99.1"), ("to", "ben")]).text
     assert [case["owner"] for case in reversed(company.ctl("cases"))] == ["ana", "eva", "ben", "ben", "ana", "dan"]
 
@@ -192,7 +192,7 @@ def test_feedback_is_masked_without_consent_and_topics_lead_to_their_comments(en
     billing = spreadsheet(feed.follow("Export topics").body)[0]
     assert (billing["Comments"], billing["Comments (%)"], billing["Change"]) == ("2", "66.7", "1")
     topic = company.page("ines", "feedback").follow(billing["Topic"])
-    assert set(topic.customers()) == set(topic.follow("Show the cases").customers()) == {JOSE, TOM}
+    assert set(topic.customers()) == set(topic.follow("View cases").customers()) == {JOSE, TOM}
 
 
 def test_exports_suit_the_readers_spreadsheet(env: Env) -> None:

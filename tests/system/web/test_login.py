@@ -67,7 +67,7 @@ def test_addresses_hold_no_credential_and_open_with_the_readers_rights(env: Env)
     assert "A new card" in browser(company, "dan").open(f"{url}/c/1").text
     ana = signed_in(company, "ana")
     handed = ana.open(f"{url}/c/1").submit(result="not-mine", to="ben")
-    assert "Saved." in handed.text and "Ben Okoye has this case now" in handed.text and "Saved." not in ana.open(f"{url}/c/1").text
+    assert "Saved." in handed.text and "This case is now assigned to Ben Okoye" in handed.text and "Saved." not in ana.open(f"{url}/c/1").text
     assert "noisy" in handed.submit(result="undo").text
     assert ana.open(f"{url}/c/1", [("result", "note"), ("note", "x"), ("restored", "1")]).status == 410, "the number may be another case's"
 
@@ -109,7 +109,7 @@ def test_a_pasted_link_never_acts_as_its_holder_for_somebody_else(env: Env) -> N
     eventually(lambda: Page(link).url == f"{url}/?return=c%2F1", "a link only names the page")
     assert browser(company).open(link, [("result", "note"), ("note", "three")]).status == 403
     assert browser(company, "ana").open(link).url == f"{url}/c/1" and not browser(company).open(link).forms
-    assert "needs cookies" in Page(f"{url}/me/{token('ana')}?return=me%2F").text
+    assert "You need to allow cookies for this site to sign in" in Page(f"{url}/me/{token('ana')}?return=me%2F").text
     assert authors(company, "note") == ["ana", "joe"]
 
 
@@ -134,7 +134,7 @@ def test_what_a_notification_opened_is_open_to_its_recipient_after_the_login(env
 
     digest = opened("ines", "digest")
     assert digest.url == f"{shop.url}/digest/1" and not TOKEN.search(digest.body) and browser(shop, "joe").open(digest.url).status == 404
-    assert "Thank you" in digest.submit(rating="useful").text and digest.follow("By unit, department and cause").status == 200
+    assert "Thank you" in digest.submit(rating="useful").text and digest.follow("View by unit, department and cause").status == 200
 
     pam = signed_in(shop, "pam")
     del shop.people["pam"], shop.main["reports"]
@@ -152,7 +152,7 @@ def test_typed_text_survives_an_expired_link_or_login(env: Env) -> None:
         ana.cookies.clear()
         form.url = address
         lapsed = form.submit([("result", "note"), ("note", NOTE)])
-        assert "Nothing was saved yet" in lapsed.text and " ".join(NOTE.split()) in lapsed.text
+        assert "Nothing has been saved yet" in lapsed.text and " ".join(NOTE.split()) in lapsed.text
         assert lapsed.follow("Sign in").url == f"{company.url}/c/1"
         assert "Saved." in lapsed.submit(result="note").text
         notes = [event["detail"]["note"] for event in company.ctl("case", 1)["events"] if event["kind"] == "note"]

@@ -25,7 +25,7 @@ def closed_with_message(env, message):
 
 def test_a_rep_marks_what_she_has_read_and_can_undo_it(env):
     shop, url = closed_with_message(env, "All fine")
-    assert "open the case and mark it" in " ".join(text(shop.mail("ana@example.com", "All fine")).split())
+    assert "open the case and record it" in " ".join(text(shop.mail("ana@example.com", "All fine")).split())
     summary = case_page(shop, "otto")
     assert not MARKS & offered(summary) and Page(summary.url, [("result", "mark-yes")]).status == 409
 
@@ -42,7 +42,7 @@ def test_a_rep_marks_what_she_has_read_and_can_undo_it(env):
     assert "not resolved (recorded by Ana Lima)" in saved.text.partition("Conversation and history")[2]
     assert top(saved).count("leaks again") == 1 and Page(url).text.count("leaks again") == 1
     assert "leaks again" not in case_page(shop, "otto").text
-    assert shop.mail("joe@example.com", "leaks again")["Subject"].startswith("Not resolved, says Marta")
+    assert shop.mail("joe@example.com", "leaks again")["Subject"].startswith("Customer says not resolved: Marta")
 
 
 def test_one_message_can_mean_yes_and_stop(env):
@@ -66,7 +66,7 @@ def test_a_system_marks_through_the_api(env):
 def test_a_customer_without_a_phone_number_is_asked_for_one(env):
     shop, url = started(env, complaint("Olga", "ana", mail="olga@example.org", phone=None))
     page = Page(link(shop.mail("olga@example.org", "/customer/")))
-    assert "Which number" in page.text and "Which number" not in Page(url).text
+    assert "What's the best number" in page.text and "What's the best number" not in Page(url).text
     page.submit(comment="+44 20 5550 0123, after five")
     shop.mail("ana@example.com", "+44 20 5550 0123")
     page = case_page(shop, customer="Olga")

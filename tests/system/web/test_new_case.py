@@ -54,17 +54,17 @@ def check_page(company: Company) -> None:
     refused = form.submit(**typed)
     assert refused.status == 422 and "enter one phone number" in refused.text
     saved, again = (refused.submit(phone="020 7946 0958") for _ in range(2))
-    assert "Case #5 was opened" in saved.text and "Ben Okoye has this case" in saved.text and again.text == saved.text and "Open the case" not in saved.text
+    assert "Case #5 has been opened" in saved.text and "Assigned to Ben Okoye" in saved.text and again.text == saved.text and "Open the case" not in saved.text
     assert company.ctl("cases", "--limit", 1)[0]["severity"] == "high"
     reused = form.submit(name="Kim", comment="Cold")
-    assert reused.status == 409 and "Case #6 was opened" in reused.submit(name="Kim").text
+    assert reused.status == 409 and "Case #6 has been opened" in reused.submit(name="Kim").text
 
     case = company.page("ben").follow("Zoë b").text
-    assert all(words in case for words in ("Rita Sand entered their complaint", "& two")) and not any(words in case for words in ("survey", "Responded"))
+    assert all(words in case for words in ("Rita Sand entered the complaint", "& two")) and not any(words in case for words in ("survey", "Responded"))
     own = company.page("ana", "new").submit(name="Maria", comment="Still cold", customer="Maria")
     assert "Added to the customer's case #1" in own.text
     joined = own.follow("Open the case").text
-    assert "Acme" in joined and "You entered their complaint" in joined and "Undo" not in joined
+    assert "Acme" in joined and "You entered the complaint" in joined and "Undo" not in joined
 
 
 def test_staff_enter_complaints_that_count_in_no_score(env: Env) -> None:
@@ -179,7 +179,7 @@ def test_a_phoned_complaint_finds_its_case_and_keeps_the_survey_everywhere(env: 
     assert '<datalist id="accounts"><option value="Acme &amp; &quot;Sons&quot;"></option></datalist>' in company.page("ana", "new").body
     passed = company.page("dan", "new").submit(name="marta reis", phone="020 7946 0111", comment="Still cold")
     assert "was passed on" in passed.text and "Acme" not in passed.body
-    assert not any(words in passed.text for words in ("#1", "has this case", "waits for a call", "· Ana"))
+    assert not any(words in passed.text for words in ("#1", "Assigned to", "waiting for a call", "· Ana"))
     company.page("ana", "new").submit(name="Ms Reis", phone="02079460111", account="Acme", comment="Colder")
 
     _, row = csv.DictReader(io.StringIO(company.output("cases", "--csv")))

@@ -98,7 +98,7 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
     assert case["case"]["state"] == "contacted", after
     assert [f["what"] for f in case["case"]["follow_ups"] if f["kind"] == "commitment"] == ["a new card"]
     assert "<h1>Maria Silva</h1>" in after.text and ">Undo</button>" in after.text
-    assert "How did it end?" in after.text
+    assert "What was the outcome?" in after.text
     after = ana.send(result="partly", cause="billing", promise="a new card")
     assert after.status == 422 and "<option selected>billing</option>" in after.text
     after = ana.send(result="undo")
@@ -108,7 +108,7 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
 def test_what_the_call_was_worth_and_who_helped_is_told_with_its_end(env: Env) -> None:
     daemon, _, phone = opened(env, conf={"reports.second_score": "60 days", "pilot.hourly_rate": 60})
     assert "how many minutes" in phone.ask().text
-    assert "For the record" in phone.send(result="spoke", minutes="20").text
+    assert "More details" in phone.send(result="spoke", minutes="20").text
     assert [event["detail"]["minutes"] for event in daemon.ctl("case", 1)["events"] if event["kind"] == "contact"] == [20]
     end = {"result": "recovered", "reference": "SO-4711", "credit": "Ben", "may-quote": "yes"}
     wrong = phone.send(**end, amount="a lot")
@@ -177,7 +177,7 @@ def test_a_double_tap_is_one_act_and_two_people_both_see_the_truth(env: Env) -> 
     assert daemon.ctl("case", 1)["case"]["attempts"] == 1
     daemon.ctl("escalate", 1, "--by", "ana", "--note", "she wants a manager")
     joe = Phone(link_to(receivers, "joe"))
-    assert "Ana Lima has this case." in joe.ask().text
+    assert "Assigned to Ana Lima." in joe.ask().text
     ana.send(result="spoke")
     assert "Maria Silva was contacted" in joe.ask().text
 
@@ -185,9 +185,9 @@ def test_a_double_tap_is_one_act_and_two_people_both_see_the_truth(env: Env) -> 
 def test_who_reached_a_groups_customer_can_say_so_though_another_has_claimed_the_case(env: Env) -> None:
     daemon, receivers, _ = opened(env, who="joe", conf={"routes": ({"owner": "desk"},)})
     joe, ben = Phone(link_to(receivers, "joe")), Phone(link_to(receivers, "ben"))
-    assert "I'll take it and call them" in ben.ask().text
+    assert "I'll take this case" in ben.ask().text
     joe.send(result="mine")
-    assert "Joe Marsh has this case." in ben.ask().text
+    assert "Assigned to Joe Marsh." in ben.ask().text
     ben.send(result="spoke")
     assert daemon.ctl("case", 1)["case"]["state"] == "contacted"
 
@@ -195,7 +195,7 @@ def test_who_reached_a_groups_customer_can_say_so_though_another_has_claimed_the
 def test_a_link_ends_with_the_hand_over_and_tells_a_stranger_nothing(env: Env) -> None:
     daemon, receivers, ana = opened(env)
     after = ana.send(result="not-mine", to="ben")
-    assert "Ben Okoye has this case now" in after.text and "Maria" not in after.text
+    assert "This case is now assigned to Ben Okoye" in after.text and "Maria" not in after.text
     ben = Phone(link_to(receivers, "ben"))
     assert "Maria Silva" in ben.ask().text
     base, _, token = ana.url.rpartition("/")
@@ -213,7 +213,7 @@ def test_who_had_the_case_before_neither_acts_on_it_nor_sees_more_of_it(env: Env
     form = dict(re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)"', ana.ask().text))
     daemon.ctl("assign", 1, "--by", "joe", "--to", "ben")
     for said in ({"result": "spoke"}, {"result": "not-mine", "to": "ines"}, {"result": "help", "help-note": "why"}):
-        assert "Ben Okoye has this case now" in ana.ask("POST", form | said).text
+        assert "This case is now assigned to Ben Okoye" in ana.ask("POST", form | said).text
     case = daemon.ctl("case", 1)["case"]
     assert (case["state"], case["owner"]) == ("open", "ben")
     links = eventually(lambda: [link for link in links_to(receivers, "ana") if link != ana.url], "Ana hears that Ben has it")
@@ -307,7 +307,7 @@ def test_a_browser_without_scripts_a_keyboard_and_a_checker_of_accessibility_get
     assert said["faults"] == {}, json.dumps(said["faults"], indent=1)
     story = said["story"]
     assert story["askedAt"] < 600 and story["said"] == [], story
-    assert "Maria Silva" in story["first"] and "You contacted them." in story["after"] and "What happened?" in story["undone"]
+    assert "Maria Silva" in story["first"] and "You contacted the customer." in story["after"] and "What happened?" in story["undone"]
     assert 'dir="rtl"' in Phone(arabic).ask().text
     notes = [event["detail"].get("note") for event in daemon.ctl("case", 1)["events"] if event["kind"] == "contact"]
     assert notes == ["She is glad that we called"]

@@ -144,7 +144,7 @@ def test_the_manuals_examples_serve_each_host_its_pages_and_log_no_link(env: Env
         page = ana.open(alert)
         assert page.url == (f"{STAFF}/c/1" if has_login else alert) and bool(TOKEN.search(page.body)) != has_login
         assert "Saved." in page.submit(result="note", note="Through the proxy").text
-        assert "We have passed this on" in Browser(port, tls).open(receipt).submit(comment="After five").text
+        assert "We've passed this on" in Browser(port, tls).open(receipt).submit(comment="After five").text
         assert ana.open(f"{STAFF}/v1/cases").status == 401 and ana.open(f"{CARE}/page.css").status == 200
 
         forger = Browser(port, tls, FORGED | {"X-Forwarded-Host": "loop.example.com", "Referer": alert})

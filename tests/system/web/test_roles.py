@@ -51,7 +51,7 @@ def test_a_past_weekday_has_its_date_on_every_page(env: Env) -> None:
     pages = [company.page("ana"), company.page("ana").follow("Late"), company.page("joe", "queue", "person=ana"),
              *(company.page("joe", route) for route in ("board", "cases", "feedback"))]
     for page in pages:
-        text = re.sub(r"How the working time is counted.*", "", page.text)
+        text = re.sub(r"How working hours are counted.*", "", page.text)
         assert re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ \w+ \d\d:\d\d", text), text
         assert not re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d:\d\d", text), text
 

@@ -47,7 +47,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
     preview = company.page("joe", "absence").follow("Ana Lima").submit(until=day(4), to="ben", preview="1").text
-    _, moves, covered, stays = re.split("Moves · 4|Covered during the absence · 3|Does not move · 1", preview)
+    _, moves, covered, stays = re.split("Moves · 4|Covered during the absence · 3|Won't be reassigned · 1", preview)
     assert moves.count("Goes to Ben Okoye") == 4 and "09:15" in moves and "Send the card" in moves
     assert "Refund the fee" in covered and "Check the meter" in covered and "Sam Spoken" in stays
     assert company.ctl("away") == []
@@ -102,10 +102,10 @@ def test_the_preview_agrees_with_what_moves(env: Env) -> None:
         return page.text
 
     send_away("ana", "ben", {1: "ben"})
-    assert "No case moves." in send_away("ana", "cleo", {})
+    assert "No cases will be reassigned." in send_away("ana", "cleo", {})
     company.ctl("away", "ana", "--back")
     send_away("ben", "cleo", {1: "ana", 2: "cleo"})
-    assert "The chosen delegate is not available" in send_away("ana", "ben", {1: "cleo"})
+    assert "This delegate isn't available" in send_away("ana", "ben", {1: "cleo"})
     send_away("cleo", "", {1: "joe", 2: "joe", 3: "joe"})
 
 
@@ -113,7 +113,7 @@ def test_the_absence_form_checks_input_and_access(env: Env) -> None:
     company = Company(env).start(complaint("One", "ana"))
     page = company.page("ana").follow("Absence")
     for field, value, label in (("until", "", "Last day"), ("until", day(-2), "Last day"), ("until", day(3), "Last day"),
-                                ("until", day(400), "Last day"), ("from", "<soon>", "First day, if not today"), ("to", "ana", "Delegate")):
+                                ("until", day(400), "Last day"), ("from", "<soon>", "First day (leave blank for today)"), ("to", "ana", "Delegate")):
         form = {"from": day(5), "until": day(7), "to": "ben"} | {field: value}
         for button in ([], [("preview", "1")]):
             refused = Page(page.url, [*form.items(), *button])
@@ -138,11 +138,11 @@ def test_what_needs_action_comes_first_and_idle_reps_are_folded_away(env: Env) -
     board = company.page("ines", "board")
 
     def reps(page: Page) -> list[str]:
-        return re.findall(r'<th scope="row"><a[^>]*><bdi>(\w+)', page.body.partition("Nothing open")[0])
+        return re.findall(r'<th scope="row"><a[^>]*><bdi>(\w+)', page.body.partition("No open cases")[0])
 
     assert board.text.index("Late") < board.text.index("Sort by") and reps(board) == ["Eva", "Abe", "Ana"]
     assert reps(board.follow("Name")) == ["Abe", "Ana", "Eva"]
-    assert re.search(r"<details><summary>Nothing open · 6</summary>.*Ben Okoye", board.body, re.DOTALL)
+    assert re.search(r"<details><summary>No open cases · 6</summary>.*Ben Okoye", board.body, re.DOTALL)
 
 
 def test_the_headline_covers_the_overdue_cases_and_each_number_opens_what_it_counts(env: Env) -> None:
@@ -154,7 +154,7 @@ def test_the_headline_covers_the_overdue_cases_and_each_number_opens_what_it_cou
     board = company.page("joe", "board")
     assert re.search(r"86 % Last 90 days Missed deadlines: 1 Overdue from before then: 1", board.text), board.text
     decided = board.open(next(link for link in board.links if "ANA&figure=in_time" in link.attributes["href"] and link.text == "6"))
-    assert "Results: 6" in decided.text and len(decided.customers()) == 5 and "#1: somebody else has it now" in decided.text
+    assert "Results: 6" in decided.text and len(decided.customers()) == 5 and "#1: the case is now assigned to someone else" in decided.text
     assert "Quick 0" not in decided.body and "Dan" not in decided.body
 
 
@@ -172,7 +172,7 @@ def test_a_rep_has_a_page_for_them_and_their_managers(env: Env) -> None:
     company.ctl("assign", 5, "--to", "dan")
     own, managers = company.page("ana").follow("My results"), company.page("joe", "report", "by=rep").follow("Ana Lima")
     for page in (own, managers):
-        assert re.search(r"Kept on time ?2 Kept late ?0 Declined ?1", page.text) and "Cases: 5" in page.text, page.text
+        assert re.search(r"Completed on time ?2 Kept late ?0 Declined ?1", page.text) and "Cases: 5" in page.text, page.text
         assert re.findall(r"Note \d|No stock", page.text) == ["No stock", "Note 4", "Note 3", "Note 2", "Note 1"]
         assert "Results: 5" in page.follow("5").text
     figure = company.ctl("report", "--only", "rep=ana")["all"]["in_time_own"]

@@ -71,10 +71,10 @@ def test_one_slack_channel_serves_the_whole_company(env: Env) -> None:
     assert "Saved." in page.submit(result="spoke").submit(result="partly").text
     assert team.actions() == [("assign", "joe"), *((kind, "ben") for kind in (
         "attempt", "note", "contact", "close", "undo", "undo", "contact", "close"))]
-    assert "Through the team channel room" in team.page("joe", "cases", "state=closed").follow("Marta").text
+    assert "Via team channel room" in team.page("joe", "cases", "state=closed").follow("Marta").text
     assert "room via team-channel" in team.output("case", "1")
 
-    assert "you get no link" in Page(f"{team.url}/").submit(email="joe@example.com").text
+    assert "can't send you a link" in Page(f"{team.url}/").submit(email="joe@example.com").text
     team.ctl("improvement", "add", "--title", "Invoices", "--owner", "ana", "--due", day(9), "--cause", "billing")
     eventually(lambda: len(team.messages("has only a team channel")) == 2, "the operator hears of both messages")
     assert not team.messages("Invoices") and "All is well" in team.output("status")
@@ -108,7 +108,7 @@ def test_a_groups_messages_mention_its_members_who_are_there(env: Env) -> None:
         return {name.rstrip("X").lower() for name in re.findall(r"<@U0000(\w+)>", message)}
 
     team.produce(*(complaint(f"Client {n}", "desk") for n in range(4)))
-    assert mentioned("One of you: call Client") == mentioned("Dissatisfied customers") == {"ana", "ben", "cleo"}
+    assert mentioned("Unclaimed: call Client") == mentioned("Dissatisfied customers") == {"ana", "ben", "cleo"}
     team.daemon.stop()
     del team.main["quiet"]
     team.start().ctl("claim", 1, "--by", "ben")
@@ -220,7 +220,7 @@ def test_when_a_link_ends(env: Env) -> None:
     team = Team(env, outside=("dan",)).start(complaint("Marta", "ana"), complaint("Olga", "ana"))
     link, erased = team.link(1), team.link(2)
     moved = acting(link, "ana").submit(result="not-mine", to="dan")
-    assert "Dan Roy has this case now" in moved.text and "Marta" not in moved.body + Page(f"{link}?as=ines").body
+    assert "This case is now assigned to Dan Roy" in moved.text and "Marta" not in moved.body + Page(f"{link}?as=ines").body
     Page(f"{link}?as=ines", [("result", "note"), ("note", "x")])
     assert team.actions() == [("assign", "ana")] and "Marta" in moved.submit(result="undo").text
 

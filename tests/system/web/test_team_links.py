@@ -99,7 +99,7 @@ def calls(env: Env) -> set[str]:
     room.follow("help-told", "Still to call: Hal", "Hal", "ana", "attempt", result="no-answer")
     room.follow("help-needed", "Can you help Ana Lima contact Hugo", "Hugo", "joe", "assign", result="not-mine", to="ben")
     room.wait(20)
-    room.follow("window-missed", "Escalation: nobody has reached Wim", "Wim", "joe", "contact", result="spoke")
+    room.follow("window-missed", "Escalation: overdue call to Wim", "Wim", "joe", "contact", result="spoke")
     room.follow("too-old", "Late", "Late", "ana", "contact", result="spoke")
     room.act("contact", "Rex")
     room.ctl("away", "ana", "--until", "5d", "--delegate", "cleo")
@@ -127,22 +127,22 @@ def resolutions(env: Env) -> set[str]:
     room.follow("note", "Yes, thanks!", "Tess", "ana", "confirm", result="mark-yes")
     room.write("Una", "When is the visit?")
     room.follow("alert", "Call Nina", "Nina", "ana", "reject", result="mark-no")        # she has phoned
-    room.follow("outcome-questioned", "Not resolved, says Nina", "Nina", "joe", "assign", result="not-mine", to="ben")
+    room.follow("outcome-questioned", "Customer says not resolved: Nina", "Nina", "joe", "assign", result="not-mine", to="ben")
     room.act("reopen", "Quin", "--note", NOTE, by="joe")
-    room.follow("reopened", "Opened again by", "Quin", "ana", "appointment", result="spoke", next="appointment", next_at=room.soon(200))
+    room.follow("reopened", "Reopened by", "Quin", "ana", "appointment", result="spoke", next="appointment", next_at=room.soon(200))
     room.act("close", "Lou", "--outcome", "lost", "--note", NOTE)
     room.follow("lost", "Customer lost: Lou", "Lou", "joe", "reopen", result="reopen", reopen_note="One more try")
     room.act("close", "Otis", "--outcome", "not-a-complaint", "--note", NOTE)
 
     room.wait(26)
-    room.follow("unanswered", "Waiting for your answer: Una", "Una", "ana", "dismiss", result="dismiss")
+    room.follow("unanswered", "Waiting for your reply: Una", "Una", "ana", "dismiss", result="dismiss")
     room.follow("outcome-check", "to check", "Otis", "joe", "amend", result="amend", outcome="declined")
     room.wait(26)
     room.follow("commitment-due", "Commitment due: Kit", "Kit", "ana", "kept", result="kept-")
     room.wait(19)
     room.follow("resolution-due", "Resolve by", "Rosa", "ana", "commit", result="commit", commit_what="A repair", commit_due=day(25))
     room.wait(2)
-    room.follow("unresolved", "Overdue: resolve", "Uma", "ana", "close", result="recovered")
+    room.follow("unresolved", "Resolution overdue:", "Uma", "ana", "close", result="recovered")
     assert not room.messages(NOTE)
     return room.kinds
 
@@ -163,7 +163,7 @@ def rarer_kinds(env: Env) -> set[str]:
     room.numbers["Cool"] = 4
     room.follow("no-second-call", "New complaint after our call", "Cool", "ana", "reopen", result="reopen", reopen_note="It is back")
     room.wait(100)
-    room.follow("how-it-ended", "How did it end with Hope", "Hope", "ana", "close", result="recovered")
+    room.follow("how-it-ended", "What was the outcome for Hope", "Hope", "ana", "close", result="recovered")
     return room.kinds
 
 
@@ -188,7 +188,7 @@ def test_every_kind_of_message_is_tried() -> None:
 def test_writer_and_reader_learn_that_a_note_is_hidden(env: Env) -> None:
     room, reason = Room(env, "Marta", "Hans").begin(), f"{NOTE} (really):\n“no stock”"
     page = room.open("alert", "Call Marta", "Marta")
-    assert page.body.count("Notes are not shown in the team channel") == page.body.count("<textarea") > 0
+    assert page.body.count("Notes aren't shown in the team channel") == page.body.count("<textarea") > 0
     room.act("contact", "Marta")
     room.act("refer", "Marta", "--to", "ben", "--what", "Check the invoice", "--due", "9d")
     room.act("reschedule", "Marta", "--due", "12d", "--note", reason, by="ben")

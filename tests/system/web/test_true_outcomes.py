@@ -100,14 +100,14 @@ def test_the_forms_ask_what_a_reply_to_the_closing_question_meant(env, answer, m
     assert not waits(shop) and not is_unmarked(shop) and not saved.controls("meaning")
     if meaning == "no":
         assert case_of(shop)["state"] == ("contacted" if answer["result"] == "spoke" else "open")
-        assert shop.mail("joe@example.com", "Well")["Subject"].startswith("Not resolved, says Marta")
+        assert shop.mail("joe@example.com", "Well")["Subject"].startswith("Customer says not resolved: Marta")
 
 
 def test_a_call_without_a_meaning_leaves_the_reply_to_be_checked(env):
     shop, _ = closed_with_message(env, "Well")
     case_page(shop).submit(result="spoke")
     assert is_unmarked(shop) and not waits(shop)
-    assert "has not recorded whether the customer's message" in shop.page("joe", "board").text
+    assert "has not recorded whether they said it was resolved" in shop.page("joe", "board").text
 
 
 def test_a_call_answers_only_what_its_page_showed(env):

@@ -62,7 +62,7 @@ def test_page_command_and_api_show_the_same_queue(env: Env, database: str) -> No
     page = company.page("ben")
     shown = [(part.partition('"')[0], int(number)) for part in page.body.split('<h2 id="')[1:] for number in re.findall(r">#(\d+)<", part)]
     assert shown == [(section, case) for section, _, case in expected]
-    assert re.search(r"Client 2 Try again [^#]*Comment 2. Deadline [^#]*#2 · 2 of 10 Attempts: 1, [^#]*Message left", page.text), page.text
+    assert re.search(r"Client 2 Try again [^#]*Comment 2. Deadline [^#]*#2 · 2 of 10 Attempts: 1, [^#]*Left a message", page.text), page.text
     assert queue(company, "ana") == [("now", "call", 7)] and "Waiting for colleagues · 1" in company.page("ana").text
     assert queue(company, "dan") == [] and "Nothing to do right now" in company.page("dan").text
     assert [item["case"] for item in api["ben-at-desk"].ask("queue").said["items"]] == [6]
@@ -79,11 +79,11 @@ def test_next_follows_the_queue_through_a_long_backlog(env: Env, database: str) 
     fall_due(company, "appointment", 250, "--by", "ana", "--at")
     eventually(lambda: queue(company, "ana")[0] == ("now", "appointment", 250), "the appointment is due")
     url = f"{company.url}/c/{token('ana', 5)}"
-    assert "Next: Client 250 " in Page(url).text and "Left to do" not in Page(url).text
+    assert "Next: Client 250 " in Page(url).text and "items left to do" not in Page(url).text
     assert "Next: Client 1 " in next_of(Page(url)).text
     for number in (250, *range(1, 211)):
         assert company.daemon.ask("attempt", str(number), "--by", "ana", "--result", "voicemail")["exit"] == 0
-    assert "Next: Client 211 Left to do: 39" in Page(url).text
+    assert "Next: Client 211 39 items left to do" in Page(url).text
 
 
 def test_next_visits_each_item_once_even_if_it_stays_due(env: Env) -> None:
@@ -94,7 +94,7 @@ def test_next_visits_each_item_once_even_if_it_stays_due(env: Env) -> None:
         page = next_of(page)
         assert f"#{number} " in page.text
         page = page.submit(**entered) if entered else page
-    assert next_of(page) is None and "Left to do: 2" in page.text
+    assert next_of(page) is None and "2 items left to do" in page.text
     assert "#1 " in next_of(page.follow("Back to My work")).text
 
 
@@ -182,7 +182,7 @@ def test_commitments_are_rescheduled_and_declined_in_every_interface(env: Env, d
     assert "this commitment is no longer open" in page.submit(result=f"kept-{refund}").text
     assert api["ben"].ask("cases/1/acts", {"act": "decline", "note": "discontinued", "event": card}).status == 200
     page = page.submit(("result", f"decline-{visit}"), (f"decline-note-{visit}", "too far"))
-    assert queue(company, "ben") == [] and "Commitment declined (Ben Okoye). too far" in company.page("ana").follow("Maria").text
+    assert queue(company, "ben") == [] and "Ben Okoye declined the commitment. too far" in company.page("ana").follow("Maria").text
     eventually(lambda: any("too far" in mail.get_body(("plain",)).get_content() for _, mail in company.receivers.mails()), "Ana is notified")
     assert "a visit" in page.submit(result="undo").follow("My work").text
 
@@ -196,9 +196,9 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
             ("correct", "Phone", {"phone": "ask <her> son", "name": "Mia"}), ("correct", "Phone", {"phone": ""}),
             ("correct", "Email", {"email": "maria@"}), ("correct", "Name", {"name": "x" * 101}),
             ("appointment", "When?", {"appointment-at": f"{day(32)}T09:00"}), ("later", "When?", {"when": "soon"}),
-            ("spoke", "By when?", {"due": day(-1), "promise": "a refund", "spoke-note": "She is upset"}),
-            ("refer", "By when?", {"refer-due": day(400), "refer-to": "dan", "refer-what": "a refund"}),
-            ("not-mine", "Who should take it?", {"to": "ben", "assign-note": "please"}),
+            ("spoke", "Due date", {"due": day(-1), "promise": "a refund", "spoke-note": "She is upset"}),
+            ("refer", "Due date", {"refer-due": day(400), "refer-to": "dan", "refer-what": "a refund"}),
+            ("not-mine", "New owner", {"to": "ben", "assign-note": "please"}),
             (f"reschedule-{event}", "New due date", {f"reschedule-due-{event}": day(-1), f"reschedule-note-{event}": "no stock"}),
             (f"decline-{event}", "Reason", {f"decline-note-{event}": " "})):
         refused = page.submit(("result", result), *entered.items())
