@@ -250,7 +250,7 @@ static void the_history_says_what_is_known_and_no_more(void **state)
                 text_is(values[WORDING_HISTORY], "Ana Lima was notified on Thu at 16:42 and tried to reach them: 2 attempts, latest: no answer on Thu at 17:10"));
         s->c.last_attempt_channel = TEXT("email");
         wording_values(&s->facts, s->arena, values);
-        assert_true(text_ends(values[WORDING_HISTORY], TEXT("2 attempts, last email sent Thu 17:10")));
+        assert_true(text_ends(values[WORDING_HISTORY], TEXT("2 attempts, latest: email sent on Thu at 17:10")));
 }
 
 static void the_owner_hears_that_help_was_asked_for(void **state)
@@ -1129,7 +1129,7 @@ static void the_touchpoint_is_said_in_a_sentence(void **state)
         s->response.values[FIELD_CONTACT_ME] = (Value){ .type = VALUE_FLAG, .flag = true };
         assert_answer(s, "After installation, asked for a call");
         set_text(s, FIELD_TOUCHPOINT, TEXT_NONE);
-        assert_answer(s, "Asks for a call");
+        assert_answer(s, "Asked for a call");
         s->response.values[FIELD_CONTACT_ME] = (Value){ .type = VALUE_FLAG, .flag = false };
         assert_answer(s, "Asked not to be contacted");
 }
