@@ -354,7 +354,7 @@ async function mail(record) {
         "headers: " + names.join(" "));
   claim(message.to.value.length === 1 && message.to.value[0].address === record.to, "another addressee");
   claim(message.attachments.length === 0, "an attachment");
-  const elements = ["html", "head", "meta", "title", "body", "table", "tr", "td", "a", "span", "br", "div"], links = [];
+  const elements = ["html", "head", "meta", "title", "body", "table", "tr", "td", "a", "span", "br", "div", "h1"], links = [];
   const attributes = ["lang", "charset", "name", "content", "style", "role", "width", "cellpadding", "cellspacing",
                       "border", "dir", "align", "bgcolor", "href"];
   const shown = html(message.html, (name, given) => {

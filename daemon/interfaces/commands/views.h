@@ -353,7 +353,7 @@ static const char REPORT[] =
         "{?all.unresolved|all.answered.n}\n{<person=17}{by}{/}unresolved    to resolve{?all.answered.n}     confirmed      answered    noes{/}\n"
         "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
-        "{?all.sampled}\nContacts claimed: {all.claimed}. Customers asked: {all.sampled}.\n{<person=17}{by}{/}claimed  asked  answered     confirmed\n"
+        "{?all.sampled}\nStaff recorded {all.claimed:+contact}, and we asked customers to verify {all.sampled}.\n{<person=17}{by}{/}claimed  asked  answered     confirmed\n"
         "{*groups}" GROUP_NAME "{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"
         "{?causes}\ncause              cases          cost\n"
         "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}"
@@ -715,7 +715,7 @@ static const char ASSESS[] =
         "{?comments}\nTopics of {comments:+comment} by the dissatisfied:\n{/}{*topics}{count_text:>8}  {name}{?word} (most often “{word}”){/}\n{/}"
         "{?unmatched}{unmatched_text:>8}  in none of the topics\n{/}"
         "\n{*workload}{~0}A 24-hour policy would take {calls:+call}, of {minutes} minutes each (--minutes).{?rate_note} {rate_note}{/}{/}\n{/}"
-        "{?pilot_advice}{~0}{pilot_advice}{/}\n{;}{*pilot}{~0}To detect that {gain} more of 100 stay, a pilot needs {customers_text} dissatisfied customers"
+        "{?pilot_advice}{~0}{pilot_advice}{/}\n{;}{*pilot}{~0}To detect a {gain}-point rise in retention, a pilot needs {customers_text} dissatisfied customers"
         "{?weeks_text} ({weeks_text} weeks){/}.{/}\n{/}{/}"
         "\nHow the file was read{?sheet} (sheet {sheet:log}){/}, with the count of each value:\n"
         "{*scores}  {~}\"{question}\": {title}{/}\n" SCORE_VALUES("dissatisfied", "dissatisfied")
@@ -723,7 +723,7 @@ static const char ASSESS[] =
         "\nColumns used:\n{*columns}  --{role:10}{column}{?is_guess} (a guess){/}\n{/}"
         "{?not_comments}Not used as comments (praise, choices or unrelated):\n{/}{*not_comments}  {.}\n{/}"
         "{?guesses}\nGuesses:\n{/}{*guesses}  {~}{text} (--{option}){/}\n{/}"
-        "{?left_out}\nLeft out:\n{;}{?unused_columns}\nLeft out:\n{/}{/}{*left_out}  {~}{text}{?option} (--{option}){/}{/}\n{/}"
+        "{?left_out}\nNot included:\n{;}{?unused_columns}\nNot included:\n{/}{/}{*left_out}  {~}{text}{?option} (--{option}){/}{/}\n{/}"
         "{?unused_columns}  {~}Unused columns: {*unused_columns}“{.}”{,}{/}.{/}\n{/}"
         "\nWith --html, this is one page with charts, quotes and the method.\n{/}";
 

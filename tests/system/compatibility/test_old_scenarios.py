@@ -173,7 +173,9 @@ def test_a_scenario_may_quote_amounts_and_times_in_their_former_notation():
     alert = "release 0.6.0\n" + IN_ENGLISH.replace("nps=2", "nps=2 value=48000")
     escalation = alert + "anything may happen\nat Wed 08:00\nexpect joe gets help-needed\n"
     quotes = [(alert, "Account value: 48\u00a0000 USD", True), (alert, "48\u00a0000", True), (alert, "49\u00a0000 USD", False),
-              (alert, "48\u00a0000 EUR", False), (escalation, "was notified Tue 09:00", True), (escalation, "was notified Mon 09:00", False)]
+              (alert, "48\u00a0000 EUR", False), (escalation, "was notified 09:00", True), (escalation, "was notified 10:00", False)]
     stories = {f"stories.d/{i}.scn": f'{start}expect it says "{quote}"' for i, (start, quote, _) in enumerate(quotes)}
-    results = play(RUNNER, settings_of(recordings()["5af6ffc4"]["example"]) | stories)
+    settings = {name: text.replace('type = "number";', 'type = "number"; unit = "USD";')
+                for name, text in settings_of(recordings()["5af6ffc4"]["example"]).items()}
+    results = play(RUNNER, settings | stories)
     assert [result["passed"] for result in results.values()] == [passes for _, _, passes in quotes], results

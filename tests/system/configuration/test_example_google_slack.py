@@ -67,9 +67,9 @@ def test_reps_reply_by_slack_button_and_by_gmail_while_tokens_expire(env: Env) -
     inbox.stop()  # ends the session, which would outlive its token
     inbox.start()
 
-    slack.press("ana", "Maria Silva", "They are satisfied now")
+    slack.press("ana", "Maria Silva", "Close as recovered")
     inbox.deliver(tap(alert, "I spoke to them"))
-    inbox.deliver(tap(eventually(lambda: mails_to_ben()[1:], "Ben gets the confirmation")[0], "We have lost them"))
+    inbox.deliver(tap(eventually(lambda: mails_to_ben()[1:], "Ben gets the confirmation")[0], "Close as lost"))
     eventually(lambda: {case["owner"]: case["outcome"] for case in (daemon.ctl("case", number)["case"] for number in (1, 2))}
                == {"ana": "recovered", "ben": "lost"}, "both cases are closed")
     assert len(google.issued) > len(tokens)

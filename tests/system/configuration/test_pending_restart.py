@@ -38,7 +38,7 @@ def test_no_link_is_sent_until_the_pages_are_served(env: Env, database: str) -> 
     assert not shop.mails("marta@example.org")
 
     shop.kill()
-    assert Page(link(shop.mail("marta@example.org", "will contact you"))).status == 200
+    assert Page(link(shop.mail("marta@example.org", "will be in touch"))).status == 200
     status = shop.ctl("status")
     assert status["restart_needed"] == [] and status["troubles"] == []
 
@@ -56,7 +56,7 @@ def test_links_keep_the_previous_listener_and_status_lists_the_change_until_it_i
 
     shop.produce(complaint("Marta", "ana", mail="marta@example.org"))
     assert shop.url in text(shop.mail("ana@example.com", "Marta"))
-    assert Page(link(shop.mail("marta@example.org", "will contact you"))).status == 200
+    assert Page(link(shop.mail("marta@example.org", "will be in touch"))).status == 200
 
     assert reload(shop, {"web": before})["restart_needed"] == []
     assert "restart  " not in shop.output("status")

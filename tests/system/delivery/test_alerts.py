@@ -258,7 +258,7 @@ def test_a_manager_takes_an_escalated_case_by_reply(env: Env):
     for _ in range(2):
         team.pipe(reply)
         assert team.case(1)["owner"] == "joe"
-    assert team.mail(1, "assigned to you", "joe") and team.mail(1, "has taken it")
+    assert team.mail(1, "assigned to you", "joe") and team.mail(1, "has taken this case")
     assert "note" not in [event["kind"] for event in team.daemon.ctl("case", 1)["events"]], "the repeated mail changes nothing"
     team.pipe(reply_to(team.mail(1), "I take it"))
     assert team.case(1)["owner"] == "joe"

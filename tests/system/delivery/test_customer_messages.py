@@ -94,7 +94,7 @@ def one_click(mail: EmailMessage) -> int:
 def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, database: str) -> None:
     shop, marta = Shop(env, database), "marta@example.org"
     shop.start(complaint("Marta Visit-spam.example", "ana", "Buy pills", mail=marta, phone="+44 20 5550 0199"))
-    received = shop.mail(marta, "Ana Lima will contact you")
+    received = shop.mail(marta, "Ana Lima will be in touch")
     assert not re.search("Marta|pills|5550", received.as_string())
     assert parseaddr(received["Reply-To"])[1] == "ana@example.com" and parseaddr(received["From"])[0] == "Northlight"
     url = link(received)

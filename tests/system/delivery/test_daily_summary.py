@@ -30,7 +30,7 @@ def test_the_summary_and_the_team_page_list_the_outcomes_to_check(env: Env):
     assert "Marta Reis" in lost.text and "Bea Lund" in duplicate.text
     listed = team.text.split("Outcomes to check")[1].split("Workload")[0]
     for text in mail, listed:
-        assert [name in text for name in NAMES] == [True, False, True, False] and "without a contact" in text
+        assert [name in text for name in NAMES] == [True, False, True, False] and "without contacting the customer" in text
     assert "Bea Lund" in team.follow("Bea Lund").text
     assert len(company.mails("joe", "")) == 2 and daemon.stop() == 0
 

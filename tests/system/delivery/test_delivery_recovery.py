@@ -77,7 +77,7 @@ def test_alerts_that_had_no_channel_are_reported_until_they_are_retried(env: Env
     assert team.daemon.stop() == 0
     team.start().alert("ana")
     team.await_deliveries(1, "accepted")  # a restart enables the address, as a reload does
-    assert "retry --failed" in await_trouble(team, "given up")["advice"]
+    assert "retry --failed" in await_trouble(team, "will not be retried")["advice"]
     assert team.daemon.ctl("retry", "--failed", "--channel", "hook-joe") == {"queued": 0, "skipped": 0}
     assert team.daemon.ctl("retry", "--failed", "--channel", "main") == {"queued": 3, "skipped": 0}
     team.await_deliveries(4, "accepted")
@@ -106,7 +106,7 @@ def test_a_refused_alert_is_reported_until_the_customer_is_contacted(env: Env) -
     team.await_deliveries(1, "failed")
     team.alert("ben")
     team.await_deliveries(1, "accepted")
-    assert "case 1" in await_trouble(team, "given up")["words"]
+    assert "case 1" in await_trouble(team, "will not be retried")["words"]
     team.daemon.ctl("contact", 1, "--by", "ana")
     await_health(team)
 

@@ -97,7 +97,7 @@ def test_a_list_reaches_every_receiver_and_is_answered_one_by_one(env: Env) -> N
         text = " ".join(said["texts"])
         assert all(words in text for words in ("Guest 11", "And 49 more", "Held for")) and "<!channel>" not in text, said
     _, (_, letter) = receivers.mails()
-    assert letter["Subject"] == "Kritische Antworten: 59" and "Guest 11" in letter.get_body(("html",)).get_content()
+    assert letter["Subject"] == "59 Kunden anzurufen" and "Guest 11" in letter.get_body(("html",)).get_content()
 
     phone = Phone(told["url"].replace(web["url"], f"http://{web['listen']}"))
     links = re.findall(r'href="(\.\./c/[^"]+)"', phone.ask().text)

@@ -374,7 +374,7 @@ def test_a_contact_with_a_mistyped_number_names_the_customer_and_is_taken_back(e
     assert back.returncode == 0 and "is open" in back.stdout, back
     assert [step["message"] for step in daemon.ctl("when", 1)["steps"]] == ["reminder", "window-missed"]
     again = tell("undo", "1", "--by", "joe")
-    assert again.returncode == 65 and "taken back already" in again.stderr and "is open" in again.stderr, again
+    assert again.returncode == 65 and "already been undone" in again.stderr and "is open" in again.stderr, again
     assert tell("reopen", "1", "--note", "she called").returncode == 65, "it is open"
     assert tell("reopen", "1").returncode == 64, "without a reason"
     env.fault("People: a contact is told of another customer's case", noticed="closedloopctl answers with the name",

@@ -101,7 +101,7 @@ def test_fractions_that_distort_the_result_have_a_warning(env: Env) -> None:
 
 def test_hours_for_only_some_of_the_dissatisfied_have_a_warning(env: Env) -> None:
     file = export(env, {"NPS": [3] * 20 + [9] * 80, "Email Address": [f"c{i}@example.org" if i % 4 == 0 else "" for i in range(100)]})
-    assert "without a customer: 15." in "".join(ctl("assess", file)["warnings"])
+    assert "exclude 15 dissatisfied responses with no customer" in "".join(ctl("assess", file)["warnings"])
     assert ctl("assess", file, "--customer", "none")["warnings"] == []
 
 
@@ -112,7 +112,7 @@ def volume(env: Env, days: list[int]) -> tuple[float, str]:
 
 def test_stragglers_do_not_set_the_weekly_figure(env: Env) -> None:
     calls, warning = volume(env, [*range(21)] * 10 + [25, 33, 50, 70, 84])
-    assert calls == pytest.approx(70) and "end on 26 Jan 2025" in warning
+    assert calls == pytest.approx(70) and "stop on 26 Jan 2025" in warning
 
 
 def test_pauses_between_waves_are_stated(env: Env) -> None:
@@ -145,7 +145,7 @@ def test_remarks_on_software_fit_no_topic_and_are_counted(env: Env) -> None:
 
 def test_warnings_and_the_finding_come_first_and_the_reading_last(env: Env) -> None:
     for file, start in ("12-falling-score.csv", "40 % are dissatisfied"), ("04a-two-revenues.csv", "Warning"):
-        page = run(CTL, "assess", EXPORTS / file, "--html").stdout.partition("<main")[2]
+        page = run(CTL, "assess", EXPORTS / file, "--html").stdout.partition('<main id="content">')[2]
         for shown in re.sub("<[^>]*>", "", page), run(CTL, "assess", EXPORTS / file).stdout:
             assert " ".join(shown.split()).startswith(start) and shown.index("are dissatisfied") < shown.index("pilot" if "pilot" in shown else "volume") \
                 < shown.index("Columns used"), shown

@@ -91,7 +91,7 @@ def test_one_row_per_answer_needs_a_question(env: Env) -> None:
     assert flagged(env, file, "--question", "recommend") == [4, 4]
     assert ctl("assess", file, "--question", "staff")["scores"][0]["scale"] == "1-5"
     assert all("none or several" in message for message in refusals(env, file, 64, "--question", "1-5"))
-    assert "pool" in ctl("assess", file, "--question", "all", "--scale", "0-10")["warnings"][0]
+    assert "combine them" in ctl("assess", file, "--question", "all", "--scale", "0-10")["warnings"][0]
 
 
 def test_questions_are_found_by_heading_or_wording_in_six_languages(env: Env) -> None:
@@ -165,7 +165,7 @@ def test_the_start_of_a_response_is_its_date_if_there_is_no_other(env: Env) -> N
 def test_a_column_with_the_missing_scores_is_named(env: Env) -> None:
     file = export(env, {"Recommend": NPS[:70] + [""] * 30, "Empfehlung": [""] * 70 + NPS[70:]})
     for result in ctl("assess", file, "--score", "Recommend"), initialised(file, "--score", "Recommend")[0]:
-        assert "have one in “Empfehlung”" in "".join(result["warnings"])
+        assert "only have a score in “Empfehlung”" in "".join(result["warnings"])
     done = run(CTL, "assess", file, "--score", "Recommend", "--score", "Empfehlung")
     assert done.returncode == 0 and "--score is given more than once" in done.stderr and "of 70 responses" in done.stdout
 
@@ -240,7 +240,7 @@ def test_scraped_reviews_get_no_wrong_headline_without_a_word(env: Env) -> None:
     assert [column["column"] for column in result["columns"] if column["role"] == "comment"] == ["Review text"]
     assert any("reported as NPS" in guess["text"] for guess in result["guesses"]) and "repeat" not in str(result["warnings"])
     repeated = export(env, {name: cells + cells[:5] for name, cells in reviews.items()})
-    assert "counted again: 5" in str(ctl("assess", repeated)["warnings"])
+    assert "5 rows look like duplicates" in str(ctl("assess", repeated)["warnings"])
     assert ctl("assess", export(env, {"Stars": ["3 bintang", "4 bintang", "5 bintang", "5 bintang"] * 5}))["flagged"] == 0
 
 

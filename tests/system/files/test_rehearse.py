@@ -69,7 +69,7 @@ def test_a_fortnight_that_can_be_counted_by_hand(env: Env) -> None:
         "on Monday at nine, Joe's webhook hears of the contact"
     assert [f["totals"][key]["value"] for key in ("in_time", "per_week", "work", "most", "escalated")] == [0.8, 1.25, 1.25 * 1800, 2, 1]
     text, page, table = (said(env, given, *options, *form) for form in ([], ["--html"], ["--csv"]))
-    assert all("80 %" in form and "100 % of the alerts" in form for form in (text, page)) and "&lt;Founders" in page and "<svg" in page
+    assert all("80%" in form and "100% of" in form for form in (text, page)) and "&lt;Founders" in page and "<svg" in page
     assert next(csv.DictReader(table.splitlines()))["weeks.2021-01-11"] == "2"
     assert "Marta" not in text + page + table + json.dumps(f) and sorted(env.folder.rglob("*")) == before
     assert found(env, given[:2])["totals"]["in_time"]["value"] is None, "too few to say"
@@ -109,7 +109,7 @@ def test_all_alerts_on_a_list_count_and_a_shadow_has_none(env: Env) -> None:
     assert (column(f, "alerts"), column(f, "messages"), f["answers"]["shadow"]) == ({"ana": 600}, {"ana": 2}, 7), f
     assert f["totals"]["in_time"]["value"] == 1 and f["begins_later"] and f["from"] == f["until"] == "2021-01-12"
     for form in ([], ["--html"]):
-        assert [("Left out" in said(env, [answer(1, 34, where)], *form)) for where in ("FR", "UKI")] == [True, False]
+        assert [("shadow or control" in " ".join(said(env, [answer(1, 34, where)], *form).split())) for where in ("FR", "UKI")] == [True, False]
 
 
 def test_what_cannot_be_rehearsed_is_said(env: Env) -> None:

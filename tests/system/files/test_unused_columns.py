@@ -95,14 +95,14 @@ def test_every_column_with_few_answers_is_offered_as_the_score(env: Env) -> None
 def test_dropped_rows_that_differ_are_warned_of(env: Env) -> None:
     file = SURVEYS / "repeated-ids.csv"
     (warning,) = ctl("assess", file)["warnings"]
-    assert ": 3." in warning and "--id none" in warning
+    assert "3 rows repeat" in warning and "--id none" in warning
     assert ctl("assess", file, "--id", "none")["flagged"] == 10
 
 
 def test_unused_ratings_are_named(env: Env) -> None:
     for form in (), ("--html",):
         text = run(CTL, "assess", SURVEYS / "would-not-recommend.csv", *form).stdout
-        assert "Would you recommend us?" in text.partition("Left out")[2]
+        assert "Would you recommend us?" in text.partition("Not included")[2]
     stars = [5, 4, 2, 5, 3] * 20
     assert ctl("assess", export(env, {"Rate the food": stars, "Room": stars}))["columns"][0]["is_guess"]
 

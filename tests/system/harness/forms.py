@@ -6,6 +6,7 @@ import csv
 import http.client
 import io
 import itertools
+import re
 import socket
 import ssl
 from dataclasses import dataclass, field
@@ -140,7 +141,7 @@ class Page(HTMLParser):
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         attributes = {name: value or "" for name, value in attrs}
-        control = Control(attributes.get("type", "text" if tag == "input" else tag), attributes, choice=self.choice)
+        control = Control("email" if attributes.get("inputmode") == "email" else attributes.get("type", "text" if tag == "input" else tag), attributes, choice=self.choice)
         if "id" in attributes:
             self.ids.append(attributes["id"])
         if tag == "form":
@@ -190,6 +191,12 @@ class Page(HTMLParser):
         forms = [form for form in self.forms if all(form.offers(name, value) for name, value in entered)]
         assert forms, f"no form offers {entered} in: {self.text}"
         return forms[0].submit(entered)
+
+    @property
+    def total(self) -> int | None:
+        """How many cases or comments a list says it has."""
+        found = re.search(r"<b>([\d,]+) (?:case|comment)s?</b>", self.body)
+        return int(found[1].replace(",", "")) if found else None
 
     def customers(self) -> list[str]:
         """The texts of the links to cases."""

@@ -50,7 +50,7 @@ def test_postfix_carries_the_alert_a_bounce_and_replies(env: Env) -> None:
     eventually(lambda: state() == "contacted", "the reply is a contact")
 
     machine.ask("systemctl", "stop", UNIT)
-    reply("They are satisfied now")
+    reply("Close as recovered")
     eventually(lambda: '"deferred"' in machine.ask("postqueue", "-j"), "Postfix keeps the reply while the daemon is down")
     machine.ask("systemctl", "start", UNIT)
     machine.ask("postqueue", "-f")

@@ -79,7 +79,7 @@ def test_the_second_owner_sees_who_is_in_touch_and_need_not_call_after_them(env:
     kafka.produce_raw(shop, [form("r-2", 3, "The till was closed", customer="c-1", territory="EMEA-N")])
     ben = Phone(link_to(receivers, "ben"))
     assert sent(receivers)[1]["data"]["case"]["linked"] == {"number": 1, "same": "customer", "owner": "ana", "reached_at": None}
-    assert "is also to call this customer (#1)" in ben.ask().text and "(#2)" in ana.ask().text
+    assert "is also due to call this customer (#1)" in ben.ask().text and "(#2)" in ana.ask().text
     assert "case 1, same customer: ana, still to call" in shown(daemon, "why", "2")
 
     ana.send(result="spoke")

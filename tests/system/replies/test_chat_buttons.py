@@ -100,7 +100,7 @@ def test_a_slack_app_writes_to_people_by_their_mail_address_and_takes_their_answ
     assert office.press(spoke) == 200 and office.case()["state"] == "contacted"
     changed = eventually(lambda: next(iter(office.got(UPDATE)), None), "the alert is changed")
     assert (changed["channel"], changed["ts"]) == ("D024BE91L", "1503435956.000247") and "Contacted by" in changed["text"]
-    assert "They are satisfied now" in buttons(changed)
+    assert "Close as recovered" in buttons(changed)
     assert len([record for record in office.receivers.records("http") if record["path"] == LOOKUP]) == 1
     types_hold(env, [json.dumps(message) for message in (office.alert, below, changed)], [])
 
@@ -120,7 +120,7 @@ def test_mattermost_calls_us_with_what_stands_behind_a_button(env: Env) -> None:
     assert {action["integration"]["url"] for action in actions} == {"https://loop.example.com/chat/mattermost"}
     body = json.dumps({"user_id": "u1", "trigger_id": "t1", "context": actions[0]["integration"]["context"]})
     status, said = office.post("/chat/mattermost", body, {"content-type": "application/json"})
-    assert status == 200 and "you spoke to them" in json.loads(said)["ephemeral_text"]
+    assert status == 200 and "call logged" in json.loads(said)["ephemeral_text"]
     assert office.case()["state"] == "contacted"
     assert office.daemon.stop() == 0
 

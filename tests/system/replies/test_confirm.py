@@ -42,4 +42,4 @@ def test_a_sample_of_contacts_is_confirmed_and_nobody_is_judged_by_fewer_than_tw
     assert [case["confirmed"] for case in daemon.ctl("export", "--customer", bens[0])["cases"]] == ["yes"]
     for form in ([], ["--html"]):
         shown = subprocess.run([CTL, "-s", daemon.socket, "report", "--by", "rep", *form], capture_output=True, encoding="utf-8", check=True).stdout
-        assert all(words in shown for words in (f"Staff recorded 72 contacts, and we asked customers to verify {sampled}", "88 %", "75 %")), shown
+        assert all(words in shown for words in (f"Staff recorded 72 contacts, and we asked customers to verify {sampled}", "88%", "75%")), shown

@@ -60,7 +60,7 @@ def test_only_what_we_sent_is_removed_from_a_reply(env: Env) -> None:
             (f"Still cold.\n\n{GMAIL}{quoted}", "Still cold."),
             (f"Nobody came.\n\nSent from my iPhone\n\n________________________________\n{OUTLOOK}{ours}", "Nobody came."),
             (f"{OUTLOOK}{ours}\nI cancel on Friday.", "I cancel on Friday."),
-            (f"See below.\n\n{OUTLOOK}" + ours.replace("know a good time to call.", "suits you best.\nNo\n"), "See below.\n\nNo"),
+            (f"See below.\n\n{OUTLOOK}" + ours.replace("know a good time to call.", "know a good time to call.\nNo\n"), "See below.\n\nNo"),
             (f"Thanks.\n{GMAIL}{quoted}> Mornings only", "Thanks.\n\n> Mornings only"),
             *((same, same) for same in ("My booking was:\nFrom: London\nTo: Paris\nDate: 4 January\nI want 300 EUR back.",
                                         "You overcharged me by\n>500 EUR\nfix it", "Kind of late.\nRegards\nCall 07700 900555")),
@@ -103,7 +103,7 @@ def test_mail_that_is_not_plainly_the_customers_is_marked_and_a_refusal_is_seen(
     shop.ctl("forget", "--customer", "Marta")
     assert run(shop, "forget", "--customer", "ana@example.com")[0] == 0
     assert marta.send(marta.mail("A new problem")) == 65
-    assert "A long text" in Page(page, [("comment", "A long text")]).text
+    assert "A long text" in Page(page, [("comment", "A long text")]).body
 
 
 def test_who_resumes_messages_hears_of_a_cancellation_that_they_missed(env: Env) -> None:

@@ -76,7 +76,7 @@ def test_a_reply_says_that_the_customer_was_reached_and_another_takes_it_back(en
     eventually(lambda: office.daemon.ctl("case", 1)["case"]["attempts"] == 1, "the attempt is recorded")
     office.reply("Called her, all fine. She gets a new card.")
     eventually(lambda: office.state() == "contacted", "the contact is recorded")
-    told = office.got("ana", lambda mail: "you spoke to them" in mail.as_string())
+    told = office.got("ana", lambda mail: "call logged" in mail.as_string())
     assert told["Auto-Submitted"]
     told.replace_header("Reply-To", ADDRESS)                            # some programs answer the sender all the same
     office.alert = told
@@ -176,5 +176,5 @@ def test_a_real_mail_server_carries_the_alert_the_reply_and_what_could_not_be_de
     with smtplib.SMTP("127.0.0.1", server.port) as phone:
         phone.send_message(reply)
     eventually(lambda: daemon.ctl("case", 1)["case"]["state"] == "contacted", "her reply is a contact")
-    eventually(lambda: any("you spoke to them" in mail.as_string() for mail in server.read("ana")), "she hears of it")
+    eventually(lambda: any("call logged" in mail.as_string() for mail in server.read("ana")), "she hears of it")
     assert daemon.stop() == 0

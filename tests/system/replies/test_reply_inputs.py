@@ -58,13 +58,13 @@ def test_every_bounce_fails_the_delivery_and_only_an_unknown_address_is_disabled
 
 def test_an_unclear_reply_is_asked_back_and_taps_close_the_case(env: Env) -> None:
     team = Team(env, PIPED)
-    for who, territory, label, outcome in (("ana", "UKI", "They are satisfied now", "recovered"), ("ana", "UKI", "We have lost them", "lost"),
-                                           ("ben", "EMEA-1", "Partly, something is still open", "partly")):
+    for who, territory, label, outcome in (("ana", "UKI", "Close as recovered", "recovered"), ("ana", "UKI", "Close as lost", "lost"),
+                                           ("ben", "EMEA-1", "Close as partly recovered", "partly")):
         number = team.open_case(territory)
         team.pipe(reply_to(team.mail(number, who=who), "Called her"))
         assert team.case(number)["state"] == "open" and team.notes(number) == ["Called her"]
         team.pipe(tap(team.mail(number, "Did you reach", who), "I spoke to them"))
-        team.pipe(tap(team.mail(number, "you spoke to them", who), label))
+        team.pipe(tap(team.mail(number, "call logged", who), label))
         assert team.case(number)["outcome"] == outcome
 
 
@@ -73,7 +73,7 @@ def test_one_reply_records_the_contact_and_closes_but_closing_alone_does_not_ski
     alert = team.mail(team.open_case())
     team.pipe(reply_to(alert, "Close as recovered. I sent a voucher."))
     assert team.case(1)["state"] == "open" and "voucher" in team.notes(1)[0]
-    team.mail(1, "needs a contact")
+    team.mail(1, "must be contacted before")
     mail = reply_to(alert, "Spoke to her, she is happy, please close the case")
     for _ in range(2):
         team.pipe(mail)
@@ -101,7 +101,7 @@ def test_a_reply_that_cannot_be_recorded_is_answered_or_logged(env: Env) -> None
     team = Team(env, PIPED)
     alert = team.mail(team.open_case())
     team.pipe(reply_to(alert, "> Call Maria"))
-    team.mail(1, "we found no text")
+    team.mail(1, "your reply was empty")
     team.pipe(reply_to(alert, "I spoke to them", To=ADDRESS))
     team.mail(1, "was not recorded")
     team.pipe(reply_to(alert, "I spoke to them", To=ADDRESS, From="tom@example.org"))

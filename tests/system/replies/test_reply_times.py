@@ -73,7 +73,7 @@ def test_a_reply_counts_from_its_arrival(env, inbox):
     shop.reply("Happy New Year!\n\nI spoke to them.", called)
     assert shop.time() == called
     assert "When was" not in text(shop.mail(ANA, "undo"))
-    shop.reply("They are satisfied now", closed)
+    shop.reply("Close as recovered", closed)
     assert shop.time("closed_at") == closed
 
 
@@ -89,7 +89,7 @@ def test_a_late_reply_is_asked_when_the_call_was(env):
     shop.reply(f"{called:%A %H:%M}")
     assert shop.ctl("case", 1)["case"]["state"] == "open"
     shop.reply("Spoke to her, she is happy, please close the case")
-    shop.alert = shop.mail(ANA, "When was the call? It counts as late")
+    shop.alert = shop.mail(ANA, "When was the call? It will count as late")
     for count, unusable in enumerate(("yesterday", f"{ago(40):%A %H:%M}"), 1):
         shop.reply(unusable)
         shop.mail(ANA, "Give a day and time", count)
@@ -156,7 +156,7 @@ def test_a_reply_keeps_a_commitment_and_reports_a_loss_after_closing(env, by):
         shop.ctl("away", "ana", "--until", "3 days", "--delegate", "ben")
         shop.ctl("note", 1, "--note", "She wants to cancel")
         shop.alert = shop.mail("ben@example.com", "She wants to cancel")
-    shop.reply("We have lost them")
+    shop.reply("Close as lost")
     case = shop.ctl("case", 1)
     assert (case["events"][-1]["by"], case["case"]["outcome"]) == (by, "lost")
 
@@ -168,7 +168,7 @@ def test_mail_that_matches_no_case_is_kept_and_reported_once_a_day(env):
     notice = shop.mail("otto@example.com", "where such mail is kept")
     assert "1 incoming mail matched no case" in notice["Subject"] and "cancel" not in text(notice)
     shop.reply("Who has these?", To=ADDRESS, Subject="Re: Your team")
-    assert shop.mail(ANA, "take no replies")["Subject"] == "Nothing was recorded"
+    assert shop.mail(ANA, "can't reply to summaries")["Subject"] == "Nothing was recorded"
     shop.reply("I spoke to them", To=ADDRESS, Subject="Re: about #1")
     refusal = shop.mail(ANA, "did not go to the case's reply address")
     assert "undo" not in text(refusal)
@@ -182,7 +182,7 @@ def test_mail_that_matches_no_case_is_kept_and_reported_once_a_day(env):
 def test_staff_mail_that_was_answered_is_not_reported_to_operators(env):
     shop = Overdue(env)
     shop.reply("Who has these?", To=ADDRESS, Subject="Re: Your team")
-    shop.mail(ANA, "take no replies")
+    shop.mail(ANA, "can't reply to summaries")
     shop.reply("You promised a call.", From="private@example.org", To=ADDRESS)
     shop.reply("And these?", To=ADDRESS, Subject="Re: Your team")
     assert "1 incoming mail matched no case" in shop.mail("otto@example.com", "may be waiting")["Subject"]

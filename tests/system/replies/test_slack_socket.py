@@ -45,7 +45,7 @@ def test_buttons_work_across_refreshes_lost_connections_and_redeliveries(env: En
     team.stop()
     team.daemon.start()
     slack.deliver(voicemail | {"envelope_id": "another"}, slack.socket(other_than=newest))
-    slack.press("ana", "#2", "They are satisfied now")
+    slack.press("ana", "#2", "Close as recovered")
     assert [team.case(number)["state"] for number in (1, 2, 3)] == ["open", "closed", "contacted"]
     assert team.case(1)["attempts"] == 1
     team.await_health()

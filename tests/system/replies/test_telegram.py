@@ -49,21 +49,21 @@ def test_a_rep_answers_with_a_thumb_and_the_message_says_how_it_is_now(env: Env)
     assert chat.labels(chat.alert) == ["I spoke to them", "I left a message", "I could not reach them", "Not mine"]
 
     said = chat.says(chat.bot.press(chat.alert, "I left a message"))
-    assert said == said | {"text": "You left a message; we ask again later", "is_alert": False}
+    assert said == said | {"text": "Voicemail logged; we'll remind you later", "is_alert": False}
     assert chat.case()["attempts"] == 1
 
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
     assert chat.case()["state"] == "contacted"
     eventually(lambda: "Contacted by" in chat.bot.messages[chat.alert]["text"], "the alert says that they were reached")
-    assert chat.labels(chat.alert) == ["They are satisfied now", "Partly, something is still open", "We have lost them",
-                                       "That was a mistake: take it back"]
+    assert chat.labels(chat.alert) == ["Close as recovered", "Close as partly recovered", "Close as lost",
+                                       "Undo my last action"]
 
-    chat.says(chat.bot.press(chat.alert, "That was a mistake: take it back"))
+    chat.says(chat.bot.press(chat.alert, "Undo my last action"))
     assert chat.case()["state"] == "open"
     eventually(lambda: "I spoke to them" in chat.labels(chat.alert), "it asks for the call again")
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
-    eventually(lambda: "They are satisfied now" in chat.labels(chat.alert), "what was the outcome?")
-    chat.says(chat.bot.press(chat.alert, "They are satisfied now"))
+    eventually(lambda: "Close as recovered" in chat.labels(chat.alert), "what was the outcome?")
+    chat.says(chat.bot.press(chat.alert, "Close as recovered"))
     assert chat.case() == chat.case() | {"state": "closed", "outcome": "recovered"}
     events = chat.daemon.ctl("case", 1)["events"]
     assert {event["detail"]["door"] for event in events if event["kind"] == "contact"} == {"telegram"}, events
@@ -80,7 +80,7 @@ def test_who_was_overtaken_reads_it_and_a_late_thumb_changes_nothing(env: Env) -
     eventually(lambda: "Contacted by" in chat.bot.messages[plea]["text"], "Joe's message says that Ana has reached them")
     assert chat.labels(plea) == []
     chat.bot.write(JOE, "Thank you!", answers=plea)
-    eventually(lambda: any("Nobody knows" in message["text"] for _, message in chat.bot.of(JOE)), "his words are with no case")
+    eventually(lambda: any("We can no longer tell" in message["text"] for _, message in chat.bot.of(JOE)), "his words are with no case")
 
     chat.daemon.ctl("undo", 1, "--by", "ana")
     chat.daemon.ctl("assign", 1, "--to", "joe")
@@ -116,8 +116,8 @@ def test_who_stands_in_is_asked_again_when_their_contact_was_a_mistake(env: Env)
     chat = Chat(env, **{"people.csv": people, "policies.d/one-day.conf": {"policy.ladder": ladder}})
     alert = eventually(lambda: next(iter(chat.bot.of(JOE)), None), "Joe stands in for Ana")[0]
     chat.says(chat.bot.press(alert, "I spoke to them"))
-    eventually(lambda: "That was a mistake: take it back" in chat.labels(alert), "it can be taken back")
-    chat.says(chat.bot.press(alert, "That was a mistake: take it back"))
+    eventually(lambda: "Undo my last action" in chat.labels(alert), "it can be taken back")
+    chat.says(chat.bot.press(alert, "Undo my last action"))
     eventually(lambda: "I spoke to them" in chat.labels(alert), "Joe is asked for the call again")
     assert chat.daemon.stop() == 0
 
@@ -144,9 +144,9 @@ def test_a_button_is_about_what_its_message_says_whatever_has_happened_since(env
     assert [event["kind"] for event in chat.daemon.ctl("case", 1)["events"]].count("kept") == 1
 
     chat.says(chat.bot.press(chat.alert, "I spoke to them"))
-    eventually(lambda: "That was a mistake: take it back" in chat.labels(chat.alert), "it can be taken back")
+    eventually(lambda: "Undo my last action" in chat.labels(chat.alert), "it can be taken back")
     chat.daemon.ctl("note", 1, "--by", "ana", "--note", "She is at lunch.")
-    chat.says(chat.bot.press(chat.alert, "That was a mistake: take it back"))
+    chat.says(chat.bot.press(chat.alert, "Undo my last action"))
     assert chat.case()["state"] == "open", "the contact is taken back, not the note"
     assert chat.daemon.stop() == 0
 
@@ -168,7 +168,7 @@ def test_words_in_reply_count_and_other_peoples_thumbs_do_not(env: Env) -> None:
     eventually(lambda: chat.case()["attempts"] == 1, "her choice is recorded")
     chat.bot.write(ANA, "Called her, all fine", answers=chat.alert)
     eventually(lambda: chat.case()["state"] == "contacted", "her words are a contact")
-    eventually(lambda: any("You spoke to them" in message["text"] for _, message in chat.bot.of(ANA)), "she hears of it")
+    eventually(lambda: any("Call logged" in message["text"] for _, message in chat.bot.of(ANA)), "she hears of it")
     assert chat.daemon.stop() == 0
 
 

@@ -66,9 +66,9 @@ def test_an_earlier_loss_is_named_and_linked(env: Env) -> None:
     number = company.ctl("cases", "--account", ACME)[0]["number"]
     company.ctl("contact", number, "--by", "ana")
     form = " ".join(company.page("ana", "cases").follow("Al").text.split())
-    assert "Annual revenue (if not the full 46) 170 EUR" in form and "Do not enter a refund" in form
+    assert "Annual revenue (if not the full €46,170)" in form and "Do not enter a refund" in form
     company.ctl("close", number, "--by", "ana", "--outcome", "lost")
-    assert "from earlier cases: 46 170 EUR" in " ".join(company.page("rita", "report").text.split())
+    assert "plus €46,170 from earlier cases" in " ".join(company.page("rita", "report").text.split())
     assert company.page("ines", "cases", "period=30-days&figure=lost_earlier").customers() == ["Al"]
     assert {group["name"]: group["lost_earlier"]["value"] for group in company.ctl("report", "--by", "account")["groups"]} == {ACME: 46170, "Other": 0}
 
@@ -86,7 +86,7 @@ def test_accounts_shows_how_much_of_an_account_was_lost(env: Env) -> None:
     company = with_values(env).start(complaint("Al", "ana", company="Globex", value=500))
     company.ctl("contact", 1, "--by", "ana")
     company.ctl("close", 1, "--by", "ana", "--outcome", "lost", "--amount", "120")
-    assert "Lost: 120 EUR" in " ".join(company.page("joe", "accounts").text.split())
+    assert "Lost: €120" in " ".join(company.page("joe", "accounts").text.split())
     assert "EUR" not in company.page("otto", "accounts").text
 
 
@@ -99,13 +99,13 @@ def test_every_view_shows_what_a_partial_loss_has_left(env: Env) -> None:
     [account] = company.ctl("accounts")
     assert [account[key] for key in ("value", "status", "kept", "at_risk", "lost")] == [900, "at_risk", 0, 860, 40]
     assert at_risk(company.ctl("report", "--by", "account")) == {"Globex": 860}
-    assert "At risk: 860 EUR Lost: 40 EUR" in " ".join(company.page("joe", "accounts").text.split())
-    assert "900 EUR" in company.page("ana", "cases", "search=Bo").text
-    assert "lost: 40 EUR" in company.page("ana", "cases", "search=Al").text
-    assert "Annual revenue (if not the full 900 EUR)" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
+    assert "At risk: €860 Lost: €40" in " ".join(company.page("joe", "accounts").text.split())
+    assert "€900" in company.page("ana", "cases", "search=Bo").text
+    assert "lost: €40" in company.page("ana", "cases", "search=Al").text
+    assert "Annual revenue (if not the full €900)" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
 
-    assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: 430 EUR") == 2
-    assert "Amount counted: 40 EUR" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())
+    assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: €430") == 2
+    assert "Amount counted: €40" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())
     export = company.page("joe", "cases", "period=30-days&figure=at_risk&export=cases").body
     assert [row["Amount counted"] for row in csv.DictReader(export.splitlines())] == ["430", "430"]
 

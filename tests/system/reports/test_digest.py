@@ -65,7 +65,7 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     eventually(lambda: len(mails()) == 3, "each has their mail")
     text, markup = (mails()["ines"].get_body((kind,)).get_content() for kind in ("plain", "html"))
     assert "revenue kept: 400" in text and text.count(COMMENT) == 2, "one customer and our note, but not who has not agreed"
-    assert '<td width="100%" height="10" bgcolor=' in markup and not re.search("<img|<svg|url\\(", markup), markup
+    assert "<bdi>400</bdi>" in markup and not re.search("<img|<svg|url\\(", markup), markup
     assert "Maria" not in mails()["ben"].get_body(("plain",)).get_content(), "he manages nobody"
 
     tapped = re.findall(r'href="([^"]+)\?not-useful"', markup)[0]
@@ -75,9 +75,9 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     assert "Your rating" not in seen and "<dd>400</dd>" in seen and html.escape(COMMENT) in seen, seen
     assert seen.count("my letters.") == 3 and seen.count("my letters. Maria") == 2, "without consent it is masked"
     story, figures = map(html.unescape, re.findall(r'href="(http[^"]+/(?:story|report)/[^"]+)"', seen))
-    for name, count in ("revenue kept", 4), ("revenue lost", 2), ("View cases", 6), ("Read comments", 6):
-        assert f"Results: {count}" in Page(tapped).follow(name).text and f">{name}</a>" in markup
-    assert story in text and "Ana Lima contacted them." in fetched(story) and KEPT in fetched(figures)
+    for name, count in ("Revenue kept", 4), ("Revenue lost", 2), ("View cases", 6), ("Read comments", 6):
+        assert Page(tapped).follow(name).total == count
+    assert story in text and "Ana Lima contacted the customer." in fetched(story) and KEPT in fetched(figures)
     by_rep = html.unescape(re.findall(r'href="([^"]+by=rep)[#"]', fetched(figures))[0])
     assert by_rep.startswith("?period=digest") and shown["from"] in fetched(figures.partition("?")[0] + by_rep), "the same days, by rep"
     assert KEPT in fetched(figures.partition("?")[0] + by_rep)
@@ -85,7 +85,7 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     bens = re.findall(r"/digest/([-\w]+)", mails()["ben"].get_body(("plain",)).get_content())[0]
     assert fetched(re.sub(r"(?<=/story/)[-\w]+", bens, story)) == fetched(story.partition("?")[0] + "?1") == "404"
     assert phone.send(rating="so-so").status == 400
-    assert "You said: Not useful" in phone.send(rating="not-useful").text
+    assert "Your rating: Not useful" in phone.send(rating="not-useful").text
 
     file, picture = daemon.log.with_name("digest.html"), daemon.log.with_name("digest.png")
     file.write_text(markup, encoding="utf-8")
@@ -98,7 +98,7 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     kafka.produce(topic, [missed | {"answers": {"nps": 2, "reason": "Far away"}, "account": {}}])
     eventually(lambda: "Far away" in fetched(story), "a case that was missed stands beside the story")
     joes = fetched(re.findall(r"http\S+/story/\S+", mails()["joe"].get_body(("plain",)).get_content())[0])
-    assert "Ana Lima contacted them." in joes and "Far away" not in joes, "it is of nobody under him"
+    assert "Ana Lima contacted the customer." in joes and "Far away" not in joes, "it is of nobody under him"
 
     for i in range(6):
         daemon.ctl("forget", "--customer", f"c-{i}")

@@ -36,7 +36,7 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
     for n, answer in {1: "yes", 2: "yes", 3: "no", 4: "no"}.items():
         pages[n].submit(resolved=answer)
     shop.ctl("close", 4, "--by", "ana", "--outcome", "duplicate")
-    assert "Ana Lima has closed the case without a new contact" in shop.page("joe").follow("Team").text
+    assert "Ana Lima closed the case without contacting them again" in shop.page("joe").follow("Team").text
     again = Page(pages[4].url)
     assert [c.value for c in again.controls("resolved")] == ["no"] and "Yes, it's resolved" not in again.text
     eventually(lambda: shop.ctl("report")["funnel"]["asked"] == 3, "the questions are recorded as sent")
@@ -58,7 +58,7 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
 
 def test_a_commitment_does_not_take_the_customers_no_away(env: Env) -> None:
     shop = Shop(env).start(complaint("c1", "ana", mail="c1@example.org"))
-    url = link(shop.mail("c1@example.org", "will contact you"))
+    url = link(shop.mail("c1@example.org", "will be in touch"))
     shop.ctl("contact", 1, "--by", "ana")
     shop.ctl("commit", 1, "--by", "ana", "--what", "Check in", "--due", f"{day(300)} 12:00")
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
@@ -70,7 +70,7 @@ def test_a_commitment_does_not_take_the_customers_no_away(env: Env) -> None:
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
     Page(url).submit(resolved="no")
     listed = shop.page("joe", "cases", "figure=noes&period=30-days").text
-    assert "Answers: 2." in listed and "Deadlines:" not in listed
+    assert "counts 2 replies" in listed and "deadlines," not in listed
 
 
 def test_the_delegate_can_close_what_falls_due_during_an_absence(env: Env) -> None:

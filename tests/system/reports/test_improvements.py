@@ -74,8 +74,8 @@ def test_the_effect_is_measured_on_imported_history(env: Env) -> None:
     assert "Successful improvement" not in company.output("digest", "mia")
 
     page = company.page("joe", "improvements", "number=1")
-    assert all(text in page.text for text in ("Better", "Other units", "no proof", INVOICE, "Cases98Your teams"))
-    assert "Results: 98" in page.follow("View cases").text and "Results: 98" in page.follow("Read comments").text
+    assert all(text in page.text for text in ("Better", "Other units", "isn't proof", INVOICE, "Cases98Your teams"))
+    assert page.follow("View cases").total == 98 and page.follow("Read comments").total == 98
     for outsider in ("mia", "rita"):
         page = company.page(outsider, "improvements", "number=1")
         assert "Better" in page.text and INVOICE not in page.text and not page.customers()

@@ -42,7 +42,7 @@ def test_the_history_of_a_control_unit_is_its_baseline_and_a_shift_counts_its_ca
 
     assert "?page=pilot" in served("ines", "report").text and "?page=pilot" not in served("joe", "report").text
     assert "do not record calls, although they may make some" in served("ines", "pilot").text and served("joe", "pilot").status == 404
-    assert "During: 75 %" in served("joe", "chart&unit=North").text and "second_score.value" in served("ines", "baseline&csv").text
+    assert "During the increase: 75%" in served("joe", "chart&unit=North").text and "second_score.value" in served("ines", "baseline&csv").text
 
 
 def imported(env: Env, **churn_fields: dict) -> tuple[Company, str]:

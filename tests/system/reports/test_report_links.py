@@ -37,9 +37,8 @@ def numbers(page: Page) -> list[int]:
 
 
 def total(page: Page) -> int:
-    found = re.search(r"Results: (\d+)", page.text)
-    assert found, page.text
-    return int(found[1])
+    assert page.total is not None, page.text
+    return page.total
 
 
 def check_links(page: Page, report: dict) -> set[str]:
@@ -57,6 +56,8 @@ def check_links(page: Page, report: dict) -> set[str]:
             row = next(each for each in report["groups"] if (each["name"] or "") == name.partition("=")[2])
         if link.text.isdigit() or key.startswith("funnel-"):
             assert total(listed) == int(link.text.split()[-1]), query
+        elif counted := re.match(r"(\d+) (missed|case)", link.text):
+            assert total(listed) == int(counted[1]), query
         elif key in ("kept", "lost", "at_risk", "cost"):
             assert 100 * sum(numbers(listed)) == row[key]["value"], query
         elif "topic" in query:
@@ -112,7 +113,7 @@ def test_the_report_says_how_much_has_no_cause_yet(env: Env) -> None:
     report, page = company.ctl("report"), company.page("ines", "report")
     assert (report["no_cause"]["cases"], report["no_cause"]["cost"]["value"]) == (8, 100 * sum(range(30, 37)))
     share = round(100 * sum(cause["cost"]["value"] for cause in report["causes"]) / report["all"]["cost"]["value"])
-    coverage = f"Causes are known for 28 of 36 cases, and for {share} % of the revenue lost or at risk."
+    coverage = f"Causes are known for 28 of 36 cases, and for {share}% of the revenue lost or at risk."
     assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "(no cause yet)" in company.output("report")
     assert numbers(page.follow("No cause recorded")) == list(range(29, 37))
     assert total(page.follow("Read comments: delivery")) == 14
@@ -129,7 +130,7 @@ def test_report_pages_take_a_date_range(env: Env) -> None:
     assert "The end date cannot be before the start date." in page.submit(until=day(-11)).text and page.submit(until="soon").status == 400
     by_unit = company.page("rita", "report").submit(*dates.items())
     by_rep = by_unit.follow("Rep")
-    assert "Cases: 9" in by_unit.text and "whole months" not in by_unit.text + page.text
+    assert " 9 cases" in by_unit.text and "whole months" not in by_unit.text + page.text
     assert "whole months" in by_rep.text and by_rep.controls("from")[0].value == day(-10)[:8] + "01"
 
 
@@ -149,10 +150,10 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
 
     def views() -> list[str]:
         digest = company.output("digest", "joe", "--of", "week", "--until", day(-8))
-        return [*(company.page("joe", route, query).text for route, query in (("board", ""), ("rep", "person=ana"), ("report", ""))),
+        return [*(company.page("joe", route, query).text for route, query in (("rep", "person=ana"), ("report", ""))),
                 company.output("report"), " ".join(digest.split())]
 
-    assert not any("answered" in text.replace("who answered the survey", "") for text in views()), "nobody was asked"
+    assert not any("reply rate" in text.lower() for text in views()), "nobody was asked"
     company.daemon.stop()
     with closing(sqlite3.connect(env.folder / "asked.db")) as store, store:     # five say yes, one says no, four say nothing
         store.execute("UPDATE cases SET informs_customer = 1, resolutions = json_replace(resolutions, '$[0][10]', closed_at, '$[0][2]', "
@@ -162,13 +163,13 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
         store.execute("UPDATE cases SET resolve_by = contacted_at WHERE number = 11")
     company.daemon.start()
     *pages, report, text, digest = views()
-    assert re.search(r"Customers confirm 5 of 12 cases.*Did not reply: 4.*Time to resolve 240 h .*Unresolved ?1 ", report), report
-    for page in pages:
-        assert re.search(r"Unresolved ?1 .*last 7 days 1.*29 days ago 1.*Time to resolve 240 h .*"
-                         r"as recorded 100 %.*says the customer 50 %.*who answered 60 %", page), page
-    assert re.search(r"not closed: 2, of which 1 unresolved.*recovery confirmed +50 %.*answered +60 %", text, re.DOTALL), text
-    assert re.search(r"Asked to confirm: 10 .*Confirmed by customer: 5 .*said no at least once: 1.* "
-                     r"Unresolved: 1\. Resolution deadlines missed .*: 1\.", digest), digest
+    assert re.search(r"Customers confirmed 5 of 12 cases.*Did not reply: 4", report), report
+    for page in (*pages, report):
+        assert "Recovered100%" in page and re.search(r"Resolution overdue ?1 .*last 7 days 1.*29 days ago 1.*Time to resolve 240 h .*"
+                         r"Confirmed by customer 50%.*Reply rate 60%", page), page
+    assert re.search(r"not closed: 2, of which 1 unresolved.*confirmed by customer +50%.*reply rate +60%", text, re.DOTALL), text
+    assert re.search(r"Asked to confirm: 10 .*Confirmed by customer: 5 .*“not resolved” at least once: 1.* "
+                     r"1 resolution is overdue\. .* missed 1 resolution deadline\.", digest), digest
     assert "Nothing is overdue" not in digest
     [row] = spreadsheet(company.page("joe", "report", "export").body)
     assert list(row.items())[-8:-5] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved first time (%)", "83.3")]
@@ -184,9 +185,9 @@ def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> N
     company = Company(env).start(*(complaint(f"c{n}", "ana", hours_ago=1) for n in range(1, 6)))
     for n in range(1, 6):
         company.ctl("contact", n, "--by", "ana")
-    assert "Deadlines:" not in company.page("joe", "report").follow("100 %").text
+    assert "The figure counts" not in company.page("joe", "report").follow("100%").text
     company.kafka.produce(company.topic, [complaint("c1", "ana", "Still not solved.")])
     eventually(lambda: company.ctl("case", 1)["case"]["state"] == "open", "a new response reopens the case")
     company.ctl("contact", 1, "--by", "ana")
-    listed = company.page("joe", "report").follow("100 %")
-    assert total(listed) == 5 and "Deadlines: 6." in listed.text and company.ctl("report")["all"]["in_time"]["n"] == 6
+    listed = company.page("joe", "report").follow("100%")
+    assert total(listed) == 5 and "counts 6 deadlines" in listed.text and company.ctl("report")["all"]["in_time"]["n"] == 6

@@ -76,7 +76,7 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
         assert [json.loads(row[f"{key}.{part}"] or "null") for row in rows] == [group[key][part] for group in report["groups"]]
     for of_board, row in zip(csv.DictReader(served("ines", "csv", "board").text.splitlines()), rows, strict=True):
         assert of_board.items() <= row.items()
-    assert "<dd>75 %</dd>" in served("ines", path="board").text and "75 % contacted on time" in printed("status")
+    assert "<dd>75%</dd>" in served("ines", path="board").text and "75% contacted on time" in printed("status")
     file = printed("report", "--by", "department", "--html")
     for key in ("confirmed", "recovery_confirmed", "answered", "kept_confirmed", "resolved_in_time", "resolved_first_time", "said_no"):
         assert figures.pop(key)["n"] == 0, "nobody is asked here, and the policy has no resolution deadline"

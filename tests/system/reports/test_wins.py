@@ -29,5 +29,5 @@ def test_a_win_is_told_in_the_room_and_as_a_story(env: Env) -> None:
     assert daemon.ctl("story", 2)["counterpart"]["number"] == 1
     for form in (["--json"], [], ["--html"]):
         told = subprocess.run([CTL, "-s", daemon.socket, "story", "2", *form], capture_output=True, text=True, check=True).stdout
-        assert "says Marta" in told and "says […]" in told and "Ward" not in told and "Ben Okoye contacted them." in told, told
+        assert "says Marta" in told and "says […]" in told and "Ward" not in told and "Ben Okoye contacted the customer." in told, told
     assert "<script" not in told

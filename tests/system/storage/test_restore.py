@@ -23,7 +23,7 @@ from web.test_api import System
 from web.test_page import Phone, token
 
 ANA = 101
-OUTDATED = "This link was created before the database was restored"
+OUTDATED = "before the database was restored"
 RESTORED = "the database was restored"
 
 
@@ -193,7 +193,7 @@ def test_an_old_telegram_button_reaches_its_own_customer_but_no_newer_event(env:
 
     paul = site.bot.of(ANA)[-1][0]
     press(paul, "I spoke to them")
-    undo = "That was a mistake: take it back"
+    undo = "Undo my last action"
     eventually(lambda: undo in dict(site.bot.messages[paul]["buttons"]), "the message offers to undo that")
     site.renumber(backup)
     assert OUTDATED in press(lost, "I spoke to them") and site.contacted() == set()

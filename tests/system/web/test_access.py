@@ -186,7 +186,7 @@ def check_person(company: Company, cases: list[Model], person: str, queries: lis
     for query in queries:
         numbers, options = expected(cases, query, levels), [f"--for={person}", *(f"--{name}={value}" for name, value in query.items())]
         page = company.page(person, "cases", urlencode(query))
-        assert page.customers() == [f"Client {number}" for number in numbers] and f"Results: {len(numbers)}" in page.text, options
+        assert page.customers() == [f"Client {number}" for number in numbers] and page.total == len(numbers), options
         assert exported_numbers(company.page(person, "cases", urlencode(query) + "&export").body) == numbers, options
         assert command_numbers(company, *options) == numbers, options
     page = company.page(person, "cases")

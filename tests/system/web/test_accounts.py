@@ -61,7 +61,7 @@ def test_each_reader_sees_accounts_through_their_own_cases(env: Env) -> None:
     assert "We will cancel." in case.text and "1 other open case" in case.text and "Quinn" not in case.text
     account = case.open(next(link for link in case.links if "/account/" in link.attributes["href"]))
     assert account.text == company.page("ana").follow("Accounts").follow(SOL).text == company.page("ana", "account", f"name={quote(SOL)}").text
-    assert all(text in account.text for text in ("240 EUR", "Refund 2", "Maria")) and not any(text in account.text for text in ("777", "Quinn"))
+    assert all(text in account.text for text in ("€240", "Refund 2", "Maria")) and not any(text in account.text for text in ("777", "Quinn"))
     assert re.search(f"{re.escape(SOL)} At risk.*Kept Ltd Kept", company.page("ana", "accounts").text)
     partial = company.page("otto", "account", f"name={quote(SOL)}").text + company.page("otto", "accounts").text
     assert "Quinn" in partial and not any(text in partial for text in ("EUR", "Secret words", "Refund"))

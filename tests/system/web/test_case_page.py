@@ -27,7 +27,7 @@ def test_every_action_is_confirmed_and_can_be_undone(env: Env) -> None:
     for entered, confirmation in (
             ({"result": "voicemail"}, "You left a message."), ({"result": "later", "when": soon()}, "Call planned"),
             ({"result": "appointment", "appointment_at": soon()}, "Appointment"), ({"result": "note", "note": "x"}, "You added a note."),
-            ({"result": "refer", "refer_to": "dan", "refer_what": "refund", "refer_due": day(2)}, "Ana Lima referred a task to Dan Roy"),
+            ({"result": "refer", "refer_to": "dan", "refer_what": "refund", "refer_due": day(2)}, "Ana Lima assigned a task to Dan Roy"),
             *(({"result": outcome}, "You closed the case.") for outcome in ("wrong-person", "declined", "duplicate", "not-a-complaint"))):
         saved = page.submit(**entered)
         assert f"Saved. {confirmation}" in saved.text, saved.text
@@ -51,7 +51,7 @@ def test_an_escalation_is_not_announced_as_a_reminder(env: Env) -> None:
         {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
         {"after": "window", "tell": ["owner", "manager"], "message": "window-missed", "repeat": "1 working day"}]}
     text = company.start(complaint("Maria", "ana")).page("ana").follow("Maria").text
-    assert re.search(r"Next: [\w ]+ is notified", text) and "It may be held until working hours" in text, text
+    assert re.search(r"\w+ \w+ will be notified unless", text) and "It may be held until working hours" in text, text
 
 
 def test_a_required_cause_is_asked_for_before_anything_is_recorded(env: Env) -> None:
@@ -151,10 +151,10 @@ def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> No
                                                 "policy.resolution": {"within": "2 days", "repeat": "1 day"}}
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     for entered, status, error in (
-            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "By when? – the time must be in the future"),
+            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "Due date: the time must be in the future"),
             ({"next": "commit"}, 422, "Describe what needs to be done"),
-            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "When? – the time must be within the next year"),
-            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now? – the time cannot be in the future"),
+            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "Date and time: the time must be within the next year"),
+            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now): the time cannot be in the future"),
             ({"next": "recovered"}, 422, "Choose a cause"),
             ({"next": "recovered", "cause": "billing", "channel": "email"}, 409, "must be contacted before")):
         refused = page.submit(result="spoke", spoke_note="typed once", **entered)
@@ -187,7 +187,7 @@ def test_the_real_time_the_channel_and_a_note_are_recorded(env: Env) -> None:
     company = Company(env)
     company.people["ana"]["time_zone"] = "Asia/Kolkata"
     page = company.start(complaint("Maria", "ana", hours_ago=30, phone="+49 (0)30 901820")).page("ana").follow("Maria")
-    assert "tel:+4930901820" in page.body and "Overdue" in page.text
+    assert "tel:+4930901820" in page.body and "Call overdue" in page.text
     called = (datetime.now(UTC) - timedelta(hours=20)).astimezone(ZoneInfo("Asia/Kolkata"))
     assert "before the customer's response" in page.submit(result="voicemail", at=f"{day(-9)}T10:00").text
     tried = next(form for form in page.forms if form.offers("result", "voicemail"))
@@ -212,7 +212,7 @@ def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
     assert "Language: Klingon" in company.page("ana").follow("Tom").text and "Confirm" not in page.text and open_form(page) == []
     assert "That is after the deadline." in page.submit(result="later", when=f"{day(5)}T10:00").text
     page = page.submit(result="appointment", appointment_at=f"{day(6)}T10:00")
-    assert "Appointment:" in page.text and "Call by" not in page.text and "after the deadline" not in page.text
+    assert "Appointment booked for" in page.text and "Call by" not in page.text and "after the deadline" not in page.text
     assert re.search(r"Deadline [\w ]+ 10:00", company.page("ana", "cases").text)
     assert f"<h1>{name}</h1>" in page.submit(result="spoke").body
     back = company.page("ana").follow(name)
@@ -227,7 +227,7 @@ def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env, has
     page = company.page("ana").follow("Maria").submit(result="spoke")
     assert open_form(page) == ["close"] and page.submit(result="partly").status == 422
     page = page.submit(result="refer", refer_to="dan", refer_what="Refund 120", refer_due=day(2))
-    assert "They still have to be kept:Refund 120" in page.text and open_form(page) == []
+    assert "stay open after you close the case:Refund 120" in page.text and open_form(page) == []
     page = page.submit(result="recovered", cause="billing", amount="120.50", reference="SO-1", close_note="All good", promise="hidden")
     assert all(words in page.text for words in ("a commitment is still open", "Causebilling", "Amount120.5", "ReferenceSO-1", "NoteAll good"))
 
@@ -276,7 +276,7 @@ def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     assert len(page.controls("to")[0].options) < 10 and {"Rep 321", "r498", "r499"} <= set(page.suggestions)
     refused = page.submit(result="not-mine", to_name="Rep 498")
-    assert "Or someone from another team – there is no such person" in refused.text and 'value="Rep 498"' in refused.body
+    assert "Or someone from another team: this person or group does not exist" in refused.text and 'value="Rep 498"' in refused.body
     assert "Rep This case is now assigned to 321" in refused.submit(result="not-mine", to_name="rep 321").text
 
 
@@ -290,9 +290,9 @@ def test_the_time_of_a_late_call_is_not_asked_after_a_reopening(env: Env) -> Non
 
 
 def plausible(control: Control, rng: random.Random, is_post: bool) -> str:
-    """What somebody might enter. "Please choose" is a prompt, not a choice."""
+    """What somebody might enter. "Select an option" is a prompt, not a choice."""
     if control.options:
-        options = [option for option in control.options if option.is_enabled and option.text != "Please choose"]
+        options = [option for option in control.options if option.is_enabled and option.text != "Select an option"]
         return rng.choice(options).value if is_post or rng.random() < .2 else control.value
     if control.name == "at":
         return ""       # just now
@@ -357,7 +357,7 @@ def test_the_history_keeps_an_earlier_complaint_and_says_when_it_is_shortened(en
         company.ctl("note", 1, "--by", "ana", "--note", f"note {number}")
     for who in ("ana", "pam"):
         page = company.page(who, "cases").follow("Maria")
-        assert re.search(r"Amount1\s200\.50 ?ReferenceSO-1", page.text)
+        assert re.search(r"Amount1,200\.50 ?ReferenceSO-1", page.text)
         assert "Earlier entries are not shown." in page.text and page.text.count("Billed twice") == 1, "only at the top"
         page = page.follow("Show more")
         assert page.text.count("Billed twice") == 2 and "Earlier entries" not in page.text

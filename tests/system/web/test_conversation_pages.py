@@ -59,7 +59,7 @@ def test_the_customers_latest_words_come_first(env: Env) -> None:
     shop, url = started(env)
 
     def first_words(who: str = "ana") -> str:
-        return case_page(shop, who).text.partition("Responded")[0]
+        return case_page(shop, who).text.partition("Received")[0]
 
     Page(url).submit(comment="Where is my refund?")
     assert first_words().count("my refund") == 1
@@ -84,7 +84,7 @@ def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
     assert Page(summary.url, [("result", "dismiss")]).status == 409
 
     page = case_page(shop)
-    assert re.search("Answer the customer by .* The customer wrote: Where is <b>my</b> refund?", top(page))
+    assert re.search("Reply to the customer by .* The customer wrote: Where is <b>my</b> refund?", top(page))
     assert re.search("Automatic message We have received your feedback.* Sent", page.text) and "mailto:" not in page.body
     draft = page.controls("text")[0].value
     assert " ".join(draft.split()) == "Hello Marta, Kind regards, Ana Lima"
@@ -120,7 +120,7 @@ def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(en
     before = Page(url).submit(when=f"{day(2)}T10:00").submit(comment="Use my mobile")
     shop.ctl("plan", 1, "--by", "ana", "--at", f"{day(2)} 11:00")
     for listed in (shop.page("ana"), shop.page("joe", "cases"), shop.page("joe", "board")):
-        assert re.search(r"asks for a call: [\w ]+ 10:00. Use my mobile", listed.text) and re.search(r"Call planned [\w ]+ 11:00", listed.text)
+        assert re.search(r"asked for a call \([\w ]+ 10:00\). Use my mobile", listed.text) and re.search(r"Call planned [\w ]+ 11:00", listed.text)
 
     page = case_page(shop)
     assert "is waiting for a reply. You'll still need to reply after you close" in page.text
@@ -163,7 +163,7 @@ def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> 
     stopped = Page(url).follow("Stop these messages").forms[0].submit([])
     page = case_page(shop)
     assert "The customer unsubscribed." in page.text and "unblock" not in offered(page)
-    assert "can't reply in writing" not in stopped.forms[0].submit([]).follow("See the progress").text
+    assert "can't reply in writing" not in stopped.forms[0].submit([]).follow("Check progress").text
     case_page(shop).submit(result="message", text="Welcome back")
     shop.mail(MARTA, "Welcome back")
     page = case_page(shop)
@@ -174,13 +174,13 @@ def test_the_customers_page_claims_only_what_happened(env: Env) -> None:
     shop, url = started(env, complaint("Tom", "ben", mail="tom@example.org"))
     shop.ctl("close", 1, "--by", "ana", "--outcome", "not-a-complaint")
     page = Page(url)
-    assert "Your request is closed" in page.text and not re.search("followed up|Dealt with|Ana", page.text)
+    assert "Your request is closed" in page.text and not re.search("followed up|Resolved[0-9]|Ana", page.text)
     page.submit(resolved="no")
     shop.ctl("contact", 1, "--by", "joe")
     shop.ctl("commit", 1, "--by", "ana", "--what", "Refund 120", "--due", f"{day(40)} 12:00")
     shop.ctl("refer", 1, "--by", "ana", "--to", "ben", "--what", "Ask the depot", "--due", f"{day(3)} 12:00")
     page = Page(url)
-    assert "Ana Lima is taking care" in page.text and not re.search("Refund|depot|Dealt with", page.text)
+    assert "Ana Lima is looking into" in page.text and not re.search("Refund|depot|Resolved[0-9]", page.text)
     assert re.search(rf"is due by{int(day(40)[8:])} \w+ \d{{4}} Your conversation", page.text), page.text
     shop.ctl("away", "ana", "--until", day(3), "--delegate", "cleo")
     assert "We're looking into the" in Page(url).text

@@ -27,10 +27,10 @@ DAYS = {"from", "until", "period"}
 
 def links_of(markup: str, base: str) -> list[tuple[str, int | None]]:
     """Each with the count that it shows. The menus of periods and the filter chips are choices, which may match nothing."""
-    markup = re.sub(r'<details class="menu".*?</details>|<p class="chips">.*?</p>|<a href="\?[^"]*period=[-\w]+"', "", markup, flags=re.DOTALL)
+    markup = re.sub(r'<details class="menu".*?</details>|<p class="chips">.*?</p>', "", markup, flags=re.DOTALL)
     links = []
     for target, label, total in LINK.findall(markup):
-        count = total or re.sub(r"<[^>]+>|\s", "", label)
+        count = total or re.sub(r"<[^>]+>|(?<=\d) (case|missed|call|resolution).*|[\s,]", "", label)
         links.append((urljoin(base, html.unescape(target)), int(count) if count.isdigit() else None))
     return [link for link in links if link[0].startswith("http")]
 
@@ -46,13 +46,13 @@ def check(url: str, count: int | None, page: Page) -> None:
     fragment = urldefrag(url).fragment
     assert page.status == 200 and not any(text in page.text for text in EMPTY), (url, page.text[:400])
     assert not fragment or fragment in page.ids, url
-    if results := re.search(r"Results: (\d+)", page.text):
-        rows = page.body.count("<blockquote>") + len(re.findall(r"<li>\s*<span>", page.body))
-        assert "page=" in url or rows == min(int(results[1]), 50), url
+    if page.total is not None:
+        rows = page.body.count("<blockquote>") + page.body.count("<li>")
+        assert "page=" in url or rows == min(page.total, 50), url
     if count is not None and not url.split("/")[3].startswith("report"):
         heading = re.search(rf'id="{fragment}">[^<]* · (\d+)<', page.body)
-        deadlines = re.search(r"(?:Deadlines|Answers): (\d+)", page.text)
-        assert int((heading or deadlines or results)[1]) == count, (url, count)
+        deadlines = re.search(r"The figure counts (\d+)", page.text)
+        assert (int((heading or deadlines)[1]) if heading or deadlines else page.total) == count, (url, count)
 
 
 def digest_links(company: Company, who: str) -> list[tuple[str, int | None]]:
@@ -62,8 +62,10 @@ def digest_links(company: Company, who: str) -> list[tuple[str, int | None]]:
     day_text = company.ctl("digest", who, "--of", "month", "--until", day(0))["title"]
     company.ctl("digest", "send", who, "--of", "month", "--until", day(0))
     markup = eventually(mails, "the digest arrives")[-1].get_body(("html",)).get_content()
-    links = dict(links_of(markup, ""))
-    for pattern, label in ((r"is \w+: (\d+) cases", "View cases"), (r"Comments about it: (\d+)", "Top topic")):
+    url = re.search(r'href="([^"]+)"', markup)[1]
+    markup += Page(url).body
+    links = dict(links_of(markup, url))
+    for pattern, label in ((r": \w+ \((\d+) cases", "View cases"), (r"Mentioned in (\d+)", "Top topic")):
         if (count := re.search(pattern, markup)) and (link := re.search(rf'href="([^"]+)"[^>]*>{label}', markup)):
             links[html.unescape(link[1])] = int(count[1])
     return list(links.items())

@@ -281,7 +281,7 @@ def test_each_role_changes_what_the_manual_says(env: Env) -> None:
         assert (company.state() != before) == (access in ACTING) and not differences(who, [("note", saved.body)], marks, set()), who
     for who, (access, marks) in manual().items():
         entered = signed_in(company, who).open(f"{company.url}/new/").submit(email=f"{who}@example.net", phone="+44 20 7946 0333", **EDITS["open"])
-        assert ("#1" in entered.text) == ("Open the case" in entered.text) != ("was passed on" in entered.text), who
+        assert ("#1" in entered.text) == ("Open the case" in entered.text) != ("has been passed on" in entered.text), who
         assert not differences(who, [("open", entered.body)], marks, set())
         acts_only_by_link = who in ("cara", "finn", "mia", "ivo")
         assert has_address(f"{who}@example.net") == (access in ACTING and not acts_only_by_link), who
@@ -340,9 +340,9 @@ def test_a_digest_opens_only_its_own_summary_and_notes_need_full_access(env: Env
         shop.ctl("close", number, "--by", "ana", "--outcome", "recovered", "--note", "hidden-note", "--amount", 46170, *consent)
     for who, statuses, marks in ("rita", [200, 404, 404], set()), ("ines", [200] * 3, {"note", "value"}):
         shop.ctl("digest", "send", who, "--until", day(1))
-        mail = shop.mail(f"{who}@example.com", "Example case").get_body(("html",)).get_content()
+        mail = shop.mail(f"{who}@example.com", "Example case").get_body(("plain",)).get_content()
         assert ("hidden-note" in mail) == bool(marks and consent), who
-        address = re.search(r'href="([^"]+/story/[^"]+)"', mail)[1]
+        address = re.search(r"\S+/story/\S+", mail)[0]
         assert Page(address).status == 200 and not differences(who, [("story", Page(address).body)], marks, marks)
         assert sorted(Page(f"{address.partition('?')[0]}?{number}").status for number in (1, 2, 3)) == statuses
 

@@ -38,7 +38,7 @@ def test_from_the_digest_to_an_improvement_that_worked(env: Env) -> None:
     weeks_pass(company.start(), range(-29, -15), 4)
     first = digest_link(company, -16, ": 35 cases")
     assert "The costliest cause is billing: 35 cases" in browser("open", first)
-    assert "Results: 35" in browser("follow", "View cases")
+    assert "\n35 cases" in browser("follow", "View cases")
     browser("open", first)
     assert browser("follow", "Read comments").count(INVOICE) == 35
     browser("follow", "Add improvement")

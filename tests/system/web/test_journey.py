@@ -202,7 +202,7 @@ def reps_use_the_page(week: Week) -> None:
             assert "Undone." in browser("press", "Undo")
             case.attempts = 0
         browser.save(REACHED)
-        choice, case.outcome = (("They are satisfied now", "recovered"), ("We have lost them", "lost"))[case.number % 3 == 0]
+        choice, case.outcome = (("Close as recovered", "recovered"), ("Close as lost", "lost"))[case.number % 3 == 0]
         browser.save(choice=choice)
         case.state = "closed"
 
@@ -237,7 +237,7 @@ def a_rep_goes_on_leave(week: Week) -> None:
     browser("follow", "I am away")
     browser("fill", "Last day", day(7))
     browser("select", "Delegate", "Finn Shaw")
-    assert "Finn Shaw looks after your customers" in browser("press", "Save")
+    assert "Finn Shaw will cover for you" in browser("press", "Save")
     eventually(lambda: all(week.company.ctl("case", case.number)["case"]["owner"] == "finn" for case in waiting), "Finn takes over")
     for case in waiting + week.responses_arrive({"eva": 2}):
         case.owner = "finn"
@@ -248,8 +248,9 @@ def a_sick_reps_twelve_cases_move(week: Week) -> None:
     week.responses_arrive({"cleo": 8, "dan": 4})
     week.home("joe")
     browser("follow", "Team")
-    browser("figure", "Cleo Marin", "Open")
-    browser("select", "New owner", f"Ben Okoye · {len open cases(week.open_cases('ben'))}")
+    browser("figure", "Cleo Marin", "Open cases")
+    browser("check", f"Ben Okoye {len(week.open_cases('ben'))} open case")
+    browser("unfold", "Add a note")
     browser("fill", "Note for the new owner", "Cleo is ill")
     before = len(week.mails("ben"))
     assert "12 cases reassigned to Ben Okoye." in browser("press", "Reassign all")
@@ -264,7 +265,7 @@ def a_customer_rings_back(week: Week) -> None:
     case = week.open_cases("ben")[-1]
     week.home("joe")
     week.browser("fill", "phone", f"(415) 555-01{case.number:02}")
-    assert "Results: 1" in week.browser("press", "Search")
+    assert "\n1 case " in week.browser("press", "Search")
     assert case.response["account"]["product"] in week.browser("follow", case.name)
     week.task_done()
     week.browser.save(REACHED)
@@ -366,7 +367,7 @@ def test_a_rep_empties_her_queue_using_only_next(env: Env) -> None:
     twelve_items(company)
     text = browser("open", company.page("ana").url)
     assert all(words in text for words in ("To do now · 11", "Record the outcome · 1", "2 of 10", "Nobody called back.", "Left a message."))
-    assert re.search(r"Account value: 48\s000 EUR", browser("follow", "Start with Ivy"))
+    assert re.search(r"Account value: €48,000", browser("follow", "Start with Ivy"))
     browser.save(REACHED)
     browser.next("Diego")
     browser.save(TRIED, "No one answered")
@@ -377,7 +378,7 @@ def test_a_rep_empties_her_queue_using_only_next(env: Env) -> None:
     for customer, *entered in (
             ("Lena", HAND_OVER), ("Mateo", "", "Mark as done"), ("Paul", "", "Reschedule", {"New due date": day(4), "Reason": "No stock"}),
             ("Ruth", "", "Decline (it won't be done)", {"Reason": "No fee was charged"}), ("Sam", TRIED, "No one answered"),
-            ("Grace", "", "We have lost them"), ("Ivy", "", "Recovered: they")):
+            ("Grace", "", "Close as lost"), ("Ivy", "", "Recovered: they")):
         browser.next(customer)
         text = browser.save(*entered)
     assert "Nothing else to do right now." in text and "Nothing to do right now." in browser("follow", "Back to My work")
@@ -409,7 +410,7 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     shop.files["rules.d/00-leaving.conf"] = {"rules": ({"name": "leaving", "when": "comment contains ['cancel']", "severity": "critical"},)}
     shop.start(complaint("Marta Vidal", "ana", "Charged twice. I will cancel.", mail=marta, phone=OLD_PHONE))
 
-    assert "Ana Lima is taking care" in browser("open", link(shop.mail(marta, "Ana Lima will contact you")))
+    assert "Ana Lima is looking into" in browser("open", link(shop.mail(marta, "Ana Lima will be in touch")))
     browser("fill", "When is a good time to call? Is there anything else we should know?", "After 17:00")
     browser("press", "Send")
 
@@ -467,7 +468,7 @@ def test_a_customer_writes_while_the_rep_is_away(env: Env) -> None:
     shop.main["inbox"] = inbox.settings()
     shop.start(complaint("Marta Vidal", "ana", "The boiler is cold.", mail=marta, phone=OLD_PHONE))
 
-    own_page = link(shop.mail(marta, "Ana Lima will contact you"))
+    own_page = link(shop.mail(marta, "Ana Lima will be in touch"))
     browser("open", own_page)
     browser("fill", "Suggest a time", f"{day(3)}T15:00")
     browser("press", "Send")
@@ -481,7 +482,7 @@ def test_a_customer_writes_while_the_rep_is_away(env: Env) -> None:
 
     customer_replies(inbox, confirmation, "Could you come before noon?")
     text = browser("open", link(shop.mail("ben@example.com", "before noon")))
-    assert re.search(r"Answer the customer by .*\s+The customer wrote:\nCould you come before noon\?", text), text
+    assert re.search(r"Reply to the customer by .*\s+The customer wrote:\nCould you come before noon\?", text), text
     assert own_page.rpartition("/")[2][-20:] not in text and link(confirmation).rpartition("/")[2][-20:] not in text
     browser("jump", "Answer")
     assert "between the greeting and your name" in browser("press", "Send email", status=422)

@@ -84,8 +84,8 @@ def test_a_bad_filter_is_named(env: Env) -> None:
         assert (refused.status, refused.said) == (200, []) if name == "owner" else refused.status == 422 and message in refused.said["detail"]
     for query in ("stat=open", "page=0", "search=%ff", "from=2026-02-02&until=2026-02-01", "state=nope&export"):
         assert company.page("joe", "cases", query).status == 400, query
-    page = company.page("joe", "cases").submit(("from", day(0)), until=day(-1), search="invoice")
-    assert "Until: The period ends" in page.text and page.controls("search")[0].value == "invoice"
+    page = company.page("joe", "cases").submit(search="invoice").submit(("from", day(0)), until=day(-1))
+    assert "Until: The end date cannot" in page.text and page.controls("search")[0].value == "invoice"
     try:
         company.ctl("cases", "--state", "late")
         raise AssertionError("an unknown state was accepted")
@@ -101,7 +101,7 @@ def test_the_board_lists_the_earliest_deadlines_and_its_counts_lead_to_their_cas
     counts = [link for link in board.links if link.text.isdigit() and "state=" in link.attributes["href"]]
     assert len(counts) == 8
     for link in counts:
-        assert f"Results: {link.text} " in board.open(link).text, link
+        assert board.open(link).total == int(link.text), link
     first = board.follow("60")
     assert first.customers() + first.follow("Next page").customers() == by_urgency
 
@@ -117,7 +117,7 @@ def test_bulk_reassignment_reports_what_changed_meanwhile(env: Env) -> None:
     company.ctl("assign", 2, "--to", "eva")
     done = Page(page.submit(*boxes[:4], to="ben", note="She is ill.").url).text
     assert "Owner: Ana Lima" in done and "#1 · 2 of 10 · no answer" in done
-    assert "2 cases reassigned to Ben Okoye." in done and "#1 Client 1: This case has changed" in done and "#2: somebody else" in done, done
+    assert "2 cases reassigned to Ben Okoye." in done and "#1 Client 1: This case has changed" in done and "#2: the case is now assigned to someone else" in done, done
     assert "2 cases were already assigned to Ben Okoye." in page.submit(*boxes[:4], to="ben").text
     assert TOM not in Page(page.url, [("case", "6.1"), ("case", "99.1"), ("to", "ben")]).text
     assert [case["owner"] for case in reversed(company.ctl("cases"))] == ["ana", "eva", "ben", "ben", "ana", "dan"]
@@ -188,7 +188,7 @@ def test_feedback_is_masked_without_consent_and_topics_lead_to_their_comments(en
         assert not re.search("Jos|Müller|Café|5550|SO-4711", text), text
     assert feed.customers() == []
     for text, count in (("jose", 0), ("cafe", 0), ("02055500199", 0), ("#1", 0), ("wrong", 1)):
-        assert f"Results: {count}" in feed.submit(search=text).text, text
+        assert feed.submit(search=text).total == count, text
     billing = spreadsheet(feed.follow("Export topics").body)[0]
     assert (billing["Comments"], billing["Comments (%)"], billing["Change"]) == ("2", "66.7", "1")
     topic = company.page("ines", "feedback").follow(billing["Topic"])
@@ -218,7 +218,7 @@ def test_a_long_export_is_streamed_whole_and_survives_clients_that_leave(env: En
     company = Company(env).start(*(complaint(f"Client {i}", "quiet", ("Wrong invoice", "Meh")[i % 2]) for i in range(count)))
     feed = company.page("pam", "feedback")
     assert "Estimated" in feed.text and abs(int(spreadsheet(feed.follow("Export topics").body)[0]["Comments"]) - count / 2) < 100
-    assert f"Results: {count // 2} " in feed.follow("billing").text
+    assert feed.follow("billing").total == count // 2
     download = company.page("pam", "feedback", "export")
     assert download.headers["transfer-encoding"] == "chunked" and len(spreadsheet(download.body)) == count
     for order in ("newest", "urgent"):
@@ -240,7 +240,7 @@ def test_search_does_not_reveal_a_name_masked_through_another_response(env: Env)
     assert "still waiting" in feed.text and not re.search("Müller|Acme", feed.text)
     no_topics = company.page("pam", "feedback", "search=absent&export=topics").body
     for text in ("muller", "acme"):
-        assert "Results: 0" in feed.submit(search=text).text, text
+        assert feed.submit(search=text).total == 0, text
         assert company.page("pam", "feedback", f"search={text}&export=topics").body == no_topics
-    assert "Results: 1" in feed.submit(search="waiting").text
-    assert "Results: 2" in company.page("joe", "feedback", "search=acme").text
+    assert feed.submit(search="waiting").total == 1
+    assert company.page("joe", "feedback", "search=acme").total == 2

@@ -50,7 +50,7 @@ def check_api(company: Company) -> None:
 
 def check_page(company: Company) -> None:
     typed = {"name": "Zoë <b>", "comment": "Line one\n& two", "phone": "12", "territory": "BEN", "severity": "high"}
-    form = company.page("rita").follow("New case")
+    form = company.page("rita").follow("Add a case")
     refused = form.submit(**typed)
     assert refused.status == 422 and "enter one phone number" in refused.text
     saved, again = (refused.submit(phone="020 7946 0958") for _ in range(2))
@@ -102,7 +102,7 @@ def test_an_author_without_access_adds_the_complaint_and_nothing_else(env: Env) 
     shop = Shop(env)
     shop.main["api"] = {"tokens": ({"name": "south", "token": secret_file(env, "south", token_of("south"))} | TOKENS["south"],)}
     shop.start(complaint("Maria", "ana", mail="maria@example.org", phone="+44 20 7946 0111", company="Acme"))
-    south, own_page = System(shop.listen, token_of("south")), link(shop.mail("maria@example.org", "will contact you"))
+    south, own_page = System(shop.listen, token_of("south")), link(shop.mail("maria@example.org", "will be in touch"))
     shop.ctl("contact", 1, "--by", "ana")
     body = {"by": "dan", "customer": "Maria", "name": "Sven", "email": "sven@example.org", "phone": "+44 20 7946 0222", "account": "Bolt",
             "owner": "dan", "comment": "Still cold", "key": "k1"}
@@ -157,7 +157,7 @@ def test_complaints_stay_with_their_author_when_ids_change(env: Env) -> None:
     Page(f"{company.url}/").submit(email="nora@example.com")
     sent = eventually(lambda: [record["body"] for record in company.receivers.records("http")
                                if "Nora Vik" in record["body"] and "/me/" in record["body"]], "her link")
-    assert "Marta" not in Page(re.search(r"http[^\"]+?/me/[-\w]+", sent[0])[0]).follow("New case").text
+    assert "Marta" not in Page(re.search(r"http[^\"]+?/me/[-\w]+", sent[0])[0]).follow("Add a case").text
     assert "Olga" in company.page("pam", "new").text
     case = company.page("ana").follow("Marta").text
     assert re.search(r"Rita Sand.{0,20} entered their", case) and "by Nora" not in case
@@ -178,7 +178,7 @@ def test_a_phoned_complaint_finds_its_case_and_keeps_the_survey_everywhere(env: 
                   withdrawn, withdrawn | {"answers": {"nps": 10}}, complaint("Olga", "dan", company="Bolt"))
     assert '<datalist id="accounts"><option value="Acme &amp; &quot;Sons&quot;"></option></datalist>' in company.page("ana", "new").body
     passed = company.page("dan", "new").submit(name="marta reis", phone="020 7946 0111", comment="Still cold")
-    assert "was passed on" in passed.text and "Acme" not in passed.body
+    assert "has been passed on" in passed.text and "Acme" not in passed.body
     assert not any(words in passed.text for words in ("#1", "Assigned to", "waiting for a call", "· Ana"))
     company.page("ana", "new").submit(name="Ms Reis", phone="02079460111", account="Acme", comment="Colder")
 

@@ -43,7 +43,7 @@ def test_a_managers_manager_reads_and_searches_masked_comments(env: Env) -> None
     company.start(complaint("Norma Vance", "ana", "I am Norma Vance, and it is noisy."))
     feedback = company.page("ines").follow("Feedback")
     assert "it is noisy" in feedback.text and "Norma" not in feedback.body
-    assert ["Results: 1" in feedback.submit(search=word).text for word in ("noisy", "Norma")] == [True, False]
+    assert [feedback.submit(search=word).total == 1 for word in ("noisy", "Norma")] == [True, False]
 
 
 def test_a_past_weekday_has_its_date_on_every_page(env: Env) -> None:
@@ -52,7 +52,7 @@ def test_a_past_weekday_has_its_date_on_every_page(env: Env) -> None:
              *(company.page("joe", route) for route in ("board", "cases", "feedback"))]
     for page in pages:
         text = re.sub(r"How working hours are counted.*", "", page.text)
-        assert re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ \w+ \d\d:\d\d", text), text
+        assert re.search(r"\d\d:\d\d on (Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ \w+", text), text
         assert not re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d:\d\d", text), text
 
 
@@ -65,7 +65,7 @@ def test_an_improvements_owner_sees_count_cost_and_masked_comments(env: Env) -> 
         company.ctl("close", number, "--by", "ines", "--outcome", "lost", "--cause", "billing" if number < 6 else "delivery", "--amount", 100)
     company.page("ines", "improvements", "cause=billing").submit(title="Clearer invoices", owner="fay", due=day(9), notes="Five left over it")
     told = eventually(lambda: [r["body"] for r in company.receivers.records("http") if "Clearer invoices" in r["body"]], "she is notified")[0]
-    assert all(words in told for words in ("Ines Roth asks you", "billing", "Five left over it")), told
+    assert all(words in told for words in ("Ines Roth has asked you", "billing", "Five left over it")), told
     start = company.page("fay")
     page = start.follow("Clearer invoices")
     assert re.search(r"Cases ?5 lost or at risk ?500", page.text) and "Started by Ines Roth" in page.text, page.text
@@ -104,7 +104,7 @@ def test_a_managers_delegate_has_the_managers_view_during_the_absence(env: Env) 
     for delegate, other, own in (("mia", "eva", ["Norma", "Sully"]), ("eva", "mia", ["Norma"])):
         company.ctl("away", "joe", "--until", day(2), "--delegate", delegate)
         assert all(view(delegate)) and not any(view(other)), delegate
-        assert "Includes the team of Joe Marsh" in company.page(delegate).follow("Team").text
+        assert "Includes Joe Marsh's team" in company.page(delegate).follow("Team").text
         assert sorted(company.page(delegate, "cases", "scope=team&figure=cases").customers()) == own
         assert len(company.ctl("cases", "--for", delegate)) == len(own)
         assert "Saved." in company.page(delegate, "cases").follow("Norma").submit(result="note", note="Seen").text
@@ -121,7 +121,7 @@ def test_a_managers_delegate_has_the_managers_view_on_a_day_off(env: Env) -> Non
     company.people["joe"] |= {"hours": f"{other_day} 09:00-17:00", "delegate": "eva"}
     company.people["mia"]["delegate"] = "eva"
     company.start(complaint("Norma", "ana", "noisy"), complaint("Sully", "dan", "smelly"))
-    assert "Includes the team of Joe Marsh" in company.page("eva").follow("Team").text
+    assert "Includes Joe Marsh's team" in company.page("eva").follow("Team").text
     assert company.page("eva", "cases").customers() == ["Norma"], "Mia is at work"
     assert "Saved." in company.page("eva", "cases").follow("Norma").submit(result="note", note="Seen").text
     company.ctl("away", "eva", "--until", day(2))

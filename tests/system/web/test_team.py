@@ -152,9 +152,9 @@ def test_the_headline_covers_the_overdue_cases_and_each_number_opens_what_it_cou
         company.ctl("contact", number, "--by", "ana")
     company.ctl("assign", 1, "--to", "dan")
     board = company.page("joe", "board")
-    assert re.search(r"86 % Last 90 days Missed deadlines: 1 Overdue from before then: 1", board.text), board.text
+    assert re.search(r"86% Last 90 days 1 missed deadline 1 older call is overdue", board.text), board.text
     decided = board.open(next(link for link in board.links if "ANA&figure=in_time" in link.attributes["href"] and link.text == "6"))
-    assert "Results: 6" in decided.text and len(decided.customers()) == 5 and "#1: the case is now assigned to someone else" in decided.text
+    assert decided.total == 6 and len(decided.customers()) == 5 and "#1: the case is now assigned to someone else" in decided.text
     assert "Quick 0" not in decided.body and "Dan" not in decided.body
 
 
@@ -172,14 +172,14 @@ def test_a_rep_has_a_page_for_them_and_their_managers(env: Env) -> None:
     company.ctl("assign", 5, "--to", "dan")
     own, managers = company.page("ana").follow("My results"), company.page("joe", "report", "by=rep").follow("Ana Lima")
     for page in (own, managers):
-        assert re.search(r"Completed on time ?2 Kept late ?0 Declined ?1", page.text) and "Cases: 5" in page.text, page.text
+        assert re.search(r"Completed on time ?2 Completed late ?0 Declined ?1", page.text) and "· 5 cases" in page.text, page.text
         assert re.findall(r"Note \d|No stock", page.text) == ["No stock", "Note 4", "Note 3", "Note 2", "Note 1"]
-        assert "Results: 5" in page.follow("5").text
+        assert page.follow("5 cases").total == 5
     figure = company.ctl("report", "--only", "rep=ana")["all"]["in_time_own"]
     assert figure["text"] is None and f"{figure['n']} of {figure['n']}" in own.text and figure["n"] == 4, "few cases are shown as counts"
     assert "<svg" not in own.body and sum(map(int, re.findall(r"<td><bdi>(\d) of \d</bdi></td><td>", own.body))) == 4
     earlier = own.submit(("from", day(-60)), until=day(-30))
-    assert "Cases: 0" in earlier.text and "Note 1" not in earlier.text
+    assert "· 0 cases" in earlier.text and "Note 1" not in earlier.text
     assert [own.submit(("from", first), until=day(0)).status for first in ("soon", day(1))] == [400, 400]
     assert "Note 1" not in company.page("otto", "rep", "person=ana").text
     assert [company.page(who, "rep", "person=ana").status for who in ("ben", "mia", "rita", "ines")] == [404, 404, 404, 200]

@@ -108,7 +108,7 @@ def test_a_groups_messages_mention_its_members_who_are_there(env: Env) -> None:
         return {name.rstrip("X").lower() for name in re.findall(r"<@U0000(\w+)>", message)}
 
     team.produce(*(complaint(f"Client {n}", "desk") for n in range(4)))
-    assert mentioned("Unclaimed: call Client") == mentioned("Dissatisfied customers") == {"ana", "ben", "cleo"}
+    assert mentioned("Unclaimed: call Client") == mentioned("customers to call") == {"ana", "ben", "cleo"}
     team.daemon.stop()
     del team.main["quiet"]
     team.start().ctl("claim", 1, "--by", "ben")

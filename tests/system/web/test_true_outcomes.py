@@ -56,7 +56,7 @@ def test_a_mail_reports_a_loss_without_a_contact(env):
         alert = team.mail(number)
         if before:
             team.pipe(reply_to(alert, before))
-        team.pipe(reply_to(alert, "We have lost them"))
+        team.pipe(reply_to(alert, "Close as lost"))
         assert team.case(number)["outcome"] == "lost"
 
 
@@ -85,7 +85,7 @@ def test_a_no_by_phone_is_recorded_on_the_page_and_counted(env):
     shop.ctl("close", 1, "--by", "ana", "--outcome", "already-handled")
     assert "mark-yes" not in offered(case_page(shop))
     case_page(shop).submit(result="mark-no")
-    shop.mail("joe@example.com", "has told Ana Lima that it is not resolved")
+    shop.mail("joe@example.com", "told Ana Lima that the problem is not resolved")
     assert case_of(shop)["state"] == "open" and shop.ctl("report")["all"]["noes"] == 1
 
 
@@ -129,7 +129,7 @@ def closed_by_mail(env):
     return marta, marta.shop.mail("ana@example.com", "Yes, thanks!")
 
 
-@pytest.mark.parametrize(("label", "confirmed"), [("Yes, resolved", True), ("No, not resolved", False), ("No answer needed", None)])
+@pytest.mark.parametrize(("label", "confirmed"), [("Yes, resolved", True), ("No, not resolved", False), ("No reply needed", None)])
 def test_the_notification_has_prepared_replies(env, label, confirmed):
     marta, notification = closed_by_mail(env)
     marta.send(tap(notification, label))
@@ -143,7 +143,7 @@ def test_a_reply_marks_only_the_message_that_it_answers_and_keeps_further_words(
     marta.send(tap(notification, "Yes, resolved"))
     assert waits(marta.shop) and case_of(marta.shop)["customer_confirmed"] is None
     marta.writes("Sorry, all is well")
-    marta.send(reply_to(marta.shop.mail("ana@example.com", "all is well"), "They are satisfied now. It was the tap."))
+    marta.send(reply_to(marta.shop.mail("ana@example.com", "all is well"), "Close as recovered. It was the tap."))
     assert not waits(marta.shop) and case_of(marta.shop)["customer_confirmed"] is True
     assert "It was the tap." in case_page(marta.shop).text
 
@@ -159,7 +159,7 @@ def test_a_chat_has_buttons_for_the_reply(env):
     Page(url, [("comment", "Still broken")])
     post = eventually(lambda: next((r["body"] for r in shop.receivers.records("http") if "Still broken" in r["body"]), None), "Ana is notified")
     buttons = {action["name"]: action["integration"] for action in json.loads(post)["attachments"][0]["actions"]}
-    assert list(buttons) == ["Yes, resolved", "No, not resolved", "No answer needed"]
+    assert list(buttons) == ["Yes, resolved", "No, not resolved", "No reply needed"]
     connection = http.client.HTTPConnection(shop.url.removeprefix("http://"), timeout=30)
     connection.request("POST", "/chat/mattermost", json.dumps({"trigger_id": "t1", "context": buttons["No, not resolved"]["context"]}),
                        {"content-type": "application/json"})

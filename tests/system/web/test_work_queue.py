@@ -62,7 +62,7 @@ def test_page_command_and_api_show_the_same_queue(env: Env, database: str) -> No
     page = company.page("ben")
     shown = [(part.partition('"')[0], int(number)) for part in page.body.split('<h2 id="')[1:] for number in re.findall(r">#(\d+)<", part)]
     assert shown == [(section, case) for section, _, case in expected]
-    assert re.search(r"Client 2 Try again [^#]*Comment 2. Deadline [^#]*#2 · 2 of 10 Attempts: 1, [^#]*Left a message", page.text), page.text
+    assert re.search(r"Client 2 Try again [^#]*Comment 2. Call by [^#]*#2 · 2 of 10 · voicemail (on|at) ", page.text), page.text
     assert queue(company, "ana") == [("now", "call", 7)] and "Waiting for colleagues · 1" in company.page("ana").text
     assert queue(company, "dan") == [] and "Nothing to do right now" in company.page("dan").text
     assert [item["case"] for item in api["ben-at-desk"].ask("queue").said["items"]] == [6]
@@ -79,11 +79,11 @@ def test_next_follows_the_queue_through_a_long_backlog(env: Env, database: str) 
     fall_due(company, "appointment", 250, "--by", "ana", "--at")
     eventually(lambda: queue(company, "ana")[0] == ("now", "appointment", 250), "the appointment is due")
     url = f"{company.url}/c/{token('ana', 5)}"
-    assert "Next: Client 250 " in Page(url).text and "items left to do" not in Page(url).text
-    assert "Next: Client 1 " in next_of(Page(url)).text
+    assert "Continue with Client 250 " in Page(url).text and "left to do" not in Page(url).text
+    assert "Continue with Client 1 " in next_of(Page(url)).text
     for number in (250, *range(1, 211)):
         assert company.daemon.ask("attempt", str(number), "--by", "ana", "--result", "voicemail")["exit"] == 0
-    assert "Next: Client 211 39 items left to do" in Page(url).text
+    assert "Continue with Client 211 39 items left to do" in Page(url).text
 
 
 def test_next_visits_each_item_once_even_if_it_stays_due(env: Env) -> None:
@@ -147,7 +147,7 @@ def test_a_correction_reaches_notifications_search_export_and_erasure(env: Env, 
 def test_email_is_offered_while_the_number_is_dead(env: Env) -> None:
     company = Company(env).start(complaint("Maria", "ana", phone=OLD_PHONE, mail="o'neil@example.org"))
     page = company.page("ana").follow("Maria").submit(result="bounced").submit(result="email-sent")
-    assert targets(page) == ["mailto:o%27neil@example.org" + SUBJECT] and "Email sent." in company.page("ana").text
+    assert targets(page) == ["mailto:o%27neil@example.org" + SUBJECT] and "email sent" in company.page("ana").text
     page = page.submit(result="email-bounced")
     assert targets(page) == [] and "unreachable" in [control.value for control in page.controls("result")]
     page = page.submit(result="correct", phone=NEW_PHONE)
@@ -203,7 +203,7 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
             (f"decline-{event}", "Reason", {f"decline-note-{event}": " "})):
         refused = page.submit(("result", result), *entered.items())
         invalid = [control.name for form in refused.forms for control in form.controls if "aria-invalid" in control.attributes]
-        assert (refused.status, invalid) == (422, list(entered)[:1]) and f"entries {label} – " in refused.text, (entered, refused.text)
+        assert (refused.status, invalid) == (422, list(entered)[:1]) and f"problem {label}:" in refused.text, (entered, refused.text)
         assert {name: refused.controls(name)[0].value for name in entered} == entered
     assert page.submit(result="correct").status == 200
     typed = [("result", "refer"), ("refer-to", "Nobody Known"), ("refer-what", "a refund"), ("refer-due", day(2))]
