@@ -131,7 +131,7 @@ static Text figure_text(const Digesting *g, const Figures *figures, FigureId id)
         if (!f->is_enough)
                 return say(g, PHRASE("not enough data"));
         const Text text = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &g->notation, g->arena);
-        return text.data ? text : say(g, PHRASE("most not contacted"));
+        return text.data ? text : say(g, PHRASE("not known yet"));
 }
 
 static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("previous week: %figure%"), PHRASE("previous month: %figure%"),

@@ -138,7 +138,7 @@ static void method_write(const PilotSheet *s)
                                         { "calls", count_text(s, r->untimed) },
                                         { "rate", amount_text(s, QUANTITY_MONEY, (double)plan->hourly_rate) }));
         if (r->finding == FINDING_UNRECORDED && s->pilot.effects[GAUGE_KEPT].finding != FINDING_UNRECORDED)
-                json_put_text(s->w, WORDS(s, PHRASE("Calculating the return requires customer values and an hourly cost.")));
+                json_put_text(s->w, WORDS(s, PHRASE("To calculate the return, you need customer values and an hourly cost.")));
         json_close(s->w, ']');
 }
 /* clang-format on */

@@ -15,7 +15,7 @@ static const char *const HEADINGS[SUMMARY_SECTION_MAX] = {
         [SUMMARY_UNRESOLVED] = PHRASE("Resolution or commitment overdue"),
         [SUMMARY_TOO_OLD] = PHRASE("Arrived too late for an alert: decide whether to call"),
         [SUMMARY_OUTCOMES] = PHRASE("Outcomes to check"),
-        [SUMMARY_REVIEWS] = PHRASE("Responses to review: open a case if they need a call"),
+        [SUMMARY_REVIEWS] = PHRASE("Responses to review: open a case if the customer needs a call"),
         [SUMMARY_SETTLED] = PHRASE("Contacted or closed since the escalation"),
 };
 

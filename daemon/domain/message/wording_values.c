@@ -687,7 +687,7 @@ static void how_to_mark_put(Values *v)
         const bool takes_answer = case_takes_customer_view(v->c);
         if (!(is_message || (facts->message == MESSAGE_UNANSWERED && takes_answer)) || (!facts->link.data && !by.data))
                 return;
-        const Text question = say(v, takes_answer ? PHRASE("Does the message say yes (resolved), no (not resolved) or stop (no more messages)?")
+        const Text question = say(v, takes_answer ? PHRASE("Does the message mean yes (resolved), no (not resolved) or stop (no more messages)?")
                                                   : PHRASE("Does the message ask us to stop writing?"));
         const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("If so, record it:")), TEXT("\n"),
                                                         command(v, "mark", by, takes_answer ? " --as ANSWER" : " --as stop"))
@@ -809,7 +809,7 @@ static void message_put(Values *v)
                 v->texts[WORDING_REVIEW_COMMAND] = arena_textf(v->arena, "closedloopctl review open %lld --by " TEXT_F,
                                                                (long long)facts->review, TEXT_ARG(facts->reader_id));
         if (!facts->c && facts->linked) /* a review */
-                v->texts[WORDING_LINKED] = say_with(v, PHRASE("This customer already has case #%number% (%who%)."),
+                v->texts[WORDING_LINKED] = say_with(v, PHRASE("This customer already has a case: #%number% (%who%)."),
                         { "number", arena_textf(v->arena, "%lld", (long long)facts->linked->number) },
                         { "who", inside_text(v, facts->linked->owner_name, NAME_CHARACTERS) });
         if (facts->hold > HOLD_NONE && facts->held.us >= SPAN_SECOND.us)

@@ -188,7 +188,7 @@ static void ask_when(MessageReply *r, const char *words)
         if (!r->words.data)
                 say(r, words, PHRASE("When was the call? If it was earlier, enter the time on the case page."));
         else if (r->kind == REPLY_NOTE)
-                say(r, words, PHRASE("When was the call? Reply with a day and time after the complaint and before the contact was recorded, such as “yesterday 11:00”."));
+                say(r, words, PHRASE("When was the call? Reply with a day and time, such as “yesterday 11:00”. It must be after the complaint arrived and before the contact was recorded."));
         else
                 say(r, words, PHRASE("When was the call? It will count as late unless you reply with an earlier time, such as “yesterday 11:00”. If you did not reach them, reply “undo” within 10 minutes."));
 }

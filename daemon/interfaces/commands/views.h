@@ -714,7 +714,7 @@ static const char ASSESS[] =
         "{*top_units}{<30}{name:name=28}{/}{count_text:>12}{share_text:>8}{score_text:>7}\n{/}"
         "{?comments}\nTopics of {comments:+comment} by the dissatisfied:\n{/}{*topics}{count_text:>8}  {name}{?word} (most often “{word}”){/}\n{/}"
         "{?unmatched}{unmatched_text:>8}  in none of the topics\n{/}"
-        "\n{*workload}{~0}A 24-hour policy would take {calls:+call}, of {minutes} minutes each (--minutes).{?rate_note} {rate_note}{/}{/}\n{/}"
+        "\n{*workload}{~0}Calling everyone within 24 hours would mean {calls:+call} of {minutes} minutes each (--minutes).{?rate_note} {rate_note}{/}{/}\n{/}"
         "{?pilot_advice}{~0}{pilot_advice}{/}\n{;}{*pilot}{~0}To detect a {gain}-point rise in retention, a pilot needs {customers_text} dissatisfied customers"
         "{?weeks_text} ({weeks_text} weeks){/}.{/}\n{/}{/}"
         "\nHow the file was read{?sheet} (sheet {sheet:log}){/}, with the count of each value:\n"

@@ -34,7 +34,7 @@ static const InputField FIELDS[] = {
         { "note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },
         { "commit-what", PHRASE("What needs to be done?"), "text", TASK_CHARACTERS },
         { "commit-due", PHRASE("Due date"), "date" },
-        { "refer-to", PHRASE("Who should do it?"), "text", 200 },
+        { "refer-to", PHRASE("Assign to"), "text", 200 },
         { "refer-what", PHRASE("What needs to be done?"), "text", TASK_CHARACTERS },
         { "refer-due", PHRASE("Due date"), "date" },
         { "reopen-note", PHRASE("Reason"), "textarea", NOTE_CHARACTERS },

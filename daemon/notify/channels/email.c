@@ -290,7 +290,7 @@ static void put_table(Buffer *b, const FactTable *table)
         for (const TableRow *row = table->rows; row < table->rows + table->count; row++) {
                 Text value = cell_html(row->value, b->arena);
                 if (row->url.data)
-                        value = arena_join(b->arena, TEXT("<a href=\""), sink_html(b->arena, row->url), TEXT("\">"), value, TEXT("</a>"));
+                        value = arena_join(b->arena, TEXT("<a style=\"color:inherit\" href=\""), sink_html(b->arena, row->url), TEXT("\">"), value, TEXT("</a>"));
                 buffer_putf(b, "<tr><td width=\"36%%\" style=\"padding:4px;vertical-align:top;font-size:14px;opacity:0.75\">" TEXT_F
                                "</td>" CRLF "<td style=\"padding:4px;vertical-align:top\"><span dir=\"auto\">" TEXT_F "</span></td></tr>" CRLF,
                             TEXT_ARG(sink_html(b->arena, row->label)), TEXT_ARG(value));
@@ -307,7 +307,7 @@ static void put_sections(Buffer *b, const FactTable *table)
                 if (layout_begins_section(table->rows, i))
                         put_row(b, "padding:20px 0 4px 0;font-weight:bold;border-bottom:1px solid #a9b4b1", row->section);
                 if (row->url.data)
-                        label = arena_join(b->arena, TEXT("<a href=\""), sink_html(b->arena, row->url), TEXT("\">"), label, TEXT("</a>"));
+                        label = arena_join(b->arena, TEXT("<a style=\"color:inherit\" href=\""), sink_html(b->arena, row->url), TEXT("\">"), label, TEXT("</a>"));
                 buffer_putf(b, "<tr><td dir=\"auto\" style=\"padding:8px 0 0 0\">" TEXT_F "</td></tr>" CRLF, TEXT_ARG(label));
                 buffer_putf(b, "<tr><td dir=\"auto\" style=\"padding:0 0 4px 0;font-size:14px;line-height:20px\">" TEXT_F "</td></tr>" CRLF,
                             TEXT_ARG(cell_html(row->value, b->arena)));
@@ -374,7 +374,7 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
         if (small_print.len > 0)
                 put_row(&b, "padding:12px 0 0 0;font-size:13px;line-height:18px;opacity:0.7", small_print);
         if (d->about->customer)
-                buffer_putf(&b, "<tr><td style=\"padding:12px 0 0 0;font-size:13px\"><a href=\"" TEXT_F "\">" TEXT_F
+                buffer_putf(&b, "<tr><td style=\"padding:12px 0 0 0;font-size:13px\"><a style=\"color:inherit\" href=\"" TEXT_F "\">" TEXT_F
                             "</a></td></tr>" CRLF, TEXT_ARG(sink_html(arena, d->about->customer->unsubscribe_url)),
                             TEXT_ARG(sink_html(arena, unsubscribe_label(d))));
         buffer_put_literal(&b, "</table></td></tr></table>" CRLF "</div></body></html>" CRLF);

@@ -31,7 +31,7 @@ static const struct {
         [FUNNEL_ASKED] = { "funnel-asked", PHRASE("Asked to confirm") },
         [FUNNEL_HANDLED] = { "funnel-handled", PHRASE("Already handled, no contact needed") },
         [FUNNEL_SAID_NO] = { "funnel-said-no", PHRASE("Replied “not resolved” at least once") },
-        [FUNNEL_CORRECTED] = { "funnel-corrected", PHRASE("Confirmed from an address that staff had changed") },
+        [FUNNEL_CORRECTED] = { "funnel-corrected", PHRASE("Confirmed after staff changed the address") },
         [FUNNEL_REDIRECTED] = { "funnel-redirected", PHRASE("No reply after staff changed the address") },
 };
 _Static_assert(FUNNEL_ITEM_MAX <= 32, "a bit for each");

@@ -13,7 +13,7 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("contacted on time"),
                 PHRASE("Share of deadlines met by contacting the customer or agreeing an appointment. Deadlines that are still running are not counted. A reopened case gets a new deadline.") },
         [FIGURE_IN_TIME_OWN] = { "in_time_own", QUANTITY_SHARE, PHRASE("on time (excluding delays outside the rep's control)"),
-                PHRASE("Share of deadlines met, excluding late alerts and deadlines that no rep had enough working hours to meet.") },
+                PHRASE("Share of deadlines met, excluding those where the alert was late or no rep had enough working hours to make the call.") },
         [FIGURE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("time to first contact"),
                 PHRASE("Median time from the response to the first contact, including nights and weekends. Customers who are still waiting are included.") },
         [FIGURE_WORKING_WAIT] = { "working_wait", QUANTITY_SECONDS, PHRASE("time to first contact (working hours)"),

@@ -22,7 +22,7 @@ def test_a_rep_says_on_her_page_that_she_is_away_and_who_stands_in_reads_why(env
     assert own.send(until="").status == 422 and own.send(until=str(day(-3))).status == 409 and daemon.ctl("away") == []
     after = own.send(until=str(day(3)))
     assert "Ben Okoye will cover for you" in after.text
-    assert "You cover for Ana Lima" in Phone(link_to(receivers, "ben")).ask().text
+    assert "covering for Ana Lima" in Phone(link_to(receivers, "ben")).ask().text
     assert "You're covering for Ana Lima, who is away." in next(receivers.mails())[1].get_body(("plain",)).get_content()
     assert daemon.ctl("why", 1)["acts"][0]["detail"]["choice"] == "ana is away: ben stands in as delegate"
     assert "You are away" not in own.send(back=re.search(r'name="back" value="([^"]+)"', after.text)[1]).text

@@ -27,7 +27,7 @@ Phone: +44 20 7946 0000
 Joe Marsh has the case. Nothing for you to do.
 
 --
-Case #1, severity low.
+Case #1, low severity.
 ===
 # Closed
 >>> all

@@ -100,7 +100,7 @@ def visible(text: str) -> list[str]:
 
 def case_of(shown: list[str]) -> int:
     """The number in the small print, which is ours and stands last."""
-    return int(re.findall(r"Case #(\d+), severity", "\n".join(shown))[-1])
+    return int(re.findall(r"Case #(\d+), \w+ severity", "\n".join(shown))[-1])
 
 
 def begin(env: Env, words: list[str], sinks: list[str]):
@@ -199,7 +199,7 @@ def test_three_hundred_hostile_texts_are_words_in_every_sink(env: Env) -> None:
     for sink, cases in shown.items():
         for index, parts in cases.items():
             there = "\n".join(comparable(parts))
-            plain_text = re.sub("(?m)^> ?", "", shown["email"][index][1].partition("\nAfter the call, tell us here:")[0])
+            plain_text = re.sub("(?m)^> ?", "", shown["email"][index][1].partition("\nAfter the call, record what happened:")[0])
             title, *lines = comparable(shown["ntfy"][index] if sink in ("ntfy", "pagerduty") else [plain_text])
             if len(words[index]) > 100 and sink not in ("ntfy", "pagerduty"):     # each chat cuts at its own limit
                 title, lines = title[:10], [line[:50] for line in lines]

@@ -106,8 +106,8 @@ def test_a_list_reaches_every_receiver_and_is_answered_one_by_one(env: Env) -> N
         assert re.findall(r"Guest (\d+)", rest.read().decode()) == [str(number) for number in range(52, 61)]
     Phone(urljoin(phone.url, links[0])).send(result="spoke")
     daemon.ctl("assign", 3, "--to", "ben", "--by", "joe")
-    reached, given, waits = phone.ask().text.split("<li>")[1:4]
-    assert "contacted" in reached and "contacted" not in waits and "Ben Okoye" in given and "Guest" not in given
+    reached, given, waits = phone.ask().text.split("<li ")[1:4]
+    assert "Contacted" in reached and "Contacted" not in waits and "Ben Okoye" in given and "Guest" not in given
     assert daemon.stop() == 0
 
 

@@ -144,10 +144,10 @@ def test_remarks_on_software_fit_no_topic_and_are_counted(env: Env) -> None:
 
 
 def test_warnings_and_the_finding_come_first_and_the_reading_last(env: Env) -> None:
-    for file, start in ("12-falling-score.csv", "40 % are dissatisfied"), ("04a-two-revenues.csv", "Warning"):
+    for file, start in ("12-falling-score.csv", "40% are dissatisfied"), ("04a-two-revenues.csv", "Warning"):
         page = run(CTL, "assess", EXPORTS / file, "--html").stdout.partition('<main id="content">')[2]
         for shown in re.sub("<[^>]*>", "", page), run(CTL, "assess", EXPORTS / file).stdout:
-            assert " ".join(shown.split()).startswith(start) and shown.index("are dissatisfied") < shown.index("pilot" if "pilot" in shown else "volume") \
+            assert " ".join(shown.split()).startswith(start) and shown.index("are dissatisfied") < shown.index("pilot" if "pilot" in shown else "too few responses") \
                 < shown.index("Columns used"), shown
     page = run(CTL, "assess", EXPORTS / "12-falling-score.csv", "--html").stdout
     assert re.search(r"<dt>NPS</dt><dd><bdi>0</bdi></dd><dd><b>Down from \+40 ", page), page

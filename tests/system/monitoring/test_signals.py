@@ -104,7 +104,7 @@ def test_what_the_topic_holds_is_counted_once_and_shows_a_shift_and_a_silence(en
     text = phone.ask().text
     assert "36 of 110 responses" in text and "Call" not in text and daemon.ctl("status")["cases"]["overdue"] == 0
     own = re.findall(r'href="\.\.(/me/[^"]*)', text)[0]
-    assert "more negative responses" in Phone(phone.url.split("/c/")[0] + own).ask().text
+    assert "More negative responses" in Phone(phone.url.split("/c/")[0] + own).ask().text
     phone.send(result="already-handled")
     assert [(case["unit"], case["state"]) for case in daemon.ctl("cases")] == [("North", "closed")]
     assert daemon.stop() == 0

@@ -92,10 +92,10 @@ def test_a_late_reply_is_asked_when_the_call_was(env):
     shop.alert = shop.mail(ANA, "When was the call? It will count as late")
     for count, unusable in enumerate(("yesterday", f"{ago(40):%A %H:%M}"), 1):
         shop.reply(unusable)
-        shop.mail(ANA, "Give a day and time", count)
+        shop.mail(ANA, "Reply with a day and time", count)
     shop.reply(f"{called:%A %H:%M}")
     assert shop.time() == shop.time("first_contact_at") == called
-    assert f"{called:%H:%M}" in shop.mail(ANA, "If that is not right")["Subject"]
+    assert f"{called:%H:%M}" in shop.mail(ANA, "If that's not right")["Subject"]
 
 
 def test_a_reply_can_state_the_time_of_the_call(env):
@@ -170,7 +170,7 @@ def test_mail_that_matches_no_case_is_kept_and_reported_once_a_day(env):
     shop.reply("Who has these?", To=ADDRESS, Subject="Re: Your team")
     assert shop.mail(ANA, "can't reply to summaries")["Subject"] == "Nothing was recorded"
     shop.reply("I spoke to them", To=ADDRESS, Subject="Re: about #1")
-    refusal = shop.mail(ANA, "did not go to the case's reply address")
+    refusal = shop.mail(ANA, "was not sent to the case's reply address")
     assert "undo" not in text(refusal)
     shop.alert = refusal
     shop.reply("I spoke to them")

@@ -172,7 +172,7 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
                      r"1 resolution is overdue\. .* missed 1 resolution deadline\.", digest), digest
     assert "Nothing is overdue" not in digest
     [row] = spreadsheet(company.page("joe", "report", "export").body)
-    assert list(row.items())[-8:-5] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved first time (%)", "83.3")]
+    assert list(row.items())[-8:-5] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved the first time (%)", "83.3")]
     assert row["Unresolved"] == "1"
     assert sorted(case["Status"] for case in spreadsheet(company.page("joe", "cases", "state=contacted&export").body)) == ["Contacted", "Unresolved"]
     assert company.output("cases", "--open").count("UNRESOLVED") == 1

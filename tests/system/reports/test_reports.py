@@ -82,7 +82,8 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
         assert figures.pop(key)["n"] == 0, "nobody is asked here, and the policy has no resolution deadline"
     assert figures.pop("not_asked")["value"] == 1
     for text in (printed("report"), file, served("ines").text):
-        assert all(figure["text"] in text and (figure["range"] or "") in text for figure in figures.values()), text
+        shown = [(figure[key] or "").replace(" %", "%").replace("\xa0", ",") for figure in figures.values() for key in ("text", "range")]
+        assert all(figure["text"] for figure in figures.values()) and all(each in text for each in shown), (shown, text)
     assert not re.search(r'<link|src=|href="[^#]', file) and HOSTILE not in served("ines", "by=territory").text
     panels = json.loads((ROOT / "docs" / "monitoring" / "dashboard.json").read_text(encoding="utf-8"))["panels"]
     told = {(key, panel["description"]) for panel in panels for key in re.findall(r'figure="(\w+)"', str(panel.get("targets")))}

@@ -198,7 +198,7 @@ def test_the_real_time_the_channel_and_a_note_are_recorded(env: Env) -> None:
         ("attempt", "phone", "voicemail", None), ("attempt", "email", "no-answer", "asked for a time"), ("attempt", "visit", "no-answer", None),
         ("contact", "visit", "visited", None), ("contact", "email", "customer-replied", None),
         ("contact", "email", "customer-replied", "an old form")]
-    assert re.search(rf"{called:%H:%M} You met the customer in person. Recorded \w+ \d\d:\d\d", page.text), page.text
+    assert re.search(rf"{called:%H:%M} You met the customer in person. Recorded \w+ at \d\d:\d\d", page.text), page.text
     assert datetime.fromisoformat(company.ctl("case", 1)["case"]["contacted_at"]) == called.replace(second=0, microsecond=0)
 
 
@@ -213,7 +213,7 @@ def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
     assert "That is after the deadline." in page.submit(result="later", when=f"{day(5)}T10:00").text
     page = page.submit(result="appointment", appointment_at=f"{day(6)}T10:00")
     assert "Appointment booked for" in page.text and "Call by" not in page.text and "after the deadline" not in page.text
-    assert re.search(r"Deadline [\w ]+ 10:00", company.page("ana", "cases").text)
+    assert re.search(r"Call by 10:00 on \w+", company.page("ana", "cases").text)
     assert f"<h1>{name}</h1>" in page.submit(result="spoke").body
     back = company.page("ana").follow(name)
     assert f"<h1>{name}</h1>" in back.body and "Saved." not in back.text and "Undone." in back.submit(result="undo").text
@@ -277,7 +277,7 @@ def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
     assert len(page.controls("to")[0].options) < 10 and {"Rep 321", "r498", "r499"} <= set(page.suggestions)
     refused = page.submit(result="not-mine", to_name="Rep 498")
     assert "Or someone from another team: this person or group does not exist" in refused.text and 'value="Rep 498"' in refused.body
-    assert "Rep This case is now assigned to 321" in refused.submit(result="not-mine", to_name="rep 321").text
+    assert "This case is now assigned to Rep 321" in refused.submit(result="not-mine", to_name="rep 321").text
 
 
 def test_the_time_of_a_late_call_is_not_asked_after_a_reopening(env: Env) -> None:

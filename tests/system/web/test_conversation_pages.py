@@ -126,14 +126,14 @@ def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(en
     assert "is waiting for a reply. You'll still need to reply after you close" in page.text
     page = next(form for form in page.forms if any("Confirm appointment" in c.text for c in form.controls)).submit([("result", "appointment")])
     assert "Reply to the customer" not in page.text and "Confirm appointment" not in page.text
-    assert re.search(r"Closing cancels the appointment of [\w ]+ 10:00. We'll notify the customer.", page.text)
+    assert re.search(r"Closing the case cancels the appointment for [\w ]+ 10:00. We'll notify the customer.", page.text)
     shop.mail(MARTA, "10:00 (UTC)")
     late = before.submit(comment="Or later", when=f"{day(2)}T12:00")
     assert late.status == 409 and late.controls("comment")[0].value == "Or later" and not late.controls("when")
-    assert "New date and time – the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
+    assert "New date and time: the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
     page = page.submit(result="move", moved_at=f"{day(3)}T09:30")
     assert re.search("Your appointment[^(]+09:30", Page(url).text)
-    assert "Saved. Appointment cancelled" in page.submit(result="cancel").text and "Your appointment" not in Page(url).text
+    assert "Saved. Ana Lima cancelled the appointment" in page.submit(result="cancel").text and "Your appointment" not in Page(url).text
 
 
 def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> None:
@@ -181,7 +181,7 @@ def test_the_customers_page_claims_only_what_happened(env: Env) -> None:
     shop.ctl("refer", 1, "--by", "ana", "--to", "ben", "--what", "Ask the depot", "--due", f"{day(3)} 12:00")
     page = Page(url)
     assert "Ana Lima is looking into" in page.text and not re.search("Refund|depot|Resolved[0-9]", page.text)
-    assert re.search(rf"is due by{int(day(40)[8:])} \w+ \d{{4}} Your conversation", page.text), page.text
+    assert re.search(rf"we promised by{int(day(40)[8:])} \w+ \d{{4}} Your conversation", page.text), page.text
     shop.ctl("away", "ana", "--until", day(3), "--delegate", "cleo")
     assert "We're looking into the" in Page(url).text
 

@@ -36,8 +36,8 @@ def test_from_the_digest_to_an_improvement_that_worked(env: Env) -> None:
                                                            "smtp": f"smtp://127.0.0.1:{company.receivers.ports['smtp']}"},)}
     browser = Browser(env)
     weeks_pass(company.start(), range(-29, -15), 4)
-    first = digest_link(company, -16, ": 35 cases")
-    assert "The costliest cause is billing: 35 cases" in browser("open", first)
+    first = digest_link(company, -16, "(35 cases")
+    assert "Top cause by revenue: billing (35 cases" in browser("open", first)
     assert "\n35 cases" in browser("follow", "View cases")
     browser("open", first)
     assert browser("follow", "Read comments").count(INVOICE) == 35
@@ -47,9 +47,9 @@ def test_from_the_digest_to_an_improvement_that_worked(env: Env) -> None:
     browser("select", "Owner", "Joe Marsh")
     browser("fill", "Department", "Finance")
     browser("fill", "Due date", day(-15))
-    assert re.search(r"Saved\..*lost or at risk\s+5\s?600", browser("press", "Save"), re.DOTALL)
+    assert re.search(r"Saved\..*lost or at risk\s+5,600", browser("press", "Save"), re.DOTALL)
     text = browser("open", first)
-    assert "In progress: Check invoices" in text and "Overdue improvement: Check invoices" in text
+    assert "Check progress on “Check invoices" in text and "Overdue improvement: Check invoices" in text
 
     browser("open", eventually(lambda: notifications(company), "Joe is notified")[0]["data"]["url"])
     browser("fill", "Completed on", day(-15))
@@ -57,5 +57,5 @@ def test_from_the_digest_to_an_improvement_that_worked(env: Env) -> None:
     weeks_pass(company, range(-14, 0), 1)
     second = digest_link(company, -1, "Thanks to Joe Marsh, Finance. Matching cases fell from 200.0 to 50.0")
     text = browser("open", second)
-    assert "It worked: Check invoices before sending" in text and "Overdue improvement" not in text
-    assert re.search(r"North\s+Better.*Other units\s+Unclear.*no proof", browser("follow", "Read on"), re.DOTALL)
+    assert "Successful improvement: Check invoices before sending" in text and "Overdue improvement" not in text
+    assert re.search(r"North\s+Better.*Other units\s+Unclear.*isn't proof", browser("follow", "View details"), re.DOTALL)

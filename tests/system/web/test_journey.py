@@ -202,7 +202,7 @@ def reps_use_the_page(week: Week) -> None:
             assert "Undone." in browser("press", "Undo")
             case.attempts = 0
         browser.save(REACHED)
-        choice, case.outcome = (("Close as recovered", "recovered"), ("Close as lost", "lost"))[case.number % 3 == 0]
+        choice, case.outcome = (("Recovered: they", "recovered"), ("Lost: they", "lost"))[case.number % 3 == 0]
         browser.save(choice=choice)
         case.state = "closed"
 
@@ -220,7 +220,6 @@ def a_manager_reassigns_an_escalated_case(week: Week) -> None:
     case, = week.responses_arrive({"finn": 1}, is_late=True)
     assert "Assigned to Finn Shaw" in week.open(week.alert(case, "mia"))
     browser("unfold", HAND_OVER)
-    browser("check", "Assign it to someone")
     browser("select", "New owner", "Dan Roy")
     browser("fill", "Note for the new owner", "Finn is on the road")
     browser.save()
@@ -234,7 +233,7 @@ def a_rep_goes_on_leave(week: Week) -> None:
     browser = week.browser
     waiting = week.responses_arrive({"eva": 3})
     week.home("eva")
-    browser("follow", "I am away")
+    browser("follow", "Absence")
     browser("fill", "Last day", day(7))
     browser("select", "Delegate", "Finn Shaw")
     assert "Finn Shaw will cover for you" in browser("press", "Save")
@@ -276,7 +275,7 @@ def a_manager_exports_the_overdue_cases(week: Week) -> None:
     late = week.responses_arrive({"ana": 3, "dan": 2}, is_late=True)
     week.home("joe")
     week.browser("follow", "Team")
-    week.browser("headline", "Overdue")
+    week.browser("headline", "Call overdue")
     rows = spreadsheet(week.browser("download", "Export CSV"))
     assert [(int(row["Case"]), row["Customer"]) for row in rows] == [(case.number, case.name) for case in late if case.owner == "ana"]
     week.task_done()
@@ -296,6 +295,7 @@ def a_manager_compares_the_nps_with_the_period_before(week: Week) -> None:
 def the_programme_manager_reads_this_months_billing_complaints(week: Week) -> None:
     week.home("pam")
     week.browser("follow", "Feedback")
+    week.browser("unfold", "Period")
     week.browser("follow", "This month")
     text = week.browser("follow", "Billing")
     expected = [case for case in week.cases if case.number % 7 == 0 and case.response["submitted_at"][:7] == f"{week.now:%Y-%m}"]
@@ -345,7 +345,7 @@ def dead_numbers_are_no_dead_end(browser: Browser) -> None:
             assert "Email sent." in browser.save(TRIED)
     browser("unfold", "Add a note or correct details")
     browser("fill", "Phone", "ask reception")
-    assert "Phone – enter one phone number" in browser("press", "Save", status=422)
+    assert "Phone: enter one phone number" in browser("press", "Save", status=422)
     browser("fill", "Phone", NEW_PHONE)
     assert f"Call {NEW_PHONE}" in browser.save()
     browser.save(TRIED)
@@ -358,7 +358,7 @@ def back_works_after_saving(browser: Browser) -> None:
     browser("press", "Undo")
     browser("unfold", "I'll call later")
     assert "Enter a date and time" in browser("press", "Save", status=422)
-    browser.save(entries={"When?": f"{day(2)}T10:00"})
+    browser.save(entries={"Date and time": f"{day(2)}T10:00"})
     assert "Omar" in browser("back", status=422)
 
 
@@ -366,30 +366,30 @@ def test_a_rep_empties_her_queue_using_only_next(env: Env) -> None:
     company, browser = Company(env), Browser(env)
     twelve_items(company)
     text = browser("open", company.page("ana").url)
-    assert all(words in text for words in ("To do now · 11", "Record the outcome · 1", "2 of 10", "Nobody called back.", "Left a message."))
+    assert all(words in text for words in ("To do now · 11", "Record the outcome · 1", "2 of 10", "Nobody called back.", "voicemail"))
     assert re.search(r"Account value: €48,000", browser("follow", "Start with Ivy"))
     browser.save(REACHED)
     browser.next("Diego")
     browser.save(TRIED, "No one answered")
     dead_numbers_are_no_dead_end(browser)
     browser.next("José")
-    browser.save("Add an appointment, commitment or task", "We made an appointment", {"When?": f"{day(21)}T09:15"})
+    browser.save("Add an appointment, commitment or task", "We made an appointment", {"Date and time": f"{day(21)}T09:15"})
     back_works_after_saving(browser)
     for customer, *entered in (
             ("Lena", HAND_OVER), ("Mateo", "", "Mark as done"), ("Paul", "", "Reschedule", {"New due date": day(4), "Reason": "No stock"}),
             ("Ruth", "", "Decline (it won't be done)", {"Reason": "No fee was charged"}), ("Sam", TRIED, "No one answered"),
-            ("Grace", "", "Close as lost"), ("Ivy", "", "Recovered: they")):
+            ("Grace", "", "Lost: they"), ("Ivy", "", "Recovered: they")):
         browser.next(customer)
         text = browser.save(*entered)
     assert "Nothing else to do right now." in text and "Nothing to do right now." in browser("follow", "Back to My work")
     assert sorted((section, case) for section, _, case in queue(company, "ana")) == [("later", case) for case in (1, 2, 3, 4, 5, 9, 11)]
 
-    browser("follow", "I am away")
+    browser("follow", "Absence")
     browser("fill", "Last day", day(25))
     browser("select", "Delegate", "Cleo Marin")
     browser("press", "Save")
     eventually(lambda: ("later", "appointment", 4) in queue(company, "cleo"), "the appointment moves to her delegate")
-    assert re.search(r"José\s+Appointment .* 09:15", browser("open", company.page("cleo").url))
+    assert re.search(r"José\s+Appointment: .* 09:15", browser("open", company.page("cleo").url))
 
 
 def others_confirm(shop: Shop, names: list[str]) -> None:
@@ -448,7 +448,7 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     browser("open", shop.page("joe").url)
     text = browser("follow", "Reports")
     assert re.search(r"Marked resolved\s+10\s+Asked to confirm\s+10\s+Confirmed by customer\s+9\s+Did not reply: 1\s+"
-                     r"Replied “not resolved” at least once: 1\. Of those who replied, 89\s% said yes the first time", text), text
+                     r"Replied “not resolved” at least once: 1\. Of those who replied, 89% said yes the first time", text), text
     assert shop.daemon.stop() == 0
 
 
@@ -484,9 +484,9 @@ def test_a_customer_writes_while_the_rep_is_away(env: Env) -> None:
     text = browser("open", link(shop.mail("ben@example.com", "before noon")))
     assert re.search(r"Reply to the customer by .*\s+The customer wrote:\nCould you come before noon\?", text), text
     assert own_page.rpartition("/")[2][-20:] not in text and link(confirmation).rpartition("/")[2][-20:] not in text
-    browser("jump", "Answer")
+    browser("jump", "Reply")
     assert "between the greeting and your name" in browser("press", "Send email", status=422)
-    browser("fill", "Write to the customer", "Hello Marta,\nyes, I will come at 9:30.\nBen")
+    browser("fill", "Your message", "Hello Marta,\nyes, I will come at 9:30.\nBen")
     text = browser("press", "Send email")
     assert "Saved. You wrote to the customer." in text and "Reply to the customer" not in text and "Undo" not in text
     assert "Ben Okoye" in shop.mail(marta, "I will come at 9:30")["Subject"]

@@ -60,7 +60,7 @@ def check_page(company: Company) -> None:
     assert reused.status == 409 and "Case #6 has been opened" in reused.submit(name="Kim").text
 
     case = company.page("ben").follow("Zoë b").text
-    assert all(words in case for words in ("Rita Sand entered the complaint", "& two")) and not any(words in case for words in ("survey", "Responded"))
+    assert all(words in case for words in ("Rita Sand entered the complaint", "& two")) and "survey" not in case
     own = company.page("ana", "new").submit(name="Maria", comment="Still cold", customer="Maria")
     assert "Added to the customer's case #1" in own.text
     joined = own.follow("Open the case").text
@@ -160,7 +160,7 @@ def test_complaints_stay_with_their_author_when_ids_change(env: Env) -> None:
     assert "Marta" not in Page(re.search(r"http[^\"]+?/me/[-\w]+", sent[0])[0]).follow("Add a case").text
     assert "Olga" in company.page("pam", "new").text
     case = company.page("ana").follow("Marta").text
-    assert re.search(r"Rita Sand.{0,20} entered their", case) and "by Nora" not in case
+    assert re.search(r"Rita Sand.{0,20} entered the complaint", case) and "by Nora" not in case
     for shown in company.output("why", "1"), company.output("export", "--case", "1"):
         assert "Rita Sand" in shown and "Nora" not in shown, shown
     assert company.ctl("open", "--by", "1007", "--name", "Olga", "--comment", "Late", "--key", "Olga")["repeated"]

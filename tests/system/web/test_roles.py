@@ -52,8 +52,8 @@ def test_a_past_weekday_has_its_date_on_every_page(env: Env) -> None:
              *(company.page("joe", route) for route in ("board", "cases", "feedback"))]
     for page in pages:
         text = re.sub(r"How working hours are counted.*", "", page.text)
-        assert re.search(r"\d\d:\d\d on (Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ \w+", text), text
-        assert not re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d:\d\d", text), text
+        assert re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ [A-Z][a-z]{2}", text), text
+        assert not re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) at \d|\d on (Mon|Tue|Wed|Thu|Fri|Sat|Sun)(?! \d)", text), text
 
 
 def test_an_improvements_owner_sees_count_cost_and_masked_comments(env: Env) -> None:
@@ -68,7 +68,7 @@ def test_an_improvements_owner_sees_count_cost_and_masked_comments(env: Env) -> 
     assert all(words in told for words in ("Ines Roth has asked you", "billing", "Five left over it")), told
     start = company.page("fay")
     page = start.follow("Clearer invoices")
-    assert re.search(r"Cases ?5 lost or at risk ?500", page.text) and "Started by Ines Roth" in page.text, page.text
+    assert re.search(r"Cases ?5 revenue lost or at risk ?500", page.text) and "Added by Ines Roth" in page.text, page.text
     assert page.text.count("was charged twice") == 5 and "Norma" not in page.body and "smelly" not in page.body and not page.customers()
     assert company.page("fay", "feedback").status == 404 and "Nothing to do" not in start.text
     page.submit(action="done")

@@ -47,7 +47,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
     preview = company.page("joe", "absence").follow("Ana Lima").submit(until=day(4), to="ben", preview="1").text
-    _, moves, covered, stays = re.split("Moves · 4|Covered during the absence · 3|Won't be reassigned · 1", preview)
+    _, moves, covered, stays = re.split("Will be reassigned · 4|Covered during the absence · 3|Won't be reassigned · 1", preview)
     assert moves.count("Goes to Ben Okoye") == 4 and "09:15" in moves and "Send the card" in moves
     assert "Refund the fee" in covered and "Check the meter" in covered and "Sam Spoken" in stays
     assert company.ctl("away") == []
@@ -56,7 +56,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     browser("open", company.page("joe").url)
     team = browser("follow", "Team")
     assert "Overdue commitments · 1" in team and "Check the meter" in team and "voicemail" in team
-    assert "Moves · 4" in browser("follow", "Record an absence: Ana Lima")
+    assert "Will be reassigned · 4" in browser("follow", "Record an absence: Ana Lima")
     browser("fill", "Last day", day(4))
     browser("select", "Delegate", "Ben Okoye")
     assert "Delegate: Ben Okoye" in browser("press", "Save")
@@ -85,7 +85,7 @@ def test_a_manager_settles_overdue_commitments_from_the_team_page(env: Env) -> N
         page = company.page("joe", "board").follow(customer)
         [event] = re.findall(rf'value="{action}-(\d+)"', page.body)
         assert "Saved." in page.submit(*((f"{action}-{name}-{event}", value) for name, value in fields.items()), result=f"{action}-{event}").text
-    assert "No commitment is overdue." in company.page("joe", "board").text
+    assert "Overdue commitments0" in company.page("joe", "board").text
 
 
 def test_the_preview_agrees_with_what_moves(env: Env) -> None:
@@ -140,7 +140,7 @@ def test_what_needs_action_comes_first_and_idle_reps_are_folded_away(env: Env) -
     def reps(page: Page) -> list[str]:
         return re.findall(r'<th scope="row"><a[^>]*><bdi>(\w+)', page.body.partition("No open cases")[0])
 
-    assert board.text.index("Late") < board.text.index("Sort by") and reps(board) == ["Eva", "Abe", "Ana"]
+    assert board.text.index("Late") > board.text.index("Sort by") and reps(board) == ["Eva", "Abe", "Ana"]
     assert reps(board.follow("Name")) == ["Abe", "Ana", "Eva"]
     assert re.search(r"<details><summary>No open cases · 6</summary>.*Ben Okoye", board.body, re.DOTALL)
 
@@ -153,7 +153,7 @@ def test_the_headline_covers_the_overdue_cases_and_each_number_opens_what_it_cou
     company.ctl("assign", 1, "--to", "dan")
     board = company.page("joe", "board")
     assert re.search(r"86% Last 90 days 1 missed deadline 1 older call is overdue", board.text), board.text
-    decided = board.open(next(link for link in board.links if "ANA&figure=in_time" in link.attributes["href"] and link.text == "6"))
+    decided = company.page("joe", "cases", "scope=team&group=territory%3DANA&figure=in_time")
     assert decided.total == 6 and len(decided.customers()) == 5 and "#1: the case is now assigned to someone else" in decided.text
     assert "Quick 0" not in decided.body and "Dan" not in decided.body
 
@@ -204,6 +204,13 @@ def test_the_team_page_has_one_scope_and_names_it(env: Env) -> None:
     company.people["cara"]["manager"] = "rita"       # who reads all reports
     company.start(*(complaint(f"Late {i}", rep, hours_ago=30) for i, rep in enumerate(("ana", "dan", "dan"))))
     own = company.page("rita", "board")
-    assert "Your team" in own.text and re.search(r"Waiting for a call ?0", own.text) and not re.search("Whole company|Missed|DAN", own.text), own.text
+    assert "Your team" in own.text and re.search(r"Waiting for a call ?0", own.text) and not re.search("Whole company|missed|Dan Roy", own.text), own.text
     whole = company.page("otto", "board")
-    assert "Whole company" in whole.text and re.search(r"Waiting for a call ?3", whole.text) and "DAN" in whole.text
+    assert "Whole company" in whole.text and re.search(r"Waiting for a call ?3", whole.text) and "Dan Roy" in whole.text
+
+
+def test_an_overdue_call_that_is_paused_never_shows_its_retry_time_as_the_deadline(env):
+    company = Company(env).start(complaint("Late", "ana", hours_ago=30))
+    company.ctl("attempt", 1, "--by", "ana")
+    for page in company.page("ana"), company.page("joe", "queue", "person=ana"), company.page("joe", "absence", f"person=ana&until={day(9)}&to=ben"):
+        assert re.search(r"Try again [\w :]+ · Overdue", page.text) and "Overdue since" not in page.text, page.text

@@ -195,7 +195,7 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
     for result, label, entered in (
             ("correct", "Phone", {"phone": "ask <her> son", "name": "Mia"}), ("correct", "Phone", {"phone": ""}),
             ("correct", "Email", {"email": "maria@"}), ("correct", "Name", {"name": "x" * 101}),
-            ("appointment", "When?", {"appointment-at": f"{day(32)}T09:00"}), ("later", "When?", {"when": "soon"}),
+            ("appointment", "Date and time", {"appointment-at": f"{day(32)}T09:00"}), ("later", "Date and time", {"when": "soon"}),
             ("spoke", "Due date", {"due": day(-1), "promise": "a refund", "spoke-note": "She is upset"}),
             ("refer", "Due date", {"refer-due": day(400), "refer-to": "dan", "refer-what": "a refund"}),
             ("not-mine", "New owner", {"to": "ben", "assign-note": "please"}),
