@@ -46,7 +46,8 @@ static Text score_title(const Writer *x, size_t index)
         static const char *const NAMES[] = { "NPS", "CSAT", "CES" };
         const ScoreChoice *score = &x->plan->scores[index];
         return say(x,
-                   score->is_reversed ? PHRASE("%score% (%min% is best and %max% is worst; %threshold% or above counts as dissatisfied)")
+                   score->is_reversed ? PHRASE("%score% (%min% is best and %max% is worst; %threshold% or above counts "
+                                               "as dissatisfied)")
                                       : PHRASE("%score% (%min% to %max%; %threshold% or below counts as dissatisfied)"),
                    { "score", text_from(NAMES[score->field - FIELD_NPS]) }, { "min", count(x, score->min) },
                    { "max", count(x, score->max) },
@@ -130,12 +131,12 @@ static void guesses_write(const Writer *x)
                             s->is_range_guessed ? PHRASE("The scale of “%question%” was inferred from its values.")
                                                 : NULL,
                             s, s->leaf);
-                guess_write(
-                        x, "score",
-                        s->field == FIELD_NPS && score_kind(s->leaf) != FIELD_NPS
-                                ? PHRASE("“%question%” is reported as NPS because of its scale, although it might not be a “likelihood to recommend” question.")
-                                : NULL,
-                        s, s->leaf);
+                guess_write(x, "score",
+                            s->field == FIELD_NPS && score_kind(s->leaf) != FIELD_NPS
+                                    ? PHRASE("“%question%” is reported as NPS because of its scale, although it might "
+                                             "not be a “likelihood to recommend” question.")
+                                    : NULL,
+                            s, s->leaf);
                 guess_write(x, "scale",
                             s->evidence == EVIDENCE_VALUES
                                     ? PHRASE("High scores are treated as good because few scores are low.")
@@ -173,9 +174,11 @@ static const char *fraction_warning(const ScoreTally *t, const ScoreChoice *scor
                 has_unflagged_detractor |= g->key > 6000 && g->key < 6500;
         }
         if (fractions > 0 && fractions * 10 < all)
-                return PHRASE("A few values in “%question%” are not whole numbers. If the file has a row of averages, delete it, as it is being counted as a response");
+                return PHRASE("A few values in “%question%” are not whole numbers. If the file has a row of averages, "
+                              "delete it, as it is being counted as a response");
         if (has_unflagged_detractor && score->field == FIELD_NPS && threshold == 6 && !score->is_reversed)
-                return PHRASE("Scores between 6 and 6.5 count as detractors for NPS, but are above the threshold for a call. To include them, use --threshold 6.499");
+                return PHRASE("Scores between 6 and 6.5 count as detractors for NPS, but are above the threshold for a "
+                              "call. To include them, use --threshold 6.499");
         return NULL;
 }
 
@@ -190,7 +193,8 @@ static void column_warnings_write(const Writer *x)
         if (a->columns->unused_score)
                 json_put_text(x->w,
                               say(x,
-                                  PHRASE("“%column%” is not used because its scale or direction is unclear, so more customers may be dissatisfied than shown. To check, select it with --score"),
+                                  PHRASE("“%column%” is not used because its scale or direction is unclear, so more "
+                                         "customers may be dissatisfied than shown. To check, select it with --score"),
                                   { "column", leaf_title(a->columns->unused_score) }));
 }
 
@@ -206,11 +210,12 @@ static void value_warnings_write(const Writer *x)
                                         { "column", leaf_title(column->leaf) },
                                         { "others", titles_join(x, column->rivals) }));
         if (column->possible_account)
-                json_put_text(x->w,
-                              say(x,
-                                  PHRASE("Rows with the same “%other%” have the same “%column%”. If they belong to one account, revenue at risk is overstated. Use --account to choose the account column"),
-                                  { "other", leaf_title(column->possible_account) },
-                                  { "column", leaf_title(column->leaf) }));
+                json_put_text(x->w, say(x,
+                                        PHRASE("Rows with the same “%other%” have the same “%column%”. If they belong "
+                                               "to one account, revenue at risk is overstated. Use --account to choose "
+                                               "the account column"),
+                                        { "other", leaf_title(column->possible_account) },
+                                        { "column", leaf_title(column->leaf) }));
         for (const CurrencySum *sum = r->sums; !x->has_revenue && sum < r->sums + r->sum_count; sum++)
                 if (sum->accounts > 0)
                         buffer_putf(&sums, "%s" TEXT_F, sums.len > 0 ? "; " : "",
@@ -312,7 +317,8 @@ static void warnings_write(const Writer *x)
                 { x->plan->detected.comments.count <= JOINED_COMMENTS_MAX &&
                           x->plan->detected.guessed_comments.count > 0,
                   FIELD_COMMENT,
-                  PHRASE("The topics are based on a column that may not contain comments. To choose another, use --comment") },
+                  PHRASE("The topics are based on a column that may not contain comments. To choose another, use "
+                         "--comment") },
         };
         for (size_t i = 0; i < COUNT_OF(doubts); i++)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])

@@ -80,7 +80,8 @@ const char *score_warning(const ScoreChoice *score)
                 return PHRASE(
                         "“%question%” contains answers to different kinds of question, and these results combine them");
         if (score->evidence == EVIDENCE_AGAINST)
-                return PHRASE("The wording or comments suggest that the scale of “%question%” is reversed. If so, these results are wrong: use --scale %reversed%");
+                return PHRASE("The wording or comments suggest that the scale of “%question%” is reversed. If so, "
+                              "these results are wrong: use --scale %reversed%");
         if (score->may_be_summary)
                 return PHRASE("“%question%” may contain averages or percentages. If its rows are not individual "
                               "responses, these results are wrong");

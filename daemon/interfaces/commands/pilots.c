@@ -18,7 +18,7 @@ static bool pilot_take(Request *q, OptionalInteger first, OptionalInteger last, 
                 return request_fail(q, ERROR_NOT_FOUND, "it shows all units, and so is for reports.readers");
         if (!config->pilot.is_on)
                 return request_fail(q, ERROR_CONFIG,
-                                    "no customer is followed until closedloopd.conf says: pilot = { };");
+                                    "no pilot is configured; add pilot = { }; to closedloopd.conf");
         s->notation = reader.notation;
         Reach reach;
         if (!sheet_reach(q, session, &(FigureQuery){ from, until, now }, &reach))

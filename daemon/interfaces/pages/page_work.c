@@ -57,7 +57,8 @@ void page_work_write(const PageView *p, const WorkItem *item, const Case *c)
         const WallTime deadline = c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE;
         json_members(&p->q->json, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
                      J_TEXT("due_by", page_deadline(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
-                     J_BOOL("is_later", item->section == WORK_LATER), J_BOOL("is_planned", item->event > 0), J_TEXT("deadline", page_deadline(p, deadline)),
+                     J_BOOL("is_later", item->section == WORK_LATER), J_BOOL("is_planned", item->event > 0),
+                     J_TEXT("deadline", page_deadline(p, deadline)),
                      J_BOOL("is_deadline", item->due.us == deadline.us || item->due.us == c->window_ends_at.us),
                      J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(deadline, item->due)),
                      J_TEXT("resolve_by", page_deadline(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)));

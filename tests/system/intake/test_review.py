@@ -143,5 +143,5 @@ def test_my_work_shows_a_review_to_its_current_reviewer(env: Env):
     for _ in range(2):
         assert request(ben, [("review", number)])[0] == 303
     [case] = daemon.ctl("cases")
-    assert case["owner"] == "ben" and "Later · 1" in Page(ben).text and "already has case #1" in Page(ben).text
+    assert case["owner"] == "ben" and "Later · 1" in Page(ben).text and "already has a case: #1" in Page(ben).text
     assert daemon.stop() == 0

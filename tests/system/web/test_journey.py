@@ -222,7 +222,7 @@ def a_manager_reassigns_an_escalated_case(week: Week) -> None:
     browser("unfold", HAND_OVER)
     browser("select", "New owner", "Dan Roy")
     browser("fill", "Note for the new owner", "Finn is on the road")
-    browser.save()
+    assert "Saved." in browser("press", "Reassign")
     case.owner = "dan"
     assert "Mia Wolf reassigned the case to Dan Roy. Finn is on the road" in week.open(week.alert(case))
     browser.save(REACHED)
