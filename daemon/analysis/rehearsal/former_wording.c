@@ -115,13 +115,15 @@ bool wording_is_former(Text quote, Text said, Arena *arena)
                 }
         }
         const WordList folded = words_split(text_fold(arena, said), arena);
+        /* The digits of a wrong time often occur elsewhere in the message, so such a quote needs a closer fit. */
+        const bool has_number = strpbrk(arena_text(arena, quote).data, "0123456789") != NULL;
         bool has_former = false;
         for (size_t i = 0; i < wanted.count; i++) {
                 const bool is_present = text_is_among(wanted.items[i], present.items, present.count);
                 if (!is_present && fits[i] < 0 &&
                     !text_is_among(text_fold(arena, wanted.items[i]), folded.items, folded.count))
                         return false;
-                has_former |= is_present ? fits[i] > 0 : fits[i] >= 0;
+                has_former |= is_present && has_number ? fits[i] > 0 : fits[i] >= 0;
         }
         return has_former || is_reformatted(&wanted, &present) ||
                is_in_a_title(text_fold(arena, quote), text_fold(arena, said), arena);

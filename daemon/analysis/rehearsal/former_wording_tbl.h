@@ -349,7 +349,7 @@ static const char *const FORMER_WORDING[] = {
         "* Resumen del equipo *",
         "* Rule * days since there is too little data to know the usual pauses *",
         "* Rule * days where too little came to learn a rhythm *",
-        "* Rule Laney c 3 sigma a false alarm on fewer than 1 in * days Case *",
+        "* Rule Laney * 3 sigma a false alarm on fewer than 1 in * days Case *",
         "* Réponses négatives *",
         "* Réponses négatives trop tard pour une alerte *",
         "* Réponses à vérifier *",

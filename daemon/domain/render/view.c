@@ -275,22 +275,24 @@ static void laid_out_put(TemplateOutput *out, const TemplateNode *section)
 static void phrase_put(const Rendering *v, Text english)
 {
         Arena *arena = v->out.b->arena;
-        Text one, many = english, words, path, counted = TEXT_NONE;
+        Text one, many = english, words, path;
         int64_t count = 0;
         must(text_split(&many, '|', &one));
         Text rest = many;
-        if (text_split(&rest, '%', &words) && text_split(&rest, '%', &counted))
-                (void)json_integer(value_find(v, counted), &count);
+        if (text_split(&rest, '%', &words) && text_split(&rest, '%', &path))
+                (void)json_integer(value_find(v, path), &count);
         const char *key = arena_text(arena, one).data;
         rest = text_from(many.data ? phrase_of(v->language, key, arena_text(arena, many).data, count) : phrase(v->language, key));
         while (text_split(&rest, '%', &words)) {
                 buffer_put(v->out.b, words);
                 if (!text_split(&rest, '%', &path))
                         break;
+                const JsonValue *value = value_find(v, path);
+                const bool is_quantity = !text_is(path, "number") && json_integer(value, &count); /* not "#1,024" */
                 if (path.len == 0)
                         buffer_put_char(v->out.b, '%');
                 else
-                        value_put(v, value_find(v, path), text_equal(path, counted) ? TEXT("number") : TEXT_NONE);
+                        value_put(v, value, v->is_html && is_quantity ? TEXT("number") : TEXT_NONE);
         }
 }
 
