@@ -335,8 +335,8 @@ static const char SIGNALS[] =
 #define GROUP_NAME "{<person=17}{?name}{?by=rep}{name:person=17}{;}{name:name=17}{/}{;}(none){/}{/}"
 static const char REPORT[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {?only_by=rep}{only:person}{;}{only:log}{/}{/}: {all.cases:+case}\n"
-        "deadlines: {all.excused} needed no call, {all.delayed} delayed by us; cases: now {all.waiting} waiting, {all.overdue} overdue\n"
-        "{*all}{?contacted}{~0}contacted and not closed: {contacted}, of which {unresolved} unresolved; contacted in the last 7 days: "
+        "{all.waiting} waiting for a call ({all.overdue} overdue), {all.excused} needed no call, {all.delayed:+late alert}\n"
+        "{*all}{?contacted}{~0}contacted and not closed: {contacted} (resolution overdue: {unresolved}); contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"
         "{?is_restricted}figures by account count only the cases that this reader can read in full, with each account's whole value\n{/}"
         "{?unvalued_losses}lost without a known value, and so in no sum: {unvalued_losses:+case}\n{/}"
@@ -350,14 +350,14 @@ static const char REPORT[] =
         "{*groups}" GROUP_NAME "{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
         CELL("recovery") CELL("kept") "{?by=account}   " CELL("cost") "{?all.lost_earlier.n}" CELL("lost_earlier") "{/}{/}\n{/}{?by=rep}excluding delays outside the rep's control; waits in working hours\n{/}{/}"
-        "{?all.unresolved|all.answered.n}\n{<person=17}{by}{/}unresolved    to resolve{?all.answered.n}     confirmed      answered    noes{/}\n"
+        "{?all.unresolved|all.answered.n}\nResolutions\n{<person=17}{by}{/}   overdue   median time{?all.answered.n}     confirmed    reply rate said no{/}\n"
         "{*groups}" GROUP_NAME "{unresolved:>10}" CELL("resolution")
         "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
         "{?all.sampled}\nStaff recorded {all.claimed:+contact}, and we asked customers to verify {all.sampled}.\n{<person=17}{by}{/}claimed  asked  answered     confirmed\n"
         "{*groups}" GROUP_NAME "{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"
-        "{?causes}\ncause              cases          cost\n"
+        "{?causes}\ncause              cases  lost/at risk\n"
         "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}"
-        "{*no_cause}{<17}(no cause yet){/}{cases:>7}" CELL("cost") "\n{/}{?cause_coverage}{~0}{cause_coverage}{/}\n{/}{/}{/}";
+        "{*no_cause}{<17}no cause recorded{/}{cases:>7}" CELL("cost") "\n{/}{?cause_coverage}{~0}{cause_coverage}{/}\n{/}{/}{/}";
 
 #define SCORE_LINE(title, key) \
         "{?" key "_responses}" title "{" key "_text:>15} {" key "_responses:>10}  {" key "_range:17}{previous." key "_text}\n{/}"

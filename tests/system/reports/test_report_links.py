@@ -114,7 +114,7 @@ def test_the_report_says_how_much_has_no_cause_yet(env: Env) -> None:
     assert (report["no_cause"]["cases"], report["no_cause"]["cost"]["value"]) == (8, 100 * sum(range(30, 37)))
     share = round(100 * sum(cause["cost"]["value"] for cause in report["causes"]) / report["all"]["cost"]["value"])
     coverage = f"Causes are known for 28 of 36 cases, and for {share}% of the revenue lost or at risk."
-    assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "(no cause yet)" in company.output("report")
+    assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "no cause recorded" in company.output("report")
     assert numbers(page.follow("No cause recorded")) == list(range(29, 37))
     assert total(page.follow("Read comments: delivery")) == 14
 
@@ -167,7 +167,7 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
     for page in (*pages, report):
         assert "Recovered100%" in page and re.search(r"Resolution overdue ?1 .*last 7 days 1.*29 days ago 1.*Time to resolve 240 h .*"
                          r"Confirmed by customer 50%.*Reply rate 60%", page), page
-    assert re.search(r"not closed: 2, of which 1 unresolved.*confirmed by customer +50%.*reply rate +60%", text, re.DOTALL), text
+    assert re.search(r"not closed: 2 \(resolution overdue: 1\).*confirmed by customer +50%.*reply rate +60%", text, re.DOTALL), text
     assert re.search(r"Asked to confirm: 10 .*Confirmed by customer: 5 .*“not resolved” at least once: 1.* "
                      r"1 resolution is overdue\. .* missed 1 resolution deadline\.", digest), digest
     assert "Nothing is overdue" not in digest
