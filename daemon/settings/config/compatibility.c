@@ -7,7 +7,8 @@
 
 void load_compatibility(Loader *l)
 {
-        const bool is_newest = text_is(setting_text(l->tree->main, "compatibility"), NEWEST_LEVEL);
+        /* Release 0.7 changed no default, so "0.7" means the same as "0.6". */
+        const bool is_newest = !text_is(setting_text(l->tree->main, "compatibility"), "0.5");
         l->config->defaults = (Defaults){
                 .shows_fields_in_alerts = is_newest,
                 .detects_team_channels = is_newest,

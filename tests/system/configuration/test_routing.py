@@ -156,8 +156,9 @@ def test_older_configurations_keep_their_owners_and_hear_of_ranges_and_lists(env
     eventually(lambda: '"01-12" (line 2)' in env.logs(), "the log of the start names the rows")
     configure(env, territories("0.5", rows | {"Washington": "ines"}))
     assert owners(env, "Washington") == ["ines"], "the remedy works"
-    configure(env, territories("0.6", rows))
-    assert owners(env, "07-04") == ["ana"] and "ranges or lists" not in check(env)
+    for level in "0.6", "0.7":
+        configure(env, territories(level, rows))
+        assert owners(env, "07-04") == ["ana"] and "ranges or lists" not in check(env)
 
 
 def test_a_token_for_a_range_or_prefix_gets_a_warning(env: Env):
