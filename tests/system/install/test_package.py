@@ -17,7 +17,7 @@ from harness.machine import CACHE, RELEASES, UBUNTU, UNIT, Bare, Machine, Unavai
 
 from install.test_deployment import Pod, await_alert, servers
 
-PREVIOUS_RELEASE = "e0de7c00"
+PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "5af6ffc4", 34
 DATABASE = "/var/lib/closedloop/closedloop.db"
 BUILD_SECONDS_MAX = 1500
 EXPORTS = "export HOME=/root DEBIAN_FRONTEND=noninteractive " + " ".join(
@@ -221,7 +221,7 @@ def test_the_previous_release_upgrades_to_the_package(env: Env):
     for old, new in zip(cases, server.ctl("cases"), strict=True):
         assert old.items() <= new.items(), (old, new)
     assert "Gets a new card" in server.sh("closedloopctl case 2")
-    server.sh(f"old/build/closedloopd --verify {DATABASE}.schema-32.bak")
+    server.sh(f"old/build/closedloopd --verify {DATABASE}.schema-{PREVIOUS_SCHEMA}.bak")
     server.complain("Lena")
     server.await_mail("ben", "Lena")
     assert len(server.subjects("ben")) == 3, "no alert is repeated"
