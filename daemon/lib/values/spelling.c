@@ -162,8 +162,10 @@ bool text_means_null(Text text)
         static const char *const words[] = { "null",      "(null)", "<null>", "[null]", "\\n",     "n/a",
                                              "#n/a",      "n.a.",   "none",   "(none)", "(blank)", "(empty)",
                                              "undefined", "<na>",   "-",      "--",     "–",       "—" };
+        /* Every short text of every response passes here, so the first letter is compared first. */
+        const char first = text.len > 0 ? char_lower(text.data[0]) : '\0';
         for (size_t i = 0; i < COUNT_OF(words); i++)
-                if (text_is_in_any_case(text, words[i]))
+                if (words[i][0] == first && text_is_in_any_case(text, words[i]))
                         return true;
         return text_is(text, "NaN") || text_is(text, "NaT");
 }
