@@ -128,7 +128,7 @@ class Oracle:
         return {other for who in holders for other in self.roles.managers_of(who, since)}
 
     def readers(self, case, text_kind):
-        """The access table of docs/start/web.md. Open commitments need only summary access, and the other texts full access."""
+        """The access table of docs/start/web.md. Open commitments need only partial access, and the other texts full access."""
         found = self.workers(case, "answer") | self.managers(case) | self.workers(case, "task") | case.helpers
         found |= {CATCH_ALL, self.roles.last_rows[case.owner].director}
         return found | self.managers(case, "task") | {OPERATOR} if text_kind == "task" else found

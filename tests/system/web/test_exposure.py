@@ -31,9 +31,9 @@ from web.test_permissions import API, PAGE, commands
 MARKS = {"name": "Zelda", "account": "Quarry", "phone": r"7946\W{0,3}0958", "email": "hidden-mailbox", "customer ID": "kundnr",
          "value": r"(?<![\w.])46[,\s]?170\b", "field": "hidden-order", "comment": "gurgles", "note": "hidden-note", "task": "hidden-task",
          "conversation": "hidden-message"}
-SHOWN = {"Full": set(MARKS), "Read-only": set(MARKS), "Summary": {"name", "account", "task"}, "None": set()}
+SHOWN = {"Full": set(MARKS), "Read-only": set(MARKS), "Partial": {"name", "account", "task"}, "None": set()}
 ALERT = {"name", "account", "phone", "email", "value", "field", "comment"}      # by a team link
-ACTING = ("Full", "Summary")
+ACTING = ("Full", "Partial")
 
 # The manual's roles, and who has them in cases 1 (contacted) and 2 (recovered). Ben had the second before Ana.
 ROLES = {"Rep": "ana", "The owner's manager or director": "joe ines", "A manager's delegate, during the absence": "eva",
