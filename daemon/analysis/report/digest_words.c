@@ -402,7 +402,7 @@ static DigestNote cause_note(const Digesting *g, Text cause, Text finding)
         const Text filter = filter_text(g, "cause", cause);
         const Text start =
                 both(g, filter, "&", filter_text(g, "unit", g->query.scope == BY_UNIT ? g->query.name : TEXT_NONE));
-        DigestNote note = { .text = both(g, finding, " ", say(g, PHRASE("Assign an owner."))),
+        DigestNote note = { .text = both(g, finding, " ", say(g, PHRASE("Add an improvement and choose who will lead it."))),
                             .actions = {
                                     { PHRASE("View cases"), cases_url(g, 0, "cases", cause) },
                                     { PHRASE("Read comments"), cause_comments_url(g, cause) },
@@ -491,8 +491,8 @@ static void resolution_write(const Digesting *g)
         if (all->unresolved > 0)
                 text = say_count(g, PHRASES("%n% resolution is overdue.", "%n% resolutions are overdue."), all->unresolved);
         if (all->resolutions_missed > 0)
-                text = both(g, text, " ", say_count(g, PHRASES("This period's cases missed %n% resolution deadline.",
-                                                               "This period's cases missed %n% resolution deadlines."), all->resolutions_missed));
+                text = both(g, text, " ", say_count(g, PHRASES("Cases opened in this period missed %n% resolution deadline.",
+                                                               "Cases opened in this period missed %n% resolution deadlines."), all->resolutions_missed));
         note_write(g, (DigestNote){ PHRASE("Resolution deadlines"), text,
                                     cases_url(g, 0, all->unresolved > 0 ? "unresolved" : "resolutions-missed", TEXT_NONE) });
 }
@@ -506,9 +506,9 @@ static void losses_write(const Digesting *g)
         if (lost->moments.sum > 0 && !lost->is_enough)
                 own = say(g, PHRASE("Revenue was lost in this period, but there are too few cases to show the amount."));
         else if (lost->moments.sum > 0 && g->role != ROLE_FINANCE)
-                own = say_with(g, PHRASE("%amount% from this period's cases."), { "amount", figure_text(g, all, FIGURE_LOST) });
+                own = say_with(g, PHRASE("%amount% from cases opened in this period."), { "amount", figure_text(g, all, FIGURE_LOST) });
         if (all->of[FIGURE_LOST_EARLIER].moments.n > 0)
-                earlier = say_with(g, PHRASE("%amount% in this period from earlier cases."),
+                earlier = say_with(g, PHRASE("%amount% from cases opened before this period."),
                                    { "amount", figure_text(g, all, FIGURE_LOST_EARLIER) });
         if (all->unvalued_losses > 0)
                 unvalued = say_count(g, PHRASES("%n% lost case has no known value and isn't included.",

@@ -252,8 +252,8 @@ static Text revenue_note(const Writer *x)
                        ? counted(x, PHRASES("from %n% dissatisfied customer", "from %n% dissatisfied customers"),
                                  x->revenue.accounts)
                        : counted(x,
-                                 PHRASES("from %n% dissatisfied response with a value",
-                                         "from %n% dissatisfied responses with a value"),
+                                 PHRASES("from %n% dissatisfied response with a revenue figure",
+                                         "from %n% dissatisfied responses with a revenue figure"),
                                  x->revenue.accounts);
 }
 

@@ -94,7 +94,7 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 wall_is_set(s->c.contacted_at) && (act->kind == EVENT_AMEND || s->c.state != CASE_CLOSED);
         if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST &&
             text_trim(event->cause).len == 0)
-                return act_reject(act, "cause", PHRASE("a root cause is required to close this case"));
+                return act_reject(act, "cause", PHRASE("choose a cause before you close this case"));
         if (!text_equal(event->cause, s->c.cause) && !cause_is_known(tx, event->cause))
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
         if (act->kind == EVENT_CLOSE && !s->c.is_drill)

@@ -93,7 +93,7 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
         if (e->kind == EVENT_AMEND && before.outcome == OUTCOME_LOST && e->outcome != OUTCOME_LOST)
                 return PHRASE("The customer was recorded as lost, but %who% changed the outcome.");
         if (e->kind == EVENT_AMEND)
-                return PHRASE("Amended by %who%.");
+                return PHRASE("Corrected by %who%.");
         if (before.outcome == OUTCOME_LOST)
                 return PHRASE("The customer was recorded as lost, but %who% reopened the case.");
         return before.outcome != OUTCOME_MAX && before.closings > 1 ? PHRASE("%who% reopened the case again.") : NULL;

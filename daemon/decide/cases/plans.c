@@ -27,7 +27,7 @@ static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
         if (act->due.us <= tx->now.us)
                 return act_reject(act, "due", PHRASE("the time must be in the future")) != 0;
         if (act->due.us > wall_add(tx->now, AHEAD_MAX).us)
-                return act_reject(act, "due", PHRASE("the time must be within the next year")) != 0;
+                return act_reject(act, "due", PHRASE("the date must be within the next 12 months")) != 0;
         return true;
 }
 
@@ -62,7 +62,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!due_is_ahead(tx, act, event) || !is_told_of(s))
                 return 0;
         if (s->c.state == CASE_OPEN && !ladder_allows_appointment(&s->scene, act->due)) {
-                (void)act_reject(act, "due", PHRASE("the customer would have to wait too long; choose an earlier date"));
+                (void)act_reject(act, "due", PHRASE("the appointment is further ahead than your company allows; choose an earlier date"));
                 return act_refuse(tx->batch, act, "the customer would wait too long: an appointment is within " TEXT_F,
                                   TEXT_ARG(delay_text(tx->arena, s->policy->appointment_within)));
         }

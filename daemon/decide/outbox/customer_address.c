@@ -190,11 +190,11 @@ bool address_is_opted_out(AddressState state)
 const char *address_state_problem(AddressState state)
 {
         static const char *const PROBLEMS[ADDRESS_STATE_MAX] = {
-                [ADDRESS_AT_LIMIT] = PHRASE("the limit of messages to this address is reached"),
+                [ADDRESS_AT_LIMIT] = PHRASE("the message limit for this address has been reached"),
                 [ADDRESS_BOUNCED] = PHRASE("the address does not exist"),
                 [ADDRESS_STOPPED] = PHRASE("messages to this address were stopped"),
                 [ADDRESS_UNSUBSCRIBED] = PHRASE("the customer has unsubscribed"),
-                [ADDRESS_OF_STAFF] = PHRASE("the address is in people.csv"),
+                [ADDRESS_OF_STAFF] = PHRASE("the address belongs to a member of staff"),
                 [ADDRESS_INVALID] = PHRASE("there is no valid address"),
         };
         return PROBLEMS[state];

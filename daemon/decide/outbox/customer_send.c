@@ -256,7 +256,7 @@ static int restore_check(const Outgoing *o, const char **ret)
                 return r;
         const bool is_new = cause && wall_before(restore.at, cause->at) && !text_is(cause->door, "kafka");
         if (!is_new || !(o->row->message == MESSAGE_CUSTOMER_MESSAGE || is_about_appointment(o->row->message)))
-                *ret = PHRASE("it may have been sent before the database was restored");
+                *ret = PHRASE("we didn't resend it after a database restore, in case it had already been sent");
         return 0;
 }
 
@@ -388,7 +388,7 @@ int customer_message_dispatch(Txn *tx, Delivery *row)
         if (outbox_awaits_restore_check(tx->writer->outbox) || txn_clock_in_doubt(tx))
                 return outbox_postpone(tx, row, wall_add(tx->now, txn_clock_in_doubt(tx) ? SPAN_MINUTE : SPAN_SECOND));
         if (wall_since(tx->now, row->due_at).us > patience.us)
-                return message_drop(tx, row, PHRASE("it has waited too long"));
+                return message_drop(tx, row, PHRASE("it could not be sent in time"));
         if (!plan->url.data) {
                 row->detail = TEXT("waits: the customer's page is served only after a restart");
                 return outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_SECOND, RESTART_POLL_SECONDS)));

@@ -230,7 +230,7 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
                                              { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
         if (with_planned_call && call && wall_before(tx->now, call->due_at))
                 sentence_add(tx, s, &reader,
-                             call->is_appointment ? PHRASE("Appointment %when%.") : PHRASE("Call planned %when%."),
+                             call->is_appointment ? PHRASE("Appointment %when%.") : PHRASE("The next call is %when%."),
                              call->due_at);
         return r;
 }

@@ -519,11 +519,12 @@ static Text attempt_text(const Values *v)
         const char *unanswered = text_is(c->last_attempt_channel, "email")   ? PHRASE("email sent")
                                  : text_is(c->last_attempt_channel, "visit") ? PHRASE("visited but missed them")
                                                                              : PHRASE("no answer");
-        Text result = say(v, text_is(c->last_attempt_result, "no-answer")   ? unanswered
-                             : text_is(c->last_attempt_result, "bounced")   ? bounced
-                             : text_is(c->last_attempt_result, "voicemail") ? PHRASE("voicemail")
-                             : text_is(c->last_attempt_result, "written")   ? PHRASE("message sent")
-                                                                            : PHRASE("not contacted"));
+        Text result = say(v, text_is(c->last_attempt_result, "no-answer")     ? unanswered
+                             : text_is(c->last_attempt_result, "bounced")     ? bounced
+                             : text_is(c->last_attempt_result, "voicemail")   ? PHRASE("voicemail")
+                             : text_is(c->last_attempt_result, "written")     ? PHRASE("message sent")
+                             : text_is(c->last_attempt_result, "undelivered") ? PHRASE("message not delivered")
+                                                                              : PHRASE("not contacted"));
         if (c->attempts == 1)
                 return say_with(v, PHRASE("%first% %more%"), { "first", result }, { "more", when });
         return say_both(v, say_count(v, PHRASES("%n% attempt", "%n% attempts"), c->attempts),
@@ -687,8 +688,8 @@ static void how_to_mark_put(Values *v)
         const bool takes_answer = case_takes_customer_view(v->c);
         if (!(is_message || (facts->message == MESSAGE_UNANSWERED && takes_answer)) || (!facts->link.data && !by.data))
                 return;
-        const Text question = say(v, takes_answer ? PHRASE("Does the message mean yes (resolved), no (not resolved) or stop (no more messages)?")
-                                                  : PHRASE("Does the message ask us to stop writing?"));
+        const Text question = say(v, takes_answer ? PHRASE("Is the customer saying yes (resolved), no (not resolved) or stop (no more messages)?")
+                                                  : PHRASE("Is the customer asking us to stop sending messages?"));
         const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("If so, record it:")), TEXT("\n"),
                                                         command(v, "mark", by, takes_answer ? " --as ANSWER" : " --as stop"))
                                            : say(v, PHRASE("If so, open the case and record it."));

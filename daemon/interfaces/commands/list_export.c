@@ -112,7 +112,7 @@ void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
                 spreadsheet_text(&s, ret->labels[i]);
         spreadsheet_phrase(&s, PHRASE("Source"));
         if (ret->has_amounts)
-                spreadsheet_phrase(&s, PHRASE("Amount counted"));
+                spreadsheet_phrase(&s, PHRASE("Included in the total"));
         spreadsheet_end_row(&s);
 }
 

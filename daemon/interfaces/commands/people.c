@@ -203,7 +203,7 @@ const char *absence_parse(Request *q, const AwayArgs *args, const Roster *roster
         else if (!wall_before(a.from, a.until))
                 return argument_refuse(q, "until", PHRASE("the last day cannot be before the first day"));
         else if (wall_since(a.until, now).us > 366 * SPAN_DAY.us)
-                return argument_refuse(q, "until", PHRASE("the time must be within the next year"));
+                return argument_refuse(q, "until", PHRASE("the date must be within the next 12 months"));
         else if (a.delegate.data &&
                  (text_equal(a.delegate, a.person) || !roster_has(roster, a.delegate, wall_later(now, a.from))))
                 return argument_refuse(q, "delegate", "--delegate takes the id of another person, or of a group");

@@ -15,7 +15,7 @@ typedef struct InputField {
 /* A name that ends in "-" is followed by the event number of a commitment. */
 static const InputField FIELDS[] = {
         { "channel", PHRASE("Contact method") },
-        { "at", PHRASE("When (if not just now)"), "datetime-local" },
+        { "at", PHRASE("Date and time (if it was earlier)"), "datetime-local" },
         { "called-at", PHRASE("Date and time"), "datetime-local" },
         { "spoke-note", PHRASE("What did they say?"), "textarea", NOTE_CHARACTERS },
         { "attempt-note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },
@@ -28,7 +28,7 @@ static const InputField FIELDS[] = {
         { "next-at", PHRASE("Date and time"), "datetime-local" },
         { "help-note", PHRASE("Reason"), "textarea", NOTE_CHARACTERS },
         { "answer-note", PHRASE("Your reply"), "textarea", NOTE_CHARACTERS },
-        { "to-name", PHRASE("Or someone from another team"), "text", 200 },
+        { "to-name", PHRASE("Or enter someone from another team"), "text", 200 },
         { "to", PHRASE("New owner") },
         { "assign-note", PHRASE("Note for the new owner"), "textarea", NOTE_CHARACTERS },
         { "note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },

@@ -104,10 +104,10 @@ def test_every_view_shows_what_a_partial_loss_has_left(env: Env) -> None:
     assert "lost: €40" in company.page("ana", "cases", "search=Al").text
     assert "Annual revenue (if not the full €900)" in " ".join(company.page("ana", "cases").follow("Bo").text.split())
 
-    assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Amount counted: €430") == 2
-    assert "Amount counted: €40" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())
+    assert " ".join(company.page("joe", "cases", "period=30-days&figure=at_risk").text.split()).count("Included in the total: €430") == 2
+    assert "Included in the total: €40" in " ".join(company.page("joe", "cases", "period=30-days&figure=lost").text.split())
     export = company.page("joe", "cases", "period=30-days&figure=at_risk&export=cases").body
-    assert [row["Amount counted"] for row in csv.DictReader(export.splitlines())] == ["430", "430"]
+    assert [row["Included in the total"] for row in csv.DictReader(export.splitlines())] == ["430", "430"]
 
 
 def test_an_erased_case_counts_for_its_account_without_being_listed_under_it(env: Env) -> None:
@@ -118,7 +118,7 @@ def test_an_erased_case_counts_for_its_account_without_being_listed_under_it(env
     company.ctl("forget", "--customer", "Al")
     eventually(lambda: company.ctl("accounts")[0]["case_count"] == 1, "the case is erased")
     assert company.ctl("accounts")[0]["kept"] == company.ctl("report", "--only", "account=Globex")["all"]["kept"]["value"] == 900
-    assert company.page("joe", "cases", "period=30-days&figure=kept&group=account%3DGlobex").text.count("Amount counted") == 1
+    assert company.page("joe", "cases", "period=30-days&figure=kept&group=account%3DGlobex").text.count("Included in the total") == 1
     if not env.database:
         company.daemon.stop()
         with closing(sqlite3.connect(company.daemon.store)) as store:

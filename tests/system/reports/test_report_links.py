@@ -62,7 +62,7 @@ def check_links(page: Page, report: dict) -> set[str]:
             assert 100 * sum(numbers(listed)) == row[key]["value"], query
         elif "topic" in query:
             assert total(listed) == total(Page(listed.url.replace("/cases/", "/feedback/"))) > 0, query
-            assert "Change is compared with" not in listed.text, "the list has only this period's cases"
+            assert "The change is measured against" not in listed.text, "the list has only this period's cases"
         else:
             assert total(listed) == (row[key]["n"] if isinstance(row[key], dict) else row[key]), query
     return seen

@@ -141,8 +141,8 @@ def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> 
     shop.receivers.smtp("RCPT", {"match": "nobody@", "reply": "550 5.1.1 no such user"})
     shop.start(complaint("Marta", "ana", mail=MARTA), complaint("Nobody", "ana", mail="nobody@example.org"), complaint("Typo", "ana", mail="typo@example"))
     url = link(shop.mail(MARTA, "received your feedback"))
-    eventually(lambda: "Not working" in case_page(shop, customer="Nobody").text, "the bounce is shown")
-    for number, customer, state in ((2, "Nobody", "Not working"), (3, "Typo", "Invalid address")):
+    eventually(lambda: "Address not working" in case_page(shop, customer="Nobody").text, "the bounce is shown")
+    for number, customer, state in ((2, "Nobody", "Address not working"), (3, "Typo", "Invalid address")):
         shop.ctl("contact", number, "--by", "ana")
         shop.ctl("close", number, "--by", "ana", "--outcome", "recovered")
         eventually(lambda customer=customer: "could not be asked" in case_page(shop, customer=customer).text, "the question is dropped")
@@ -150,14 +150,14 @@ def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> 
         assert state in page.text and "Not delivered: " in page.text and "not confirmed" not in page.text
         assert "mailto:" not in page.body and "message" not in offered(page)
     shop.receivers.clear()
-    assert "Not working" not in case_page(shop, customer="Nobody").submit(result="unblock").text
+    assert "Address not working" not in case_page(shop, customer="Nobody").submit(result="unblock").text
     assert page.submit(result="correct-address", email="typo").status == 422
     page.submit(result="correct-address", email="typo@example.org")
     eventually(lambda: "has not confirmed this yet" in case_page(shop, customer="Typo").text, "the new address is asked")
 
     open_form = case_page(shop)
     page = open_form.submit(result="unsubscribe")
-    assert "Stopped by staff" in page.text and not {"message", "undo"} & offered(page) and "can't reply in writing" in Page(url).text
+    assert "Messages stopped" in page.text and not {"message", "undo"} & offered(page) and "can't reply in writing" in Page(url).text
     refused = open_form.submit(result="message", text="Typed meanwhile")
     assert refused.status == 409 and refused.controls("text")[0].value == "Typed meanwhile"
     stopped = Page(url).follow("Stop these messages").forms[0].submit([])
@@ -167,7 +167,7 @@ def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> 
     case_page(shop).submit(result="message", text="Welcome back")
     shop.mail(MARTA, "Welcome back")
     page = case_page(shop)
-    assert "Limit reached" in page.text and f"mailto:{MARTA}?subject=About%20your%20feedback" in page.body
+    assert "Message limit reached" in page.text and f"mailto:{MARTA}?subject=About%20your%20feedback" in page.body
 
 
 def test_the_customers_page_claims_only_what_happened(env: Env) -> None:

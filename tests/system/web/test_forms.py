@@ -39,7 +39,7 @@ def test_a_half_typed_date_is_never_taken_as_blank(env):
     browser("type", "Date and time", "0101")
     assert refuses(browser, "Save", "next-at")
     browser("check", "Keep the case open")
-    browser("type", "if not just now", "0101")
+    browser("type", "if it was earlier", "0101")
     assert refuses(browser, "Save", "at") and kinds(shop) == []
 
 

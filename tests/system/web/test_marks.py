@@ -50,7 +50,7 @@ def test_one_message_can_mean_yes_and_stop(env):
     case = shop.ctl("mark", 1, "--by", "ana", "--as", "yes")["case"]
     assert case["customer_confirmed"] is True and not case["follow_ups"]
     page = case_page(shop).submit(result="mark-stop")
-    assert "Stopped by staff" in page.text and "unblock" in offered(page)
+    assert "Messages stopped" in page.text and "unblock" in offered(page)
     marks = [(event["kind"], event["by"]) for event in shop.ctl("case", 1)["events"] if event["detail"].get("marked")]
     assert marks == [("confirm", "ana"), ("unsubscribe", "ana")]
 

@@ -48,7 +48,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
     preview = company.page("joe", "absence").follow("Ana Lima").submit(until=day(4), to="ben", preview="1").text
     _, moves, covered, stays = re.split("Will be reassigned · 4|Covered during the absence · 3|Won't be reassigned · 1", preview)
-    assert moves.count("Goes to Ben Okoye") == 4 and "09:15" in moves and "Send the card" in moves
+    assert moves.count("Will go to Ben Okoye") == 4 and "09:15" in moves and "Send the card" in moves
     assert "Refund the fee" in covered and "Check the meter" in covered and "Sam Spoken" in stays
     assert company.ctl("away") == []
 
@@ -96,7 +96,7 @@ def test_the_preview_agrees_with_what_moves(env: Env) -> None:
     def send_away(person: str, delegate: str, expected: dict[int, str]) -> str:
         before = owners(company)
         page = company.page("joe", "absence", f"person={person}").submit(until=day(2), to=delegate, preview="1")
-        assert {int(number): name.lower() for number, name in re.findall(r"#(\d+)[^#]*?Goes to (\w+)", page.text)} == expected
+        assert {int(number): name.lower() for number, name in re.findall(r"#(\d+)[^#]*?Will go to (\w+)", page.text)} == expected
         assert "Saved." in page.submit(until=day(2)).text
         eventually(lambda: owners(company) == before | expected, "the cases move as the preview said")
         return page.text

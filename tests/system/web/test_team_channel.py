@@ -71,7 +71,7 @@ def test_one_slack_channel_serves_the_whole_company(env: Env) -> None:
     assert "Saved." in page.submit(result="spoke").submit(result="partly").text
     assert team.actions() == [("assign", "joe"), *((kind, "ben") for kind in (
         "attempt", "note", "contact", "close", "undo", "undo", "contact", "close"))]
-    assert "Via team channel room" in team.page("joe", "cases", "state=closed").follow("Marta").text
+    assert "Recorded from the team channel room" in team.page("joe", "cases", "state=closed").follow("Marta").text
     assert "room via team-channel" in team.output("case", "1")
 
     assert "can't send you a link" in Page(f"{team.url}/").submit(email="joe@example.com").text
