@@ -191,7 +191,7 @@ static void problems_print(void)
                 [DELAY_SHORT] = "Problems notified after five minutes",
                 [DELAY_LONG] = "Problems notified after 15 minutes",
                 [DELAY_NEVER] = "Problems notified by another instance",
-                [DELAY_MAX] = "Hints, notified in a weekly summary",
+                [DELAY_MAX] = "Hints, notified weekly",
         };
         for (unsigned delay = 0; delay <= DELAY_MAX; delay++) {
                 printf("\n## %s\n", SECTIONS_BY_DELAY[delay]);

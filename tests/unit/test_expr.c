@@ -857,7 +857,7 @@ static void it_explains_which_clause_decided(void **state UNUSED)
                 { "not (nps <= 6 or f)", "{\"nps\":9,\"f\":true}", "f (f is yes)" },
                 { "contact_me = no", "{\"contact_me\":false}", "contact_me = no (contact_me is no)" },
                 { "contact_me = no", "{\"contact_me\":7}", "contact_me = no: contact_me is neither yes nor no" },
-                { "exists n", "{\"n\":1}", "exists n (it is there)" },
+                { "exists n", "{\"n\":1}", "exists n (it has a value)" },
                 { "exists n", "{}", "exists n (n is not in the message)" },
                 { "segment = 'gold'", "{\"segment\":\"gold\"}", "segment = 'gold' (it is 'gold')" },
                 { "segment in ['a', 'gold']", "{\"segment\":\"gold\"}", "segment in ['a', 'gold'] (it is 'gold')" },

@@ -139,8 +139,8 @@ static void a_route_that_names_nobody_falls_to_the_catch_all(void **state UNUSED
         static const struct {
                 const char *account, *why; /* of the route that matched */
         } cases[] = {
-                { "\"territory\":\"FR\"", "territory \\\"FR\\\" is not in the list now" },
-                { "\"territory\":\"US\"", "territory \\\"US\\\" is not in the list now" }, /* until June */
+                { "\"territory\":\"FR\"", "territory \\\"FR\\\" has no current row in territories.csv" },
+                { "\"territory\":\"US\"", "territory \\\"US\\\" has no current row in territories.csv" }, /* until June */
                 { "\"territory\":\"UKI\"", "territory UKI belongs to ben, who is not in the roster now" },
                 { "\"annual_value\":1e6", "key_account_manager is not in the message" },
                 { "\"annual_value\":1e6,\"key_account_manager\":\"\"", "key_account_manager is empty" },
@@ -211,7 +211,7 @@ static void an_unknown_condition_is_no_match(void **state UNUSED)
                 "\"names\":\"field:key_account_manager\",\"decided\":false},"
                 "{\"route\":2,\"result\":\"no\",\"clause\":\"territory = 'DE-S' (the value differs)\","
                 "\"names\":\"territory\",\"decided\":false},"
-                "{\"route\":3,\"result\":\"yes\",\"clause\":\"exists territory (it is there)\",\"names\":\"territory\","
+                "{\"route\":3,\"result\":\"yes\",\"clause\":\"exists territory (it has a value)\",\"names\":\"territory\","
                 "\"decided\":true,\"why\":\"territory BR-S belongs to ana\",\"owner\":\"ana\"}]");
 }
 

@@ -112,7 +112,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
                 return r;
         if (head.count == 0) { /* entries of a summary may be unread, or wait for the next one */
                 ListCounts left;
-                r = outbox_drop(tx, list, TEXT("nothing was left on it")) ?: store_list_counts(tx->store, list->occurrence, &left);
+                r = outbox_drop(tx, list, TEXT("nothing to report")) ?: store_list_counts(tx->store, list->occurrence, &left);
                 return r < 0 || left.pending == 0 ? r : outbox_sweep_request(tx, list, DELIVERY_PENDING);
         }
         if (head.has_shrunk || head.there_at.us > tx->now.us)
@@ -124,7 +124,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
         if (head.count > 1 || !is_untried || head.summary.is_about_team || head.summary.has_merged_work)
                 return list_send(tx, list, &head, memory);
         r = outbox_entry_release(tx, head.rows, head.rows->hold); /* with all its words and buttons */
-        return r < 0 ? r : outbox_drop(tx, list, TEXT("its only entry goes by itself"));
+        return r < 0 ? r : outbox_drop(tx, list, TEXT("its only entry is sent separately"));
 }
 
 /* ---- what came too late to alert -------------------------------------------------------------------------------- */

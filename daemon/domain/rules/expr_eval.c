@@ -221,7 +221,7 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
                 return arena_join(e->arena, e->r->fields->fields[node->field].name, TEXT(" is "),
                                   text_from(value_why_text(value->why)));
         if (node->kind == NODE_EXISTS)
-                return TEXT("it is there");
+                return TEXT("it has a value");
         if (node->kind == NODE_MATCHES)
                 return truth == TRUTH_UNKNOWN ? TEXT("the search takes too long")
                        : truth == TRUTH_TRUE  ? TEXT("it matches")

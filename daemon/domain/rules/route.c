@@ -46,7 +46,7 @@ static Party territory_owner(const Router *router, Text *ret_why)
         if (!territory.data)
                 *ret_why = arena_textf(router->arena, "territory is %s", value_why_text(value->why));
         else if (!row)
-                *ret_why = arena_textf(router->arena, "territory \"" TEXT_F "\" is not in the list now",
+                *ret_why = arena_textf(router->arena, "territory \"" TEXT_F "\" has no current row in territories.csv",
                                        TEXT_ARG(foreign(router, territory)));
         else
                 *ret_why = arena_join(router->arena, TEXT("territory "), row->pattern, TEXT(" belongs to "), row->owner,

@@ -248,7 +248,7 @@ static const char WHY[] =
         "{;}today's configuration gives: {judged_today.becomes:prose}{/}{/}{/}{/}"
         "{/}\n"
         "{?by_response}{*judged_today}{?reason}{;}" EXPLAINED "{/}{/}{/}{/}"
-        "{?since_given=yes,no}{~0}{?in_kafka}{;}None was found in Kafka. {/}{?more}And {more} more. {/}"
+        "{?since_given=yes,no}{~0}{?in_kafka|trouble}{;}None was found in Kafka. {/}{?more}And {more} more. {/}"
         "{?trouble}{?looked_through}" LOOKED_THROUGH ". {/}The Kafka search is incomplete: {trouble}"
         "{;}" LOOKED_THROUGH "{/}{/}\n{/}{/}{/}";
 

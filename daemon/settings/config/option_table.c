@@ -132,7 +132,7 @@ const Option OPTIONS[] = {
         { "signals.key_accounts", OPTION_EXPRESSION,
           .sentence = "selects the responses of key accounts, identified by the field account" },
 
-        { "digest", OPTION_GROUP, .sentence = "weekly or monthly summary e-mail for leaders" },
+        { "digest", OPTION_GROUP, .sentence = "weekly or monthly email for leaders" },
         { "digest.receipts", OPTION_FLAG, .fallback = "false",
           .sentence = "request read receipts to find unopened digests; requires inbox" },
         { "digest.readers", OPTION_GROUPS, "reader", .is_required = true, .sentence = "digest subscriptions" },
@@ -184,9 +184,9 @@ const Option OPTIONS[] = {
         { "metrics.listen", OPTION_TEXT, .fallback = "\"127.0.0.1:9464\"", .needs_restart = true,
           .sentence = "address and port for /metrics, /healthz and /readyz" },
 
-        { "company", OPTION_GROUP, .sentence = "header of pages, report files and e-mails" },
+        { "company", OPTION_GROUP, .sentence = "header of pages, report files and emails" },
         { "company.name", OPTION_TEXT, .is_required = true, .sentence = "the company's name" },
-        { "company.logo", OPTION_TEXT, .sentence = "PNG, JPEG or SVG file of at most 128 KiB; not shown in e-mails" },
+        { "company.logo", OPTION_TEXT, .sentence = "PNG, JPEG or SVG file of at most 128 KiB; not shown in emails" },
         { "company.color", OPTION_TEXT,
           .sentence = "colour of links and buttons, as #rrggbb; darkened or lightened where contrast requires it" },
 
@@ -197,7 +197,7 @@ const Option OPTIONS[] = {
         { "web.url", OPTION_TEXT, .is_required = true, .sentence = "public base URL for links in notifications" },
         { "web.key", OPTION_SECRET, .is_required = true, .sentence = "link signing key, at least 16 characters" },
         { "web.user_header", OPTION_TEXT,
-          .sentence = "header in which a single sign-on (SSO) proxy passes the user's e-mail address" },
+          .sentence = "header in which a single sign-on (SSO) proxy passes the user's email address" },
         { "web.require_login", OPTION_FLAG, .fallback = "false",
           .sentence = "with web.user_header: links open staff pages only after the login" },
         { "web.check_host", OPTION_FLAG, .fallback = "false",
@@ -261,7 +261,7 @@ const Option OPTIONS[] = {
           .sentence = "allow a token endpoint on a private or loopback address" },
         { "oauth.plain_http", OPTION_FLAG, .fallback = "false", .sentence = "allow a token endpoint without TLS" },
 
-        { "inbox", OPTION_GROUP, .sentence = "dedicated mailbox for e-mail replies" },
+        { "inbox", OPTION_GROUP, .sentence = "dedicated mailbox for email replies" },
         { "inbox.imap", OPTION_TEXT,
           .sentence = "IMAP folder URL; omit it if the mail server pipes replies to closedloopctl mail" },
         { "inbox.graph", OPTION_TEXT,
@@ -361,7 +361,7 @@ const Option OPTIONS[] = {
         { "reports.case_readers", OPTION_TEXTS,
           .sentence = "people or groups with read-only access to every case" },
         { "reports.wins", OPTION_TEXTS, .sentence = "shared channels notified of each recovered customer" },
-        { "reports.unnamed", OPTION_TEXTS, .sentence = "people never named in wins, case summaries and digests" },
+        { "reports.unnamed", OPTION_TEXTS, .sentence = "people never named in wins, case stories and digests" },
         { "reports.at_least", OPTION_INTEGER, .min = 2, .max = 1000, .fallback = "5",
           .sentence = "minimum group size: statistics from fewer cases are hidden" },
         { "reports.value", OPTION_TEXT, .fallback = "\"value\"",
@@ -440,7 +440,7 @@ const Option OPTIONS[] = {
         { "channel.token", OPTION_SECRET, .only = ONLY_BY_DRIVER,
           .sentence = "access token, PagerDuty integration key or Slack bot token" },
         { "channel.room", OPTION_TEXT, .only = ONLY_BY_DRIVER,
-          .sentence = "Slack channel id, such as C012AB3CD; without it, direct messages go by people.csv's e-mail "
+          .sentence = "Slack channel id, such as C012AB3CD; without it, direct messages go by people.csv's email "
                       "address" },
         { "channel.app_token", OPTION_SECRET, .only = ONLY_BY_DRIVER,
           .sentence = "app-level token (xapp-..., scope connections:write); buttons then use Socket Mode and need no "
@@ -492,7 +492,7 @@ const Option OPTIONS[] = {
         { "channel.rate_limit.per", OPTION_SPAN, .min = 1, .max = 86400, .fallback = "\"1 minute\"",
           .sentence = "window length" },
         { "channel.in_flight", OPTION_INTEGER, .min = 1, .max = 1000, .fallback = "8",
-          .sentence = "concurrent deliveries; an e-mail channel that logs in defaults to 3" },
+          .sentence = "concurrent deliveries; an email channel that logs in defaults to 3" },
         { "channel.late_per_second", OPTION_INTEGER, .min = 1, .max = 10000, .fallback = "20",
           .sentence = "rate limit for overdue reminders and escalations, as after an outage; alerts and punctual "
                       "notifications bypass it" },

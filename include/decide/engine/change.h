@@ -59,7 +59,7 @@ int change_look(const Config *next, WallTime now, Arena *arena, Change *ret) MUS
 int change_check(const Change *change, bool is_meant, Arena *arena, Text *reterr_message) MUST_CHECK;
 
 #define CHANGE_ADVICE \
-        "So much at once looks like a file that was cut off or sorted wrongly.\nIf it is meant: closedloopctl reload --yes"
+        "A change this large can mean a truncated or wrongly sorted file.\nIf it is intended: closedloopctl reload --yes"
 /* A line for each kind of which something changes. */
 void change_put(const Change *change, Buffer *b);
 void change_write(const Change *change, JsonWriter *w);

@@ -238,7 +238,7 @@
         X(EXPLAIN, "explain", FIND, CLI, READ_CASES, READ, command_explain, ExplainArgs, ARG_CASE, \
           "show how a case's working time was counted", .view = EXPLAIN, .example = "12") \
         X(STORY, "story", REPORTS, CLI, READ_CASES, READ, command_story, StoryArgs, ARG_CASE ARG_FOR ARG_HTML, \
-          "summarise a case for presentation. Compares it with a similar missed case", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
+          "print a one-page case story for a presentation, beside a similar missed case", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
         X(SILENCE_EXTEND, "silence extend", TEAM, CLI, ADMINISTER, WRITE, command_silence_extend, SilenceExtendArgs, \
           ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) \
           ARG(TEXT, until, "TIME", EXPECTED, .about = "the new end: a time, or a duration from now") \
@@ -413,7 +413,7 @@
         X(DRILLS, "drills", OPERATIONS, CLI, ADMINISTER, READ, command_drills, DrillsArgs, , \
           "show recent synthetic checks", .view = DRILLS) \
         X(MAIL, "mail", OPERATIONS, CLI, ADMINISTER, TASK, command_mail, MailArgs, , \
-          "process an e-mail reply from standard input. For mail servers; see the inbox options", .view = "") \
+          "process an email reply from standard input. For mail servers; see the inbox options", .view = "") \
         X(CLOCK_TRUST, "clock trust", OPERATIONS, CLI, ADMINISTER, WRITE, command_clock_trust, ClockTrustArgs, , \
           "confirm that the system clock is right. Releases held escalations, and reschedules those that a wrong clock postponed", \
           .view = CLOCK_TRUST) \

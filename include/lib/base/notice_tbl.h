@@ -671,7 +671,7 @@
         X(CALENDAR_READ, NOTICE, "075bc3cc605f412ca962f1960e6b1c8c", \
           "a calendar of absences was read", \
           "The calendar is available again, or the number of events that match no person has changed.", \
-          "If closedloopctl away lacks a person, put their name or e-mail address from people.csv into the event's " \
+          "If closedloopctl away lacks a person, put their name or email address from people.csv into the event's " \
           "title.") \
         X(CALENDAR_EVENT_SKIPPED, WARNING, "d7fdcc23567148efb478985698d81ee9", \
           "a calendar of absences has an unreadable event", \

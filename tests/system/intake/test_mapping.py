@@ -138,5 +138,6 @@ def test_without_a_broker_it_is_said_that_nothing_could_be_read_again(env: Env):
     kafka.stop()
     said = shown(daemon, "replay", "--source", SOURCE, "--since", "1 day")
     assert "after 0: " in said and "nobody is notified twice" in said, said
-    assert "The Kafka search is incomplete" in shown(daemon, "why", "--response", "r-none")
+    said = shown(daemon, "why", "--response", "r-none")
+    assert "The Kafka search is incomplete" in said and "None was found" not in said
     assert daemon.stop() == 0, daemon.log_tail()
