@@ -67,6 +67,24 @@ int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch 
         return statement_run(store->db, &SQL_GROUPS_FILL, NULL, VALUES(V_INTEGER(first), V_INTEGER(last)));
 }
 
+STATEMENT(SQL_GROUP_MISSING, KEYED, "SELECT number FROM cases WHERE revenue_group = 0 LIMIT 1");
+#define GROUP_AMONG(cases) \
+        "(SELECT coalesce(min(nullif(revenue_group, 0)), min(number)) FROM cases AS other WHERE " cases ") "
+STATEMENT(SQL_GROUPS_COMPLETE, SCAN,
+          "UPDATE cases SET revenue_group = CASE WHEN account <> 0 THEN " GROUP_AMONG(OF_ACCOUNT("cases.account"))
+          "WHEN customer IS NOT NULL THEN " GROUP_AMONG(OF_CUSTOMER("cases.customer"))
+          "ELSE number END WHERE revenue_group = 0");
+
+int store_groups_complete(Store *store)
+{
+        int64_t missing = 0;
+        int r = number_find(store->db, &SQL_GROUP_MISSING, NULL, 0, &missing);
+        if (r < 0 || missing == 0)
+                return r;
+        r = store_begin(store);
+        return store_end(store, r < 0 ? r : statement_run(store->db, &SQL_GROUPS_COMPLETE, NULL, NULL));
+}
+
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
 
 ROW_TYPE(GROUP_CASE, "group_case", Fact, REVENUE_COLUMNS, { OF(Fact, territory) });

@@ -263,6 +263,20 @@ def test_overdue_work_of_e0de7c00_reaches_the_manager(env, database, level):
     eventually(lambda: escalated() >= {1, 7, 8}, "the manager hears of all three")
 
 
+def test_cases_that_0_6_0_opened_during_a_rolling_upgrade_get_their_revenue_groups(env):
+    """Its instances go on after the migration, and leave the new column at its default."""
+    site, _ = restored(env, "5af6ffc4", "postgresql")
+    groups = "SELECT array_agg(number ORDER BY number) FROM cases GROUP BY revenue_group ORDER BY 1"
+    env.database.sql("UPDATE cases SET customer = 'c-1' WHERE number IN (1, 13, 14)", "UPDATE cases SET revenue_group = 1 WHERE customer = 'c-1'")
+    expected, accounts = env.database.sql(groups), site.query("accounts")
+    for opened in "number > 1", "true":
+        assert site.daemon.stop() == 0
+        env.database.sql(f"UPDATE cases SET revenue_group = 0 WHERE {opened}")
+        site.daemon.start(is_ready=False)
+        eventually(lambda: site.daemon.get("/healthz")[0] == 200, "the last instance has been upgraded")
+        assert (env.database.sql(groups), site.query("accounts")) == (expected, accounts)
+
+
 def test_cases_that_an_earlier_migration_skipped_on_postgresql_are_completed(env):
     site, _ = restored(env, "e0de7c00", "postgresql", more_sql="UPDATE public.cases SET account = 0, resolutions = NULL;")
     assert_attempts_are_rebuilt(site)

@@ -61,6 +61,8 @@ int store_backfill(Store *store)
                         r = store_end(store, is_left);
                 }
         }
+        if (r >= 0 && store_is_shared(store))
+                r = store_groups_complete(store);
         if (r >= 0)
                 store->db->error[0] = 0; /* a key that was not found is no error */
         return r;
