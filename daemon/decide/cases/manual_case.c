@@ -60,8 +60,10 @@ static const char *value_check(ComplaintField field, Text *value, const Roster *
                                                                         : DETAIL_EMAIL;
                 return detail_parse(detail, *value, arena, value);
         }
+        if (field == COMPLAINT_COMMENT && value->len == 0)
+                return PHRASE("enter the complaint");
         if (field == COMPLAINT_COMMENT)
-                return value->len > 0 && grapheme_count(arena, *value) <= COMMENT_CHARACTERS_MAX
+                return grapheme_count(arena, *value) <= COMMENT_CHARACTERS_MAX
                                ? NULL
                                : PHRASE("describe the complaint in 4,000 characters or fewer");
         if (field == COMPLAINT_SEVERITY)

@@ -343,7 +343,7 @@ static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const 
         } else if (undone->kind == EVENT_KEPT)
                 subject_say(s, PHRASE("%who% marked this commitment as not done yet: %what%"), act->by, kept ? kept->what : TEXT(""));
         else if (undone->is_mark)
-                subject_say(s, PHRASE("%who% marked the customer's message by mistake. The case is closed again."),
+                subject_say(s, PHRASE("%who% recorded the customer's answer by mistake and has removed it. The case is closed again."),
                             act->by, TEXT_NONE);
         else if (undone->kind != EVENT_ESCALATE && undone->kind != EVENT_AMEND && is_beside_ladder(undone))
                 subject_say(s, PHRASE("Undone by %who%: %what%"), act->by, undone->note);

@@ -58,8 +58,8 @@ static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text w
 {
         const char *words = work->kind == FOLLOW_UP_REPLY           ? PHRASE("reply was due %time%")
                             : work->kind == FOLLOW_UP_RESOLUTION    ? PHRASE("resolution was due %time%")
-                            : wall_before(entry->now, work->due_at) ? PHRASE("due %time%: %what%")
-                                                                    : PHRASE("was due %time%: %what%");
+                            : wall_before(entry->now, work->due_at) ? PHRASE("commitment due %time%: %what%")
+                                                                    : PHRASE("commitment was due %time%: %what%");
         return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
 }
 

@@ -93,8 +93,8 @@ static bool reject(const Listing *l, FilterId id, Text expected)
         (void)listing_reject(l, text_from(FILTER_KINDS[id].name), l->values[id]);
         if (expected.len > 0)
                 q->reason = arena_join(q->arena, q->reason, TEXT(" "),
-                                       phrase_with(q->arena, l->view.eyes.language, PHRASE("Use one of these: %values%."),
-                                                   { "values", expected }));
+                                       phrase_with(q->arena, l->view.eyes.language,
+                                                   PHRASE("Use one of these: %values%."), { "values", expected }));
         return false;
 }
 

@@ -176,7 +176,7 @@ static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sig
         const Text after = share_write(w, "after", &sight->after, at_least, notation, arena);
         const Text words = phrase_with(
                 arena, notation->language,
-                PHRASE("Share of responses in the previous four weeks: %before%. During the increase: %during%. Afterwards: %after%."),
+                PHRASE("Rate of these complaints in the four weeks before the increase: %before%. During the increase: %during%. Afterwards: %after%."),
                 { "before", before }, { "during", during }, { "after", after });
         json_members(w, J_INTEGER("case", shift->case_number), J_TEXT("cause", shift->cause),
                      J_TEXT("from", tally_day_text(arena, shift->first_day)),

@@ -151,9 +151,9 @@ def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> No
                                                 "policy.resolution": {"within": "2 days", "repeat": "1 day"}}
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     for entered, status, error in (
-            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "Due date: the time must be in the future"),
+            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "Due date – the time must be in the future"),
             ({"next": "commit"}, 422, "Describe what needs to be done"),
-            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "Date and time: the date must be within the next 12 months"),
+            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "Date and time – the date must be within the next 12 months"),
             ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now): the time cannot be in the future"),
             ({"next": "recovered"}, 422, "Choose a cause"),
             ({"next": "recovered", "cause": "billing", "channel": "email"}, 409, "must be contacted before")):
@@ -276,7 +276,7 @@ def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
     page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
     assert len(page.controls("to")[0].options) < 10 and {"Rep 321", "r498", "r499"} <= set(page.suggestions)
     refused = page.submit(result="not-mine", to_name="Rep 498")
-    assert "Or enter someone from another team: this person or group does not exist" in refused.text and 'value="Rep 498"' in refused.body
+    assert "Or enter someone from another team – this person or group does not exist" in refused.text and 'value="Rep 498"' in refused.body
     assert "This case is now assigned to Rep 321" in refused.submit(result="not-mine", to_name="rep 321").text
 
 
