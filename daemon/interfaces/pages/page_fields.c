@@ -15,7 +15,7 @@ typedef struct InputField {
 /* A name that ends in "-" is followed by the event number of a commitment. */
 static const InputField FIELDS[] = {
         { "channel", PHRASE("Contact method") },
-        { "at", PHRASE("Date and time (if it was earlier)"), "datetime-local" },
+        { "at", PHRASE("When it happened (if it was earlier)"), "datetime-local" },
         { "called-at", PHRASE("Date and time"), "datetime-local" },
         { "spoke-note", PHRASE("What did they say?"), "textarea", NOTE_CHARACTERS },
         { "attempt-note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },

@@ -188,7 +188,7 @@ def test_nothing_is_sent_twice_after_a_restore(env: Env, database: str) -> None:
     replace_database(env, shop.daemon, backup)
     shop.start().produce(complaint("New", "ana", mail="new@example.org"))
     shop.mail("new@example.org", "received")
-    shop.dropped(2, "before the database was restored")
+    shop.dropped(2, "after a database restore")
     sent = Counter(envelope["to"][0] for envelope, _ in shop.receivers.mails())
     assert (sent["early@example.org"], sent["late@example.org"]) == (2, 1)
 

@@ -154,7 +154,7 @@ def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> No
             ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "Due date – the time must be in the future"),
             ({"next": "commit"}, 422, "Describe what needs to be done"),
             ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "Date and time – the date must be within the next 12 months"),
-            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now): the time cannot be in the future"),
+            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "earlier) – the time cannot be in the future"),
             ({"next": "recovered"}, 422, "Choose a cause"),
             ({"next": "recovered", "cause": "billing", "channel": "email"}, 409, "must be contacted before")):
         refused = page.submit(result="spoke", spoke_note="typed once", **entered)

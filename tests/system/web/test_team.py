@@ -117,7 +117,7 @@ def test_the_absence_form_checks_input_and_access(env: Env) -> None:
         form = {"from": day(5), "until": day(7), "to": "ben"} | {field: value}
         for button in ([], [("preview", "1")]):
             refused = Page(page.url, [*form.items(), *button])
-            assert refused.status == 422 and f"{label}: " in refused.text, form
+            assert refused.status == 422 and f"{label} – " in refused.text, form
             assert {name: refused.controls(name)[0].value for name in form} == form
     for reader, person in (("ben", "ana"), ("mia", "ana"), ("rita", "ana"), ("ana", "joe"), ("otto", "nobody")):
         denied = company.page(reader, "absence", f"person={person}")

@@ -203,7 +203,7 @@ def test_invalid_input_is_kept_and_its_field_is_named(env: Env) -> None:
             (f"decline-{event}", "Reason", {f"decline-note-{event}": " "})):
         refused = page.submit(("result", result), *entered.items())
         invalid = [control.name for form in refused.forms for control in form.controls if "aria-invalid" in control.attributes]
-        assert (refused.status, invalid) == (422, list(entered)[:1]) and f"problem {label}:" in refused.text, (entered, refused.text)
+        assert (refused.status, invalid) == (422, list(entered)[:1]) and f"problem {label} –" in refused.text, (entered, refused.text)
         assert {name: refused.controls(name)[0].value for name in entered} == entered
     assert page.submit(result="correct").status == 200
     typed = [("result", "refer"), ("refer-to", "Nobody Known"), ("refer-what", "a refund"), ("refer-due", day(2))]
