@@ -12,8 +12,8 @@ int store_group_move(Store *store, const Case *c) MUST_CHECK; /* stores its new 
 int store_group_leave(Store *store, const Case *c) MUST_CHECK;
 /* For a migration: gives these cases their groups. */
 int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
-/* During a rolling upgrade, older instances open cases with group 0. This gives them their groups, in a transaction of its
- * own. Each instance calls it at its start, so the last one to be upgraded finds them all. */
+/* An older instance that was stalled or cut off during the migration goes on to open cases with group 0. This gives them their
+ * groups, in a transaction of its own. Each instance calls it at its start, so the last one to be upgraded finds them all. */
 int store_groups_complete(Store *store) MUST_CHECK;
 
 /* These give a Fact for live and too-old cases, in no order and with only what revenue_case_of() and access_decide() read. */

@@ -47,7 +47,7 @@ def assert_only_grown(old, new, what):
     assert not broken, f"{what}: {broken}"
 
 
-def restored(env, release, database, more_options="", more_sql="", days_later=0):
+def restored(env, release, database, more_options="", more_sql="", days_later=0, meanwhile=lambda site: None):
     """The daemon runs on the release's data, at a time when the reminders of the open cases are due."""
     before = json.loads((FIXTURES / release / f"{database}.json").read_text())
     dump = (FIXTURES / release / f"{database}.sql").read_text() + more_sql
@@ -73,6 +73,7 @@ def restored(env, release, database, more_options="", more_sql="", days_later=0)
             store.executescript(dump)
         site.daemon.environment |= clock.environment
     site.daemon.start(is_ready=False)
+    meanwhile(site)
     eventually(lambda: site.daemon.get("/healthz")[0] == 200 or site.daemon.process.poll(), "the daemon has started")
     assert site.daemon.process.poll() is None, site.daemon.log_tail()
     assert not server or server.sql(WITHOUT_REPLICA_IDENTITY) == ""
@@ -263,8 +264,20 @@ def test_overdue_work_of_e0de7c00_reaches_the_manager(env, database, level):
     eventually(lambda: escalated() >= {1, 7, 8}, "the manager hears of all three")
 
 
-def test_cases_that_0_6_0_opened_during_a_rolling_upgrade_get_their_revenue_groups(env):
-    """Its instances go on after the migration, and leave the new column at its default."""
+def test_the_migration_waits_until_the_instances_of_0_6_0_have_stopped(env):
+    """They cannot read this release's events, and would answer most links with 503."""
+    def stop_the_old_one(site):
+        eventually(lambda: 'instance "old" still runs release 0.6.0' in env.logs(), "the new instance says what it waits for")
+        assert env.database.sql("SELECT schema_version FROM turn") == "34"
+        env.database.sql("DELETE FROM instance WHERE name = 'old'")
+
+    site, _ = restored(env, "5af6ffc4", "postgresql", meanwhile=stop_the_old_one, more_sql=f"""
+        INSERT INTO public.instance VALUES (1, 1, 'crashed', '0.6.0', NULL, NULL, 1, 1, 2, 0), (2, 2, 'old', '0.6.0', NULL, NULL, 1, 1, {2**62}, 0);""")
+    assert len(site.query("accounts")) == 3
+
+
+def test_cases_that_a_stalled_instance_of_0_6_0_opens_later_get_their_revenue_groups(env):
+    """It goes on after the migration, and leaves the new column at its default."""
     site, _ = restored(env, "5af6ffc4", "postgresql")
     groups = "SELECT array_agg(number ORDER BY number) FROM cases GROUP BY revenue_group ORDER BY 1"
     env.database.sql("UPDATE cases SET customer = 'c-1' WHERE number IN (1, 13, 14)", "UPDATE cases SET revenue_group = 1 WHERE customer = 'c-1'")

@@ -5,7 +5,9 @@
 #include <errno.h>
 
 enum {
-        MIGRATION_TRIES_MAX = 12
+        MIGRATION_TRIES_MAX = 12,
+        /* Releases with an older schema reject events of this CASE_ENGINE. Raise it with that constant. */
+        ROLLING_UPGRADE_SCHEMA_MIN = 35,
 };
 
 #define MAY_MIGRATE                                                                                        \
@@ -44,6 +46,21 @@ static void script_say(const Opening *o, Text script)
                   NULL);
 }
 
+/* Fails like an unreachable database, so that the daemon waits and tries again. */
+static int older_instances_check(const Opening *o)
+{
+        static const char SQL[] = "SELECT name, version FROM instance "
+                                  "WHERE expires_at > extract(epoch FROM now()) * 1000000 ORDER BY name";
+        CLEANUP(pgsql_result_freep) PGresult *running = NULL;
+        const int r = pgsql_read(o->store->db, &(Query){ .sql = SQL }, NULL, &running);
+        if (r < 0 || PQntuples(running) == 0)
+                return MIN_OF(r, 0);
+        return db_refuse(o->store->db, -ENOTCONN,
+                         "instance \"%s\" still runs release %s, which cannot share it with this release. Stop all "
+                         "older instances; the upgrade then continues",
+                         PQgetvalue(running, 0, 0), PQgetvalue(running, 0, 1));
+}
+
 /* All or nothing, and as a turn. The advisory lock is for those who start together, when there is no row to lock yet. */
 static int migrate(const Opening *o)
 {
@@ -55,6 +72,8 @@ static int migrate(const Opening *o)
         script_say(o, text_from(pgsql_turn_tables));
         pgsql_say(store->db, PGSQL_LOCK, NULL, NULL);
         int r = schema_look(o, &version);
+        if (r == 0 && version > 0 && version < ROLLING_UPGRADE_SCHEMA_MIN)
+                r = older_instances_check(o);
         if (r != 0)
                 return r;
         store->db->pgsql->patience = SPAN_HOUR; /* an index of a large table */
