@@ -293,6 +293,15 @@ static void after_the_window_the_manager_is_asked_to_decide(void **state)
                        "closedloopctl contact 12 --by joe");
 }
 
+/* Release 0.6.0 queued such an escalation if it could not deliver the alert. */
+static void an_escalation_before_the_deadline_does_not_say_overdue(void **state)
+{
+        Scene *s = *state;
+        s->facts.message = MESSAGE_WINDOW_MISSED;
+        to_manager(s);
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "Escalation: call to Maria Silva"));
+}
+
 static void the_director_sees_who_waits_and_who_has_it(void **state)
 {
         Scene *s = *state;
@@ -1362,6 +1371,7 @@ int main(void)
                 CLAIM(the_owner_hears_that_help_was_asked_for),
                 CLAIM(after_the_window_the_owner_is_encouraged),
                 CLAIM(after_the_window_the_manager_is_asked_to_decide),
+                CLAIM(an_escalation_before_the_deadline_does_not_say_overdue),
                 CLAIM(the_director_sees_who_waits_and_who_has_it),
                 CLAIM(an_answer_that_joins_says_that_it_is_the_same_case),
                 CLAIM(many_answers_that_join_are_said_as_their_number),

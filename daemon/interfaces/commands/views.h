@@ -622,7 +622,7 @@ static const char RELOAD[] =
         "{?fell_over}; {fell_over} fell back to the next channel or escalation step; retries continue on this channel{/}{/}\n" \
         "{?next_at}  next       {~}at {next_at}, the oldest {?next_channel}also goes to {reader:person} via \"{next_channel}\"" \
         "{;}times out (channel.patience). {reader:person} has no other channel, " \
-        "so if it is an owner's alert, the case escalates early{/}{/}\n{/}{/}" \
+        "so if it is an owner's alert, their manager is notified{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
         "  what to do {~}{advice}{/}\n"
 
