@@ -325,6 +325,16 @@ static bool has_loss_with_amount(const Situation *s)
         return false;
 }
 
+static bool has_joined_complaint(const Situation *s)
+{
+        const CaseEvent *first = &s->events[s->count - 1].event;
+        for (int i = 0; i < s->count && case_event_is_complaint(first); i++)
+                if (s->events[i].event.kind == EVENT_FLAGGED && !case_event_is_complaint(&s->events[i].event) &&
+                    !text_equal(s->events[i].event.customer, first->customer))
+                        return true;
+        return false;
+}
+
 static bool is_lost_now(const Situation *s)
 {
         return s->events[0].event.outcome == OUTCOME_LOST;
@@ -487,6 +497,7 @@ static const BehaviourChange CHANGES[] = {
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
+static const BehaviourChange JOINING = { "0.6.0", .applies = has_joined_complaint, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
 static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, a chat's summary and a room's times are shown differently" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
@@ -658,6 +669,14 @@ const BehaviourChange *outdated_field(World *w, int64_t case_number, Text field)
                 if (is_about(w, change, FIELD, field) && applies_to_case(w, change, case_number, TEXT_NONE))
                         return change;
         return text_is_one_of(field, CERTAIN) ? NULL : w->divergence;
+}
+
+const BehaviourChange *outdated_numbering(World *w)
+{
+        return w->has_started && w->stage.session && is_older(w, &JOINING) &&
+                               applies_to_case(w, &JOINING, -1, TEXT_NONE)
+                       ? &JOINING
+                       : NULL;
 }
 
 static bool contains(Text whole, Text part)

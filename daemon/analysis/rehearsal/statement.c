@@ -1174,13 +1174,22 @@ bool story_play(const Venue *venue, const char *file, Text story, Buffer *words,
         world = (World){ .venue = venue, .said = words, .file = file, .outdated = outdated };
         world.arena = arena_new(1 << 16);
         world.zones = zone_cache_new(world.arena, NULL);
-        volatile bool passed = false;
+        const size_t start = words->len;
+        volatile bool passed = false, has_failed = false;
         if (setjmp(world.failed) == 0) {
                 lines_play(&world, story);
                 passed = true;
-        } else if (venue->failed) {
-                venue->failed(&world);
+        } else if (!has_failed) {
+                has_failed = true; /* reading the cases can fail too */
+                const BehaviourChange *change = outdated_numbering(&world);
+                if (change) {
+                        words->len = start;
+                        mismatch(&world, change, TEXT(""), "the scenario is not checked from here on");
+                        passed = true;
+                }
         }
+        if (!passed && venue->failed)
+                venue->failed(&world);
         world_end(&world);
         return passed;
 }

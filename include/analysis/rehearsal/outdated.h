@@ -12,6 +12,7 @@ const BehaviourChange *outdated_field(World *w, int64_t case_number, Text field)
 const BehaviourChange *outdated_queue(World *w, Text wanted, Text is);
 const BehaviourChange *outdated_refusal(World *w, Text wanted); /* of the last action, which was done */
 const BehaviourChange *outdated_content(World *w);              /* of the message that was expected last */
+const BehaviourChange *outdated_numbering(World *w);            /* explains any failure, as the cases are others now */
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said);
 /* Up to 0.5.0, mail and chat had the short text of the other channels, with one way to reach the customer. */
 Text outdated_short_words(World *w, const Delivery *d);

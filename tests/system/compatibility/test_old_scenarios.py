@@ -158,6 +158,17 @@ def test_a_scenario_may_quote_a_deadline_without_the_overdue_mark() -> None:
     assert [result["passed"] for result in results.values()] == [True, False], results
 
 
+def test_a_scenario_may_expect_a_second_case_for_a_response_that_now_joins_a_complaint() -> None:
+    start = ("at Tue 2026-11-17 09:00 America/Sao_Paulo\nanything may happen\nana opens name=Jo email=jo@example.org comment=Phoned\n"
+             "answer r-2 customer=c-2 name=Jo email=jo@example.org territory=BR-S nps=2\n")
+    checks = "expect case 2 owner is ana", "expect 2 cases", "expect ana gets alert of case 2", "ana contacts 2 by phone: spoke"
+    stories = [*(f"release 0.6.0\n{start}{check}" for check in checks), f"release 0.7.0\n{start}expect 2 cases",
+               f"release 0.6.0\n{start.replace('jo@', 'al@', 1)}expect 3 cases"]
+    files = settings_of(recordings()["5af6ffc4"]["customers"]) | {f"stories.d/{i}.scn": text for i, text in enumerate(stories)}
+    results = list(play(RUNNER, files).values())
+    assert [result["passed"] for result in results] == [True] * 4 + [False] * 2, results
+
+
 def test_a_change_for_the_manager_excuses_neither_the_reps_message_nor_any_words() -> None:
     start = f"release 0.5.0\n{CONTACTED}anything may happen\n"
     helped = start + 'ana escalates note=help\nexpect joe gets help-needed\nexpect it says '
