@@ -24,7 +24,7 @@ KEY_FIGURES = (
     ("Memory with 100,000 open cases", "cases", "rss", "{:,.0f} MB"),
     ("Disk space per new case", "cases", "kb", "{:.1f} kB"),
     ("Report page over 100,000 cases", "search", "page_ms", "{:,.0f} ms"),
-    ("Upgrade of a million cases from 0.5.0", "migration", "seconds", "{:,.0f} s"),
+    ("Upgrade of a million cases from 0.6.0", "migration", "seconds", "{:,.0f} s"),
 )
 MANUAL_PARTS = {"post", "latency", "cases", "search", "migration", "instances", "flat"}     # for the key figures and the sizing table
 
@@ -83,6 +83,22 @@ def key_figures_text(found: Results) -> str:
     return "\n".join(["| One instance with SQLite | Measured |", "|---|--:|", *lines, "", f"Machine: {machine()}.", ""])
 
 
+def missed_text(found: Results) -> str:
+    lines, budgets = [], 0
+    for database, rows in ("SQLite", rows_make(found)), ("PostgreSQL", shared_rows(found)):
+        heading = ""
+        for row in rows:
+            is_detail = row.what.startswith("- ")       # it continues the last row without a dash
+            heading = heading if is_detail else row.what
+            budgets += row.is_met is not None
+            if row.is_met is False:
+                what = f"{heading.rpartition(', ')[0]}: {row.what[2:]}" if is_detail else heading
+                _, _, measured, ratio, budget, _ = row.cells()
+                lines.append(f"| {what} | {database} | {f'{ratio} x' if budget.endswith('x') else measured} | {budget} |")
+    return "\n".join([f"This release misses {len(lines)} of its {budgets} budgets:", "",
+                      "| Measure | Database | Measured | Budget |", "|---|---|--:|--:|", *lines, ""])
+
+
 def results_text(found: Results, rounds: int, missing: list[str]) -> str:
     server = subprocess.run([server_program("postgres"), "-V"], capture_output=True, text=True, check=True).stdout.split()[2]
     settings = ", ".join(f"`{name} = {value}`" for name, value in SERVER.items())
@@ -98,6 +114,7 @@ def pages_write(found: Results, rounds: int, missing: list[str]) -> None:
     if needed := MANUAL_PARTS.intersection(missing):
         raise RuntimeError(f"cannot write the pages yet: run --only {','.join(sorted(needed))} with the same build and options")
     marks_fill("bench", key_figures_text(found))
+    marks_fill("bench missed", missed_text(found))
     marks_fill("bench on paper", sizing_text(found))
     (ROOT / "bench/results.md").write_text(results_text(found, rounds, missing), encoding="utf-8")
 
