@@ -101,7 +101,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     (a.config.parent / "territories.csv").write_text("territory,owner\n")
     for _ in range(2):
         assert a.stop() == 0
-        assert "looks like a file that was cut off" in said(a.start(), "status")
+        assert "can mean a truncated or wrongly sorted file" in said(a.start(), "status")
 
     # A restart with new files changes nothing, and the instance does its share.
     hire(a, "kim")
@@ -145,7 +145,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     eventually(lambda: in_force(a) == in_force(b) != new and a.ctl("status")["well"], "both go by the newest")
     assert company.database.sql("SELECT owner, count(*) FROM v_case GROUP BY 1 ORDER BY 1") == "joe|12\nkim|24\nlee|12"
     eventually(lambda: [daemon.metric("closedloop_cases") for daemon in (a, b)] == [company.count, 0], "cases are counted once")
-    assert len(company.heard("ines", "cut off")) == 1
+    assert len(company.heard("ines", "truncated")) == 1
 
 
 def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):

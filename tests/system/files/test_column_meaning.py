@@ -228,7 +228,7 @@ def test_quotes_are_readable_complaints_and_can_be_left_out(env: Env) -> None:
 def test_text_and_page_show_the_reading(env: Env) -> None:
     file = export(env, {"Date": [f"2026-{1 + i // 25:02}-{1 + i % 25:02}" for i in range(101)], "How do you rate us?": [*LOW_IS_GOOD, 9]})
     text, page = (run(CTL, "assess", file, "--scale", "5-1", *form).stdout for form in ((), ("--html",)))
-    assert re.search(r'\nHow the file was read.*\n +"How do you rate us\?": CSAT \(1 is best.*\n +dissatisfied +5 \(10\), 4 \(0\)\n'
+    assert re.search(r'\nHow the file was read.*\n +"How do you rate us\?": CSAT \(1 is best[^)]*\)\n +dissatisfied +5 \(10\), 4 \(0\)\n'
                      r" +not dissatisfied +3 \(10\), 2 \(30\), 1 \(50\)\n +not counted +9 \(1\)\n", text), text
     shown = " ".join(re.sub("<[^>]*>", " ", page.partition('<section class="reading"')[2].partition("</section>")[0]).split())
     assert "How do you rate us?" in shown and "Dissatisfied 5 10× 4 0× Not dissatisfied 3 10×" in shown, shown

@@ -66,7 +66,7 @@ def test_an_earlier_loss_is_named_and_linked(env: Env) -> None:
     number = company.ctl("cases", "--account", ACME)[0]["number"]
     company.ctl("contact", number, "--by", "ana")
     form = " ".join(company.page("ana", "cases").follow("Al").text.split())
-    assert "Annual revenue (if not the full €46,170)" in form and "Do not enter a refund" in form
+    assert "Annual revenue (if not the full €46,170)" in form and "not the value of a refund" in form
     company.ctl("close", number, "--by", "ana", "--outcome", "lost")
     assert "plus €46,170 from earlier cases" in " ".join(company.page("rita", "report").text.split())
     assert company.page("ines", "cases", "period=30-days&figure=lost_earlier").customers() == ["Al"]

@@ -43,7 +43,7 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
 
     expected = {"Not contacted yet: 1": [9], "Closed without contact: 1": [8], "In progress after “not resolved”: 1": [3],
                 "Lost or declined: 1": [7], "Closed after “not resolved”: 1": [4], "No usable address: 1": [6], "Did not reply: 1": [5],
-                "Replied “not resolved” at least once: 2": [3, 4], "Confirmed from an address that staff had changed: 1": [2]}
+                "Replied “not resolved” at least once: 2": [3, 4], "Confirmed after staff changed the address: 1": [2]}
     page = shop.page("ines", "report")
     assert "Customers confirmed 2 of 9 cases as resolved" in page.text and "After first contact" not in page.text
     assert {text: numbers(page.follow(text)) for text in expected} == expected

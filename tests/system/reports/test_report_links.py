@@ -185,7 +185,7 @@ def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> N
     company = Company(env).start(*(complaint(f"c{n}", "ana", hours_ago=1) for n in range(1, 6)))
     for n in range(1, 6):
         company.ctl("contact", n, "--by", "ana")
-    assert "The figure counts" not in company.page("joe", "report").follow("100%").text
+    assert "The report counts" not in company.page("joe", "report").follow("100%").text
     company.kafka.produce(company.topic, [complaint("c1", "ana", "Still not solved.")])
     eventually(lambda: company.ctl("case", 1)["case"]["state"] == "open", "a new response reopens the case")
     company.ctl("contact", 1, "--by", "ana")

@@ -130,7 +130,7 @@ def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(en
     shop.mail(MARTA, "10:00 (UTC)")
     late = before.submit(comment="Or later", when=f"{day(2)}T12:00")
     assert late.status == 409 and late.controls("comment")[0].value == "Or later" and not late.controls("when")
-    assert "New date and time: the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
+    assert "New date and time – the time must be in the future" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
     page = page.submit(result="move", moved_at=f"{day(3)}T09:30")
     assert re.search("Your appointment[^(]+09:30", Page(url).text)
     assert "Saved. Ana Lima cancelled the appointment" in page.submit(result="cancel").text and "Your appointment" not in Page(url).text

@@ -51,7 +51,7 @@ def check(url: str, count: int | None, page: Page) -> None:
         assert "page=" in url or rows == min(page.total, 50), url
     if count is not None and not url.split("/")[3].startswith("report"):
         heading = re.search(rf'id="{fragment}">[^<]* · (\d+)<', page.body)
-        deadlines = re.search(r"The figure counts (\d+)", page.text)
+        deadlines = re.search(r"The report counts (\d+)", page.text)
         assert (int((heading or deadlines)[1]) if heading or deadlines else page.total) == count, (url, count)
 
 

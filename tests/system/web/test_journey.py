@@ -345,7 +345,7 @@ def dead_numbers_are_no_dead_end(browser: Browser) -> None:
             assert "Email sent." in browser.save(TRIED)
     browser("unfold", "Add a note or correct details")
     browser("fill", "Phone", "ask reception")
-    assert "Phone: enter one phone number" in browser("press", "Save", status=422)
+    assert "Phone – enter one phone number" in browser("press", "Save", status=422)
     browser("fill", "Phone", NEW_PHONE)
     assert f"Call {NEW_PHONE}" in browser.save()
     browser.save(TRIED)
