@@ -19,7 +19,7 @@ from .rows import HEAD, Row, named, rows_make, shared_rows
 
 # What, the result and its value, and the format.
 KEY_FIGURES = (
-    ("Throughput, with 10 % of the responses flagged", "post", "rate", "{:,.0f} responses/s"),
+    ("Throughput, with 10% of the responses flagged", "post", "rate", "{:,.0f} responses/s"),
     (f"From Kafka to the webhook at {RATE:,} responses/s, 99th percentile", "latency-10", "p99", "{:,.0f} ms"),
     ("Memory with 100,000 open cases", "cases", "rss", "{:,.0f} MB"),
     ("Disk space per new case", "cases", "kb", "{:.1f} kB"),
@@ -35,7 +35,7 @@ def sizing_text(found: dict[str, Pair]) -> str:
     alone, shared = found["instances-1"]
     flat = named(found, "flat")
     rate = min(pair[1].median("rate") for pair in (*named(found, "instances").values(), *flat.values()))
-    lines = [f"Assumed: {unhappy * 100:.0f} % of the responses are flagged, the busiest hour has {peak} times the day's average, and a case with its",
+    lines = [f"Assumed: {unhappy * 100:.0f}% of the responses are flagged, the busiest hour has {peak} times the day's average, and a case with its",
              f"reminders and actions costs {life} times the time and space of its opening. One instance is spare.", "",
              ("| responses per day | per second at the peak | load of one machine with SQLite | load of one PostgreSQL | databases | "
               "instances | partitions | GB a month |"), "|--:" * 8 + "|"]
@@ -44,8 +44,8 @@ def sizing_text(found: dict[str, Pair]) -> str:
         work = second * unhappy * life
         databases = math.ceil(work / rate)
         each = math.ceil((second / shared.median("read") + work * shared.median("our_us") / 1e6) / databases) + 1
-        lines.append(f"| {day:,} | {second:,.1f} | {(second / alone.median('read') + work / alone.median('rate')) * 100:,.1f} % | "
-                     f"{work / rate * 100:,.1f} % | {databases} | {databases * each} | {2 * databases * each} | "
+        lines.append(f"| {day:,} | {second:,.1f} | {(second / alone.median('read') + work / alone.median('rate')) * 100:,.1f}% | "
+                     f"{work / rate * 100:,.1f}% | {databases} | {databases * each} | {2 * databases * each} | "
                      f"{day * 30 * unhappy * life * flat[max(flat)][1].median('bytes') / 1e9:,.1f} |")
     return "\n".join(lines) + "\n"
 
@@ -92,7 +92,7 @@ def missed_text(found: Results) -> str:
             heading = heading if is_detail else row.what
             budgets += row.is_met is not None
             if row.is_met is False:
-                what = f"{heading.rpartition(', ')[0]}: {row.what[2:]}" if is_detail else heading
+                what = f"{re.split('[:,] ', heading)[0]}: {row.what[2:]}" if is_detail else heading
                 _, _, measured, ratio, budget, _ = row.cells()
                 lines.append(f"| {what} | {database} | {f'{ratio} x' if budget.endswith('x') else measured} | {budget} |")
     return "\n".join([f"This release misses {len(lines)} of its {budgets} budgets:", "",

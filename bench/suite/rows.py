@@ -47,7 +47,7 @@ def row(what: str, pair: Pair, name: str, digits: int = 0, times: float = 0, at_
 
 def cost_rows(found: dict[str, Pair]) -> Iterator[Row]:
     for name, what in (("consume", "all satisfied (reference: bare consumer)"),
-                       ("post", "10 % flagged (reference: bare consume-and-POST)"),
+                       ("post", "10% flagged (reference: bare consume-and-POST)"),
                        ("history", "all flagged and dated 2017 (reference: dated last week)")):
         if pair := found.get(name):
             yield row(f"CPU seconds per 100,000 responses, {what}", pair, "cpu_per_100000", 3)
@@ -94,7 +94,7 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
         yield from count_rows(pair)
     yield from cost_rows(found)
     for every, pair in named(found, "latency").items():
-        yield row(f"Produce to webhook at {RATE:,} responses/s, {100 // every} % flagged: p99, ms (reference: bare)", pair, "p99", 2, times=4)
+        yield row(f"Produce to webhook at {RATE:,} responses/s, {100 // every}% flagged: p99, ms (reference: bare)", pair, "p99", 2, times=4)
         yield row("- p50, ms", pair, "p50", 2)
         yield row("- CPU, %", pair, "share", 1)
     if pair := found.get("idle"):
@@ -144,7 +144,7 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
         yield from alert_rows(pair, "Alert p99 during lists and backups of a million cases")
     if pair := found.get("searches"):
         yield from alert_rows(pair, "Alert p99 during searches of a million cases")
-    for name, load in ("reports", f"{RATE // 10} alerts/s"), ("reports among answers", f"{RATE:,} responses/s, 10 % flagged"):
+    for name, load in ("reports", f"{RATE // 10} alerts/s"), ("reports among answers", f"{RATE:,} responses/s, 10% flagged"):
         if pair := found.get(name):
             yield from report_rows(f"Report over a million cases at {load}, s", pair)
     if pair := found.get("page"):
@@ -152,10 +152,10 @@ def rows_make(found: dict[str, Pair]) -> Iterator[Row]:
         yield row("- p50, ms", pair, "page_p50", 2)
         yield from alert_rows(pair)
     if pair := found.get("audit"):
-        yield row("Audit, 10 % flagged: responses/s", pair, "rate", at_least=10_000)
+        yield row("Audit, 10% flagged: responses/s", pair, "rate", at_least=10_000)
         yield from alert_rows(found["audit beside alerts"])
     if pair := found.get("fetch"):
-        yield row("First poll of 100,000 responses from a local mock, 10 % flagged, s", pair, "seconds", at_most=60)
+        yield row("First poll of 100,000 responses from a local mock, 10% flagged, s", pair, "seconds", at_most=60)
         yield row("- peak memory, MB", pair, "rss_max", at_most=64)
         yield from alert_rows(found["fetch beside alerts"], "- alert p99 during later polls")
     if pair := found.get("migration"):
@@ -193,7 +193,7 @@ def shared_rows(found: dict[str, Pair]) -> Iterator[Row]:
         yield row(f"{count} instance{'s' * (count > 1)}: flagged responses/s, stored and notified (reference: SQLite)", pair, "rate")
         yield row("- daemon CPU per response, us", pair, "our_us")
         yield Row("- database CPU per response, us", None, pair[1].median("server_us"))
-        yield row(f"- alert at {RATE:,} responses/s, 10 % flagged: p99, ms", pair, "p99", 1, times=6)
+        yield row(f"- alert at {RATE:,} responses/s, 10% flagged: p99, ms", pair, "p99", 1, times=6)
         yield row("- p50, ms", pair, "p50", 1)
         if count == 1:
             yield row("- satisfied responses/s", pair, "read")
@@ -211,7 +211,7 @@ def shared_rows(found: dict[str, Pair]) -> Iterator[Row]:
         yield row("- report over all cases, s", pair, "report", 2, at_most=cases / 100_000)
         yield Row("- bytes on disk per case", None, pair[1].median("bytes"))
     if pair := found.get("shared reports"):
-        yield from report_rows(f"Report over the largest of these at {RATE // 10} alerts/s, s", pair)
+        yield from report_rows(f"Report over the largest database at {RATE // 10} alerts/s, s", pair)
     if pair := found.get("shared search"):
         yield from search_rows(pair)
         yield from account_rows(found["shared accounts"])
