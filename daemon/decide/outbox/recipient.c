@@ -540,12 +540,11 @@ const Channel *outbox_private_channel(const Txn *tx, Text person)
         return outbox_first_channel(tx, &(Delivery){ .recipient = person, .message = MESSAGE_REVIEW });
 }
 
-/* The recipient may have left a team channel, or their own channel may have become one. */
-static bool has_wrong_room(const Txn *tx, const Delivery *row)
+/* The channel may have been removed from the recipient's row in people.csv, or have become a team channel. */
+static bool has_wrong_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
-        const Person *reader =
-                channel && channel->is_team && row->list == 0 && !row->changes.data ? txn_recipient(tx, row) : NULL;
+        const Person *reader = channel && row->list == 0 && !row->changes.data ? txn_recipient(tx, row) : NULL;
         return reader && !(channel_takes(channel, channel_kind(row)) &&
                            text_is_among(channel->name, reader->channels, reader->channel_count));
 }
@@ -556,7 +555,7 @@ Addressing recipient_decide(Txn *tx, const Subject *s, const Delivery *row, Wall
         if (reason)
                 return (Addressing){ HANDLING_DROP, text_from(reason) };
         Addressing decision = recipient_address(tx, s, row, at);
-        if (decision.handling == HANDLING_SEND && has_wrong_room(tx, row)) {
+        if (decision.handling == HANDLING_SEND && has_wrong_channel(tx, row)) {
                 decision =
                         forward_to(tx, s, row, (StepList){ &(Step){ .recipient = row->recipient, .why = row->why }, 1 },
                                    row->instead_of, at);
