@@ -187,6 +187,9 @@ static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
         else
                 conclude(x, "alerted", "%s was alerted %s, but %s", c->owner.data, time_of(x, c->told_at),
                          c->owner_is_group ? "no member has claimed the case" : "has not recorded a call");
+        if (wall_before(x->now, c->paused_until))
+                x->d->reason = arena_textf(x->arena, "%s; escalation is paused until %s", x->d->reason.data,
+                                           time_of(x, c->paused_until));
         if (o->silence)
                 x->d->reason = arena_textf(x->arena, "%s; silence %lld holds the reminders until %s", x->d->reason.data,
                                            (long long)o->silence->number, time_of(x, o->silence->until));
