@@ -497,7 +497,7 @@
           "No action is needed. closedloopctl why NUMBER shows the rule and the route.") \
         X(CASE_ESCALATED, INFO, "d353426f5cff49c08add05633b1800f3", \
           "case escalated", \
-          "An escalation step was due, or a person asked for help.", \
+          "An escalation step was due, the owner's alert was not delivered, or a person asked for help.", \
           "No action is needed. closedloopctl case NUMBER shows the history.") \
         X(CASE_CONTACTED, INFO, "bd4ad2b106d947288a7a4b2b6b80ed8e", \
           "customer contacted", \

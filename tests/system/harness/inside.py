@@ -58,6 +58,8 @@ OUTSIDE = {
         "the test plays the journal; what the unit tells the real one is looked at in test_unit",
     "test_night:test_the_journal_follows_a_case_without_customer_data":
         "the test replaces the journal; test_unit checks the real one",
+    "test_night:test_the_log_says_that_an_undelivered_alert_caused_the_escalation":
+        "the test replaces the journal; test_unit checks the real one",
     "test_night:test_a_refused_configuration_is_in_the_journal_with_its_id_and_every_problem":
         "the test plays the journal; what the unit tells the real one is looked at in test_unit",
     "test_night:test_a_crash_leaves_no_core_and_others_of_its_user_cannot_look_into_the_process":

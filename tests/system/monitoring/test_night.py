@@ -142,6 +142,17 @@ def test_the_journal_follows_a_case_without_customer_data(env: Env):
         "case reopened: #1, owner ana, by ana"]
 
 
+def test_the_log_says_that_an_undelivered_alert_caused_the_escalation(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    topic = env.topic(kafka)
+    receivers.http("/hook/ana", {"status": 400})
+    daemon, journal = journal_daemon(env, env.config(kafka, topic, receivers))
+    daemon.start()
+    kafka.produce(topic, unhappy(1))
+    entries = eventually(lambda: journal.of("CASE_ESCALATED"), "the notice is logged")
+    assert entries[0]["MESSAGE"] == "case escalated: #1, owner ana, alert not delivered, to joe"
+
+
 def test_a_flood_of_cases_is_counted_in_the_log_and_hides_no_contact(env: Env):
     kafka = env.kafka()
     topic = env.topic(kafka)
