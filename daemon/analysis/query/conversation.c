@@ -37,6 +37,8 @@ static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversa
                                            ? customer_history_event(&all->history, row->occurrence)
                                            : NULL;
         Text problem = row->state >= DELIVERY_FAILED ? row->detail : TEXT_NONE;
+        if (row->state == DELIVERY_PENDING && all->address_state > ADDRESS_AT_LIMIT)
+                problem = text_from(address_state_problem(all->address_state));
         const bool is_unsent = text_scan(&problem, CUSTOMER_UNSENT);
         const bool is_overtaken = row->state == DELIVERY_PENDING
                                           ? customer_message_is_obsolete(tx, c, row)

@@ -316,22 +316,18 @@ int messages_undelivered_record(Txn *tx, Subject *s)
 
 int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *event)
 {
-        bool is_told = true;
+        bool is_blocked = false;
         const FollowUp *f =
                 customer_expects_appointment(tx, &s->c) ? follow_up_appointment(s->c.follow_ups, tx->now) : NULL;
         const FollowUp *change =
                 f && event->kind != EVENT_CONTACT ? follow_up_find(event->follow_ups, f->number) : NULL;
         const bool ends = (change && !wall_is_set(change->due_at)) || (f && event->kind == EVENT_CLOSE);
-        AddressState state = ADDRESS_WORKING;
         const bool begins = event->kind == EVENT_APPOINTMENT && s->c.informs_customer;
-        int r = ends ? subject_answer(tx, s) : 0;
-        if (r >= 0 && ends)
-                r = customer_can_be_told(tx, s, &is_told);
-        else if (r >= 0 && begins)
-                r = address_state_load(tx, s, &state);
-        if (!is_told || state == ADDRESS_AT_LIMIT || (begins && customer_silence(tx, &s->c)))
-                act->customer_warning =
-                        PHRASE("the customer will not be notified about the appointment; please tell them yourself");
+        int r = ends || begins ? subject_answer(tx, s) : 0;
+        if (r >= 0 && (ends || begins))
+                r = customer_appointment_is_blocked(tx, s, &is_blocked);
+        if (is_blocked)
+                act->customer_warning = APPOINTMENT_BLOCKED_WARNING;
         return r;
 }
 

@@ -1,6 +1,7 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
 #include "case/resolution_history.h"
 #include "cases/inputs.h"
+#include "outbox/customer.h"
 #include "store/events.h"
 #include "text/fold.h"
 
@@ -218,7 +219,7 @@ int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         follow_up_end(f, tx->arena, event);
         outcome_question(tx, s, event);
         if (s->c.informs_customer)
-                act->customer_warning = PHRASE("the customer will not be notified about this; please tell them yourself");
+                act->customer_warning = DECLINE_WARNING;
         subject_say(s, PHRASE("Declined by %who%, so it will not be done: %what%"), act->by, with_reason(tx, f, act));
         return 0;
 }

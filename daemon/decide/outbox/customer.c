@@ -41,15 +41,16 @@ const Silence *customer_silence(const Txn *tx, const Case *c)
         return NULL;
 }
 
-int customer_can_be_told(const Txn *tx, const Subject *s, bool *ret)
+int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
 {
-        AddressState state;
+        AddressState state = ADDRESS_WORKING;
         CustomerHistory h;
-        int r = customer_address_state(tx, s, &state);
-        *ret = customer_expects_appointment(tx, &s->c) && state <= ADDRESS_AT_LIMIT && !customer_silence(tx, &s->c);
+        const bool is_wanted = is_informed(tx, &s->c, MESSAGE_CUSTOMER_APPOINTMENT);
+        int r = is_wanted ? customer_address_state(tx, s, &state) : 0;
+        *ret = is_wanted && (state > ADDRESS_AT_LIMIT || customer_silence(tx, &s->c));
         /* Only a correction of what they were told passes the limit. */
-        if (r >= 0 && *ret && state == ADDRESS_AT_LIMIT && (r = customer_history_load(tx, s->c.number, &h)) >= 0)
-                *ret = wall_is_set(
+        if (r >= 0 && !*ret && state == ADDRESS_AT_LIMIT && (r = customer_history_load(tx, s->c.number, &h)) >= 0)
+                *ret = !wall_is_set(
                         customer_appointment_told(tx, &h, &(Delivery){ 0 }, customer_address_hash(tx, s)).at);
         return r;
 }

@@ -297,8 +297,9 @@ static int case_page_write(const PageView *p, bool with_next)
                      J_BOOL("is_read_only", reads_all && !has_it),
                      J_TEXT("has_it", page_name(p, c->owner)));
         CasePage page = { p, &s, c, events, count, history_end, .has_words = s.role != RECIPIENT_INFORM };
-        page_saved_write(&page);
         r = has_it || reads_all ? body_write(&page) : 0;
+        if (r >= 0)
+                page_saved_write(&page);
         if (r >= 0 && with_next)
                 r = page_next_write(p, c->number);
         json_close(&q->json, '}');

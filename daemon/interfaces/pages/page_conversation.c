@@ -26,7 +26,8 @@ int page_conversation_load(CasePage *page)
         page->customer_language = customer_language(p->config, s.response);
         page->has_messages = p->config->customers.channel && !page->c->is_drill;
         if (r >= 0)
-                r = customer_can_be_told(&tx, &s, &page->confirms_appointment);
+                r = customer_appointment_is_blocked(&tx, &s, &page->is_appointment_blocked);
+        page->confirms_appointment = customer_expects_appointment(&tx, &s.c) && !page->is_appointment_blocked;
         subject_done(&s);
         return r;
 }
@@ -41,10 +42,11 @@ const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t s
 
 void page_delivery_write(const CasePage *page, const ConversationEntry *entry)
 {
-        const char *state = entry->row->state == DELIVERY_ACCEPTED  ? "sent"
-                            : entry->row->state != DELIVERY_PENDING ? "unsent"
-                            : wall_before(page->p->now, entry->at)  ? "scheduled"
-                                                                    : "pending";
+        const bool is_queued = entry->row->state == DELIVERY_PENDING && !entry->problem.data;
+        const char *state = entry->row->state == DELIVERY_ACCEPTED ? "sent"
+                            : !is_queued                           ? "unsent"
+                            : wall_before(page->p->now, entry->at) ? "scheduled"
+                                                                   : "pending";
         json_members(&page->p->q->json, J_WORD("delivery", state),
                      J_TEXT("problem", page->has_words ? entry->problem : TEXT_NONE));
 }

@@ -3,6 +3,7 @@
 
 #include "cases/mark.h"
 #include "config/taxonomy.h"
+#include "outbox/customer.h"
 #include "page_parts.h"
 #include "roster/person_label.h"
 #include "stats/quantity.h"
@@ -157,6 +158,10 @@ void page_saved_write(const CasePage *page)
                 json_members(w, J_WORD("warning", outcome_warning(page->c, last->event.outcome)));
         if (last->event.is_mark && last->event.kind == EVENT_UNSUBSCRIBE && page->c->state != CASE_CLOSED)
                 json_members(w, J_WORD("warning", MARK_UNCLOSED_WARNING));
+        if (last->event.kind == EVENT_APPOINTMENT && page->is_appointment_blocked)
+                json_members(w, J_WORD("warning", APPOINTMENT_BLOCKED_WARNING));
+        if (last->event.kind == EVENT_DECLINE && page->c->informs_customer)
+                json_members(w, J_WORD("warning", DECLINE_WARNING));
 }
 
 /* The escalation steps that the event has run. Its own steps do not say: those that are due may still be held back. */

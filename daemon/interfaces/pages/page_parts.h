@@ -52,6 +52,7 @@ typedef struct CasePage {
         const Language *customer_language;
         bool has_messages;         /* customer_messages applies to the case */
         bool confirms_appointment; /* the customer is notified when it moves or ends */
+        bool is_appointment_blocked;
 } CasePage;
 
 static inline bool case_page_is_cut(const CasePage *page)
@@ -76,7 +77,7 @@ Text page_amount(const PageView *p, double amount); /* exact, with the currency 
 Text page_money(const PageView *p, Real amount);    /* rounded as in reports; absent if it is unknown */
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e); /* key NULL: in an array */
-void page_saved_write(const CasePage *page);
+void page_saved_write(const CasePage *page); /* after page_conversation_load(), whose results it uses */
 int page_history_write(const CasePage *page) MUST_CHECK;
 
 /* page_status.c: where the case stands and what waits for the reader. It chooses the focus. */

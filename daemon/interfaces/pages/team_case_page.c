@@ -144,11 +144,11 @@ int team_case_page(const PageView *view)
         json_members(w, J_BOOL("is_team", true), J_INTEGER("number", c->number), J_INTEGER("sequence", c->sequence),
                      J_BOOL("is_theirs", is_shown), J_BOOL("is_forgotten", case_is_forgotten(c)),
                      J_TEXT("has_it", page_name(&p, c->owner)), J_TEXT("ended", page_outcome(&p, c)));
-        if (p.principal.person.data) {
+        r = is_shown ? body_write(&page) : 0;
+        if (r >= 0 && p.principal.person.data) {
                 json_field_text(w, "actor", page_name(&p, p.reader->id));
                 page_saved_write(&page);
         }
-        r = is_shown ? body_write(&page) : 0;
         json_close(w, '}');
         return r;
 }

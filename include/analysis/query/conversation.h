@@ -23,7 +23,7 @@ typedef struct ConversationEntry {
         const CaseEvent *event; /* RECEIVED, WRITTEN */
         const Delivery *row;    /* WRITTEN, AUTOMATIC: its state, and in `message` which one it is */
         Text text;              /* absent: there is none, or it has not left, or it is no longer known */
-        Text problem;           /* why it has not arrived: a phrase, or the receiver's own words; absent: it may have */
+        Text problem;           /* why it was not or will not be delivered: a phrase, or the receiver's own words */
         bool awaits_answer;     /* RECEIVED */
 } ConversationEntry;
 

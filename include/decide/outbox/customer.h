@@ -8,6 +8,7 @@
 
 #include "deliver/link.h"
 #include "outbox/customer_history.h"
+#include "text/phrase.h"
 
 /* Whether the case of this response gets messages. */
 bool customer_may_be_informed(const Txn *tx, const Answer *answer);
@@ -34,8 +35,11 @@ int customer_spam_report(Session *session, int64_t case_number, int32_t sequence
 /* Notifies operators, at most once a day. case_number 0: unknown. */
 int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now) MUST_CHECK;
 
-/* Whether a change of the appointment, which the customer expects, would reach them now. */
-int customer_can_be_told(const Txn *tx, const Subject *s, bool *ret) MUST_CHECK;
+/* Whether this case's appointments are normally confirmed, but the address or a silence prevents that now. */
+int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret) MUST_CHECK;
+#define APPOINTMENT_BLOCKED_WARNING \
+        PHRASE("the customer will not be notified about the appointment; please tell them yourself")
+#define DECLINE_WARNING PHRASE("the customer will not be notified about this; please tell them yourself")
 const Language *customer_language(const Config *config, Response *response);
 
 /* A customer's link names the hash of the address that it was sent to, behind a colon, which no person's id has.

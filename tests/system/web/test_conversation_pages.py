@@ -231,3 +231,27 @@ def test_a_suggested_time_is_not_read_in_the_zone_of_a_new_owner(env: Env) -> No
     stale = form.submit(comment="Use my mobile", when=f"{day(2)}T10:00")
     assert stale.status == 409 and "Asia/Tokyo" in stale.text
     assert stale.submit(when=f"{day(2)}T19:00").status == 200
+
+
+def test_the_page_promises_no_message_to_a_stopped_address(env: Env) -> None:
+    shop, _ = started(env, ask_after="1 day")
+    shop.ctl("contact", 1, "--by", "ana")
+    assert "yourself" not in case_page(shop).submit(result="appointment", appointment_at=f"{day(2)}T10:00").text.partition("What happened")[0]
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    assert "We'll ask the customer to confirm" in case_page(shop).text
+
+    page = case_page(shop).submit(result="unsubscribe")
+    assert "could not be asked to confirm this: messages to this address were stopped" in page.text
+    assert not re.search("We'll ask|Scheduled", page.text)
+    assert "We'll ask the customer to confirm" in page.submit(result="unblock").text
+
+
+def test_the_page_says_when_the_rep_must_tell_the_customer(env: Env) -> None:
+    shop, _ = started(env)
+    shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("commit", 1, "--by", "ana", "--what", "Refund 120", "--due", f"{day(3)} 12:00")
+    page = case_page(shop).submit(result="decline-3", decline_note_3="Not approved")
+    assert "will not be notified about this; please tell them yourself" in page.text
+
+    page = page.submit(result="unsubscribe").submit(result="appointment", appointment_at=f"{day(2)}T10:00")
+    assert "will not be notified about the appointment; please tell them yourself" in page.text
