@@ -50,12 +50,13 @@ static Text detail_text(NoticeId notice, const CaseEvent *event, const CaseOutco
                 fact_put(&b, TEXT(", outcome "), c->outcome);
         else if (notice == NOTICE_CASE_UNDONE)
                 fact_put(&b, TEXT(", now "), text_from(case_state_text(c->state)));
-        for (size_t i = 0; notice == NOTICE_CASE_ESCALATED && i < outcome->tell_count; i++)
-                if (outcome->tells[i].why != RECIPIENT_OWNER)
-                        fact_put(&b,
-                                 outcome->tells[i].message == MESSAGE_ALERT_FAILED ? TEXT(", alert not delivered, to ")
-                                                                                   : TEXT(", to "),
-                                 outcome->tells[i].recipient);
+        for (size_t i = 0; notice == NOTICE_CASE_ESCALATED && i < outcome->tell_count; i++) {
+                if (outcome->tells[i].why == RECIPIENT_OWNER)
+                        continue;
+                fact_put(&b, TEXT(", to "), outcome->tells[i].recipient);
+                if (outcome->tells[i].message == MESSAGE_ALERT_FAILED)
+                        buffer_put(&b, TEXT(" (the owner's alert was not delivered)"));
+        }
         if (event->door.data)
                 fact_put(&b, TEXT(", by "), event->by);
         return buffer_text(&b);

@@ -150,7 +150,7 @@ def test_the_log_says_that_an_undelivered_alert_caused_the_escalation(env: Env):
     daemon.start()
     kafka.produce(topic, unhappy(1))
     entries = eventually(lambda: journal.of("CASE_ESCALATED"), "the notice is logged")
-    assert entries[0]["MESSAGE"] == "case escalated: #1, owner ana, alert not delivered, to joe"
+    assert entries[0]["MESSAGE"] == "case escalated: #1, owner ana, to joe (the owner's alert was not delivered)"
 
 
 def test_a_flood_of_cases_is_counted_in_the_log_and_hides_no_contact(env: Env):
