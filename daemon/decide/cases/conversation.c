@@ -323,8 +323,10 @@ int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *even
                 f && event->kind != EVENT_CONTACT ? follow_up_find(event->follow_ups, f->number) : NULL;
         const bool ends = (change && !wall_is_set(change->due_at)) || (f && event->kind == EVENT_CLOSE);
         const bool begins = event->kind == EVENT_APPOINTMENT && s->c.informs_customer;
-        int r = ends || begins ? subject_answer(tx, s) : 0;
-        if (r >= 0 && (ends || begins))
+        if (!ends && !begins)
+                return 0;
+        int r = subject_answer(tx, s);
+        if (r >= 0)
                 r = customer_appointment_is_blocked(tx, s, &is_blocked);
         if (is_blocked)
                 act->customer_warning = APPOINTMENT_BLOCKED_WARNING;
