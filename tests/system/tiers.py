@@ -28,7 +28,7 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
 # make check-full, although their file is in MAIN.
 FULL = {"test_imports:test_a_holiday_calendar_that_runs_out_is_reported", "test_imports:test_a_month_of_nightly_exports",
         "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes",
-        *(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]" for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00")),
+        *(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]" for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4")),
         "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else", "test_journey:test_a_rep_empties_her_queue_using_only_next",
         "test_alerts:test_a_long_summary_has_each_heading_once_whole_rows_and_one_count",
         "test_alerts:test_long_comments_and_many_fields_fit_every_receiver", "test_api:test_the_reference_lists_exactly_what_the_api_accepts",

@@ -98,6 +98,8 @@ def record(env: Env, release: str) -> None:
         new = {path: value for path, value in values(data) if seen.get(path, ...) != value or path.endswith("#")}
         if line.startswith(("ctl open ", "ctl review open ")):        # a new case's ID contains the time
             new.pop(".case.id", None)
+        if line == "ctl report --period all --by account":       # the median may be that of a case which the replay has closed
+            new.pop(".all.resolution.value", None)
         seen |= new
         lines.append(f"{line}\t{status}\t{json.dumps(new, ensure_ascii=False, separators=(',', ':'))}\n")
     RECORDINGS[release].write_text("".join(lines))

@@ -12,7 +12,7 @@ from compatibility.scenarios import FIXTURES, Files, play
 # As at a start or reload. Unlike closedloopctl test, it does not check the configuration against today's date.
 RUNNER = [DAEMON, "--stories"]
 # With this line, only later changes excuse a failure. The scenarios of 0.6.0 are the strict test of compatibility level 0.5.
-RELEASE_LINES = {"5af6ffc4": "release 0.6.0\n"}
+RELEASE_LINES = {"5af6ffc4": "release 0.6.0\n", "f61a283a": "release 0.7.0\n"}
 LEAVER = """at Tue 2026-11-17 10:00 UTC
 answer r-1 customer=c-1 territory=North nps=2
 answer r-2 customer=c-2 territory=North nps=3

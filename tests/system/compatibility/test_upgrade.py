@@ -235,9 +235,22 @@ def test_from_5af6ffc4(env, database):
 
 
 @pytest.mark.parametrize("database", ["sqlite", "postgresql"])
-def test_messages_that_5af6ffc4_has_queued_are_delivered_once(env, database):
-    """Case 14 has an alert and a note. A review, and the outcomes of cases 9 and 12, wait for the morning."""
-    site, _ = restored(env, "5af6ffc4", database, days_later=0.5)
+def test_from_f61a283a(env, database):
+    site, before = upgraded_with_links(env, "f61a283a", database)
+    assert_conversation_continues(site, before)
+    team_link = re.search(r"/t/[-\w]+", before["team_messages"][-1])[0]
+    Page(f"http://{site.web}{team_link}").submit(("as", "vera")).submit(result="spoke")
+    assert not [work for work in site.query("case 15")["case"]["follow_ups"] if work["kind"] == "reply"]
+    assert site.query("accounts") == before["output"]["accounts"]
+    old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
+    assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+@pytest.mark.parametrize(("release", "days_later", "listed"), [("5af6ffc4", 0.5, [9, 12]), ("f61a283a", 0.8, [9, 12, 16])])
+def test_queued_messages_are_delivered_once(env, release, days_later, listed, database):
+    """Case 14 has an alert and a note. A review, and the outcomes of the listed cases, wait for the morning."""
+    site, _ = restored(env, release, database, days_later=days_later)
 
     def is_sent():
         reminders(site)
@@ -247,7 +260,7 @@ def test_messages_that_5af6ffc4_has_queued_are_delivered_once(env, database):
     assert (put_off.count("case.opened"), put_off.count("case.updated")) == (1, 1), put_off
     [review] = (note["data"] for note in site.notifications() if note["type"] == "review")
     [summary] = (note["data"] for note in site.notifications() if note["type"] == "cases.summary")
-    assert (review["recipient"]["id"], summary["recipient"]["id"], sorted(summary["cases"])) == ("ana", "joe", [9, 12])
+    assert (review["recipient"]["id"], summary["recipient"]["id"], sorted(summary["cases"])) == ("ana", "joe", listed)
 
 
 @pytest.mark.parametrize(("database", "level"), [("sqlite", "0.5"), ("sqlite", "0.6"), ("postgresql", "0.6")])

@@ -150,6 +150,24 @@ def teams_play(site: Installation, kafka: Kafka) -> list[int]:
     return list(accounts)
 
 
+def replies_play(site: Installation, kafka: Kafka) -> list[int]:
+    """For releases in which a customer's reply is a contact. The customer of case 15 replies to Vera, who has only the team channel.
+    Case 16 is lost without a contact, and its amount is corrected. The customer of case 17 says no by phone. Returns these numbers."""
+    sent = len(list(site.receivers.records("http", "/sms")))
+    kafka.produce("responses", [response(15) | {"customer": {"id": "c-15", "name": "Ida Falk", "phone": "+442055500115"},
+                                                "account": {"territory": "10115"}},
+                                response(16) | {"account": {"territory": "UKI", "name": "Vik AS", "value": "950.000"}}, response(17)])
+    receipt = json.loads(site.receivers.await_records(sent + 1, "http", "/sms")[-1]["body"])
+    site.query("message 15 --by vera --text Sorry")
+    site.receivers.await_records(sent + 2, "http", "/sms")
+    Page(f"http://{site.web}{urlsplit(receipt['data']['url']).path}").submit(comment="The valve still drips")
+    for command in ("close 16 --by ana --outcome lost", "amend 16 --by ana --amount 400", "contact 17 --by ana",
+                    "close 17 --by ana --outcome recovered", "mark 17 --by ana --as no"):
+        site.query(command)
+    eventually(site.is_delivered, "the team channel has the customer's message")
+    return [15, 16, 17]
+
+
 def record(env: Env, release: str, database: str = "sqlite") -> None:
     kafka = env.kafka()
     server = env.postgres() if database == "postgresql" else None
@@ -169,6 +187,8 @@ def record(env: Env, release: str, database: str = "sqlite") -> None:
     output = {"status": site.query("status")}       # while all channels work, as they do after the upgrade
     if "team = true" in site.daemon.config.read_text():
         queries += [*(f"case {number}" for number in teams_play(site, kafka)), "reviews", "accounts", "report --period all", ALL_DELIVERIES]
+    if "cover_days_off" in site.daemon.config.read_text():
+        queries += [f"case {number}" for number in replies_play(site, kafka)]
     output |= {command: site.query(command) for command in queries}
     seen = {"at": int(time.time()), "notifications": site.notifications(), "output": output,
             "team_messages": [message["body"] for message in site.receivers.records("http", "/team")]}

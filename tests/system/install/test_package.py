@@ -17,7 +17,7 @@ from harness.machine import CACHE, RELEASES, UBUNTU, UNIT, Bare, Machine, Unavai
 
 from install.test_deployment import Pod, await_alert, servers
 
-PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "5af6ffc4", 34
+PREVIOUS_RELEASE, PREVIOUS_SCHEMA = "f61a283a", 35
 DATABASE = "/var/lib/closedloop/closedloop.db"
 BUILD_SECONDS_MAX = 1500
 EXPORTS = "export HOME=/root DEBIAN_FRONTEND=noninteractive " + " ".join(
