@@ -17,10 +17,12 @@ $(B)/unit/%: $(B)/tests/unit/%.o $(filter-out %/main.o,$(START)) $(B)/libclosedl
 $(B)/fuzz/%: $(B)/tests/fuzz/%.o $(if $(FUZZING),,$(B)/tests/fuzz/replay.o) $(B)/libclosedloop.a
 	$(LINK) $(if $(FUZZING),-fsanitize=fuzzer)
 
-$(B)/scenario: $(patsubst %.c,$(B)/%.o,$(wildcard tests/scenario/*.c)) $(B)/libclosedloop.a
+DUMP := $(patsubst %.c,$(B)/%.o,$(wildcard tests/compare/*.c))
+
+$(B)/scenario: $(patsubst %.c,$(B)/%.o,$(wildcard tests/scenario/*.c)) $(DUMP) $(B)/libclosedloop.a
 	$(LINK)
 
-$(B)/player: $(B)/tests/year/player.o $(B)/libclosedloop.a
+$(B)/player: $(B)/tests/year/player.o $(DUMP) $(B)/libclosedloop.a
 	$(LINK)
 
 $(B)/tests/mockbroker: $(B)/tests/system/mocks/mockbroker.o

@@ -1,4 +1,5 @@
 /* figure.c - what a report says at this moment of a story. */
+#include "access/link.h"
 #include "ctl/command_line.h"
 #include "render/view.h"
 #include "stats/figures.h"
@@ -56,8 +57,7 @@ void zone_apply(const World *w)
         tzset();
 }
 
-/* Returns the reply as JSON. */
-static Text command_play(World *w, StoryLine *line, Buffer *said)
+Text command_play(World *w, StoryLine *line, Buffer *said)
 {
         const Backend backend = { .config = &w->stage.config, .stage = &w->stage };
         const JsonValue *root;
@@ -71,7 +71,10 @@ static Text command_play(World *w, StoryLine *line, Buffer *said)
                 count++;
         if (!command_line_read(&q, words, count))
                 fail(w, "expected a command");
-        command_run(&PRINCIPAL_OF_ADMINISTRATOR, &q);
+        const Text person = option_of(line, "as");
+        const Principal principal =
+                person.data ? principal_at_work(w->stage.session, person, w->stage.now) : PRINCIPAL_OF_ADMINISTRATOR;
+        command_run(&principal, &q);
         const Text reply = command_line_reply(&q, w->stage.config);
         must(json_read_in(w->arena, reply, &root) == JSON_FAULT_NONE);
         view_put(said, q.error == 0 ? q.command->view : "{reason:prose}", root);

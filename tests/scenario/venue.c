@@ -1,7 +1,7 @@
 /* venue.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
  * README in this folder has the language, daemon/analysis/rehearsal/statement.c speaks it.
  *
- *     scenario [--restart-everywhere] [--instances N] [--trace] FILE...        closes with "N passed, N failed"
+ *     scenario [--restart-everywhere] [--instances N] [--trace | --dump] FILE...        closes with "N passed, N failed"
  *
  * Under tests/system/harness/postgres.py they are played on that database. */
 #include "venue.h"
@@ -24,6 +24,7 @@
 #include "render/view.h"
 #include "store/digests.h"
 
+static bool is_dumping;
 static Text pinned_level; /* replaces the compatibility level of the scenario's configurations; absent: none */
 
 static void do_config(World *w, StoryLine *line)
@@ -61,6 +62,8 @@ static Config *config_make(World *w, Text name)
         Config *config = NULL;
         if (!name.data)
                 fail(w, "expected \"config NAME\" before the first time");
+        if (is_dumping && !w->stage.config) /* world_start() has just set the hooks */
+                dumping_attach(w);
         config_copy(w, name);
         Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->venue->place);
         if (pinned_level.data)
@@ -197,6 +200,12 @@ static const StoryStatement STATEMENTS[] = {
         { "expect closedloopctl * says *", do_expect_verb },
         { "print closedloopctl *", do_print_reply },
         { "print * to *", do_print_sample },
+        { "dump the tables", do_dump_tables },
+        { "dump the pages", do_dump_pages },
+        { "dump closedloopctl *", do_dump_reply },
+        { "dump the plan of *", do_dump_plan },
+        { "commits fail once", do_rollbacks },
+        { "commits succeed", do_rollbacks },
         { "* works for * minutes", do_work },
         { "there are * instances", do_instances },
         { "there is one machine", do_one_machine },
@@ -243,6 +252,8 @@ static bool file_play(Venue venue, const char *file)
         int r = file_read(arena, file, 64 << 20, &story);
         if (r < 0)
                 printf("%s: could not be read: %s\n", file, strerror(-r));
+        if (r >= 0 && is_dumping)
+                story = dumping_begin(file, story, arena);
         bool passed = r >= 0 && story_play(&venue, file, story, &words, NULL);
         printf(TEXT_F, TEXT_ARG(buffer_text(&words)));
         (void)!system(arena_textf(arena, "rm -rf '%s'", folder).data);
@@ -280,6 +291,11 @@ int main(int argc, char **argv)
                         venue.waits = NULL;
                         venue.rests = trace_events;
                         venue.sends = trace_message;
+                        continue;
+                }
+                if (strcmp(argv[i], "--dump") == 0) {
+                        is_dumping = true;
+                        dumping_configure(&venue);
                         continue;
                 }
                 if (venue.sends == trace_message)

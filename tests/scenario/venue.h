@@ -24,8 +24,20 @@ void trace_begin(const char *file);
 void trace_events(World *w); /* those that have not been printed yet */
 void trace_message(World *w, const Delivery *d);
 
+/* dumping.c */
+void dumping_configure(Venue *venue);
+Text dumping_begin(const char *file, Text story, Arena *arena); /* returns the scenario with a last line that dumps the tables */
+void dumping_attach(World *w);                                  /* before the stage starts */
+void do_dump_tables(World *w, StoryLine *line);
+void do_dump_pages(World *w, StoryLine *line);
+void do_dump_reply(World *w, StoryLine *line);
+void do_dump_plan(World *w, StoryLine *line);
+void do_rollbacks(World *w, StoryLine *line);
+
 /* figure.c */
 void zone_apply(const World *w); /* commands then show times in the scenario's zone, not the machine's */
+/* Runs the line's command, for the person in its option "as" or else for the administrator. Returns the reply as JSON. */
+Text command_play(World *w, StoryLine *line, Buffer *said);
 void do_expect_figure(World *w, StoryLine *line);
 void do_expect_verb(World *w, StoryLine *line);
 void do_print_reply(World *w, StoryLine *line);

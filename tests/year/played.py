@@ -15,7 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-PLAYER = Path(__file__).resolve().parents[2] / "build" / "player"
+PLAYER = Path(os.environ.get("PLAYER") or Path(__file__).resolve().parents[2] / "build" / "player")
 HOUR, DAY = 3600, 86400
 MONDAY = int(datetime(2025, 3, 3, tzinfo=UTC).timestamp())
 CONF = "closedloopd.conf"
@@ -67,8 +67,9 @@ class Played:
 def run_all(program: str, seed_try: Callable[[int, Path], tuple[bool, str]], seeds: list[int],
             named: dict[str, Callable[[Path], tuple[bool, str]]]) -> int:
     """Those that the command line selects: FIRST-SEED [COUNT], or NAME. VERBOSE=1 also prints the results of passed ones.
-    SAMPLE=N takes every Nth seed, and all named tests."""
-    subprocess.run(["make", "-s", "QUICK=1", "-C", PLAYER.parents[1], "build/player"], check=True)
+    SAMPLE=N takes every Nth seed, and all named tests. PLAYER=FILE uses another build."""
+    if "PLAYER" not in os.environ:
+        subprocess.run(["make", "-s", "QUICK=1", "-C", PLAYER.parents[1], "build/player"], check=True)
     words, failed = sys.argv[1:], 0
     if words:
         named = {name: named[name] for name in words if name in named}

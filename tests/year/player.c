@@ -16,14 +16,19 @@
  *                             first call on, this source's mapping is also checked live
  *     dismiss SOURCE          as `audit --dismiss`
  *     expire SOURCE           Kafka deletes the records so far
+ *     explain SOURCE JSON     writes what `map test` says of this record, on one line
+ *     commits fail|succeed    with DUMP: whether the commit of each batch fails once
  *
  * A mail server refuses the addresses that begin with "unknown", "full" or "nodomain", each in its own way.
+ *
+ * With DUMP=1 in the environment, it also writes the dump of tests/compare/dump.h.
  *
  * Under tests/system/harness/postgres.py, it empties that database and uses it instead of STORE. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../compare/dump.h"
 #include "../unit/postgres_sample.h"
 #include "../../daemon/service/audit_watch.h"
 #include "audit/consistency.h"
@@ -73,7 +78,15 @@ int fdatasync(int fd UNUSED)
 static _Noreturn void give_up(Text why)
 {
         fprintf(stderr, "player: " TEXT_F "\n", TEXT_ARG(why));
+        dump_tables(&stage);
         exit(1);
+}
+
+static int reply_print(const char *record, Text json)
+{
+        dump_record(record, J_RAW("json", json));
+        printf(TEXT_F "\n", TEXT_ARG(json));
+        return fflush(stdout);
 }
 
 static void on_answer(void *userdata UNUSED, Delivery *d)
@@ -233,8 +246,7 @@ static int audit(Text name, Arena *arena)
                 json_field_integer(&w, OUTCOMES[i], fresh[i]);
         json_close(&w, '}');
         json_close(&w, '}');
-        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
-        return fflush(stdout);
+        return reply_print("audit", buffer_text(&b));
 }
 
 static int health(Text name, Arena *arena)
@@ -247,8 +259,19 @@ static int health(Text name, Arena *arena)
         json_open(&w, '{');
         problems_write_status(&list, &w);
         json_close(&w, '}');
-        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
-        return fflush(stdout);
+        return reply_print("health", buffer_text(&b));
+}
+
+static int explain(Text name, Text value, Arena *arena)
+{
+        CLEANUP(judge_freep) Judge *judge = judge_new();
+        const Source *source = config_source(stage.config, name);
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        must(source != NULL);
+        const Place place = { .topic = source->topic, .record_time = stage.now };
+        (void)judge_explain(judge, stage.config, source, &place, value, stage.now, &w);
+        return reply_print("explanation", buffer_text(&b));
 }
 
 static int expire(Text name)
@@ -336,6 +359,7 @@ static int ask(const Text *words, size_t count, Arena *arena)
                 view_put(&text, q.command->view, root);
         if (q.error == 0 && q.command->html)
                 sheet_put_html(&html, q.command->html, buffer_text(&q.data), json_get(root, TEXT("brand")));
+        dump_record("reply", J_RAW("json", answer), J_TEXT("text", buffer_text(&text)));
         JsonWriter w = json_writer(&all);
         json_object(&w, J_RAW("answer", answer), J_TEXT("text", buffer_text(&text)),
                     J_TEXT("html", buffer_text(&html)));
@@ -349,6 +373,7 @@ static int line_play(const char *store, Text line, Arena *arena)
         Text words[64] = { 0 }, word;
         size_t count = 0;
         int64_t seconds;
+        dump_record("input", J_TEXT("text", line));
         while (count < COUNT_OF(words) && text_split(&line, '\t', &word))
                 words[count++] = arena_text(arena, word);
         if (count < 3 || !text_integer(words[0], &seconds))
@@ -360,11 +385,16 @@ static int line_play(const char *store, Text line, Arena *arena)
                 return r < 0 ? r : start(store, words[2], arena);
         }
         int r = stage_advance(&stage, at, true);
+        if (r >= 0 && text_is(words[1], "commits")) {
+                dump_set_rollbacks(text_is(words[2], "fail"));
+                return 0;
+        }
         return r < 0                         ? r
                : text_is(words[1], "record") ? record(words[2], words[3])
                : text_is(words[1], "audit")  ? audit(words[2], arena)
                : text_is(words[1], "health") ? health(words[2], arena)
                : text_is(words[1], "dismiss") ? audit_dismiss(stage.session, words[2], stage.now)
+               : text_is(words[1], "explain") ? explain(words[2], words[3], arena)
                : text_is(words[1], "expire") ? expire(words[2])
                : text_is(words[1], "customer") ? customer_answer(words[2], words[3], words[4], arena)
                : text_is(words[1], "open")   ? complaint_open(words[2], words[3], words[4], arena)
@@ -385,9 +415,13 @@ int main(int argc, char **argv)
         if (stage.is_shared)
                 postgres_empty();
         const char *store = stage.is_shared ? postgres_conninfo() : argv[1];
+        if (getenv("DUMP"))
+                dump_begin(text_from(store));
+        dump_attach(&stage);
         for (; fgets(line, sizeof(line), stdin); arena_reset(arena))
                 if (line_play(store, text_trim(text_from(line)), arena) < 0)
                         give_up(stage.fault);
+        dump_tables(&stage);
         problem_watch_end(&watch);
         stage_end(&stage);
         return 0;
