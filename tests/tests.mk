@@ -54,6 +54,11 @@ check-unit: ## unit tests and scenarios; NAME=test_ladder or NAME=001 for one; S
 	@tests/deps unit
 	@tests/check unit $(SAN:%=SAN=%) $(NAME)
 
+compare: ## give the last release, or AGAINST=COMMIT, and the working tree the same inputs; EXACT=1 also compares wording and SQL
+	@tests/deps quick
+	@tests/compare/compare $(AGAINST:%=--against=%) $(if $(filter-out 0,$(EXACT)),--exact) $(if $(filter no,$(INTENDED)),--without-intended) \
+	        $(HISTORIES:%=--histories=%) $(NAME)
+
 coverage: ## line coverage of the unit tests and scenarios, in build/coverage/report/index.html
 	@tests/deps coverage
 	@tests/check coverage
@@ -93,4 +98,4 @@ demo: ## follow one complaint, no Kafka needed; LONG=1 shows more, KEEP=1 leaves
 	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(LONG),--long) $(if $(KEEP),--keep) \
 	        $(MACHINES:%=--machines=%)
 
-.PHONY: system-build tests-build coverage check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo
+.PHONY: system-build tests-build compare coverage check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo
