@@ -325,7 +325,7 @@ static bool is_for_turn(const Config *config, Response *r, const Verdict *verdic
                is_promoter(verdict, r) || needs_review(verdict, r) || has_left(config, verdict) || declines_contact(verdict, r);
 }
 
-/* What an alert or a report would omit or misstate: an array or object in place of a text, and an ambiguous number. */
+/* What an alert or a report would omit or misstate: an array or object in place of a text, and a number such as "1,200". */
 static uint64_t unreadable_shown_fields(const Config *config, Response *r)
 {
         uint64_t fields = 0;
@@ -333,8 +333,9 @@ static uint64_t unreadable_shown_fields(const Config *config, Response *r)
                 const bool is_shown = place->field < FIELD_KNOWN_MAX ? place->field >= FIELD_CUSTOMER
                                                                      : place->field == config->reports.value ||
                                                                                (place->label.len > 0 && place->in_alerts);
-                const ValueWhy why = is_shown ? response_value(r, place->field)->why : WHY_NULL;
-                fields |= why == WHY_AMBIGUOUS || why == WHY_NOT_A_TEXT ? UINT64_C(1) << place->field : 0;
+                const Value *value = is_shown ? response_value(r, place->field) : NULL;
+                if (value && value_is_unreadable(value) && (value->why == WHY_AMBIGUOUS || value->why == WHY_NOT_A_TEXT))
+                        fields |= UINT64_C(1) << place->field;
         }
         return fields;
 }

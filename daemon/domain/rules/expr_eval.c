@@ -1,5 +1,3 @@
-#include <math.h>
-
 #include "expr_tree.h"
 #include "text/fold.h"
 #include "text/typography.h"
@@ -145,16 +143,9 @@ Truth expr_eval(const Expr *expr, Response *r, Arena *scratch)
         return node_eval(expr->root, r, scratch);
 }
 
-/* Its value is unreadable, or the two readings of an ambiguous number give different results. */
 static bool clause_is_doubtful(const Node *node, Response *r)
 {
-        if (node->property != PROPERTY_NONE)
-                return false;
-        const Value *value = response_value(r, node->field);
-        if (!value_is_ambiguous(value))
-                return value_is_unreadable(value);
-        const Value grouped = { .type = VALUE_NUMBER, .number = round(value->number * 1000) };
-        return !literal_find(node, value) != !literal_find(node, &grouped);
+        return node->property == PROPERTY_NONE && value_is_unreadable(response_value(r, node->field));
 }
 
 /* As node_eval(), but a doubtful clause is unknown. If the node is then unknown, adds the fields of those clauses. */

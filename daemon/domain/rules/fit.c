@@ -11,7 +11,7 @@ enum {
         SHARE_WINDOW = 100,
         SHARE_BEFORE_MAX = 4000,
         EXAMPLE_BYTES_MAX = 40,
-        MISFITS_NEEDED = 9, /* what the service itself needs finds a place, whatever else is missing */
+        MISFITS_NEEDED = 10, /* what the service itself needs finds a place, whatever else is missing */
 };
 static const double SURPRISE = 9; /* chance would need a milliard windows */
 
@@ -49,6 +49,7 @@ NoticeId misfit_notice(const Misfit *m)
         return m->what == MISFIT_JUDGED      ? NOTICE_NOTHING_JUDGED
                : m->what == MISFIT_SHARE     ? NOTICE_SHARE_CHANGED
                : m->what == MISFIT_SCORE     ? NOTICE_SCORE_UNREADABLE
+               : m->what == MISFIT_DECIMALS  ? NOTICE_NUMBER_AMBIGUOUS
                : m->what == MISFIT_TERRITORY ? NOTICE_TERRITORY_UNKNOWN
                : m->what == MISFIT_OWNER     ? NOTICE_OWNER_UNKNOWN
                : m->is_hint                  ? NOTICE_FIELD_ABSENT
@@ -345,8 +346,25 @@ static void unreadable_count(Fit *fit, Response *r, FieldId field, Arena *scratc
         memcpy(u->words, b.data, text_cut(buffer_text(&b), MISFIT_BYTES - 1).len);
 }
 
+/* Only a hint, because databases write every decimal with three places in this way. */
+static void decimals_report(Fit *fit, const Response *r, Arena *scratch)
+{
+        fit->decimals = (FitSporadic){ .count = 1 };
+        if (is_wrong(fit, MISFIT_DECIMALS))
+                return;
+        const Text name = r->fields->fields[__builtin_ctzll(r->ambiguous_fields)].name;
+        const Text words = arena_textf(scratch,
+                                       TEXT_F " has numbers such as 1.200, which are read as 1.2. The first is at "
+                                              "partition %d, offset %lld",
+                                       TEXT_ARG(name), (int)r->place.partition, (long long)r->place.offset);
+        sporadic_report(fit, MISFIT_DECIMALS, r->place.record_time, words);
+        misfit_find(fit, MISFIT_DECIMALS)->is_hint = true;
+}
+
 void fit_look_values(Fit *fit, Response *r, uint64_t unreadable, Arena *scratch)
 {
+        if (r->ambiguous_fields != 0)
+                decimals_report(fit, r, scratch);
         if (unreadable == 0)
                 return;
         if (fit->scores.count == 0) {
@@ -432,6 +450,8 @@ void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch)
         share_look(fit, kind == VERDICT_CALL, r->place.record_time, scratch);
         if (sporadic_is_over(&fit->scores))
                 misfit_end(fit, MISFIT_SCORE);
+        if (sporadic_is_over(&fit->decimals))
+                misfit_end(fit, MISFIT_DECIMALS);
 }
 
 uint64_t fit_mapping(const Source *source, const RuleSet *rules)

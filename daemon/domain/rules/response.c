@@ -407,7 +407,9 @@ static void field_read(Response *r, FieldId field, Value *ret)
         }
         if (!value)
                 return;
-        r->has_doubt |= value_is_unreadable(ret) || value_is_ambiguous(ret);
+        r->has_doubt |= value_is_unreadable(ret);
+        if (value_is_ambiguous(ret))
+                r->ambiguous_fields |= UINT64_C(1) << field;
         placeholder_hide(r, place, ret);
         if (ret->type != VALUE_TEXT)
                 return;
@@ -630,6 +632,7 @@ static void response_begin(Response *r, const FieldTable *fields, const JsonValu
         r->lacks_customer_id = false;
         r->read = 0;
         r->has_doubt = false;
+        r->ambiguous_fields = 0;
 }
 
 static uint64_t content_hash(const JsonValue *value, uint64_t seed)

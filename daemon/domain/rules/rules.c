@@ -78,7 +78,7 @@ static uint64_t unreadable_fields(const RuleSet *rules, const Verdict *verdict, 
         return of_calls | (may_call ? of_exclusions : 0);
 }
 
-/* An exclusion that depends on how an ambiguous number is read must not suppress a call. */
+/* An exclusion that depends on an unreadable value, as "not exists value" does, must not suppress a call. */
 static Truth rule_eval(const Rule *rule, Response *r, Arena *scratch)
 {
         const Truth truth = rule->then == THEN_REVIEW ? TRUTH_FALSE : expr_eval(rule->when, r, scratch);

@@ -30,6 +30,12 @@ static uint64_t shadow_routes_hash(const RouteTable *table)
         return hash;
 }
 
+static bool is_about_mapping(NoticeId id)
+{
+        return id == NOTICE_FIELD_MISSING || id == NOTICE_NOTHING_JUDGED || id == NOTICE_SCORE_UNREADABLE ||
+               id == NOTICE_NUMBER_AMBIGUOUS;
+}
+
 /* What the checks of a source have found is void when it is removed, and for its mapping also when that changes. */
 static int source_problems_close(Txn *tx, Text changed_source)
 {
@@ -42,8 +48,7 @@ static int source_problems_close(Txn *tx, Text changed_source)
                         continue;
                 if (!config_source(tx->config, rows[i].subject))
                         r = problem_close(tx, &rows[i], "the source was removed");
-                else if (text_equal(rows[i].subject, changed_source) &&
-                         (id == NOTICE_FIELD_MISSING || id == NOTICE_NOTHING_JUDGED || id == NOTICE_SCORE_UNREADABLE))
+                else if (text_equal(rows[i].subject, changed_source) && is_about_mapping(id))
                         r = problem_close(tx, &rows[i],
                                           "the source's settings have changed, so the check starts again");
         }

@@ -79,7 +79,7 @@ Truth expr_eval(const Expr *expr, Response *r, Arena *scratch);
  * csat <= 2" is denied by an nps of 9 where there is no csat; "nps <= 6 and value >= 1000" by an nps of 3 it is not. */
 bool expr_is_denied(const Expr *expr, uint64_t fields, Response *r, Arena *scratch);
 
-/* Bit n: field n is unreadable or ambiguous, and the result depends on what it means. */
+/* Bit n: field n is unreadable, and the result depends on what it means. */
 uint64_t expr_unreadable_fields(const Expr *expr, Response *r, Arena *scratch);
 
 /* Bit n: reads field n. */

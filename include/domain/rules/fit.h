@@ -17,7 +17,7 @@ enum {
         FIT_SOON = 20,
         FIT_LATE = 200,
         FIT_CLEAN = 1000,
-        MISFITS_MAX = 15, /* of one source; further fields are the same mistake */
+        MISFITS_MAX = 16, /* of one source; further fields are the same mistake */
         MISFIT_BYTES = 400,
         UNREADABLE_FIELDS_MAX = 3, /* that are described at once */
         IDS_KNOWN = 8, /* the last ones: as many surveys may come side by side */
@@ -28,6 +28,7 @@ enum {
         MISFIT_JUDGED = FIELDS_MAX, /* hardly an answer can be read or judged */
         MISFIT_SHARE,
         MISFIT_SCORE,     /* some values that rules or routes need are unreadable */
+        MISFIT_DECIMALS,  /* some numbers are ambiguous: see value_is_ambiguous() */
         MISFIT_TERRITORY, /* some territories are not in the roster */
         MISFIT_OWNER,     /* likewise owners that a field names */
 };
@@ -79,7 +80,7 @@ typedef struct Fit {
         uint64_t copies[IDS_KNOWN];       /* the same with the customer and the scores */
         uint32_t id_next;
         Share before, now;
-        FitSporadic scores, territories, owners;
+        FitSporadic scores, decimals, territories, owners;
         FitUnreadable unreadable[UNREADABLE_FIELDS_MAX];
         uint64_t unreadable_fields; /* also those that have no place above */
         Misfit misfits[MISFITS_MAX];
@@ -87,7 +88,8 @@ typedef struct Fit {
 } Fit;
 
 void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch);
-/* For every response, not only for a sample: each may be a dissatisfied customer. unreadable: bit n for field n. */
+/* For every response, not only for a sample: each may be a dissatisfied customer. unreadable: bit n for field n.
+ * It also notes the ambiguous numbers among the fields that have been read. */
 void fit_look_values(Fit *fit, Response *r, uint64_t unreadable, Arena *scratch);
 void fit_look_territory(Fit *fit, const Roster *roster, Response *r, WallTime now, Arena *scratch);
 void fit_look_owner(Fit *fit, Response *r, FieldId unknown, Arena *scratch); /* see route_unknown_owner() */

@@ -61,7 +61,7 @@ static inline bool value_is_unreadable(const Value *value)
         return value->type == VALUE_UNKNOWN && value->why >= WHY_NOT_A_NUMBER;
 }
 
-/* A number that may be a thousand times as large. */
+/* A number such as "1.200". It counts as 1.2 everywhere, but the producer may mean 1200. */
 static inline bool value_is_ambiguous(const Value *value)
 {
         return value->type == VALUE_NUMBER && value->why == WHY_AMBIGUOUS;
@@ -121,7 +121,8 @@ typedef struct Response {
         const JsonValue *branch;
         const Folded *folded; /* the cache of response_recall() */
         uint64_t read;        /* bit n: values[n] has been read; the others hold nothing */
-        bool has_doubt;       /* one of those is unreadable or ambiguous */
+        bool has_doubt;       /* one of those is unreadable */
+        uint64_t ambiguous_fields; /* bit n: of those, value_is_ambiguous(&values[n]) */
         Value values[FIELDS_MAX];
 } Response;
 

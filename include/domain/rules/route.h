@@ -55,7 +55,7 @@ void route_resolve(const RouteTable *table, const Roster *roster, Response *r, S
 /* Only whom the routes name, for an answer that gets no case: without a word of why, and at normal severity. */
 Party route_party(const RouteTable *table, const Roster *roster, Response *r, WallTime at, Arena *arena);
 
-/* Bit n: field n is unreadable or ambiguous, and the choice of the route, its owner or whom it informs depends on it. */
+/* Bit n: field n is unreadable, and the choice of the route, its owner or whom it informs depends on it. */
 uint64_t route_unreadable_fields(const RouteTable *table, Response *r, Severity severity, Arena *arena);
 
 /* The first field in which a route that is tried finds an owner who is not in the roster; FIELDS_MAX if there is none. */

@@ -62,7 +62,7 @@ typedef struct Verdict {
         VerdictKind kind;
         const Rule *rule;          /* the one that decided, or that asks for a review; NULL: none */
         uint8_t truths[RULES_MAX]; /* Truth of each rule, in order; behind the last rule nothing is set */
-        uint64_t unreadable_fields; /* bit n: field n is unreadable or ambiguous, and a call or its severity depends on it */
+        uint64_t unreadable_fields; /* bit n: field n is unreadable, and a call or its severity depends on it */
 } Verdict;
 
 static inline Severity verdict_severity(const Verdict *verdict)

@@ -455,6 +455,12 @@
           "classified.", \
           "If the survey has changed, check with closedloopctl map test SOURCE FILE, correct the field and reload. " \
           "If the field reappears, it is treated as optional from then on.") \
+        X(NUMBER_AMBIGUOUS, NOTICE, "f8039fc7caea43fbaba05797e841225f", \
+          "a field has ambiguous numbers", \
+          "The producer sends numbers as text, with a point before three digits. Rules, alerts and reports take it for " \
+          "a decimal point.", \
+          "If 1.200 means 1200, set decimal_mark = \",\" on the field, reload, and run closedloopctl replay --source " \
+          "SOURCE --since TIME. If it means 1.2, nothing is wrong; decimal_mark = \".\" ends this hint.") \
         X(NOTHING_JUDGED, WARNING, "669aa379f2a2456784905fef082f0c96", \
           "most responses cannot be classified", \
           "The id or the scores that the rules need are missing or out of range. These responses cause no alert, " \

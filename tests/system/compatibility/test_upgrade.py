@@ -320,6 +320,17 @@ def test_stored_examples_of_unreadable_scores_are_removed(env, database, schema)
     assert "unreadable score: nps is not a number at nps in 1 response'" in dump and "gurgles" not in dump
 
 
+@pytest.mark.parametrize(("database", "schema"), [("sqlite", "main"), ("postgresql", "public")])
+@pytest.mark.parametrize(("other", "problems"), [("", []), ("; nps is not a number in 1 response, most recently at", ["score_unreadable"])])
+def test_the_alarm_of_0_7_0_about_three_decimals_ends(env, database, schema, other, problems):
+    detail = ("value is an ambiguous number (decimal or thousands separator?) at value in 2 responses, most recently at partition 0, "
+              f'offset 7: set decimal_mark = "," if 1.200 means 1200, or "." if it means 1.2{other}')
+    site, _ = restored(env, "f61a283a", database, more_sql=f"""
+        INSERT INTO {schema}.problem_log (name, subject, item, kind, detail, level) VALUES ('score_unreadable', 'survey', '', 'source', '{detail}', 0);""")
+    assert site.daemon.stop() == 0
+    assert re.findall("'(score_unreadable)'", database_dump(site, env.database)) == problems
+
+
 def test_commands_that_earlier_releases_accepted_only_warn(env):
     site, _ = restored(env, "445de42b", "sqlite")
 

@@ -438,21 +438,43 @@ def test_unreadable_values_that_rules_and_routes_need_are_reported_with_the_reme
 
 
 def test_values_that_an_alert_would_misstate_or_omit_are_reported(env: Env):
-    number = {"type": "number", "unit": "EUR"}
+    number = {"type": "number"}
     fields = {"value": number | {"at": "revenue"}, "order": number | {"at": "order", "label": "Order"}, "weight": {"at": "weight", "type": "number"},
               "phone": "phones", "comment": "comments", "name": "names"}
     site = Survey(env)
     site.map(fields=fields).start()
-    site.send([record("happy", 10, revenue="48.000", phones=["030 1", "030 2"]), record("plain", 2, revenue="unknown", weight="1.250", phones={}, comments=[None])])
+    site.send([record("happy", 10, revenue="48k", phones=["030 1", "030 2"]), record("plain", 2, revenue="unknown", weight="1,250", phones={}, comments=[None])])
     site.is_quiet()
     amount = env.folder / "amount.json"
-    amount.write_text(json.dumps(record("amount", 2, revenue="48.000")))
-    assert "set decimal_mark" in site.daemon.ctl("map", "test", "survey", amount)["becomes"]
+    amount.write_text(json.dumps(record("amount", 2, revenue="48,000")))
+    assert "set a unit or decimal_mark" in site.daemon.ctl("map", "test", "survey", amount)["becomes"]
     site.send([json.loads(amount.read_text())])
     [note] = eventually(lambda: site.notes("unreadable score or field"), "the operator is notified")
     assert "value is an ambiguous number" in note and "decimal_mark" in note, note
-    site.send([record("all", 2, order="1.200", phones=["030 1", "030 2"], comments=["Late.", "Rude."], names={"first": "Marta"})])
+    site.send([record("all", 2, order="1,200", phones=["030 1", "030 2"], comments=["Late.", "Rude."], names={"first": "Marta"})])
     eventually(lambda: all(name in site.problems()["score_unreadable"] for name in fields.keys() - {"weight"}), "each field is named")
+
+
+def test_amounts_with_three_decimals_are_decimals_and_cause_one_hint(env: Env):
+    """As Debezium sends DECIMAL(10,3)."""
+    value = {"at": "value", "type": "number", "unit": "EUR"}
+    site = Survey(env, rules("nps <= 6", {"name": "key", "when": "nps <= 8 and value >= 10000", "policy": "one-day"},
+                             {"name": "small", "when": "value < 50", "then": "note", "overrides": True}))
+    site.map(fields={"value": value}).start()
+    site.send([record("unhappy", 2, value="950.000"), record("passive", 8, value="950.000"), record("small", 2, value="12.500")])
+    [note] = eventually(lambda: site.notes("value has numbers such as 1.200, which are read as 1.2"), "the operator gets a hint")
+    assert [(case["customer"], case["rule"]) for case in site.daemon.ctl("cases")] == [("c-unhappy", "detractor")]
+    assert site.daemon.metric("closedloop_responses_total", 'outcome="unjudgeable"') == 0
+    assert site.run("status", "--check")[0] == 0 and "decimal_mark" in site.run("status")[1]
+
+    assert site.daemon.stop() == 0
+    site.sent = 0
+    site.start().send([record("later", 2, value="100.250")])
+    site.hinted("number_ambiguous", "value has numbers")
+    site.map(fields={"value": value | {"decimal_mark": "."}}).reload({})
+    site.send([record("last", 2, value="100.250")])
+    site.is_quiet()
+    assert not site.daemon.ctl("status")["hints"] and site.notes("1.200") == [note]
 
 
 def test_a_source_that_stops_after_two_weeks_is_reported_within_days_and_a_backlog_is_no_silence(env: Env):

@@ -45,6 +45,8 @@ _Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIS
 #define BACKFILL(key) "DELETE FROM meta WHERE key = '" key "';" \
         "INSERT INTO meta SELECT '" key "', CAST(number AS TEXT) FROM cases ORDER BY cases.number DESC LIMIT 1;"
 
+#define OCCURRENCES(column, text) "(length(" column ") - length(replace(" column ", '" text "', ''))) / length('" text "')"
+
 #define BUCKET(name, i) " " name "_" #i " INTEGER NOT NULL,"
 #define HISTOGRAM(name)                                                                                 \
         BUCKET(name, 0) BUCKET(name, 1) BUCKET(name, 2) BUCKET(name, 3) BUCKET(name, 4) BUCKET(name, 5) \
@@ -911,6 +913,11 @@ const char *const schema_migrations[] = {
                 ", account, state, mode, is_drill, owner, window_ends_at, agreed_until, responses, epoch, outcome, customer_view, "
                 "value, amount, forgotten_at, value_repeats, erasure_value", "") ");"
         EITHER("CREATE INDEX case_territory ON cases (territory) WHERE territory IS NOT NULL;", ""),
+
+        /* version 36 */
+        /* Release 0.7.0 reported numbers such as "950.000" as unreadable. The problem ends if it names no other fault. */
+        "DELETE FROM problem_log WHERE name = 'score_unreadable' AND detail LIKE '%if 1.200 means%' AND "
+        OCCURRENCES("detail", "if 1.200 means") " = " OCCURRENCES("detail", "most recently at") ";",
 };
 /* clang-format on */
 
