@@ -370,6 +370,22 @@ static Value joined_read(Response *r, const FieldPlace *place)
         return all.type == VALUE_TEXT ? all : placeholder;
 }
 
+/* The guess that "[name]" was not filled in is made only for fields that say who the customer is. In other fields, "[Billing]" and
+ * "$$$" are values. */
+static bool is_missing_text(const FieldPlace *place, Text text)
+{
+        switch (place->field) {
+        case FIELD_NAME:
+        case FIELD_ACCOUNT:
+        case FIELD_EMAIL:
+        case FIELD_PHONE:
+        case FIELD_COMMENT:
+                return is_placeholder(place, text);
+        default:
+                return is_listed_placeholder(place, text) || placeholder_is_explicit(text) || placeholder_is_template(text);
+        }
+}
+
 /* Makes a text missing if it is a placeholder, and a list if all its items are. IDs have rules of their own. */
 static void placeholder_hide(const Response *r, const FieldPlace *place, Value *value)
 {
@@ -379,7 +395,7 @@ static void placeholder_hide(const Response *r, const FieldPlace *place, Value *
         if (count == 0 || place->field == FIELD_ID || place->field == FIELD_CUSTOMER)
                 return;
         for (size_t i = 0; i < count; i++)
-                if (!is_placeholder(place, items[i]) || is_real(r, place, items[i]))
+                if (!is_missing_text(place, items[i]) || is_real(r, place, items[i]))
                         return;
         Value *raw = arena_new_of(r->arena, Value);
         *raw = *value;

@@ -40,21 +40,39 @@ static bool is_variable(Text text)
         return memchr("}]>%*$", text.data[text.len - 1], 6) && !has_digit(text) && !customer_is_address(text);
 }
 
-bool placeholder_is_variable(Text text)
+/* The length of the template variable with which the text starts; 0 if it starts with none. */
+static size_t variable_length(Text text)
 {
         static const char *const MARKS[][2] = {
                 { "{{", "}}" }, { "${", "}" }, { "%%", "%%" }, { "*|", "|*" }, { "%7B%7B", "%7D%7D" }
         };
         if (text.len == 0 || text.len > PLACEHOLDER_BYTES_MAX || !memchr("{$%*", text.data[0], 4))
-                return false;
+                return 0;
         for (size_t i = 0; i < COUNT_OF(MARKS); i++) {
                 const Text start = text_from(MARKS[i][0]), end = text_from(MARKS[i][1]);
-                const Text rest = text_starts(text, start) ? text_from_offset(text, start.len) : TEXT_NONE;
-                if (rest.len > end.len &&
-                    memmem(rest.data, rest.len, end.data, end.len) == rest.data + rest.len - end.len)
-                        return true;
+                if (!text_starts(text, start))
+                        continue;
+                const Text rest = text_from_offset(text, start.len);
+                const char *found = memmem(rest.data, rest.len, end.data, end.len);
+                if (found && found != rest.data)
+                        return (size_t)(found - text.data) + end.len;
         }
-        return false;
+        return 0;
+}
+
+bool placeholder_is_variable(Text text)
+{
+        return text.len > 0 && variable_length(text) == text.len;
+}
+
+bool placeholder_is_template(Text text)
+{
+        size_t length = variable_length(text);
+        while (length > 0 && length < text.len) {
+                text = text_trim(text_from_offset(text, length));
+                length = variable_length(text);
+        }
+        return length > 0;
 }
 
 bool placeholder_is_explicit(Text text)

@@ -213,6 +213,12 @@ def test_exports_suit_the_readers_spreadsheet(env: Env) -> None:
     assert company.page("joe", "report", "csv").body.startswith("name,cases,")
 
 
+def test_an_export_keeps_a_value_in_brackets_and_omits_a_template_variable(env: Env) -> None:
+    company = Company(env).start(complaint(JOSE, "ana", "Late.", order="[Gold]"), complaint(TOM, "ana", "Late.", order="{{order}}"))
+    rows = spreadsheet(company.output("cases", "--csv"))
+    assert {row["Customer"]: row["Order number"] for row in rows} == {JOSE: "[Gold]", TOM: ""}
+
+
 def test_a_long_export_is_streamed_whole_and_survives_clients_that_leave(env: Env) -> None:
     count = 5300        # more than closedloopctl gets in one reply
     company = Company(env).start(*(complaint(f"Client {i}", "quiet", ("Wrong invoice", "Meh")[i % 2]) for i in range(count)))
