@@ -485,6 +485,29 @@ static void what_is_known_is_written_and_read_back(void **state UNUSED)
         assert_text(response_folded(&back, FIELD_TERRITORY, &count)[0], "br-s");
 }
 
+static size_t stored_item_count(Survey *s, Response *r)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        response_store_fields(r, &w);
+        Response back;
+        response_read_fields(json_of(buffer_text(&b).data), &s->fields, arena, &back);
+        size_t count;
+        (void)value_items(value_of(s, &back, "account_team"), arena, &count);
+        return count;
+}
+
+static void a_stored_array_is_not_split_and_a_stored_string_is(void **state UNUSED)
+{
+        Survey *s = survey_example();
+        Response *r = survey_read(s, "{\"response_id\":\"r\",\"account\":{\"team\":[\"ben, joe\"]}}");
+        assert_int_equal(stored_item_count(s, r), 1);
+        assert_text(fields_of(r), "{\"id\":\"r\",\"account_team\":[\"ben, joe\"]}");
+        r = survey_read(s, "{\"response_id\":\"r\",\"account\":{\"team\":\"ben, joe\"}}");
+        assert_int_equal(stored_item_count(s, r), 3);
+        assert_text(fields_of(r), "{\"id\":\"r\",\"account_team\":[\"ben, joe\"]}");
+}
+
 /* A reload may have given a field another type, or taken it away. */
 static void stored_fields_follow_the_table_of_today(void **state UNUSED)
 {
@@ -582,6 +605,7 @@ int main(void)
                 cmocka_unit_test(placeholders_hide_no_comment_and_merge_no_responses),
                 cmocka_unit_test(where_nobody_knows_the_time_it_is_that_of_the_arrival),
                 cmocka_unit_test(what_is_known_is_written_and_read_back),
+                cmocka_unit_test(a_stored_array_is_not_split_and_a_stored_string_is),
                 cmocka_unit_test(stored_fields_follow_the_table_of_today),
                 cmocka_unit_test(what_is_kept_needs_the_message_no_more),
                 cmocka_unit_test(a_text_is_folded_once),

@@ -123,7 +123,7 @@ ResponseRow response_to_row(Txn *tx, Response *r)
 {
         Buffer fields = buffer_in(tx->arena);
         JsonWriter writer = json_writer(&fields);
-        response_write_fields(r, &writer);
+        response_store_fields(r, &writer);
         return (ResponseRow){
                 .source = r->source->name,
                 .id = r->id,

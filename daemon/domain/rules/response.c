@@ -276,7 +276,7 @@ static Value list_read(const JsonValue *value, Arena *arena)
                 if (!items[count++].data)
                         return value_unknown(WHY_NOT_A_LIST);
         }
-        return (Value){ .type = VALUE_LIST, .list = { items, count } };
+        return (Value){ .type = VALUE_LIST, .list = { items, (uint32_t)count, is_array } };
 }
 
 /* place: scale and labels; NULL: neither. The value is written in place: copying it up the calls stalls the processor. */
@@ -548,7 +548,7 @@ static const Text *choices_split(Text whole, Arena *arena, size_t *ret_count)
 
 const Text *value_items(const Value *value, Arena *arena, size_t *ret_count)
 {
-        if (value->type == VALUE_LIST && value->list.count == 1)
+        if (value->type == VALUE_LIST && value->list.count == 1 && !value->list.is_array)
                 return choices_split(value->list.items[0], arena, ret_count);
         *ret_count = value->type == VALUE_LIST ? value->list.count : value->type == VALUE_TEXT;
         return value->type == VALUE_LIST ? value->list.items : &value->text;
@@ -798,9 +798,8 @@ void value_copy(const JsonValue *put, JsonWriter *w)
         }
 }
 
-void response_write_fields(Response *r, JsonWriter *w)
+static void fields_put(Response *r, JsonWriter *w)
 {
-        json_open(w, '{');
         for (size_t field = 0; field < r->fields->count; field++) {
                 const Value *value = value_raw(response_value(r, (FieldId)field));
                 if (value->type == VALUE_UNKNOWN)
@@ -810,7 +809,47 @@ void response_write_fields(Response *r, JsonWriter *w)
         }
         if (r->entered_by.data)
                 json_field_text(w, ENTERED_BY_KEY, r->entered_by);
+}
+
+void response_write_fields(Response *r, JsonWriter *w)
+{
+        json_open(w, '{');
+        fields_put(r, w);
         json_close(w, '}');
+}
+
+/* An array whose only item has a separator. Once stored, it looks like a string with several choices. */
+static bool is_unsplit(const Value *value)
+{
+        if (value->type != VALUE_LIST || !value->list.is_array || value->list.count != 1)
+                return false;
+        const Text item = value->list.items[0];
+        return memchr(item.data, ',', item.len) || memchr(item.data, ';', item.len);
+}
+
+void response_store_fields(Response *r, JsonWriter *w)
+{
+        size_t unsplit_count = 0;
+        json_open(w, '{');
+        fields_put(r, w);
+        for (size_t field = 0; field < r->fields->count; field++) {
+                if (!is_unsplit(value_raw(response_value(r, (FieldId)field))))
+                        continue;
+                if (unsplit_count++ == 0)
+                        json_field_open(w, UNSPLIT_KEY, '[');
+                json_put_text(w, r->fields->fields[field].name);
+        }
+        if (unsplit_count > 0)
+                json_close(w, ']');
+        json_close(w, '}');
+}
+
+static bool is_stored_unsplit(const JsonValue *object, Text name)
+{
+        for (JsonWalk walk = json_walk(json_get(object, TEXT(UNSPLIT_KEY))); json_next(&walk);)
+                if (text_equal(json_text(walk.value), name))
+                        return true;
+        return false;
 }
 
 void response_read_fields(const JsonValue *object, const FieldTable *fields, Arena *arena, Response *r)
@@ -822,6 +861,8 @@ void response_read_fields(const JsonValue *object, const FieldTable *fields, Are
                 r->values[field] = value_unknown(WHY_ABSENT);
                 if (value)
                         value_read(fields->fields[field].type, NULL, value, arena, &r->values[field]);
+                if (r->values[field].type == VALUE_LIST)
+                        r->values[field].list.is_array = is_stored_unsplit(object, fields->fields[field].name);
                 r->read |= UINT64_C(1) << field;
         }
 }

@@ -208,6 +208,7 @@ static const char AWAY[] =
 
 /* ---- why -------------------------------------------------------------------------------------------------------- */
 
+#define STORED_FIELDS "{%fields}{?@!=unsplit-lists}    {@:20} {~}{?@=entered-by}{.:person}{;}{.}{/}{/}\n{/}{/}"
 #define ANSWER \
         "{?manual}complaint {response:log} (entered by staff){;}" \
         "response {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset}){/}"
@@ -228,7 +229,7 @@ static const char WHY[] =
         "owner {owner:person}\n{/}{?choice}  first owner: {~}{choice:prose}{/}\n{/}" LINKED_LINES
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
         "{?changes}  {changes:+change}{?withdrawn}, no longer needs a call{/}: current fields, rules as evaluated when it joined the case\n{/}"
-        "  fields\n{%fields}    {@:20} {~}{?@=entered-by}{.:person}{;}{.}{/}{/}\n{/}"
+        "  fields\n" STORED_FIELDS
         "{?trail.erased}  erased: what they wrote{?trail.erased=person}, who they are{/}, and what was tried\n{;}"
         "  rules\n" TRAIL("trail.rules", "{rule}", "{?note} [{note}]{/}")
         "  routes\n" ROUTES_TRAIL("trail.routes") "{/}{/}" PAGE
@@ -430,7 +431,7 @@ static const char EXPORT[] =
         "{?cases|beside|dead_letters}{;}Nothing was found.\n{/}"
         "{?other_matches|other_dead_letters}\nNot included, but possibly the same person\n" OTHER_MATCHES "{/}"
         "{*cases}\n{*case}case {number}: {state}{?outcome}, {outcome}{/}{?cause}, cause {cause}{/}, owner {owner:person}\n{/}"
-        "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{/}\n{%fields}    {@:20} {~}{?@=entered-by}{.:person}{;}{.}{/}{/}\n{/}{/}"
+        "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{/}\n" STORED_FIELDS "{/}"
         "{?second_at}their next score: {second_score} of 10, {second_at:time}\n{/}"
         "events\n{*events}  {at:time} {kind:8} {by:person}{?detail.result}: {detail.result}{/}"
         "{?detail.reference}, reference {detail.reference}{/}{?detail.amount}, amount {detail.amount}{/}" CORRECTIONS "\n"

@@ -50,7 +50,8 @@ typedef struct Value {
                 bool flag;
                 struct {
                         const Text *items;
-                        size_t count;
+                        uint32_t count;
+                        bool is_array; /* in the record; a single string may hold several choices */
                 } list;
                 const struct Value *raw; /* of a placeholder in a text or list field; NULL in other fields */
         };
@@ -159,7 +160,7 @@ bool response_is_known_as(Response *r, Text customer);
 /* The same number for all that name the same account, in capitals or not; it is stored. 0: it names none. */
 int64_t response_account(Response *r, Arena *scratch);
 
-/* What comparisons look at: the text, or the items of the list. */
+/* What comparisons look at: the text, or the items of the list. A list that was sent as one string also has its parts. */
 const Text *value_items(const Value *value, Arena *arena, size_t *ret_count);
 
 /* The text, or the items of the list, case folded; made at the first call, at most once for a field. None if the field
@@ -189,9 +190,13 @@ void response_keep(Response *r, Arena *arena);
 uint64_t response_merge(Response *r, Response *later, uint64_t skipped);
 
 #define ENTERED_BY_KEY "entered-by" /* stored among the fields; no field can have this name */
+/* Likewise. A list is always stored as an array, so this names the fields whose only item must not be split. */
+#define UNSPLIT_KEY "unsplit-lists"
 
-/* The mapped fields as one JSON object (unknown ones left out), and back. Back sets what reading needs (fields, arena,
- * values), not the rest; texts point into the document as after response_read(). */
-void response_write_fields(Response *r, JsonWriter *w);
+void response_write_fields(Response *r, JsonWriter *w); /* the mapped fields as one JSON object; unknown ones are left out */
+
+/* The same for the database, and back. Back sets what reading needs (fields, arena, values), not the rest; texts point into
+ * the document as after response_read(). */
+void response_store_fields(Response *r, JsonWriter *w);
 void response_read_fields(const JsonValue *object, const FieldTable *fields, Arena *arena, Response *r);
 void response_hide_placeholders(Response *r); /* after that, by the mapping of its source: they are stored as written */
