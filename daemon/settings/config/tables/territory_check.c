@@ -2,11 +2,13 @@
 #include "config/roster_load.h"
 #include "roster/postcode.h"
 #include "roster/territory_parts.h"
+#include "text/fold.h"
 
 enum {
         SCRATCH_BYTES = 1024,
         WARNINGS_MAX = 5, /* of each kind; a table of codes such as "1000-001" would get one for each row */
         NAMED_ROWS_MAX = 10,
+        POSTCODE_DIGITS_MIN = 4,
 };
 
 static const RosterRow *row_of(const Loader *l, const Territory *t)
@@ -55,6 +57,11 @@ static void false_ranges_check(Loader *l)
                                   &warnings);
 }
 
+static bool are_concurrent(const Territory *a, const Territory *b)
+{
+        return wall_before(a->from, b->until) && wall_before(b->from, a->until);
+}
+
 /* `b` begins inside `a`. A part that lies within a wider one is an intended exception, and so is "N1" beside "N1*". */
 static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
 {
@@ -66,8 +73,7 @@ static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
         if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict) /* "Portland, OR" and "Salem, OR" */
                 return false;
         return !is_nested && a->low.len == b->low.len && a->district == b->district &&
-               !text_equal(a->row->owner, b->row->owner) && wall_before(a->row->from, b->row->until) &&
-               wall_before(b->row->from, a->row->until);
+               !text_equal(a->row->owner, b->row->owner) && are_concurrent(a->row, b->row);
 }
 
 static void overlaps_check(Loader *l)
@@ -87,6 +93,84 @@ static void overlaps_check(Loader *l)
                                           .data,
                                   &warnings);
                 }
+}
+
+/* A code that is also the start of longer values: "Region 1" or "B1". A whole postcode is an intended exception to a prefix. */
+static bool is_short_code(const TerritoryPart *part, Arena *scratch)
+{
+        if (part->kind != PART_AREA && part->kind != PART_CODE && part->kind != PART_NUMBER)
+                return false;
+        const TerritoryCode code = territory_code_read(part->written, scratch);
+        const bool is_long_number = part->kind == PART_NUMBER && code.key.len - code.start >= POSTCODE_DIGITS_MIN;
+        return !code.is_postcode && !is_long_number;
+}
+
+static bool is_prefix_of(const TerritoryPart *part, const TerritoryPart *code, Arena *scratch)
+{
+        const bool has_star = part->kind == PART_PREFIX || part->kind == PART_WORD;
+        if (!has_star || part->low.len == 0 || !are_concurrent(part->row, code->row))
+                return false;
+        const Text start = text_trim(text_cut(part->written, part->written.len - 1));
+        return text_starts(text_fold(scratch, code->written), text_fold(scratch, start));
+}
+
+/* The longest prefix that matches the code's longer values too. NULL if there is none, or if "CODE *" says who gets them. */
+static const TerritoryPart *prefix_find(const TerritoryIndex *index, const TerritoryPart *code, Arena *scratch)
+{
+        const TerritoryPart *const parts = index->parts, *longest = NULL;
+        const size_t after = FIRST_INDEX(index->count, i, text_compare(parts[i].low, code->low) > 0);
+        for (const TerritoryPart *part = &parts[after - 1]; part;) {
+                if (text_compare(part->high, code->low) < 0) {
+                        part = part->reaches_further;
+                        continue;
+                }
+                if (is_prefix_of(part, code, scratch)) {
+                        if (part->kind == PART_WORD && part->low.len == code->low.len)
+                                return NULL;
+                        longest = longest ?: part;
+                }
+                part = part > parts ? part - 1 : NULL;
+        }
+        return longest;
+}
+
+/* A longer value that the code's row takes; absent if it takes none. */
+static Text longer_value_find(const Roster *roster, const TerritoryPart *code, WallTime at, Arena *scratch)
+{
+        static const char *const ENDINGS[] = { " North", "-North", " 1AA", "1 1AA" };
+        for (size_t i = 0; i < COUNT_OF(ENDINGS); i++) {
+                const Text value = arena_join(scratch, code->written, text_from(ENDINGS[i]));
+                if (roster_territory(roster, value, at) == code->row)
+                        return value;
+        }
+        return TEXT_NONE;
+}
+
+/* "Region 1" wins "Region 1 North" over "Region 1*", which a reader of the table would not expect. */
+static void shadowed_prefixes_check(Loader *l)
+{
+        const Roster *roster = &l->config->roster;
+        const TerritoryIndex *index = roster->territory_index;
+        const TerritoryPart *const end = index->parts + index->count;
+        size_t warnings = 0;
+        for (const TerritoryPart *code = index->parts; code < end && warnings < WARNINGS_MAX; code++) {
+                CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
+                const TerritoryPart *prefix = is_short_code(code, scratch) ? prefix_find(index, code, scratch) : NULL;
+                if (!prefix || text_equal(prefix->row->owner, code->row->owner))
+                        continue;
+                const WallTime at = wall_later(code->row->from, prefix->row->from);
+                const Text value = longer_value_find(roster, code, at, scratch);
+                if (!value.data)
+                        continue;
+                const Text doubt = arena_textf(
+                        scratch,
+                        "also takes values such as %s from %s in line %u, so %s gets them and not %s. If that is "
+                        "intended, add a row %s for the same owner; otherwise give those values a row of their own",
+                        quoted(l, value), quoted(l, prefix->written), row_of(l, prefix->row)->line,
+                        quoted(l, code->row->owner), quoted(l, prefix->row->owner),
+                        quoted(l, arena_join(scratch, code->written, TEXT(" *"))));
+                item_warn(l, code, doubt.data, &warnings);
+        }
 }
 
 /* A configuration below level 0.6 may have been written when every row was a name or a prefix. */
@@ -145,6 +229,7 @@ void roster_check_territories(Loader *l)
 {
         token_scopes_check(l);
         overlaps_check(l);
+        shadowed_prefixes_check(l);
         false_ranges_check(l);
         former_names_check(l);
 }
