@@ -29,6 +29,7 @@ $(B)/tests/mockbroker: $(B)/tests/system/mocks/mockbroker.o
 	$(LINK)
 
 # SQL statements register themselves, so the query plan tests link every object of the store.
+$(B)/unit/test_conf_bad: override LDFLAGS += -Wl,--wrap=memory_available,--wrap=memory_limit
 $(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/storage/store/%,$(SOURCES)))
 
 $(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop.a
