@@ -3,6 +3,7 @@
 
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "outbox/outbox.h"
 #include "rules/threat.h"
 #include "store/cases.h"
 #include "store/events.h"
@@ -36,6 +37,19 @@ static void no_say(Subject *s, const CaseEvent *event, Text words)
                     event->is_mark ? event->by : TEXT_NONE, words);
 }
 
+/* The alert of a reopened case may go to a team channel, which must not quote the customer. The words then follow privately. */
+static void words_notify_privately(Txn *tx, const Subject *s, CaseEvent *event)
+{
+        const StepList notes = owner_notify(tx, s);
+        for (size_t i = 0; i < notes.count; i++) {
+                const Text recipient = notes.items[i].recipient;
+                const Channel *channel =
+                        outbox_first_channel(tx, &(Delivery){ .recipient = recipient, .message = MESSAGE_REOPENED });
+                if (channel && channel->is_team && outbox_private_channel(tx, recipient))
+                        steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
+        }
+}
+
 /* As for a reopening by staff, a customer who was never contacted has waited since their response. */
 static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
@@ -46,6 +60,8 @@ static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
                 event->tells = owner_notify(tx, s);
         } else {
                 reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+                if (words.data && !event->is_mark && event->tells.count > 0)
+                        words_notify_privately(tx, s, event);
         }
         event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }

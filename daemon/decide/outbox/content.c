@@ -112,10 +112,9 @@ static Text reply_address(const Txn *tx, const Delivery *row, const About *about
 }
 
 /* The note is stored as one sentence that ends with the quotation, or with a commitment and the quotation in brackets. */
-static Text note_without_text(const Delivery *d, Text quoted, Quoting quoting)
+static Text note_without_text(const Delivery *d, Text quoted, bool is_team)
 {
         const Text note = d->note, reason = arena_join(d->memory, TEXT("("), quoted, TEXT(")"));
-        const bool is_team = quoting == QUOTING_WITHOUT_NOTES;
         const char *quote = memmem(note.data, note.len, "“", sizeof("“") - 1);
         const size_t kept = quoted.len > 0 && text_ends(note, quoted) ? note.len - quoted.len
                             : is_team && text_ends(note, reason)      ? note.len - reason.len
@@ -129,15 +128,21 @@ static Text note_without_text(const Delivery *d, Text quoted, Quoting quoting)
 }
 
 /* Removes what recipient_quoting() does not allow. */
-static void quotations_remove(Delivery *d, About *about, Quoting quoting)
+static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoting quoting)
 {
-        const Occasion *occasion = &about->occasion;
+        Occasion *occasion = &about->occasion;
+        const bool is_team = quoting == QUOTING_WITHOUT_NOTES || quoting == QUOTING_WITHOUT_MESSAGES;
         const bool has_note = d->note.data && d->rung < 0 && message_has(d->message, KIND_SHOWS_NOTE) &&
                               d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
         if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
-                d->note = note_without_text(d, occasion->note, quoting);
+                d->note = note_without_text(d, occasion->note, is_team && !occasion->is_from_customer);
         d->merged_notes = TEXT_NONE;
-        if (quoting == QUOTING_WITHOUT_NOTES)
+        if (quoting == QUOTING_WITHOUT_MESSAGES) {
+                about->next_steps = s->unquoted_next_steps;
+                occasion->message = occasion->excerpt = TEXT_NONE;
+                occasion->quoted_event = 0;
+        }
+        if (is_team)
                 return;
         const FollowUpList work = about->c->follow_ups; /* the message's own copy */
         for (size_t i = 0; i < work.count && quoting == QUOTING_NONE; i++)
@@ -218,7 +223,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                                : COVER_NONE;
         const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
         if (quoting != QUOTING_ALL)
-                quotations_remove(d, about, quoting);
+                quotations_remove(s, d, about, quoting);
         return d;
 }
 

@@ -478,14 +478,6 @@ static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, co
                        : QUOTING_NONE;
 }
 
-Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
-{
-        const Quoting own = text_equal(row->recipient, c->owner) ? QUOTING_ALL : reader_quoting(tx, s, c, row);
-        return own == QUOTING_ALL && config_channel(tx->config, row->channel)->is_team ? QUOTING_WITHOUT_NOTES : own;
-}
-
-/* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */
-
 /* A list is as private as its entries, and a colleague's request for help is a note. */
 static Message channel_kind(const Delivery *row)
 {
@@ -494,6 +486,28 @@ static Message channel_kind(const Delivery *row)
                 return MESSAGE_NOTE;
         return list == LIST_OF_REVIEWS ? MESSAGE_REVIEW : row->message;
 }
+
+/* A team channel gets a customer's message only for lack of a private one. Reminders, escalations and hand-overs go to the
+ * team by choice, so they never bring it. Other kinds try the private channels first, unless they leave as part of a list. */
+static bool team_is_last_resort(const Txn *tx, const Delivery *row)
+{
+        const bool prefers_private = !message_has(channel_kind(row), KIND_FOR_TEAMS);
+        const bool is_entry = row->list > 0 || daily_summary_is_computed(row);
+        if (prefers_private && !is_entry)
+                return true;
+        const bool brings_message = prefers_private || row->message == MESSAGE_REOPENED;
+        return brings_message && !outbox_private_channel(tx, row->recipient);
+}
+
+Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+{
+        const Quoting own = text_equal(row->recipient, c->owner) ? QUOTING_ALL : reader_quoting(tx, s, c, row);
+        if (own != QUOTING_ALL || !config_channel(tx->config, row->channel)->is_team)
+                return own;
+        return team_is_last_resort(tx, row) ? QUOTING_WITHOUT_NOTES : QUOTING_WITHOUT_MESSAGES;
+}
+
+/* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */
 
 static bool channel_takes(const Channel *channel, Message kind)
 {

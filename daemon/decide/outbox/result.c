@@ -20,6 +20,7 @@
 #include "store/due.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
+#include "store/quotations.h"
 #include "txn/scheduler.h"
 
 /* What waits for a broken channel looks at its patience, and at its end, at least so often. */
@@ -97,10 +98,34 @@ static int result_withdrawn(Txn *tx, Delivery *row)
         return store_delivery_save(tx->store, row);
 }
 
+/* A team link shows only those messages of the customer that its channel was sent. */
+static int quotation_record(Txn *tx, const Delivery *sent)
+{
+        const Occasion *occasion = &sent->about->occasion;
+        const Text excerpt = occasion->excerpt;
+        const bool is_in_note = excerpt.len > 0 && sent->note.data &&
+                                memmem(sent->note.data, sent->note.len, excerpt.data, excerpt.len);
+        const bool is_quoted = occasion->is_from_customer ? is_in_note : excerpt.len > 0;
+        return is_quoted ? store_quotation_add(tx->store, sent->case_number, sent->channel, occasion->quoted_event) : 0;
+}
+
+static int quotations_record(Txn *tx, const Delivery *sent)
+{
+        const AboutList *list = sent->about->list;
+        if (!sent->about->channel->is_team)
+                return 0;
+        int r = quotation_record(tx, sent);
+        for (size_t i = 0; list && i < list->shown_count && r >= 0; i++)
+                r = quotation_record(tx, list->shown[i]);
+        return r;
+}
+
 static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
 {
         delivery_end(row, DELIVERY_ACCEPTED, tx->now);
         int r = store_delivery_save(tx->store, row);
+        if (r >= 0)
+                r = quotations_record(tx, sent);
         if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
                 r = store_customer_asked(tx->store, row->case_number, tx->now);
         if (r >= 0 && is_owner_alert(row->message, row->why) && sent->about->c && sent->about->c->informs_customer)

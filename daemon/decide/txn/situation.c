@@ -12,20 +12,32 @@ enum {
         EARLIER_SHOWN_MAX = 5
 };
 
+static void text_append(Arena *arena, Text *text, Text sentence)
+{
+        *text = arena_join(arena, *text, text->data ? TEXT(" ") : TEXT(""), sentence);
+}
+
 void situation_add(Subject *s, Text sentence)
 {
-        s->next_steps = arena_join(s->memory, s->next_steps, s->next_steps.data ? TEXT(" ") : TEXT(""), sentence);
+        text_append(s->memory, &s->next_steps, sentence);
+        text_append(s->memory, &s->unquoted_next_steps, sentence);
+}
+
+static Text sentence_make(const Txn *tx, const Subject *s, const Reader *reader, const char *words, WallTime when)
+{
+        return phrase_with(tx->arena, reader->language, words, { "what", s->occasion.excerpt },
+                           { "when", wording_time(tx->arena, reader, tx->now, when, DAY_NAMED_AT) });
 }
 
 static void sentence_add(const Txn *tx, Subject *s, const Reader *reader, const char *words, WallTime when)
 {
-        situation_add(s, phrase_with(tx->arena, reader->language, words, { "what", s->occasion.excerpt },
-                                     { "when", wording_time(tx->arena, reader, tx->now, when, DAY_NAMED_AT) }));
+        situation_add(s, sentence_make(tx, s, reader, words, when));
 }
 
-static void message_quote(Subject *s, const CaseEvent *e, size_t characters)
+static void message_quote(Subject *s, const EventRow *row, size_t characters)
 {
-        s->occasion.message = arena_text(s->memory, text_trim(e->note));
+        s->occasion.quoted_event = row->sequence;
+        s->occasion.message = arena_text(s->memory, text_trim(row->event.note));
         s->occasion.excerpt = outside_words(s->memory, s->occasion.message, characters);
 }
 
@@ -42,7 +54,7 @@ static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row
         const Person *author = roster_person_last(&tx->config->roster, e->by, tx->now);
         if (case_event_is_customers(e) || (e->is_mark && e->kind == EVENT_REJECT)) {
                 s->occasion = (Occasion){ e->kind, .is_from_customer = true };
-                message_quote(s, e, NOTE_QUOTE_CHARACTERS);
+                message_quote(s, found, NOTE_QUOTE_CHARACTERS);
         } else if (author && (e->kind == EVENT_NOTE || e->kind == EVENT_CLOSE || e->is_mark)) {
                 s->occasion.author = author->name;
         }
@@ -75,6 +87,14 @@ static const char *wish_phrase(const CaseEvent *e, bool has_words)
                          : PHRASE("The customer says the problem is not resolved.");
 }
 
+/* For a reader who may not see the customer's words. NULL: nothing is left to say. */
+static const char *unquoted_wish_phrase(const CaseEvent *e, bool awaits_answer)
+{
+        if (wall_is_set(e->due_at) || e->kind == EVENT_REJECT)
+                return wish_phrase(e, false);
+        return awaits_answer ? PHRASE("The customer is waiting for a reply.") : NULL;
+}
+
 /* The last thing that the customer has written since the case was opened, or that awaits an answer, and any wish for no
  * contact after that. */
 static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
@@ -86,8 +106,12 @@ static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *read
                         sentence_add(tx, s, reader, NO_CONTACT_NOTE, WALL_NONE);
                 if (!e->wants_answer)
                         continue;
-                message_quote(s, e, EXCERPT_CHARACTERS);
-                sentence_add(tx, s, reader, wish_phrase(e, s->occasion.excerpt.data), e->due_at);
+                message_quote(s, &newest[i], EXCERPT_CHARACTERS);
+                const char *quoted = wish_phrase(e, s->occasion.excerpt.data);
+                const char *unquoted = unquoted_wish_phrase(e, awaits_answer);
+                text_append(s->memory, &s->next_steps, sentence_make(tx, s, reader, quoted, e->due_at));
+                if (unquoted)
+                        text_append(s->memory, &s->unquoted_next_steps, sentence_make(tx, s, reader, unquoted, e->due_at));
                 break;
         }
 }
@@ -178,19 +202,11 @@ static bool may_have_wish(const Case *c)
         return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->sequence >= 4;
 }
 
-/* An entry leaves on its list's channel, which may differ from its own. */
-static bool may_reach_team(const Txn *tx, const Delivery *row)
-{
-        const Channel *channel = config_channel(tx->config, row->channel);
-        return row->list > 0 || !channel || channel->is_team;
-}
-
 /* Adds what the customer has written or said, and whether their reply to the closing question needs a mark. */
-static int customer_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
+static int customer_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
 {
-        const bool hides_message = row->message == MESSAGE_HANDED_OVER && may_reach_team(tx, row);
         const bool is_quoted = s->occasion.is_from_customer; /* the note has their words */
-        const bool shows_wish = !hides_message && !is_quoted && may_have_wish(c);
+        const bool shows_wish = !is_quoted && may_have_wish(c);
         const bool shows_no = !is_quoted && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS;
         const bool may_await_mark = c->state == CASE_CLOSED && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         EventRow *newest = NULL;
@@ -200,8 +216,6 @@ static int customer_describe(Txn *tx, Subject *s, const Case *c, const Delivery 
         if (count < 0)
                 return count;
         s->occasion.awaits_mark = may_await_mark && events_await_mark(c, newest, count);
-        if (hides_message)
-                sentence_add(tx, s, reader, PHRASE("The customer is waiting for a reply."), WALL_NONE);
         if (shows_wish)
                 wish_describe(tx, s, c, reader, newest, count);
         if (shows_no)
@@ -212,7 +226,7 @@ static int customer_describe(Txn *tx, Subject *s, const Case *c, const Delivery 
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
 {
         s->occasion = (Occasion){ 0 };
-        s->next_steps = TEXT_NONE;
+        s->next_steps = s->unquoted_next_steps = TEXT_NONE;
         const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
         int r = person ? occasion_read(tx, s, c, row) : 0;
         if (r < 0 || !person)
@@ -222,7 +236,7 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
         if (r < 0 || !asks_about_customer(c, row))
                 return r;
-        r = customer_describe(tx, s, c, row, &reader);
+        r = customer_describe(tx, s, c, &reader);
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (reply && (row->message == MESSAGE_HANDED_OVER || row->message == MESSAGE_NOTE))

@@ -76,10 +76,16 @@ static Text wanted_time(const CasePage *page, const EventRow *wish)
         return arena_textf(p->q->arena, "%04d-%02d-%02dT%02d:%02d", t.year, t.month, t.day, t.hour, t.minute);
 }
 
-/* A yes or a no has a notice of its own. */
-static bool is_quoted_as_waiting(const ConversationEntry *e)
+static bool is_hidden_from_team(const CasePage *page, const CaseEvent *e)
 {
-        return e->awaits_answer && (e->event->kind == EVENT_NOTE || e->event->kind == EVENT_PREFER);
+        return page->p->link.team.data && !page_shows_words(page, e);
+}
+
+/* A yes or a no has a notice of its own. */
+static bool is_quoted_as_waiting(const CasePage *page, const ConversationEntry *e)
+{
+        return e->awaits_answer && (e->event->kind == EVENT_NOTE || e->event->kind == EVENT_PREFER) &&
+               !is_hidden_from_team(page, e->event);
 }
 
 /* Returns the first event that it quotes; 0: none. */
@@ -91,14 +97,14 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
         int32_t first = 0;
         int left = 0;
         for (size_t i = 0; i < all->count; i++)
-                left += is_quoted_as_waiting(&all->entries[i]);
+                left += is_quoted_as_waiting(page, &all->entries[i]);
         json_field_open(w, "waiting", '{');
         json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)),
                      J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < all->count; i++)
-                if (is_quoted_as_waiting(&all->entries[i]) && left-- <= WAITING_SHOWN) {
+                if (is_quoted_as_waiting(page, &all->entries[i]) && left-- <= WAITING_SHOWN) {
                         page_event_write(page, NULL, all->entries[i].event);
                         first = first ?: all->entries[i].sequence;
                 }
@@ -133,7 +139,7 @@ static void last_message_write(const CasePage *page)
                 const ConversationEntry *entry = page_conversation_entry(page, row->sequence);
                 const bool is_message =
                         e->kind == EVENT_NOTE || (e->kind == EVENT_PREFER && page->c->state != CASE_OPEN);
-                if (is_message && e->note.len > 0 && entry && !entry->awaits_answer)
+                if (is_message && e->note.len > 0 && entry && !entry->awaits_answer && page_shows_words(page, e))
                         page_event_write(page, "last_message", e);
                 return;
         }
@@ -149,7 +155,7 @@ static void marks_write(const CasePage *page)
 {
         const bool waits = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
         const bool takes_no = takes_mark(page, EVENT_REJECT);
-        if (!page->has_words || !(takes_no || (waits && takes_mark(page, EVENT_UNSUBSCRIBE))))
+        if (!(takes_no || (waits && takes_mark(page, EVENT_UNSUBSCRIBE))))
                 return;
         const bool has_message = mark_has_message(page->c, page->newest, page->count) || !takes_no;
         json_key(&page->p->q->json, "marks");
@@ -181,8 +187,19 @@ static void question_write(const CasePage *page)
         json_close(&p->q->json, '}');
 }
 
+/* Nobody may mark or dismiss what they cannot read. */
+static bool hides_latest_message(const CasePage *page)
+{
+        for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
+                if (case_event_is_customers(&row->event) && row->event.note.len > 0)
+                        return is_hidden_from_team(page, &row->event);
+        return false;
+}
+
 void page_messages_write(const CasePage *page)
 {
+        if (page->p->link.team.data && !page->has_words)
+                return;
         requests_write(page);
         last_message_write(page);
 }
@@ -190,13 +207,13 @@ void page_messages_write(const CasePage *page)
 void page_conversation_write(const CasePage *page)
 {
         const Conversation *all = &page->conversation;
-        if (!page->hides_messages) {
-                page_messages_write(page);
+        const bool can_converse = page->has_words && !hides_latest_message(page);
+        page_messages_write(page);
+        if (can_converse)
                 marks_write(page);
-        }
         if (page->c->state == CASE_CLOSED)
                 question_write(page);
-        json_members(&page->p->q->json, J_BOOL("can_converse", page->has_words && !page->hides_messages),
+        json_members(&page->p->q->json, J_BOOL("can_converse", can_converse),
                      J_BOOL("confirms_appointment", page->confirms_appointment),
                      J_BOOL("is_contact_promised", customer_contact_is_promised(&all->history, page->c)));
 }

@@ -97,15 +97,25 @@ static void event_write(const PageView *p, const CaseEvent *e, bool has_words)
         json_close(&p->q->json, '}');
 }
 
+bool page_shows_words(const CasePage *page, const CaseEvent *e)
+{
+        if (!page->has_words || !page->p->link.team.data)
+                return page->has_words;
+        if (!case_event_is_customers(e))
+                return false;
+        for (int i = 0; i < page->quoted_count; i++)
+                if (text_equal(page_event(page, (int32_t)page->quoted_events[i])->note, e->note))
+                        return true;
+        return e->note.len == 0;
+}
+
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e)
 {
         if (e == &NO_EVENT)
                 return;
         if (key)
                 json_key(&page->p->q->json, key);
-        const bool is_for_team =
-                case_event_is_customers(e) && !page->hides_messages && !wall_before(e->at, page->messages_since);
-        event_write(page->p, e, page->has_words && (!page->p->link.team.data || is_for_team));
+        event_write(page->p, e, page_shows_words(page, e));
 }
 
 /* The index of the reader's last action while they can undo it; else negative. */

@@ -45,8 +45,8 @@ typedef struct CasePage {
         bool has_words;      /* the reader may see comments and notes */
         Text focus;          /* the form that is open at first; absent: none */
         /* of a team link, which quotes only the customer */
-        bool hides_messages;     /* the channel was not sent their latest one */
-        WallTime messages_since; /* earlier ones are not quoted */
+        const int64_t *quoted_events; /* the customer's messages that the channel was sent */
+        int quoted_count;
         /* from page_conversation_load() */
         Conversation conversation;
         const Language *customer_language;
@@ -76,6 +76,7 @@ const CaseEvent *page_last_event(const CasePage *page, EventKind kind); /* that 
 Text page_amount(const PageView *p, double amount); /* exact, with the currency */
 Text page_money(const PageView *p, Real amount);    /* rounded as in reports; absent if it is unknown */
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
+bool page_shows_words(const CasePage *page, const CaseEvent *e);                  /* its note, if it has one */
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e); /* key NULL: in an array */
 void page_saved_write(const CasePage *page); /* after page_conversation_load(), whose results it uses */
 int page_history_write(const CasePage *page) MUST_CHECK;

@@ -1,15 +1,12 @@
 /* team_case_page.c - the page of a team link. It has a template of its own, so that nothing added to the case page
- * reaches a whole team by accident. Of the events, page_event_write() quotes only the customer's. */
+ * reaches a whole team by accident. Of the events, page_event_write() quotes only the customer's messages that
+ * the channel was sent. */
 #include <errno.h>
 
 #include "access/link.h"
 #include "config/team_channel.h"
 #include "page_parts.h"
-#include "store/outbox.h"
-
-enum {
-        DELIVERIES_MAX = 500 /* the newest of the case */
-};
+#include "store/quotations.h"
 
 const Person *team_reader(const Principal *p, const Link *link)
 {
@@ -37,37 +34,16 @@ static int response_write(const CasePage *page)
         return page_details_write(p, page->c, &response);
 }
 
-/* The customer's message that a notification quotes; 0: none. */
-static int32_t quoted_message(const CasePage *page, const Delivery *row)
-{
-        const bool quotes =
-                row->rung < 0 && message_has(row->message, KIND_SHOWS_NOTE) && !is_for_customer(row->message);
-        return quotes && case_event_is_customers(page_event(page, -row->rung)) ? -row->rung : 0;
-}
-
-/* The room reads the customer's messages only if it was sent the latest one of which anybody was notified, or was reminded
- * of it. Otherwise it went to a private channel. */
-static int messages_check(CasePage *page)
+static int quotations_load(CasePage *page)
 {
         const PageView *p = page->p;
-        Delivery *rows;
-        const DeliveryFilter filter = { .case_number = page->c->number, .limit = DELIVERIES_MAX };
-        const int count = store_deliveries(session_store(p->session), &filter, p->q->arena, &rows);
-        int32_t latest = 0;
-        for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
-                page->hides_messages |=
-                        case_event_is_customers(&row->event) && (row->event.note.len > 0 || row->event.wants_answer);
-        for (int i = 0; i < count; i++)
-                latest = MAX_OF(latest, quoted_message(page, &rows[i]));
-        for (const Delivery *row = rows; count > 0 && row < rows + count; row++)
-                if (row->state == DELIVERY_ACCEPTED && text_equal(row->channel, p->link.team) &&
-                    (row->message == MESSAGE_UNANSWERED ? row->sequence >= latest
-                                                        : latest > 0 && quoted_message(page, row) == latest))
-                        page->hides_messages = false;
-        const FollowUp *reply = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
-        page->messages_since = page_event(page, reply ? reply->number : latest)->at;
-        page->hides_messages |= !page->has_words;
-        return MIN_OF(count, 0);
+        int64_t *events = NULL;
+        const int count = store_quotations(session_store(p->session), page->c->number, p->link.team, p->q->arena, &events);
+        if (count < 0)
+                return count;
+        page->quoted_events = events;
+        page->quoted_count = count;
+        return 0;
 }
 
 static int body_write(CasePage *page)
@@ -77,7 +53,7 @@ static int body_write(CasePage *page)
         const Text *values = page->s->values;
         JsonWriter *w = &p->q->json;
         int r = page_conversation_load(page);
-        if (r < 0 || (r = messages_check(page)) < 0)
+        if (r < 0 || (r = quotations_load(page)) < 0)
                 return r;
         page->has_messages = false;
         json_members(w, J_TEXT("customer", values[WORDING_CUSTOMER_FIRST]), J_TEXT("account", values[WORDING_ACCOUNT]),
@@ -92,8 +68,7 @@ static int body_write(CasePage *page)
                 page_status_write(page);
         } else {
                 page_progress_write(page);
-                if (!page->hides_messages)
-                        page_messages_write(page);
+                page_messages_write(page);
         }
         page_facts_write(p, page->s);
         if (page->has_words && c->mode != MODE_UNIT)

@@ -31,7 +31,8 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
 
 typedef enum Quoting {
         QUOTING_ALL,
-        QUOTING_WITHOUT_NOTES,
+        QUOTING_WITHOUT_NOTES,    /* a team channel that is the only way to bring a customer's message to the recipient */
+        QUOTING_WITHOUT_MESSAGES, /* any other team channel: neither notes nor the customer's messages */
         QUOTING_COMMITMENTS, /* neither notes, nor the customer's words, contact details and value */
         QUOTING_NONE,
 } Quoting;

@@ -15,9 +15,9 @@ static inline bool event_declines_contact(const CaseEvent *e)
 
 #define NOTE_HIDDEN_FROM_TEAM PHRASE("(The note is not shown in this channel. Please ask its author.)")
 
-/* Sets s->occasion and s->next_steps. c may be NULL. */
+/* Sets s->occasion and both forms of the next steps; recipient_quoting() chooses between them. c may be NULL. */
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call) MUST_CHECK;
-void situation_add(Subject *s, Text sentence); /* to s->next_steps */
+void situation_add(Subject *s, Text sentence); /* to both forms of the next steps */
 
 /* The case's other complaints since it was last opened, the oldest first: their time, score and comment. */
 int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena, FactTable *ret) MUST_CHECK;

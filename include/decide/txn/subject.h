@@ -28,6 +28,7 @@ typedef struct Subject {
         const AboutList *list;    /* of a list, which has nothing else but its memory */
         const AboutCustomer *customer; /* of a message to the customer */
         Text handover, next_steps; /* see reassignment_describe() */
+        Text unquoted_next_steps;  /* the same without the customer's words */
         Occasion occasion;         /* see situation_describe() */
 } Subject;
 

@@ -40,6 +40,7 @@ typedef struct Occasion {
         Text note;    /* of the event, as written */
         Text message; /* the customer's, as written */
         Text excerpt; /* of that message, as the note or the next steps quote it */
+        int32_t quoted_event; /* the sequence of that message; 0: none is quoted */
         FactTable earlier; /* complaints that the newest response would otherwise hide; without a text */
         WallTime back_at;  /* a summary line: when the assignee returns; unset: they work today */
         Text substitute;   /* who has their work until then; may be absent */

@@ -15,6 +15,8 @@ REQUESTS = {"alert": "call", "reminder": "call", "joined": "call", "handed-over"
             "commitment": "task"}
 ESCALATIONS = {"window-missed": "call", "reopened": "call", "unresolved": "resolution", "unanswered": "answer", "commitment-due": "task"}
 PREFER_PRIVATE = ("note", "unanswered", "commitment", "commitment-due", "commitment-settled", "lost", "outcome-questioned")
+# These bring a customer's message to the team channel if their recipient has no other. Alerts, reminders and hand-overs never do.
+CARRY_MESSAGES = (*PREFER_PRIVATE, "reopened", "list")
 OVERDUE_SECTIONS = ("Not contacted yet", "Waiting for a reply", "Resolution or commitment overdue")
 # By the start of which working day a manager must have heard. L5 allows for the least_notice of a rep who works two days a week.
 MORNINGS = {"call": ("L6", 2), "answer": ("L5", 6), "resolution": ("L5", 6), "task": ("L5", 6)}
@@ -147,8 +149,11 @@ class Oracle:
             self.check_quotation(message, text)
 
     def check_channel(self, message, text_kind):
-        is_private = text_kind in ("note", "request", "review") or (
-            message["kind"] in PREFER_PRIVATE and self.roles.has_private_channel(message["to"]))
+        has_private_channel = self.roles.has_private_channel(message["to"])
+        if text_kind in ("message", "no"):
+            is_private = has_private_channel or message["kind"] not in CARRY_MESSAGES
+        else:
+            is_private = text_kind in ("note", "request", "review") or (message["kind"] in PREFER_PRIVATE and has_private_channel)
         if message["channel"] == ROOM and is_private:
             self.fault(f"S11: the team channel reads the {text_kind} in {message['kind']}", message)
 

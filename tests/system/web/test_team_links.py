@@ -211,3 +211,21 @@ def test_a_message_that_went_to_a_private_channel_stays_there(env: Env) -> None:
     assert "husband" not in page.body + Page(page.url.partition("?")[0]).body and not room.messages("husband")
     for result in "mark-no", "mark-yes", "mark-stop", "dismiss":
         assert result not in offered(page) and Page(page.url, [("result", result)]).status == 409
+
+
+def test_a_link_shows_only_the_messages_that_the_room_was_sent(env: Env) -> None:
+    room = Room(env, "Marta")
+    room.people["ana"]["channels"] = "room mail"
+    room.begin().act("contact", "Marta")
+    alert = room.link(1)
+    for words in "I was in hospital", "Is anybody there":
+        room.write("Marta", words)
+        room.mail("ana@example.com", words)
+    assert "hospital" not in Page(alert).body and "anybody there" not in Page(alert).body
+
+    for _ in range(3):
+        room.wait(24)
+    eventually(lambda: room.messages("Is anybody there"), "Joe, who has no private channel, reads the latest message")
+    for page in Page(alert), acting(alert, "ben"):
+        assert "Is anybody there" in page.text and "hospital" not in page.body
+    assert not room.messages("hospital")

@@ -915,6 +915,11 @@ const char *const schema_migrations[] = {
         EITHER("CREATE INDEX case_territory ON cases (territory) WHERE territory IS NOT NULL;", ""),
 
         /* version 36 */
+        "CREATE TABLE quotation ("
+        " case_number INTEGER NOT NULL,"
+        " channel TEXT NOT NULL,"
+        " sequence INTEGER NOT NULL,"
+        " PRIMARY KEY (case_number, channel, sequence)) WITHOUT ROWID, STRICT;"
         /* Release 0.7.0 reported numbers such as "950.000" as unreadable. The problem ends if it names no other fault. */
         "DELETE FROM problem_log WHERE name = 'score_unreadable' AND detail LIKE '%if 1.200 means%' AND "
         OCCURRENCES("detail", "if 1.200 means") " = " OCCURRENCES("detail", "most recently at") ";",
