@@ -50,13 +50,15 @@ def configurations(tree: Path) -> dict[str, Files]:
 
 
 def trim(ctl: Path, files: Files) -> Files:
-    pending = {name: text for name, text in files.items() if name.startswith("stories.d/")}
+    """The release line keeps earlier changes from excusing a failure; it is not recorded."""
+    version = subprocess.run([ctl, "--version"], capture_output=True, text=True, check=True).stdout.split()[1]
+    pending = {name: f"release {version}\n{text}" for name, text in files.items() if name.startswith("stories.d/")}
     settings, passed = {name: text for name, text in files.items() if name not in pending}, {}
     while pending and (results := play([ctl, "--json", "test", "-c"], settings | pending)):
         for name, result in results.items():
             lines = pending.pop(name).splitlines(keepends=True)
             if result["passed"]:
-                passed[name] = "".join(lines)
+                passed[name] = "".join(lines[1:])
                 continue
             at = int(re.search(rf"{re.escape(name)}:(\d+): ", result["words"])[1]) - 1
             lines[at:] = lines[at + 1:] if lines[at].startswith("expect ") else []
