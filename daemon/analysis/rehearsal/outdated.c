@@ -36,6 +36,7 @@ enum {
         ALLOWED = 1 << 7,  /* the subject is the reason for which an action was refused, and no longer is */
         DIVERGES = 1 << 8, /* after a warning of this change, only a case's owner, rule and customer are certain */
         CASELESS = 1 << 9, /* the messages belong to no case */
+        READDRESSED = 1 << 10, /* somebody else gets the same message, by the start of their next working hours */
         MOVED = ADDED | RETIMED,
 };
 
@@ -289,7 +290,8 @@ static bool is_redacted(const Situation *s)
         return s->entry->is_redacted;
 }
 
-static bool has_vacant_manager(const Situation *s)
+/* Who acts for an owner's manager that has left; absent: nobody. */
+static Text replacing_manager(const Situation *s)
 {
         const Roster *roster = &s->w->stage.config->roster;
         for (int i = 0; i < s->count; i++) {
@@ -299,9 +301,27 @@ static bool has_vacant_manager(const Situation *s)
                 const Text manager =
                         party_is_somebody(owner) ? roster_manager(roster, owner, s->w->stage.now) : TEXT_NONE;
                 if (manager.data && !text_equal(manager, party_manager(owner)))
-                        return true;
+                        return manager;
         }
-        return false;
+        return TEXT_NONE;
+}
+
+/* They get the message as the manager, or have inherited the case. It never replaces a message to the owner. */
+static bool concerns_replacing_manager(const Situation *s)
+{
+        const Text manager = replacing_manager(s);
+        const EventRow *assigned = events_last_owner(s->events, s->count);
+        if (!manager.data || !assigned)
+                return false;
+        const Text owner = assigned->event.owner;
+        if (text_equal(s->recipient, owner) || text_is(s->recipient, recipient_kind_text(RECIPIENT_OWNER)))
+                return false;
+        return is_for_manager(s) || text_equal(owner, manager);
+}
+
+static bool hides_customer_message(const Situation *s)
+{
+        return s->entry->is_redacted && has_customer_message(s);
 }
 
 static bool has_loss(const Situation *s)
@@ -399,6 +419,11 @@ static bool has_private_message(const Situation *s)
         return has_delivery(s, avoids_team_channel);
 }
 
+static bool is_private_copy_of_no(const Situation *s)
+{
+        return s->events[0].event.kind == EVENT_REJECT && has_private_message(s);
+}
+
 static bool is_outcome_for_team(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
@@ -477,7 +502,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also holds the reminders of contacted cases" },
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
         { "0.6.0", ADDED | LISTED | REWORDED, LINES "|review|too-old", is_in_new_summary, "the daily summary has one line for each overdue case, and reports a held escalation" },
-        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|list|lost|outcome-questioned|owner", has_vacant_manager, "a manager who has left is replaced by their own manager" },
+        { "0.6.0", ADDED | READDRESSED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|lost|outcome-questioned|owner", concerns_replacing_manager, "a manager who has left is replaced by their own manager" },
         { "0.6.0", ADDED, "outcome-check", has_loss, "the manager hears of later actions in a lost case" },
         { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_new_recipient, "a message goes to whoever has the role when it leaves" },
         { "0.6.0", ADDED | DROPPED, NOTES, has_private_message, "notes prefer a private channel" },
@@ -493,6 +518,8 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager hears when a recovery ends a loss that the customer has reopened" },
         { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
+        { "0.7.0", REWORDED, "*", hides_customer_message, "a team channel reads a customer's message only for lack of a private channel" },
+        { "0.7.0", ADDED, "note", is_private_copy_of_no, "the words of a customer's no go to the private channel" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
@@ -555,7 +582,7 @@ static bool is_substitute(World *w, const BehaviourChange *change, const Wanted 
         const Text name = message_name(entry->message);
         const bool wants_list = text_is(wanted->message, "list");
         const bool is_same =
-                wants_list ? is_about(w, change, RETIMED | LISTED, name) : text_equal(name, wanted->message);
+                wants_list ? is_about(w, change, RETIMED | LISTED | READDRESSED, name) : text_equal(name, wanted->message);
         const bool keeps_time = change->effects & LISTED && !wants_list;
         if (change->effects & REPLACED ? wants_list || !name_matches(name, change->successor, w->arena) : !is_same)
                 return false;
@@ -567,14 +594,17 @@ static bool is_substitute(World *w, const BehaviourChange *change, const Wanted 
                               .message = entry->message,
                               .why = entry->why,
                               .case_number = entry->case_number };
-        const Wanted loose = { .recipient = wanted->recipient,
+        const bool is_readdressed = change->effects & READDRESSED;
+        if (is_readdressed && told_goes_to(&single, wanted->recipient))
+                return false;
+        const Wanted loose = { .recipient = is_readdressed ? t->recipient : wanted->recipient,
                                .message = name,
-                               .channel = wanted->channel,
+                               .channel = is_readdressed ? TEXT_NONE : wanted->channel,
                                .case_number = wanted->case_number,
                                .count = -1,
                                .time = keeps_time ? wanted->time : NULL,
                                .time_count = wanted->time_count };
-        return told_is(w, &single, &loose) && applies_to(w, change, entry, TEXT_NONE);
+        return told_is(w, &single, &loose) && applies_to(w, change, entry, is_readdressed ? wanted->recipient : TEXT_NONE);
 }
 
 /* A successor may still be expected under its own name. */
@@ -591,6 +621,12 @@ static bool substitute_take(World *w, const BehaviourChange *change, const Wante
         return false;
 }
 
+static bool is_due_at_next_opening(const World *w, const Step *step)
+{
+        const Person *reader = roster_person(&w->stage.config->roster, step->recipient, w->stage.now);
+        return reader && !wall_before(hours_next_open(&reader->hours, reader->zone, w->stage.now), step->due_at);
+}
+
 static bool is_still_to_come(World *w, const BehaviourChange *change, const Wanted *wanted)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -600,7 +636,8 @@ static bool is_still_to_come(World *w, const BehaviourChange *change, const Want
                 if (query_forecast(w->stage.session, c->number, w->stage.now, FORECAST_STEPS, arena, &outlook) < 0)
                         continue;
                 for (const Step *s = outlook.said.items; s < outlook.said.items + outlook.said.count; s++)
-                        if (is_substitute(w, change, wanted,
+                        if ((change->effects & RETIMED || is_due_at_next_opening(w, s)) &&
+                            is_substitute(w, change, wanted,
                                           &(Told){ .recipient = s->recipient, .channel = wanted->channel },
                                           &(ToldEntry){ c->number, c->sequence, s->message, s->why }))
                                 return true;
@@ -610,12 +647,12 @@ static bool is_still_to_come(World *w, const BehaviourChange *change, const Want
 
 static bool explains_missing(World *w, const BehaviourChange *change, const Wanted *wanted)
 {
-        const unsigned substituting = RETIMED | LISTED | REPLACED;
+        const unsigned substituting = RETIMED | LISTED | REPLACED | READDRESSED;
         if (is_about(w, change, substituting, wanted->message) ||
             (is_older(w, change) && change->effects & substituting && text_is(wanted->message, "list"))) {
                 if (substitute_take(w, change, wanted, false) || substitute_take(w, change, wanted, true))
                         return true;
-                if (change->effects & RETIMED && is_still_to_come(w, change, wanted))
+                if (change->effects & (RETIMED | READDRESSED) && is_still_to_come(w, change, wanted))
                         return true;
         }
         return is_about(w, change, DROPPED, wanted->message) &&

@@ -190,3 +190,41 @@ def test_a_scenario_may_quote_amounts_and_times_in_their_former_notation():
                 for name, text in settings_of(recordings()["5af6ffc4"]["example"]).items()}
     results = play(RUNNER, settings | stories)
     assert [result["passed"] for result in results.values()] == [passes for _, _, passes in quotes], results
+
+
+def office(**edits: tuple[str, str]) -> Files:
+    """The recorded configuration "office" of 0.7.0, with one replacement in each named file."""
+    files = settings_of(recordings()["f61a283a"]["office"])
+    for stem, (old, new) in edits.items():
+        [name] = [name for name in files if name.rpartition("/")[2].partition(".")[0] == stem.replace("_", "-")]
+        assert old in files[name]
+        files[name] = files[name].replace(old, new)
+    return files
+
+
+def test_a_manager_who_has_left_excuses_only_the_changed_recipient() -> None:
+    start = "release 0.6.0\nat Mon 2026-11-16 10:00 Europe/London\nanswer r-1 customer=c-1 territory=PT nps=2\nanything may happen\nat Tue 12:00\n"
+    stories = {f"stories.d/{who}.scn": f"{start}expect {who} gets window-missed" for who in ("rui", "lea")}
+    has_left = ("17:00,ines,,\njoe", "17:00,ines,,2026-10-31\njoe")
+    operator = ('operators = [ "lea" ]', 'operators = [ "joe" ]')
+
+    def passing(**edits: tuple[str, str]) -> list[str]:
+        results = play(RUNNER, office(people=has_left, closedloopd=operator, **edits) | stories)
+        assert len(results) == 2
+        return sorted(name[10:13] for name, result in results.items() if result["passed"])
+
+    assert passing() == ["lea", "rui"]
+    assert passing(one_day=('after = "window"', 'after = "9 days"')) == []
+    assert passing(one_day=('tell = [ "owner", "manager" ]', 'tell = [ "manager" ]')) == ["lea"]
+
+
+def test_a_scenario_may_expect_the_customers_words_in_the_team_channel() -> None:
+    start = ("at Mon 2026-11-16 09:00 Europe/London\nanswer r-1 customer=c-1 territory=UKI nps=2 email=c@example.org\n"
+             "expect ben gets alert\nexpect customer gets customer-received\n")
+    reminded = start + 'customer writes note="In hospital"\nexpect ben gets note\nat 13:30\nexpect ben gets reminder\nexpect it says "In hospital"'
+    rejected = start + ('ben contacts by phone: spoke\nben closes as recovered\ncustomer rejects note="In hospital"\n'
+                        'expect ben gets reopened\nexpect it says "In hospital"\nexpect lea gets outcome-questioned')
+    stories = {f"stories.d/{release}-{i}.scn": f"release {release}\n{story}" for release in ("0.7.0", "0.8.0")
+               for i, story in enumerate((reminded, rejected))}
+    results = play(RUNNER, office() | stories)
+    assert [result["passed"] for result in results.values()] == [True, True, False, False], results
