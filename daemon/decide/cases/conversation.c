@@ -8,6 +8,7 @@
 #include "deliver/link.h"
 #include "outbox/customer.h"
 #include "rules/threat.h"
+#include "store/outbox.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
 #include "text/phrase.h"
@@ -209,6 +210,24 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 /* ---- writing to the customer ------------------------------------------------------------------------------------ */
 
+/* The customer's page shows a message at once. By mail they can only answer one that their server had accepted. */
+static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *message)
+{
+        if (!text_is(reply->channel, CHANNEL_EMAIL))
+                return 1;
+        Delivery *rows;
+        const DeliveryFilter filter = { .case_number = message->case_number };
+        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        /* An acceptance is recorded a little after it happens. */
+        const WallTime latest = wall_is_set(reply->told_at) ? wall_add(reply->told_at, SPAN_MINUTE) : WALL_NEVER;
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                if (row->message == MESSAGE_CUSTOMER_MESSAGE && row->occurrence == message->sequence)
+                        return row->state == DELIVERY_ACCEPTED && wall_before(row->ended_at, latest);
+        }
+        return MIN_OF(count, 0);
+}
+
 /* A customer who suggests a time still waits for the call. */
 int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret)
 {
@@ -227,10 +246,13 @@ int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEv
                 /* Mail servers give whole seconds. */
                 const bool is_later =
                         wall_is_set(act->told_at) && wall_before(wall_add(act->told_at, SPAN_SECOND), e->at);
-                if (e->kind == EVENT_MESSAGE && !is_later && !is_reported_undelivered(newest, i)) {
+                if (e->kind != EVENT_MESSAGE || is_later || is_reported_undelivered(newest, i))
+                        continue;
+                const int r = message_could_be_read(tx, act, &newest[i]);
+                if (r > 0)
                         *ret = e;
-                        return 1;
-                }
+                if (r != 0)
+                        return r;
         }
         return MIN_OF(count, 0);
 }

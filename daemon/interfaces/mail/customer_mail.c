@@ -62,7 +62,7 @@ int customer_mail_read(Txn *tx, const MailMessage *mail, int64_t case_number, Cu
                                    kept.len < words.len || words.len == 0 ? TEXT(" [\u2026]") : TEXT(""),
                                    mail->has_attachment ? TEXT(" [\U0001f4ce]") : TEXT("")),
                 .channel = mail->is_automatic ? TEXT(CHANNEL_AUTOMATIC)
-                           : is_theirs        ? TEXT("email")
+                           : is_theirs        ? TEXT(CHANNEL_EMAIL)
                                               : TEXT(CHANNEL_OTHER_SENDER),
                 .is_partial = kept.len < words.len || mail->has_attachment,
         };

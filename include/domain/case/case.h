@@ -517,6 +517,8 @@ static inline bool case_event_is_complaint(const CaseEvent *event)
         return event->kind == EVENT_FLAGGED && source_is_manual(event->source);
 }
 
+#define CHANNEL_EMAIL "email" /* of the customer's EVENT_NOTE by mail from the case's address */
+
 /* Of the customer's EVENT_NOTE by mail, if it is not plainly theirs. Their page does not show these. */
 #define CHANNEL_OTHER_SENDER "other-email" /* from another address than the case's */
 #define OTHER_SENDER_MARK "[From: "        /* starts the note of such a mail; the address and "] " follow */

@@ -115,3 +115,20 @@ def test_who_resumes_messages_hears_of_a_cancellation_that_they_missed(env: Env)
     eventually(lambda: shop.ctl("case", 1)["conversation"][-1].get("problem") == "the customer has unsubscribed", "it is dropped")
     assert Page(f"{page}?resume", [("resume", "")]).status == 200
     shop.mail(MARTA, "appointment has been cancelled")
+
+
+def test_a_mail_is_a_contact_only_after_the_reps_message_was_accepted(env: Env) -> None:
+    customer = Customer(env)
+    shop = customer.shop
+    shop.receivers.smtp("RCPT", {"reply": "452 4.2.2 Mailbox full", "match": MARTA})
+    shop.ctl("message", 1, "--by", "ana", "--text", "The refund is on its way")
+    eventually(lambda: any(row["attempts"] and row["state"] == "pending" for row in shop.ctl("case", 1)["deliveries"]), "it stays queued")
+    customer.writes("Why has nobody been in touch?")
+    assert shop.ctl("cases")[0]["state"] == "open"
+
+    shop.receivers.smtp("RCPT")
+    shop.ctl("retry", next(row["delivery"] for row in shop.ctl("case", 1)["deliveries"] if row["state"] == "pending"))
+    shop.mail(MARTA, "The refund is on its way")
+    eventually(shop.daemon.is_settled, "the acceptance is recorded")
+    customer.writes("Thank you, that helps.")
+    assert shop.ctl("cases")[0]["state"] == "contacted"
