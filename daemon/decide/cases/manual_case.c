@@ -350,13 +350,33 @@ static int complaint_record(Txn *tx, Act *act)
         return result_load(tx, act, answer.case_number);
 }
 
+/* The caller may have kept the ID that an earlier complaint returned. */
+static int customer_id_update(Txn *tx, Act *act)
+{
+        const Text given = act->complaint->values[COMPLAINT_CUSTOMER];
+        Text current;
+        if (!given.data)
+                return 0;
+        const int r = store_customer_current_id(tx->store, given, tx->batch->arena, &current);
+        if (r < 0 || text_equal(current, given))
+                return r;
+        StaffComplaint *updated = arena_new_of(tx->batch->arena, StaffComplaint);
+        *updated = *act->complaint;
+        updated->values[COMPLAINT_CUSTOMER] = current;
+        act->complaint = updated;
+        return 0;
+}
+
 int case_on_complaint(Txn *tx, Act *act)
 {
         ResponseRow known;
         act_clear(act);
         if (!text_is(act->by, "administrator") && !roster_person(&tx->config->roster, act->by, tx->now))
                 return act_refuse_stranger(tx, act, act->by);
-        const int r = repeat_find(tx, act->complaint->values[COMPLAINT_KEY], &known);
+        int r = customer_id_update(tx, act);
+        if (r < 0)
+                return r;
+        r = repeat_find(tx, act->complaint->values[COMPLAINT_KEY], &known);
         if (r == -ENOENT)
                 return complaint_record(tx, act);
         return r < 0 ? r : repeat_answer(tx, act, &known);

@@ -220,6 +220,16 @@ static bool filters_read(Listing *l)
         return period_read(l) && topic_read(l);
 }
 
+static bool customer_resolve(Listing *l)
+{
+        const PageView *p = &l->view;
+        Text *customer = &l->query.filter.customer;
+        if (!customer->data)
+                return true;
+        const int r = store_customer_current_id(session_store(p->session), *customer, p->q->arena, customer);
+        return store_answered(p->q, p->session, r);
+}
+
 /* A program that asks for an owner or territory beyond its token is told so; a page just shows no cases. */
 static bool token_reaches(const Listing *l)
 {
@@ -372,7 +382,7 @@ bool listing_run(Listing *l)
         if (l->query.lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE)
                 return request_fail(p->q, ERROR_NOT_FOUND,
                                     "they manage nobody and are not among reports.feedback_readers");
-        if (!filters_read(l) || !token_reaches(l) || !names_exist(l) || !figure_read(l) ||
+        if (!filters_read(l) || !customer_resolve(l) || !token_reaches(l) || !names_exist(l) || !figure_read(l) ||
             !store_answered(p->q, p->session,
                             case_list(session_store(p->session), &l->query, p->q->arena, &l->results)))
                 return false;

@@ -1,4 +1,5 @@
 #include "store/responses.h"
+#include "store/case_scan.h"
 #include "store/internal.h"
 
 #include <errno.h>
@@ -133,6 +134,10 @@ int store_responses_of_id(Store *store, Text id, Arena *arena, ResponseRow **ret
         return rows_find(store->db, &SQL_RESPONSES_OF_ID, VALUES(V_TEXT(id)), arena, ret_rows);
 }
 
+enum {
+        MANUAL_SEARCHED_MAX = 10000 /* of the newest complaints */
+};
+
 #define IS_MANUAL "topic = ?1 AND partition = 0"
 STATEMENT(SQL_MANUAL_SERIAL, KEYED, "SELECT max(record_offset) FROM response WHERE " IS_MANUAL);
 
@@ -152,9 +157,6 @@ STATEMENT(SQL_RESPONSES_ENTERED_BY, SCAN,
 
 int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *arena, ResponseRow **ret_rows)
 {
-        enum {
-                SEARCHED_MAX = 10000
-        };
         int64_t topic, serial;
         int r = store_manual_serial(store, &serial);
         if (r < 0 || serial == 0)
@@ -162,9 +164,34 @@ int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *a
         r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
         return r < 0 ? r
                      : rows_find(store->db, &SQL_RESPONSES_ENTERED_BY,
-                                 VALUES(V_INTEGER(topic), V_INTEGER(serial - SEARCHED_MAX), V_TEXT(person),
+                                 VALUES(V_INTEGER(topic), V_INTEGER(serial - MANUAL_SEARCHED_MAX), V_TEXT(person),
                                         V_INTEGER(limit)),
                                  arena, ret_rows);
+}
+
+/* The first event keeps the ID with which the case was opened. */
+STATEMENT(SQL_CUSTOMER_REPLACED, SCAN,
+          "SELECT c.customer AS {text} FROM response r JOIN cases c ON c.number = r.case_number "
+          "JOIN case_event e ON e.case_number = c.number AND e.sequence = 1 "
+          "WHERE r.topic = ?1 AND r.partition = 0 AND r.record_offset > ?2 AND c.customer IS NOT NULL AND "
+          SAME_CUSTOMER(MEMBER("e.detail", "customer"), "?3") " ORDER BY r.record_offset DESC LIMIT 1");
+
+int store_customer_current_id(Store *store, Text customer, Arena *arena, Text *ret)
+{
+        int64_t topic, serial;
+        *ret = customer;
+        int r = store_case_exists(store, &(CaseFilter){ .customer = customer });
+        if (r != 0)
+                return MIN_OF(r, 0);
+        r = store_manual_serial(store, &serial);
+        if (r < 0 || serial == 0)
+                return r;
+        r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
+        if (r < 0)
+                return r;
+        r = row_find(store->db, &SQL_CUSTOMER_REPLACED,
+                     VALUES(V_INTEGER(topic), V_INTEGER(serial - MANUAL_SEARCHED_MAX), V_TEXT(customer)), arena, ret);
+        return r == -ENOENT ? 0 : r;
 }
 
 STATEMENT(SQL_ANONYMOUS_ADD, KEYED,

@@ -30,6 +30,9 @@ int store_response_find(Store *store, Text source, Text id, Arena *arena, Respon
 int store_manual_serial(Store *store, int64_t *ret) MUST_CHECK;
 /* Newest first, among the last 10,000 manual complaints. */
 int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *arena, ResponseRow **ret_rows) MUST_CHECK;
+/* A complaint entered without a customer ID gets one, which a survey's ID may replace later. *ret is that survey's ID if no
+ * case has `customer` any more, and otherwise `customer`. Searches the last 10,000 manual complaints. */
+int store_customer_current_id(Store *store, Text customer, Arena *arena, Text *ret) MUST_CHECK;
 int store_response_remove(Store *store, int64_t row) MUST_CHECK;
 /* Of those that wait, the one that settles first. -ENOENT */
 int store_response_waiting(Store *store, Arena *arena, ResponseRow *ret) MUST_CHECK;

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+from datetime import timedelta
 from email.message import EmailMessage
 from email.utils import parseaddr
 
@@ -13,6 +14,7 @@ from harness.company import complaint, day
 from harness.core import CTL, Env, eventually
 from harness.forms import Page
 from harness.mailserver import ADDRESS
+from intake.test_review import restart_later
 from storage.test_erasure import run
 
 MARTA = "marta@example.org"
@@ -127,7 +129,7 @@ def test_a_mail_is_a_contact_only_after_the_reps_message_was_accepted(env: Env) 
     assert shop.ctl("cases")[0]["state"] == "open"
 
     shop.receivers.smtp("RCPT")
-    shop.ctl("retry", next(row["delivery"] for row in shop.ctl("case", 1)["deliveries"] if row["state"] == "pending"))
+    restart_later(env, shop.daemon, timedelta(minutes=20))
     shop.mail(MARTA, "The refund is on its way")
     eventually(shop.daemon.is_settled, "the acceptance is recorded")
     customer.writes("Thank you, that helps.")

@@ -206,3 +206,17 @@ def test_a_response_joins_a_complaint_without_an_id_and_both_are_one_customers(e
     assert "complaint entered" in shop.output("case", "1")
     shop.ctl("forget", "--customer", address)
     eventually(lambda: not re.search("Marta|Charged|called back", json.dumps(shop.ctl("case", 1))), "both are erased")
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+def test_the_returned_customer_id_still_finds_the_case_after_a_survey_response(env: Env, database: str) -> None:
+    shop = Shop(env, database).start(complaint("Otto", "ben"))
+    entry = ("open", "--by", "joe", "--name", "Marta", "--comment", "Charged twice")
+    returned = shop.ctl(*entry, "--email", "marta@example.org")["case"]["customer"]
+    shop.kafka.produce(shop.topic, [complaint("Marta", "ana", mail="marta@example.org")])
+    eventually(lambda: shop.ctl("case", 2)["case"]["customer"] != returned, "the case takes the survey's ID")
+    current = shop.ctl("case", 2)["case"]["customer"]
+    assert [[case["number"] for case in shop.ctl("cases", "--customer", who)] for who in (returned, current, "al@example.org")] == [[2], [2], []]
+    for _ in range(2):
+        again = shop.ctl(*entry, "--customer", returned, "--key", "second")["case"]
+        assert (again["number"], again["customer"]) == (2, current)
