@@ -1,6 +1,6 @@
 /* A group's cases fall into rounds. A round ends when the first of its losses is recorded, so every round but the last has a
  * loss. Each round's losses take their part of what earlier rounds have left. The other cases get their closing amounts, and
- * the cases after the last loss share the rest. */
+ * share the rest. Only a round that leaves nothing takes the shares of the cases up to its end. */
 #include "stats/group_revenue.h"
 
 #include <math.h>
@@ -107,13 +107,13 @@ static double losses_settle(CaseRange round, RevenueRole role, double left)
 }
 
 /* At risk while a case is unclosed or disputed; otherwise the latest case decides. */
-static ValueClass status_of(CaseRange cases, WallTime since)
+static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
 {
         const RevenueCase *latest = NULL;
         WallTime risk_until = WALL_NONE;
         bool has_unclosed = false;
         EACH_CASE (c, cases) {
-                if (!is_claimant(c, since) && !is_loss(c))
+                if (!is_claimant(c, since) && !(with_losses && is_loss(c)))
                         continue;
                 latest = c;
                 has_unclosed |= c->is_unclosed;
@@ -135,14 +135,16 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
 {
         WallTime since = WALL_NONE; /* when the last loss of the whole value expires */
         WallTime latest_at = WALL_NONE;
+        bool has_loss = false;
         EACH_CASE (c, all) {
+                has_loss |= is_loss(c);
                 if (is_loss(c) && isnan(c->amount))
                         since = wall_later(since, loss_expires_at(c->lost_at));
                 if (is_loss(c) || is_claimant(c, WALL_NONE))
                         latest_at = c->asked_at;
         }
         const double left = value_left(all, value, latest_at);
-        const ValueClass status = left > 0 ? status_of(tail, since) : VALUE_CLASS_MAX;
+        const ValueClass status = left > 0 ? status_of(tail, since, false) : VALUE_CLASS_MAX;
         double sum = 0, deciding = 0, sharing = 0;
         EACH_CASE (c, all)
                 if (is_claimant(c, since)) {
@@ -156,7 +158,7 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
                         c->worth = amount_capped(c->amount, sum, left);
                 else if (is_claimant(c, since) && c >= tail.first && c->class == status && !isinf(left))
                         c->worth = fmin(left / deciding, fmax(left - sum, 0) / sharing);
-        return status == VALUE_CLASS_MAX && tail.first > all.first ? VALUE_LOST : status;
+        return status == VALUE_CLASS_MAX && has_loss ? VALUE_LOST : status;
 }
 
 /* The round that begins with the first of these cases. *ret_last_loss: NULL if it has none. */
@@ -179,14 +181,14 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
         if (is_value_per_case) {
                 EACH_CASE (c, all)
                         c->worth = isnan(c->amount) ? c->value : c->amount;
-                return (GroupRevenue){ 0, status_of(all, WALL_NONE) };
+                return (GroupRevenue){ 0, status_of(all, WALL_NONE, true) };
         }
         /* A loss counts the value that the account had then. A later one, or a duplicate's, serves only if there is no other. */
         double value = value_latest(all, false, value_latest(all, true, 0));
         CaseRange tail = all;
         for (CaseRange round = { cases, cases }; round.end < all.end;) {
                 const RevenueCase *loss;
-                round = round_first(tail, &loss);
+                round = round_first((CaseRange){ round.end, all.end }, &loss);
                 value = value_latest(round, false, value);
                 EACH_CASE (c, round) {
                         c->value = value > 0 ? value : c->value;
@@ -197,7 +199,8 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
                 double left = value_left((CaseRange){ cases, round.first }, value, loss->asked_at);
                 for (RevenueRole role = REVENUE_PRIOR_LOSS; role <= REVENUE_EARLIER_LOSS; role++)
                         left = losses_settle(round, role, left);
-                tail.first = round.end;
+                if (!(left > 0))
+                        tail.first = round.end;
         }
         const ValueClass status = others_settle(all, tail, value);
         double lost_value = 0;
