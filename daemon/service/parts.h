@@ -165,7 +165,9 @@ void poll_status(const Service *s, JsonWriter *w);
 Problems service_problems(const Service *s, Arena *arena);
 void service_problems_notify(Service *s); /* each second */
 /* restart.c */
-void restart_status(const Service *s, JsonWriter *w, Arena *arena);
+/* These two return names, separated by commas; absent: none. */
+Text restart_keys(const Service *s, const Config *config, Arena *arena); /* all of `config` that needs a restart */
+Text restart_stale_credentials(const Config *config, Arena *arena);
 void restart_problems_add(const Service *s, Problems *list); /* only if something does not work meanwhile */
 /* status.c */
 bool service_status(Service *s, bool is_for_programs, JsonWriter *w, Arena *arena); /* see commands/tasks.h */

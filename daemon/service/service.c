@@ -45,6 +45,7 @@ typedef struct Reload {
         Text words;
         Text failing_stories;
         ReloadEnd end;
+        Text restart_keys;
         ReloadDone done;
         void *userdata;
 } Reload;
@@ -66,7 +67,8 @@ static void reload_end(Reload *reload)
                 (void)sd_notify(0, "READY=1");
         }
         if (reload->done)
-                reload->done(reload->userdata, end, reload->words, reload->has_change ? &reload->change : NULL);
+                reload->done(reload->userdata, end, reload->words, reload->restart_keys,
+                             reload->has_change ? &reload->change : NULL);
         (void)config_unref(reload->config);
         (void)arena_free(reload->arena); /* it lives there */
 }
@@ -150,12 +152,14 @@ static void reload_done(void *userdata)
 static void reload_warn(Service *s, Reload *reload, Buffer *words)
 {
         config_write_unused(reload->config, s->config, words);
-        Text keys = config_restart_keys(s->started_with, reload->config, reload->arena);
+        const Text keys = reload->restart_keys = restart_keys(s, reload->config, reload->arena);
         webhooks_warn_of_addresses(s->config, reload->config, words);
         if (!keys.data)
                 return;
         buffer_putf(words, "warning: " TEXT_F ": a restart is needed before this change takes effect\n",
                     TEXT_ARG(keys));
+        if (restart_stale_credentials(reload->config, reload->arena).data)
+                buffer_put_literal(words, "A reload applies a credential only if its file has the group closedloop and mode 0440.\n");
         if (reload->wish != RELOAD_PLAN)
                 notice_log(NOTICE_RESTART_NEEDED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(keys));
 }
@@ -198,7 +202,7 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
                 done(userdata, RELOAD_LATER,
                      arena_textf(scratch, "the last reload is not done yet%s%s", *trouble ? "; the database: " : "",
                                  trouble),
-                     NULL);
+                     TEXT_NONE, NULL);
                 return;
         }
         CLEANUP(report_freep) Report *report = report_new();

@@ -14,7 +14,15 @@ bool command_status(Request *q, const StatusArgs *a)
         return false;
 }
 
-static void reload_answer(void *userdata, ReloadEnd end, Text words, const Change *change)
+void restart_needed_write(JsonWriter *w, Text restart_keys)
+{
+        json_field_open(w, "restart_needed", '[');
+        for (Text key; restart_keys.len > 0 && text_split(&restart_keys, ',', &key);)
+                json_put_text(w, text_trim(key));
+        json_close(w, ']');
+}
+
+static void reload_answer(void *userdata, ReloadEnd end, Text words, Text restart_keys, const Change *change)
 {
         static const struct {
                 const char *text;
@@ -33,6 +41,7 @@ static void reload_answer(void *userdata, ReloadEnd end, Text words, const Chang
         json_members(&q->json, J_BOOL("loaded", end == RELOAD_TAKEN), J_WORD("end", ENDS[end].text),
                      J_BOOL("only_planned", ((const ReloadArgs *)q->arguments)->plan),
                      J_TEXT("words", text_trim(words)));
+        restart_needed_write(&q->json, restart_keys);
         if (change) {
                 if (change->next)
                         request_names_add(q, &change->next->roster);

@@ -606,7 +606,7 @@ static const char RELOAD[] =
         "{?end=loaded}configuration loaded{/}"
         "{?end=waits}accepted: the configuration becomes active when every instance has it{/}"
         "{?end=planned}{?changes}Plan: {change.edits:+edit}, not applied. To apply: closedloopctl reload{?change.needs_yes} --yes{/}"
-                "{;}No changes: the files match the running configuration.{/}{/}"
+                "{;}{?restart_needed}Nothing to reload, but a restart is needed.{;}No changes: the files match the running configuration.{/}{/}{/}"
         "{?end=refused}refused: keeping the previous configuration{/}"
         "{?end=later}not now: keeping the previous configuration{/}\n{/}";
 

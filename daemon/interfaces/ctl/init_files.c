@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <grp.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,6 +33,8 @@ InitUrl init_url_split(Text url)
                 text_is(parts.host, "localhost") || text_is(parts.host, "127.0.0.1") || text_is(parts.host, "::1");
         return parts;
 }
+
+static const char SERVICE_GROUP[] = "closedloop";
 
 /* Without systemd nobody copies credentials for the service, so it reads the files itself. */
 const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name)
@@ -353,9 +356,24 @@ static bool table_put(FileWriter *w, Text name, Text content)
                file_put(w, name, content, 0644);
 }
 
-/* In a container the service reads the secrets itself, also if root has run init. */
+/* Sets up a new credentials/ as systemd-tmpfiles does, so that a reload can read its files. If that fails, they stay readable by
+ * root alone, and systemd passes them on at the start. */
+static void credentials_share(const FileWriter *w)
+{
+        const Text folder = arena_join(w->q->arena, w->directory, TEXT("/credentials"));
+        const struct group *group = getgrnam(SERVICE_GROUP);
+        for (size_t i = 0; group && i < w->count; i++) {
+                const Text path = w->created[i];
+                if (text_starts(path, folder) && chown(path.data, 0, group->gr_gid) == 0 && text_equal(path, folder))
+                        (void)chmod(path.data, 02710);
+        }
+}
+
+/* The service reads the secrets itself, also if root has run init. */
 static bool files_hand_over(FileWriter *w, const InitAnswers *a)
 {
+        if (!a->is_container && geteuid() == 0)
+                credentials_share(w);
         for (size_t i = 0; i < w->count && a->is_container && geteuid() == 0; i++)
                 if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
                     chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
@@ -393,14 +411,14 @@ static Config *write_and_load(FileWriter *w, const InitAnswers *a, Report *repor
             !file_put(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text, 0644) ||
             !table_put(w, TEXT("people.csv"), a->people.data ? a->people : people_text(arena, a)) ||
             !table_put(w, TEXT("territories.csv"), a->territories) ||
-            !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0400) ||
-            !file_put(w, TEXT("credentials/registry"), a->registry_password, 0400) ||
-            !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0400) ||
-            !file_put(w, TEXT("credentials/notify-url"), a->http.url, 0400) ||
-            !file_put(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0400) ||
-            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0400) ||
-            !file_put(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0400) ||
-            !file_put(w, TEXT("credentials/webhook"), a->webhook_secret, 0400) || !files_hand_over(w, a))
+            !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0440) ||
+            !file_put(w, TEXT("credentials/registry"), a->registry_password, 0440) ||
+            !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0440) ||
+            !file_put(w, TEXT("credentials/notify-url"), a->http.url, 0440) ||
+            !file_put(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0440) ||
+            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0440) ||
+            !file_put(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0440) ||
+            !file_put(w, TEXT("credentials/webhook"), a->webhook_secret, 0440) || !files_hand_over(w, a))
                 return NULL;
         (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
         if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,

@@ -49,7 +49,7 @@ static const char *fault_advice(const Probe *p, const Reply *reply, const Fate *
         if (scope_advice(p->channel))
                 return scope_advice(p->channel);
         return p->login_advice ? p->login_advice
-                               : "Correct the secret, then reload; a systemd credential needs a restart.";
+                               : "Correct the secret, then reload.";
 }
 
 static void request_make(Probe *p, Exchange *x)

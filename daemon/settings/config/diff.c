@@ -50,7 +50,7 @@ static void values_compare(Differ *d, Text path, const Setting *was, const Setti
                 edit.old = was ? TEXT("***") : TEXT_NONE;
                 edit.new = is ? TEXT("***") : TEXT_NONE;
         }
-        if (option->needs_restart && (!reads_same || option->kind == OPTION_SECRET))
+        if (option->needs_restart && !reads_same)
                 edit.note = "needs a restart";
         edit_add(d, edit);
 }

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "config/loader.h"
@@ -33,7 +34,38 @@ static bool is_absent(const char *path)
         return access(path, F_OK) < 0 && (errno == ENOENT || errno == ENOTDIR);
 }
 
-/* Where systemd or the container engine has put the credential, or NULL after reporting. */
+static WallTime file_time(struct timespec t)
+{
+        return (WallTime){ t.tv_sec * SPAN_SECOND.us + t.tv_nsec / 1000 };
+}
+
+static void copy_note(Loader *l, Text name, const struct stat *copy)
+{
+        Config *c = l->config;
+        for (size_t i = 0; i < c->copy_count; i++)
+                if (text_equal(c->copies[i].name, name))
+                        return;
+        c->copies = arena_grow(l->arena, c->copies, c->copy_count, &c->copy_capacity, sizeof(CredentialCopy));
+        c->copies[c->copy_count++] = (CredentialCopy){
+                .name = arena_text(l->arena, name),
+                .original = arena_text(l->arena, credential_original(l, name)),
+                .copied_at = file_time(copy->st_mtim),
+        };
+}
+
+/* It compares the status change time, which also a rename sets. If the file is missing, or the service may not enter the
+ * directory, the directory's own time decides. */
+bool credential_copy_is_stale(const CredentialCopy *copy)
+{
+        struct stat link, file;
+        if (lstat(copy->original.data, &link) == 0 && stat(copy->original.data, &file) == 0)
+                return wall_before(copy->copied_at, wall_later(file_time(link.st_ctim), file_time(file.st_ctim)));
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
+        const Text folder = arena_text(scratch, text_cut(copy->original, copy->original.len - copy->name.len));
+        return stat(folder.data, &file) == 0 && wall_before(copy->copied_at, file_time(file.st_ctim));
+}
+
+/* Where the credential is read, or NULL after reporting. systemd never refreshes its copies, so a readable original comes first. */
 static const char *credential_path(Loader *l, const Setting *where, Text name, const char *what)
 {
         const char *folder = getenv("CREDENTIALS_DIRECTORY");
@@ -49,15 +81,19 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
                 return NULL;
         }
         const char *path = arena_textf(l->scratch, "%s/" TEXT_F, folder, TEXT_ARG(name)).data;
-        /* How systemd names what it loads from a folder, see the unit. */
-        const char *prefixed = arena_textf(l->scratch, "%s/%s_" TEXT_F, folder, UNIT_PREFIX, TEXT_ARG(name)).data;
         if (!is_absent(path))
                 return path;
-        if (access(prefixed, F_OK) == 0)
-                return prefixed;
-        /* Only systemd copies the configuration's credentials; elsewhere they are read in place. */
         const char *original = credential_original(l, name).data;
-        return access(original, R_OK) == 0 || (is_in_container() && !is_absent(original)) ? original : path;
+        if (access(original, R_OK) == 0)
+                return original;
+        /* How systemd names what it loads from a folder, see the unit. */
+        const char *prefixed = arena_textf(l->scratch, "%s/%s_" TEXT_F, folder, UNIT_PREFIX, TEXT_ARG(name)).data;
+        struct stat copy;
+        if (stat(prefixed, &copy) == 0) {
+                copy_note(l, name, &copy);
+                return prefixed;
+        }
+        return is_in_container() && !is_absent(original) ? original : path;
 }
 
 static const char *read_hint(const Loader *l, const char *path, const Secret *secret, int error)
@@ -71,8 +107,10 @@ static const char *read_hint(const Loader *l, const char *path, const Secret *se
         if (is_in_container())
                 return arena_textf(l->scratch, "; mount a secret there, or add the file %s to the mounted configuration",
                                    original.data).data;
-        /* A running service sees only the copies that systemd made when it started. */
-        return arena_textf(l->scratch, "; under systemd, a new credential in %s needs systemctl restart closedloopd",
+        /* Of root-only files, a running service sees only the copies that systemd made when it started. */
+        return arena_textf(l->scratch,
+                           "; under systemd, a new credential in %s needs the group closedloop and mode 0440, or "
+                           "systemctl restart closedloopd",
                            loader_path(l, TEXT("credentials")).data).data;
 }
 

@@ -23,7 +23,9 @@ typedef enum ReloadEnd {
         RELOAD_LATER,   /* nothing is wrong with them, it was not possible now */
         RELOAD_END_MAX,
 } ReloadEnd;
-typedef void (*ReloadDone)(void *userdata, ReloadEnd end, Text words, const Change *change);
+/* restart_keys: what only a restart applies, separated by commas; absent: nothing. */
+typedef void (*ReloadDone)(void *userdata, ReloadEnd end, Text words, Text restart_keys, const Change *change);
+void restart_needed_write(JsonWriter *w, Text restart_keys); /* a member of an open object */
 
 /* Their json and refusal, good for this call. Without json they could not be played, and refusal says why. */
 typedef void (*StoriesDone)(void *userdata, const StoryResults *stories);

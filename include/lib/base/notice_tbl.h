@@ -92,7 +92,7 @@
           "Run closedloopctl status on that machine.") \
         X(RESTART_NEEDED, WARNING, "ee176a08641e45c689cd25e3d204c65f", \
           "a restart is needed to apply a change", \
-          "A reload changed options that are read only at startup.", \
+          "A reload changed options that are read only at startup, or a credential that only root may read has changed.", \
           "Run systemctl restart closedloopd; a restart loses nothing.") \
         X(CONTROL_GROUP_UNKNOWN, WARNING, "22ae45ec266547579781d4bc36bfc8e8", \
           "the group of the control socket does not exist", \
@@ -349,7 +349,7 @@
           "could not poll a survey platform", \
           "The platform refuses the request or is unreachable, its pages do not match the source's poll options, or " \
           "Kafka refuses the responses.", \
-          "Fix the reported error, then reload; a systemd credential needs a restart. The responses wait on " \
+          "Fix the reported error, then reload. The responses wait on " \
           "the platform, and the next complete poll fetches them.") \
         X(POLL_RECOVERED, NOTICE, "bf951518a2d24f1caad68dd87813dbc2", \
           "polling a survey platform works again", \
@@ -542,7 +542,7 @@
           "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
           "stay queued and also use the recipient's next channel.", \
           "If the detail names a quota or limit, wait for its reset or raise it. Otherwise correct the password, token or " \
-          "permission, then reload; a systemd credential needs a restart.") \
+          "permission, then reload.") \
         X(PERSON_UNREACHABLE, ERR, "7429a5384ece4e4c8dd6e792badea070", \
           "a person cannot be notified on any channel", \
           "The person has no channel, or all of their addresses are disabled. Their manager hears of each undelivered alert.", \
@@ -596,7 +596,7 @@
           "an OAuth token could not be obtained", \
           "The identity provider is unavailable or refuses the client. The previous token is used until it expires; " \
           "then everything that needs it waits.", \
-          "The provider's error names the setting to check. After changing a secret, reload; a systemd credential needs a restart.") \
+          "The provider's error names the setting to check. After changing a secret, reload.") \
         X(DEAD_LETTER_KEPT, WARNING, "bcebc0e6035d4ddebedfb3cf8ab8efda", \
           "a dead letter stays in the database", \
           "The dead-letter topic permanently rejects the record because of its size or headers.", \

@@ -37,6 +37,13 @@ typedef struct Secret {
         Text path; /* of a file or credential, with a NUL, for reading it again */
 } Secret;
 
+/* A credential that was read from the copy that systemd made at the start, because the service may not read the original. */
+typedef struct CredentialCopy {
+        Text name;
+        Text original; /* its path, with a NUL */
+        WallTime copied_at;
+} CredentialCopy;
+
 typedef struct OAuthClient OAuthClient;
 typedef struct Proxy Proxy;
 
@@ -327,6 +334,8 @@ typedef struct Config {
         size_t oauth_client_count;
         Secret *secrets; /* all that were read, for doctor */
         size_t secret_count, secret_capacity;
+        CredentialCopy *copies;
+        size_t copy_count, copy_capacity;
         KafkaConfig kafka;
         Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
         PostgresAccess postgresql;
@@ -462,6 +471,9 @@ int config_policy_restore(Config *config, Text name, Text kept) MUST_CHECK;
 
 /* Where a policy's version stands, or would have to: "policies.d/one-day.conf:3". */
 Text config_policy_place(const Config *config, Text name, Arena *arena);
+
+/* Whether the original has been replaced, changed or removed since systemd copied it. Only a restart applies that. */
+bool credential_copy_is_stale(const CredentialCopy *copy);
 
 /* The effective configuration in libconfig's syntax, secrets masked, for -T. */
 void config_write(const Config *config, Buffer *b);

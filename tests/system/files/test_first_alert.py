@@ -132,7 +132,7 @@ def test_a_webhook_gets_a_signed_alert_whose_link_records_a_call(env: Env) -> No
     file.write_text(site.receivers.url("/hunter2"))
     done = init(site.etc, *site.flags, "--notify", "webhook", "--notify-url-file", file, "--url", site.url)
     assert done.returncode == 0 and "hunter2" not in done.stdout and not list(site.receivers.records()), done
-    assert {path.stat().st_mode & 0o777 for path in site.etc.glob("credentials/*")} == {0o400}
+    assert {path.stat().st_mode & 0o777 for path in site.etc.glob("credentials/*")} == {0o440}
     daemon = site.start()
     site.complain("Marta Reis")
     post = site.await_post("Marta Reis")

@@ -209,7 +209,7 @@ def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> N
     done = init(etc, "--sample", file, "--url", "https://loop.example.com", "--smtp-user", "loop", "--smtp-password-file", env.folder / "password", umask=0o077)
     assert "1 of 1" in done.stdout and "hunter2" not in done.stdout + (etc / "closedloopd.conf").read_text(), done
     assert {path.name: path.stat().st_mode & 0o777 for path in etc.rglob("*") if path.is_file()} == {
-        "closedloopd.conf": 0o644, "survey.conf": 0o644, "people.csv": 0o644, "smtp": 0o400, "link-key": 0o400}
+        "closedloopd.conf": 0o644, "survey.conf": 0o644, "people.csv": 0o644, "smtp": 0o440, "link-key": 0o440}
     assert init(etc, "--sample", file).returncode == 73
 
 
@@ -299,7 +299,7 @@ def test_init_logs_in_to_the_schema_registry(env: Env) -> None:
         done = init(etc, "--sample", record, *options)
         assert done.returncode == code, done
     assert "1 of 1" in done.stdout and "hunter2" not in (etc / "closedloopd.conf").read_text(), done
-    assert (etc / "credentials" / "registry").stat().st_mode & 0o777 == 0o400
+    assert (etc / "credentials" / "registry").stat().st_mode & 0o777 == 0o440
 
 
 def test_init_reports_what_it_could_not_read(env: Env) -> None:

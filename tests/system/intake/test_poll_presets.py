@@ -191,7 +191,7 @@ def test_init_in_a_container_reads_the_token_from_standard_input(env: Env) -> No
     assert done.returncode == 0 and '"polls":true' in json.dumps(json.loads(done.stdout), separators=",:"), done
     text, secret = source_text(etc), etc / "credentials" / "surveymonkey"
     assert '"https://api.eu.surveymonkey.com/v3/surveys/510/' in text and '{ file = "credentials/surveymonkey" }' in text and "split" not in text
-    assert (secret.read_text(), secret.stat().st_mode & 0o777) == (SECRET + "\n", 0o400)
+    assert (secret.read_text(), secret.stat().st_mode & 0o777) == (SECRET + "\n", 0o440)
 
 
 def test_init_asks_for_ids_and_secrets_on_a_terminal(env: Env) -> None:

@@ -62,6 +62,7 @@ def test_notifications_and_backups_are_described_in_true_words(env: Env):
 
 def test_the_unit_explains_a_new_credential_and_its_sandbox(env: Env):
     found = started()
+    found.file("/etc/closedloop/credentials/night-desk").touch(0o400)
     found.file("/etc/closedloop/credentials/night-desk").write_text("whsec_" + "QUJD" * 8)
     found.file("/etc/closedloop/channels.d/night.conf").write_text(CREDENTIAL)
     assert found.run("closedloopd", "-t").returncode == 0
