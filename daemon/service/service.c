@@ -194,6 +194,18 @@ static bool reload_is_possible(const Service *s)
         return !s->reload_under_way && !committer_is_changing(s->committer);
 }
 
+/* Otherwise the old certificate would stay in use until it expires, and nobody would know. */
+static int tls_files_check(const Service *s, const Config *next, Report *report)
+{
+        Text why;
+        if (next->kafka.tls_files_hash == s->own->kafka.tls_files_hash ||
+            intake_check(&next->kafka, report->arena, &why) >= 0)
+                return 0;
+        report_error(report, text_from(s->config_path), 0, "cannot use the TLS files in kafka.properties: " TEXT_F,
+                     TEXT_ARG(why));
+        return -EINVAL;
+}
+
 static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *userdata)
 {
         if (!reload_is_possible(s)) {
@@ -219,6 +231,8 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
                 report_error(report, text_from(s->config_path), 0, "changing the database type needs a restart");
                 r = -EINVAL;
         }
+        if (r >= 0)
+                r = tls_files_check(s, reload->config, report);
         Buffer words = buffer_in(reload->arena);
         report_write(report, &words);
         report = report_free(report); /* it holds the load's scratch memory, and the comparison needs that room */

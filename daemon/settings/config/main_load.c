@@ -9,6 +9,10 @@
 #include "config/loader.h"
 #include "files/file.h"
 
+enum {
+        TLS_FILE_BYTES_MAX = 4 << 20
+};
+
 /* ---- kafka ------------------------------------------------------------------------------------------------------ */
 
 typedef struct RefusedProperty {
@@ -67,6 +71,22 @@ static void properties_check(Loader *l, const Setting *kafka)
         }
 }
 
+uint64_t kafka_tls_files_hash(const KafkaConfig *kafka)
+{
+        static const char *const NAMES[] = { "ssl.ca.location", "ssl.certificate.location", "ssl.key.location",
+                                             "ssl.keystore.location", "ssl.crl.location" };
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
+        uint64_t hash = 0;
+        for (size_t i = 0; i < kafka->property_count; i++) {
+                Text path = kafka->properties[i], name, content;
+                if (!text_split(&path, '=', &name) || !text_is_one_of(text_trim(name), NAMES))
+                        continue;
+                if (file_read(scratch, arena_text(scratch, text_trim(path)).data, TLS_FILE_BYTES_MAX, &content) >= 0)
+                        hash = hash * 31 + text_hash(content);
+        }
+        return hash;
+}
+
 static Text topic_read(Loader *l, const Setting *kafka, const char *name)
 {
         const Setting *topic = setting_get(kafka, name);
@@ -106,6 +126,10 @@ static void kafka_read(Loader *l)
         config->group = setting_text(kafka, "group");
         config->properties = setting_texts(l->arena, kafka, "properties", &config->property_count);
         properties_check(l, kafka);
+        config->tls_files_hash = kafka_tls_files_hash(config);
+        if (config->tls_files_hash != 0) /* so that a reload lists the change */
+                setting_note_hidden(setting_get(kafka, "properties"),
+                                    arena_textf(l->scratch, "%llx", (unsigned long long)config->tls_files_hash));
         (void)secret_read(l, kafka, "password", &config->password);
         config->dead_letters = topic_read(l, kafka, "dead_letters");
         config->unready_after = setting_span(kafka, "unready_after");

@@ -38,5 +38,6 @@ int producer_write(Producer *p, const ProducerRecord *record) MUST_CHECK;
 /* Describes a producer's error, for the operator. */
 const char *topic_error_words(int error);
 
-/* Call about every second: passes on new credentials, and replaces a client that has failed for good. */
+/* Call about every second: passes on new credentials, and replaces a client that has failed for good or has
+ * outdated TLS files. */
 void producer_tick(Producer *p);

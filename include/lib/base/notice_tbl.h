@@ -233,7 +233,8 @@
           "TLS connection to Kafka failed", \
           "The certificate is untrusted, expired or issued for another name, or only one side uses TLS.", \
           "Check security.protocol and ssl.ca.location in kafka.properties. openssl s_client -connect HOST:PORT " \
-          "shows the broker's certificate.") \
+          "shows the broker's certificate. With mutual TLS, also check that ssl.certificate.location has not expired; " \
+          "renew it in place and reload.") \
         X(KAFKA_AUTH, WARNING, "7ef923711f654d5999f1180d9ed9bbe4", \
           "Kafka authentication failed", \
           "The broker rejected the credentials or mechanism. Kafka 3.8.0 and 4.x also reject SCRAM from librdkafka " \

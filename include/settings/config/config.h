@@ -111,6 +111,7 @@ typedef struct KafkaConfig {
         Text group;
         const Text *properties; /* "name=value" */
         size_t property_count;
+        uint64_t tls_files_hash; /* at load */
         Secret password;    /* becomes sasl.password */
         Text dead_letters;  /* topic; absent: rows only */
         Text events;        /* topic for what happens to cases; absent: none */
@@ -125,6 +126,9 @@ typedef struct KafkaConfig {
         size_t oauth_extension_count;
         const struct RegistryConfig *registry; /* NULL: none */
 } KafkaConfig;
+
+/* Of the certificate and key files that the properties name, as they are now; unreadable ones are left out. */
+uint64_t kafka_tls_files_hash(const KafkaConfig *kafka);
 
 /* The store that several instances share. Each text ends with a NUL. */
 typedef struct PostgresAccess {

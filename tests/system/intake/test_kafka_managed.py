@@ -19,6 +19,9 @@ from intake.test_formats import output
 from intake.test_kafka_health import MockCluster, assert_secret, check_books, health, later, login, password_file, settled
 
 
+REFUSED = ("tls", "auth", "unreachable")      # a refused client certificate has any of these symptoms
+
+
 class SlowWire(Wire):
     """A round trip of 600 ms."""
 
@@ -179,3 +182,35 @@ def test_a_password_rotates_on_reload_and_client_certificates_log_in(env: Env):
     settled(daemon, produced)
     assert daemon.ctl("map", "test", "survey", SAMPLES / "avro_v1.bin")["id"] == "a-001"
     check_books(env, daemon, produced, receivers)
+
+
+def test_a_client_certificate_is_renewed_in_place(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    secure, topic, events = kafka.secure(env.folder), env.topic(kafka), env.topic(kafka, suffix="events")
+    kafka.allow(topic, secure["user"])
+    kafka.tool("permit", kafka.folder, events, secure["user"])
+    other = Path(secure["other_authority"])
+    trusted, untrusted = Path(secure["client_certificate"]).read_text(), other.with_suffix(".key").read_text() + other.read_text()
+    file = Path(secure["client_certificate"]).with_name("renewed.pem")
+    file.write_text(untrusted)
+    main = {"events": events, "properties": ["security.protocol=SSL", f"ssl.ca.location={secure['authority']}",
+                                             f"ssl.certificate.location={file}", f"ssl.key.location={file}"]}
+    produced = kafka.produce(topic, answers(10))
+    daemon = env.daemon(env.config(secure["mtls"], topic, receivers, {"closedloopd.conf": {"kafka": main}})).start(is_ready=False)
+    eventually(lambda: health(daemon) in REFUSED, "the broker refuses the certificate")
+    file.write_text(trusted)
+    settled(daemon, produced)       # without a reload
+
+    daemon.ctl("reload")
+    file.write_text("no certificate")
+    assert "cannot use the TLS files" in daemon.ask("reload")["data"]["words"]
+    file.write_text(untrusted)
+    assert "kafka.properties" in daemon.ctl("reload", "--plan")["changes"]
+    assert daemon.ctl("reload")["restart_needed"] == []
+    eventually(lambda: health(daemon) in REFUSED, "a working client is replaced too", 30)
+    daemon.ctl("open", "--by", "joe", "--name", "Waits", "--comment", "Its event needs the producer")
+    file.write_text(trusted)
+    daemon.ctl("reload")
+    produced += kafka.produce(topic, later(answers(10), "renewed"))
+    settled(daemon, produced)
+    eventually(lambda: "staff-entry" in str(kafka.read(events)), "the event is written", 60)

@@ -29,6 +29,16 @@ void login_refresh(rd_kafka_t *client);  /* passes on a new OAuth token, if ther
 void login_rejected(rd_kafka_t *client); /* a broker has refused its token */
 void login_set_password(rd_kafka_t *client, Text password); /* for future connections; accepts NULL */
 
+/* librdkafka reads certificates and keys only when a client is created. */
+typedef struct TlsWatch {
+        uint64_t hash; /* see kafka_tls_files_hash() */
+        MonoTime checked_at;
+} TlsWatch;
+
+/* True once if the files have changed and a client can be created with them. Reads them at most every few seconds, unless
+ * is_reload. */
+bool login_tls_files_changed(TlsWatch *watch, const KafkaConfig *kafka, bool is_reload);
+
 /* For a consumer that only assigns partitions: it reconnects by itself, and needs no permission on the group. */
 static inline bool client_error_is_harmless(rd_kafka_resp_err_t error)
 {

@@ -273,9 +273,23 @@ static void logins_update(Intake *intake, Text new_password)
         }
 }
 
+/* The group's member and the client that commits offsets are created again when they are next needed. */
+static void tls_files_follow(Intake *intake, bool is_reload)
+{
+        const KafkaConfig kafka = intake_kafka(intake);
+        if (!login_tls_files_changed(&intake->tls_watch, &kafka, is_reload))
+                return;
+        intake->wants_renewal = true;
+        intake_resign(intake, "its TLS certificates have changed");
+        if (intake->group_offsets.client)
+                (void)client_destroy(steal(intake->group_offsets.client), 0);
+}
+
 static int tick_ready(sd_event_source *source, uint64_t due_us, void *userdata)
 {
         Intake *intake = userdata;
+        if (intake->health != KAFKA_OK)
+                tls_files_follow(intake, false);
         (void)again_ready(source, due_us, intake);
         logins_update(intake, TEXT_NONE);
         producer_tick(intake->producer);
@@ -330,6 +344,7 @@ void intake_reconfigure(Intake *intake, const Config *config)
                 logins_update(intake, config->kafka.password.value);
         intake->config = config_ref(config);
         config_unref(old);
+        tls_files_follow(intake, true);
         tick_within(intake, HURRY_US);
 }
 
@@ -344,7 +359,8 @@ static void inboxes_close(Intake *intake)
 static int client_open(Intake *intake)
 {
         char why[ERROR_TEXT_BYTES];
-        rd_kafka_t *consumer = client_new(RD_KAFKA_CONSUMER, &intake->config->kafka, why);
+        const KafkaConfig kafka = intake_kafka(intake);
+        rd_kafka_t *consumer = client_new(RD_KAFKA_CONSUMER, &kafka, why);
         if (!consumer)
                 return -EINVAL;
         inboxes_close(intake);
@@ -381,6 +397,7 @@ int intake_new(sd_event *event, JobThread *worker, const Config *config, const I
                 .worker = worker,
                 .config = config_ref(config),
                 .started_with = config_ref(config),
+                .tls_watch = { config->kafka.tls_files_hash },
                 .ops = ops,
                 .userdata = userdata,
                 .health = KAFKA_CONNECTING,

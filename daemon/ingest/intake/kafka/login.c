@@ -1,4 +1,4 @@
-/* login.c - creates librdkafka clients and keeps their SASL credentials current.
+/* login.c - creates librdkafka clients and keeps their SASL credentials and TLS files current.
  * librdkafka asks for an OAUTHBEARER token on its background thread, at start and before expiry, but after a failure only
  * every ten seconds. So the daemon also passes new tokens on from its loop, with login_refresh(). */
 #include <errno.h>
@@ -9,8 +9,10 @@
 #include "base/clock.h"
 #include "client.h"
 #include "deliver/oauth.h"
+#include "intake/intake.h"
 
 static const Span REJECTION_INTERVAL = { 30 * INT64_C(1000000) }; /* between renewals that a broker causes */
+static const Span TLS_CHECK_INTERVAL = { 5 * INT64_C(1000000) };
 
 /* The opaque pointer of a client that uses OAuth. */
 typedef struct KafkaLogin {
@@ -91,6 +93,19 @@ void login_set_password(rd_kafka_t *client, Text password)
             rd_kafka_conf_get(rd_kafka_conf(client), "sasl.username", user, &bytes) != RD_KAFKA_CONF_OK)
                 return;
         rd_kafka_error_destroy(rd_kafka_sasl_set_credentials(client, user, password.data));
+}
+
+bool login_tls_files_changed(TlsWatch *watch, const KafkaConfig *kafka, bool is_reload)
+{
+        if (!is_reload && mono_since(clock_mono(), watch->checked_at).us < TLS_CHECK_INTERVAL.us)
+                return false;
+        const uint64_t previous = watch->hash;
+        *watch = (TlsWatch){ kafka_tls_files_hash(kafka), clock_mono() };
+        if (watch->hash == previous)
+                return false;
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Text unused; /* a reload and doctor report it; the key may also follow the certificate in a moment */
+        return intake_check(kafka, arena, &unused) >= 0;
 }
 
 static KafkaLogin *login_new(const OAuthClient *oauth, rd_kafka_conf_t *conf)

@@ -20,6 +20,9 @@ struct Producer {
         rd_kafka_t *client; /* NULL until the first record has to be written */
         Inbox results;
         uint64_t password_hash; /* of the one that the client has */
+        uint64_t loaded_tls_hash; /* that of *config, when it was last seen */
+        TlsWatch tls_watch;
+        bool wants_renewal;
 };
 
 /* ---- results ---------------------------------------------------------------------------------------------------- */
@@ -113,6 +116,8 @@ static int client_open(Producer *p)
         if ((*p->config)->kafka.password.value.data)
                 kafka.password = (*p->config)->kafka.password;
         p->password_hash = text_hash(kafka.password.value);
+        p->tls_watch.hash = kafka_tls_files_hash(&kafka);
+        p->wants_renewal = false;
         p->client = client_new(RD_KAFKA_PRODUCER, &kafka, why);
         if (!p->client)
                 return -EINVAL;
@@ -140,6 +145,15 @@ Producer *producer_free(Producer *p)
         return NULL;
 }
 
+/* Records that wait may do so because the certificate has expired. */
+static void tls_files_follow(Producer *p)
+{
+        const bool is_reload = p->loaded_tls_hash != (*p->config)->kafka.tls_files_hash;
+        p->loaded_tls_hash = (*p->config)->kafka.tls_files_hash;
+        if (is_reload || rd_kafka_outq_len(p->client) > 0)
+                p->wants_renewal |= login_tls_files_changed(&p->tls_watch, p->kafka, is_reload);
+}
+
 void producer_tick(Producer *p)
 {
         const Text password = (*p->config)->kafka.password.value;
@@ -150,7 +164,8 @@ void producer_tick(Producer *p)
                 login_set_password(p->client, password);
         p->password_hash = text_hash(password);
         results_drain(p);
-        if (!fatal_error(p))
+        tls_files_follow(p);
+        if (!fatal_error(p) && !p->wants_renewal)
                 return;
         (void)rd_kafka_purge(p->client, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
         if (rd_kafka_outq_len(p->client) == 0)

@@ -68,6 +68,7 @@ struct Intake {
         bool is_blocked;        /* has_room() said no */
         bool has_handed_out;    /* records since ops->drained */
         pthread_mutex_t in_use; /* the consumer, by the turn thread: it may not be replaced */
+        TlsWatch tls_watch;
         bool wants_renewal;     /* of the consumer */
         MonoTime renewed_at;
         atomic_bool cancels_lookups;
