@@ -28,8 +28,9 @@ $(B)/player: $(B)/tests/year/player.o $(DUMP) $(B)/libclosedloop.a
 $(B)/tests/mockbroker: $(B)/tests/system/mocks/mockbroker.o
 	$(LINK)
 
-# SQL statements register themselves, so the query plan tests link every object of the store.
 $(B)/unit/test_conf_bad: override LDFLAGS += -Wl,--wrap=memory_available,--wrap=memory_limit
+
+# SQL statements register themselves, so the query plan tests link every object of the store.
 $(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/storage/store/%,$(SOURCES)))
 
 $(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop.a

@@ -134,7 +134,10 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
         const bool is_team = quoting == QUOTING_WITHOUT_NOTES || quoting == QUOTING_WITHOUT_MESSAGES;
         const bool has_note = d->note.data && d->rung < 0 && message_has(d->message, KIND_SHOWS_NOTE) &&
                               d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
-        if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
+        const bool is_no = occasion->is_from_customer && occasion->kind == EVENT_REJECT;
+        if (has_note && is_no && quoting == QUOTING_WITHOUT_MESSAGES)
+                d->note = text_from(phrase(delivery_language(d), PHRASE("The customer says the problem is not resolved.")));
+        else if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
                 d->note = note_without_text(d, occasion->note, is_team && !occasion->is_from_customer);
         d->merged_notes = TEXT_NONE;
         if (quoting == QUOTING_WITHOUT_MESSAGES) {
