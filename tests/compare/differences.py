@@ -83,6 +83,7 @@ class Difference:
     """One member of a record, or a whole record that only one build has; `path` is then empty."""
     files: dict  # of the input's configuration, by name
     history: list  # the lines of the input so far
+    dump: list  # the lines of the working tree's whole dump
     old: dict | None
     new: dict | None
     path: str = ""  # such as "columns.state"
@@ -126,7 +127,7 @@ def title(record):
 class Comparer:
     def __init__(self, source, builds, is_exact, changes):
         self.source, self.builds, self.is_exact, self.changes = source, builds, is_exact, changes
-        self.history, self.result = [], Comparison()
+        self.history, self.dump, self.result = [], [], Comparison()
 
     @cached_property
     def files(self):
@@ -162,13 +163,13 @@ class Comparer:
             if values[0] == values[1]:
                 continue
             written = [each.get(path, ABSENT) for each in raw]
-            if not self.change_of(Difference(self.files, self.history, old, new, path, *written)):
+            if not self.change_of(Difference(self.files, self.history, self.dump, old, new, path, *written)):
                 self.report(f"in: {title(new)}, {path}", *(json.dumps(value, ensure_ascii=False) for value in written))
             if self.result.first or self.result.ended_by:
                 return
 
     def compare(self, old_lines, new_lines):
-        i, j, wording = 0, 0, None
+        i, j, wording, self.dump = 0, 0, None, new_lines
         while (i < len(old_lines) or j < len(new_lines)) and not (self.result.first or self.result.ended_by):
             old_line, new_line = (lines[at] if at < len(lines) else None for lines, at in ((old_lines, i), (new_lines, j)))
             if old_line == new_line:
@@ -183,9 +184,9 @@ class Comparer:
                 if self.is_exact and not self.result.first:     # only the order or the notation differs
                     self.report(f"in: {title(new)}", old_line, new_line)
                 i, j = i + 1, j + 1
-            elif new_line and self.change_of(Difference(self.files, self.history, None, new)):
+            elif new_line and self.change_of(Difference(self.files, self.history, self.dump, None, new)):
                 j += 1
-            elif old_line and self.change_of(Difference(self.files, self.history, old, None)):
+            elif old_line and self.change_of(Difference(self.files, self.history, self.dump, old, None)):
                 i += 1
             else:
                 self.report("another record follows:", old_line or ABSENT, new_line or ABSENT)

@@ -173,7 +173,7 @@ class History:
 
     def complain(self):
         customer = self.dice.randint(1, CUSTOMERS)
-        more = self.dice.choice(("", "", "", "severity=high", "owner=eva", "territory=South", "key=same"))
+        more = self.dice.choice(("", "", "", "severity=high", "owner=joe", "territory=South", "key=same"))
         self.lines.append(f"{self.dice.choice((*REPS, *MANAGERS))} opens {self.details(customer)[0]} comment={self.text('complaint')} {more}"
                           + f" customer=c{customer}" * self.chance(0.4))
         self.owners.append("joe")

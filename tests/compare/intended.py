@@ -4,8 +4,12 @@ Each function's docstring gives the reason, and its result says whether the chan
 condition no wider than the change. With `diverges`, the builds take different courses from there on, so the rest of the input is not
 compared. A change is not excused against a commit that already lists it under the same name."""
 
+import json
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
+
+from differences import ABSENT, members
 
 
 @dataclass(frozen=True)
@@ -24,3 +28,130 @@ def intended(diverges=False):
         CHANGES.append(Change(function.__name__, " ".join(function.__doc__.split()), function, diverges))
         return function
     return add
+
+
+# ---- Readings of a response
+
+def responses_of(difference):
+    """The record that the player has just explained or read. Scores, trails and a case's territory show only later, so all records count."""
+    is_shown_later = difference.record.get("table") == "score" or re.search(r"territory$|^columns\.trail\.", difference.path)
+    lines = difference.history if is_shown_later else [difference.cause]
+    found = (re.fullmatch(r"\d+\t(?:explain|record)\t\S+\t(\{.*\})", line) for line in lines)
+    return [json.loads(match[1]) for match in found if match]
+
+
+def has_three_decimals(difference):
+    values = (str(response.get("value")) for response in responses_of(difference))
+    return any(re.fullmatch(r"\d{1,3}\.\d{3}", value) for value in values) and "decimal_mark" not in difference.files["closedloopd.conf"]
+
+
+def has_unsplit_item(difference):
+    values = (value for response in responses_of(difference) for value in response.values())
+    return any(isinstance(value, list) and len(value) == 1 and re.search("[,;]", str(value[0])) for value in values)
+
+
+def has_bracketed_text(difference):
+    texts = (value for response in responses_of(difference) for key, value in response.items()
+             if key not in ("id", "customer", "name", "account", "email", "comment"))
+    return any(isinstance(text, str) and re.fullmatch(r"(?!\{\{|\$\{|%%|\*\|)[{[<%*$]\D+[]}>%*$]", text) for text in texts)
+
+
+@intended()
+def readings_in_map_test(difference):
+    """`map test` explains the next three readings."""
+    is_explanation = difference.record["record"] == "explanation"
+    return is_explanation and (has_three_decimals(difference) or has_unsplit_item(difference) or has_bracketed_text(difference))
+
+
+@intended(diverges=True)
+def three_decimals(difference):
+    """Without decimal_mark, "950.000" is a decimal, and causes a hint instead of an alarm."""
+    is_reported = difference.record["record"] == "health" and "1.200" in json.dumps([difference.old, difference.new])
+    return is_reported or has_three_decimals(difference)
+
+
+@intended(diverges=True)
+def array_items(difference):
+    """The only item of a JSON array is not split."""
+    return has_unsplit_item(difference)
+
+
+@intended(diverges=True)
+def bracketed_text(difference):
+    """Text such as "[Billing]" or "$$$" is a value, unless its field says who the customer is."""
+    return has_bracketed_text(difference)
+
+
+@intended()
+def unsplit_marker(difference):
+    """A stored response names the lists whose only item is not split."""
+    return ".unsplit-lists." in difference.path
+
+
+# ---- A customer's message in a team channel
+
+WAITING = "The customer is waiting for a reply."
+
+
+@intended()
+def quotation_table(difference):
+    """A new table records which messages a team channel was sent."""
+    return not difference.old and difference.new.get("table") == "quotation"
+
+
+def customer_texts(difference):
+    found = (re.match(r'customer (?:writes|prefers|rejects|confirms)\b.* note=(?:"([^"]*)"|(\S+))', line) for line in difference.history)
+    return [(match[1] or match[2])[:20] for match in found if match]
+
+
+@intended()
+def message_not_quoted_to_team(difference):
+    """A team channel reads a customer's message only for lack of a private channel."""
+    old, new = difference.old, difference.new
+    if not (old and new and new["record"] == "message" and new["is_team"]):
+        return False
+    is_hidden = any(old["body"].count(text) > new["body"].count(text) for text in customer_texts(difference))
+    is_hand_over = WAITING in old["body"] and not any(text in new["body"] for text in customer_texts(difference))
+    return (is_hidden or is_hand_over) and re.match(r"body|payload\.", difference.path)
+
+
+@intended()
+def hand_over_in_a_private_list(difference):
+    """A hand-over quotes the customer's message on a private channel, now also as an entry of a list."""
+    old, new = difference.old, difference.new
+    is_private_list = old and new and new["record"] == "message" and new["kind"] == "list" and not new["is_team"]
+    return is_private_list and old["body"].count(WAITING) > new["body"].count(WAITING) and re.match(r"body|payload\b", difference.path)
+
+
+@intended()
+def team_link_shows_what_was_sent(difference):
+    """A team link shows that a reply is due, and of the customer's messages only those that its channel was sent."""
+    record = difference.record
+    if record["record"] != "page" or not record["team"]:
+        return False
+    if difference.path.endswith(".note") and difference.after not in (ABSENT, None):
+        sent = (json.loads(line) for line in difference.dump if line.startswith('{"record":"message"'))
+        return any(message["channel"] == record["team"] and difference.after[:20] in message["body"] for message in sent)
+    return re.match(r"data\.(waiting|wish|wanted|last_message|verdict\.(note|commitment|amount|cause)|can_converse|marks)", difference.path)
+
+
+@intended(diverges=True)
+def words_of_a_no_follow_privately(difference):
+    """If the alert for a customer's no goes to a team channel, a note brings its words to the private channel."""
+    is_no = re.match(r"customer rejects\b.* note=", difference.cause) and any("team = true" in text for text in difference.files.values())
+    return is_no and (difference.record["record"] == "batch" or (difference.new or {}).get("kind") == "note")
+
+
+# ---- Revenue
+
+@intended()
+def rest_after_a_partial_loss(difference):
+    """The cases that began before a partial loss share what it has left."""
+    has_partial_loss = any(re.search(r"\blost\b", line) for line in difference.history) and any("amount" in line for line in difference.history)
+    if not (has_partial_loss and difference.old and difference.new):
+        return False
+    totals = [[dict(members(record)).get(f"json.data.all.{key}.value") for record in (difference.old, difference.new)]
+              for key in ("lost", "kept", "at_risk")]
+    is_lost_same, *are_others_same = (before == after for before, after in totals)
+    is_in_changed_report = is_lost_same and not all(are_others_same) and re.match(r"json\.data\.(groups|definitions)\.", difference.path)
+    return is_in_changed_report or re.search(r"\b(kept|kept_confirmed|at_risk|cost|status)\b|definitions\.\d+\.figure\.(low|high|range)", difference.path)
