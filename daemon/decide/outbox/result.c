@@ -106,7 +106,9 @@ static int quotation_record(Txn *tx, const Delivery *sent)
         const bool is_in_note = excerpt.len > 0 && sent->note.data &&
                                 memmem(sent->note.data, sent->note.len, excerpt.data, excerpt.len);
         const bool is_quoted = occasion->is_from_customer ? is_in_note : excerpt.len > 0;
-        return is_quoted ? store_quotation_add(tx->store, sent->case_number, sent->channel, occasion->quoted_event) : 0;
+        if (!is_quoted)
+                return 0;
+        return store_quotation_add(tx->store, &(Quotation){ sent->case_number, sent->channel, occasion->quoted_event });
 }
 
 static int quotations_record(Txn *tx, const Delivery *sent)

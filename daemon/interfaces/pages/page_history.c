@@ -103,8 +103,8 @@ bool page_shows_words(const CasePage *page, const CaseEvent *e)
                 return page->has_words;
         if (!case_event_is_customers(e))
                 return false;
-        for (int i = 0; i < page->quoted_count; i++)
-                if (text_equal(page_event(page, (int32_t)page->quoted_events[i])->note, e->note))
+        for (int i = 0; i < page->quotation_count; i++)
+                if (text_equal(page_event(page, page->quotations[i].sequence)->note, e->note))
                         return true;
         return e->note.len == 0;
 }

@@ -8,6 +8,7 @@
 #include "query/query.h"
 #include "query/work_queue.h"
 #include "store/events.h"
+#include "store/quotations.h"
 
 /* The pages' data. Each writes one JSON object; an error is answered as "not found" or "busy", unless the request has failed. */
 int case_page(const PageView *p) MUST_CHECK;
@@ -45,8 +46,8 @@ typedef struct CasePage {
         bool has_words;      /* the reader may see comments and notes */
         Text focus;          /* the form that is open at first; absent: none */
         /* of a team link, which quotes only the customer */
-        const int64_t *quoted_events; /* the customer's messages that the channel was sent */
-        int quoted_count;
+        const Quotation *quotations; /* the customer's messages that the channel was sent */
+        int quotation_count;
         /* from page_conversation_load() */
         Conversation conversation;
         const Language *customer_language;

@@ -37,12 +37,12 @@ static int response_write(const CasePage *page)
 static int quotations_load(CasePage *page)
 {
         const PageView *p = page->p;
-        int64_t *events = NULL;
-        const int count = store_quotations(session_store(p->session), page->c->number, p->link.team, p->q->arena, &events);
+        Quotation *rows = NULL;
+        const int count = store_quotations(session_store(p->session), page->c->number, p->link.team, p->q->arena, &rows);
         if (count < 0)
                 return count;
-        page->quoted_events = events;
-        page->quoted_count = count;
+        page->quotations = rows;
+        page->quotation_count = count;
         return 0;
 }
 

@@ -4,6 +4,11 @@
 
 #include "store/connection.h"
 
-int store_quotation_add(Store *store, int64_t case_number, Text channel, int32_t sequence) MUST_CHECK;
-/* Returns their number. */
-int store_quotations(Store *store, int64_t case_number, Text channel, Arena *arena, int64_t **ret_sequences) MUST_CHECK;
+typedef struct Quotation {
+        int64_t case_number;
+        Text channel;
+        int32_t sequence; /* of the event */
+} Quotation;
+
+int store_quotation_add(Store *store, const Quotation *row) MUST_CHECK; /* a repeat is no error */
+int store_quotations(Store *store, int64_t case_number, Text channel, Arena *arena, Quotation **ret_rows) MUST_CHECK;

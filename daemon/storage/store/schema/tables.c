@@ -24,6 +24,7 @@
 #include "store/polls.h"
 #include "store/problems.h"
 #include "store/promoters.h"
+#include "store/quotations.h"
 #include "store/reviews.h"
 #include "store/reporting.h"
 #include "store/resolutions.h"
@@ -849,6 +850,12 @@ static const Column NAME[] = { { .name = "text", OURS } };
 
 /* ---- parts of rows ---------------------------------------------------------------------------------------------- */
 
+static const Column QUOTATION[] = {
+        { OF(Quotation, case_number) },
+        { OF(Quotation, channel), OURS },
+        { OF(Quotation, sequence) },
+};
+
 static const Column NUMBER[] = { { .name = "number", .kind = COLUMN_INTEGER } };
 static const Column TEXT_ALONE[] = { { .name = "text", .kind = COLUMN_TEXT } };
 
@@ -938,6 +945,7 @@ const Table store_tables[] = {
         { TABLE(PROBLEM, "problem_log", ProblemRow, "problem") },
         { TABLE(POLL, "poll", PollRow, "poll") },
         { TABLE(POLL_ITEM, "poll_item", PollItemRow, "polled item") },
+        { TABLE(QUOTATION, "quotation", Quotation, "quotation") },
         { TABLE(RULE_HISTORY, "rule_history", RuleHistoryRow, "rule set") },
         { TABLE(DISCARDED, "discarded", Text, "mark") },
         { TABLE(FUNNEL, "funnel", Text, "count") },
