@@ -1,4 +1,4 @@
-# tests.mk - tests of every kind, the demo and the soak. Each installs first what it needs (tests/deps).
+# tests.mk - tests of every kind, the demo and the soak. Each but check-quick first installs what it needs (tests/deps).
 UNIT_TESTS := $(patsubst tests/unit/%.c,$(B)/unit/%,$(wildcard tests/unit/test_*.c))
 
 FUZZED := $(patsubst tests/fuzz/%.c,%,$(filter-out %/replay.c,$(wildcard tests/fuzz/*.c)))
@@ -40,11 +40,14 @@ $(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop
 $(B)/tests/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
+check-quick: ## unit tests, each scenario once and the fast lints, in about two minutes after the build; installs nothing
+	@tests/check quick
+
 check: ## the main tests, in about seven minutes after make demo; installs what it needs and ends with "N passed, N failed"
 	@tests/deps check
 	@tests/check main
 
-check-full: ## what check leaves out: the other system tests, random histories, PostgreSQL, ASan and UBSan, a sample with restarts and on three instances
+check-full: ## what check leaves out: the other system tests, random histories, PostgreSQL, ASan and UBSan, samples of make compare and of the repeated passes
 	@tests/deps full
 	@tests/check full
 
@@ -100,4 +103,4 @@ demo: ## follow one complaint, no Kafka needed; LONG=1 shows more, KEEP=1 leaves
 	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(LONG),--long) $(if $(KEEP),--keep) \
 	        $(MACHINES:%=--machines=%)
 
-.PHONY: system-build tests-build compare coverage check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo
+.PHONY: system-build tests-build compare coverage check-quick check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo

@@ -25,10 +25,17 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_bare", "test_image", "test_package", "test_postfix", "test_group_faults", "test_vendors",
            "test_improvements:test_intervals_agree_with_statsmodels"}
 
+# make check-release too: these repeat what CI runs, with another seed, an older release, a larger input or under valgrind.
+REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]" for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00")),
+           "test_poll_crashes:test_polled_responses_reach_cases_scores_and_the_crm_through_kills[2]",
+           "test_inputs:test_loading_grows_linearly", "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",
+           "test_assess:test_long_files_are_counted_exactly_in_bounded_memory",
+           "test_daemon:test_valgrind_finds_no_leak_over_a_start_a_thousand_records_and_a_stop"}
+
 # make check-full, although their file is in MAIN.
 FULL = {"test_imports:test_a_holiday_calendar_that_runs_out_is_reported", "test_imports:test_a_month_of_nightly_exports",
         "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes",
-        *(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]" for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4")),
+        "test_interfaces:test_recorded_requests_have_the_same_results[5af6ffc4]",
         "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else", "test_journey:test_a_rep_empties_her_queue_using_only_next",
         "test_alerts:test_a_long_summary_has_each_heading_once_whole_rows_and_one_count",
         "test_alerts:test_long_comments_and_many_fields_fit_every_receiver", "test_api:test_the_reference_lists_exactly_what_the_api_accepts",
@@ -49,4 +56,4 @@ def tier_of(test: str) -> str:
     """test: FILE:TEST, with its [PARAMETERS] if it has any."""
     names = {test, test.partition("[")[0], test.partition(":")[0]}
     is_repeat = "postgresql" in test and test != MAIN_ON_POSTGRESQL
-    return "release" if names & RELEASE else "main" if names & MAIN and not names & FULL and not is_repeat else "full"
+    return "release" if names & (RELEASE | REPEATS) else "main" if names & MAIN and not names & FULL and not is_repeat else "full"

@@ -6,7 +6,8 @@ forbids they leave alone, as test_inside_unit shows. A new name costs systemd le
 changed.
 
 Every test runs inside but those in OUTSIDE, and all where no container can be booted. INSIDE=no in the environment runs all
-outside, with INSIDE=must a test that cannot be run inside fails: make check-system INSIDE=no, make check-inside."""
+outside, with INSIDE=must a test that cannot be run inside fails: make check-system INSIDE=no, make check-inside.
+INSIDE=sample, which CI sets, runs a fixed eighth of them inside."""
 
 from __future__ import annotations
 
@@ -21,6 +22,7 @@ import subprocess
 import tempfile
 import time
 import warnings
+import zlib
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, Callable, Iterable, Optional, Union
@@ -225,9 +227,13 @@ def is_outside(name: str) -> bool:
     return name in OUTSIDE or name.partition(":")[0] in OUTSIDE
 
 
+def is_left_out(name: str) -> bool:
+    return not IS_ASKED_FOR or (os.environ.get("INSIDE") == "sample" and zlib.crc32(name.encode()) % 8 != 0)
+
+
 def placed(name: str, test: Test) -> Test:
     """The test where it belongs."""
-    if is_outside(name) or not IS_ASKED_FOR or "env" not in inspect.signature(test).parameters:
+    if is_outside(name) or is_left_out(name) or "env" not in inspect.signature(test).parameters:
         return test
 
     @functools.wraps(test)

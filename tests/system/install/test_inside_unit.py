@@ -33,7 +33,7 @@ def test_every_system_test_runs_inside_the_unit_or_there_is_a_reason_why_not(env
     for name, reason in inside.OUTSIDE.items():
         assert name in files or name in found, f"inside.OUTSIDE names {name}, which is no test"
         assert len(reason.split()) > 5, f"{name}: \"{reason}\" is no reason"
-    assert all((inside.placed(name, sample) is sample) == inside.is_outside(name) for name in found) or not inside.IS_ASKED_FOR
+    assert all((inside.placed(name, sample) is sample) == (inside.is_outside(name) or inside.is_left_out(name)) for name in found)
     assert sum(not inside.is_outside(name) for name in found) > 110
 
 
