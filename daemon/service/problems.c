@@ -127,8 +127,8 @@ static void customers_look(const Overview *o, Problems *list)
 
 static void source_look(const Service *s, size_t index, Problems *list)
 {
-        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,  NOTICE_NOTHING_JUDGED,   NOTICE_FIELD_MISSING,
-                                            NOTICE_FIELD_ABSENT, NOTICE_SCORE_UNREADABLE, NOTICE_SHARE_CHANGED,
+        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,  NOTICE_NOTHING_JUDGED,    NOTICE_FIELD_MISSING,
+                                            NOTICE_FIELD_ABSENT, NOTICE_SCORE_UNREADABLE,  NOTICE_SHARE_CHANGED,
                                             NOTICE_ID_CONFLICT,  NOTICE_MOSTLY_UNREADABLE, NOTICE_NUMBER_AMBIGUOUS };
         const Source *source = &s->config->sources[index];
         for (size_t i = 0; i < COUNT_OF(misfits); i++) {

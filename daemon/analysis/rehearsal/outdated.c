@@ -26,16 +26,16 @@ enum {
 
 /* What a change does to the messages, or other things, that its subject names. */
 enum {
-        ADDED = 1 << 0,    /* they may come unexpected */
-        DROPPED = 1 << 1,  /* they may be missing */
-        RETIMED = 1 << 2,  /* they reach the same recipient at another time */
-        LISTED = 1 << 3,   /* they come at the same time, as entries of a list */
-        REPLACED = 1 << 4, /* the same recipient gets the successor instead */
-        REWORDED = 1 << 5, /* they may say anything */
-        FIELD = 1 << 6,    /* the subject names fields of the case, which may have another value */
-        ALLOWED = 1 << 7,  /* the subject is the reason for which an action was refused, and no longer is */
-        DIVERGES = 1 << 8, /* after a warning of this change, only a case's owner, rule and customer are certain */
-        CASELESS = 1 << 9, /* the messages belong to no case */
+        ADDED = 1 << 0,        /* they may come unexpected */
+        DROPPED = 1 << 1,      /* they may be missing */
+        RETIMED = 1 << 2,      /* they reach the same recipient at another time */
+        LISTED = 1 << 3,       /* they come at the same time, as entries of a list */
+        REPLACED = 1 << 4,     /* the same recipient gets the successor instead */
+        REWORDED = 1 << 5,     /* they may say anything */
+        FIELD = 1 << 6,        /* the subject names fields of the case, which may have another value */
+        ALLOWED = 1 << 7,      /* the subject is the reason for which an action was refused, and no longer is */
+        DIVERGES = 1 << 8,     /* after a warning of this change, only a case's owner, rule and customer are certain */
+        CASELESS = 1 << 9,     /* the messages belong to no case */
         READDRESSED = 1 << 10, /* somebody else gets the same message, by the start of their next working hours */
         MOVED = ADDED | RETIMED,
 };
@@ -581,8 +581,8 @@ static bool is_substitute(World *w, const BehaviourChange *change, const Wanted 
 {
         const Text name = message_name(entry->message);
         const bool wants_list = text_is(wanted->message, "list");
-        const bool is_same =
-                wants_list ? is_about(w, change, RETIMED | LISTED | READDRESSED, name) : text_equal(name, wanted->message);
+        const bool is_same = wants_list ? is_about(w, change, RETIMED | LISTED | READDRESSED, name)
+                                        : text_equal(name, wanted->message);
         const bool keeps_time = change->effects & LISTED && !wants_list;
         if (change->effects & REPLACED ? wants_list || !name_matches(name, change->successor, w->arena) : !is_same)
                 return false;
@@ -604,7 +604,8 @@ static bool is_substitute(World *w, const BehaviourChange *change, const Wanted 
                                .count = -1,
                                .time = keeps_time ? wanted->time : NULL,
                                .time_count = wanted->time_count };
-        return told_is(w, &single, &loose) && applies_to(w, change, entry, is_readdressed ? wanted->recipient : TEXT_NONE);
+        return told_is(w, &single, &loose) &&
+               applies_to(w, change, entry, is_readdressed ? wanted->recipient : TEXT_NONE);
 }
 
 /* A successor may still be expected under its own name. */

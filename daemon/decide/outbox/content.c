@@ -136,7 +136,8 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
                               d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
         const bool is_no = occasion->is_from_customer && occasion->kind == EVENT_REJECT;
         if (has_note && is_no && quoting == QUOTING_WITHOUT_MESSAGES)
-                d->note = text_from(phrase(delivery_language(d), PHRASE("The customer says the problem is not resolved.")));
+                d->note = text_from(
+                        phrase(delivery_language(d), PHRASE("The customer says the problem is not resolved.")));
         else if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
                 d->note = note_without_text(d, occasion->note, is_team && !occasion->is_from_customer);
         d->merged_notes = TEXT_NONE;

@@ -111,7 +111,8 @@ static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *read
                 const char *unquoted = unquoted_wish_phrase(e, awaits_answer);
                 text_append(s->memory, &s->next_steps, sentence_make(tx, s, reader, quoted, e->due_at));
                 if (unquoted)
-                        text_append(s->memory, &s->unquoted_next_steps, sentence_make(tx, s, reader, unquoted, e->due_at));
+                        text_append(s->memory, &s->unquoted_next_steps,
+                                    sentence_make(tx, s, reader, unquoted, e->due_at));
                 break;
         }
 }

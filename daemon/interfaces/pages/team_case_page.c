@@ -38,7 +38,8 @@ static int quotations_load(CasePage *page)
 {
         const PageView *p = page->p;
         Quotation *rows = NULL;
-        const int count = store_quotations(session_store(p->session), page->c->number, p->link.team, p->q->arena, &rows);
+        const int count =
+                store_quotations(session_store(p->session), page->c->number, p->link.team, p->q->arena, &rows);
         if (count < 0)
                 return count;
         page->quotations = rows;

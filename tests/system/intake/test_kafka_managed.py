@@ -18,7 +18,6 @@ from mocks.wire import Wire, hang_up
 from intake.test_formats import output
 from intake.test_kafka_health import MockCluster, assert_secret, check_books, health, later, login, password_file, settled
 
-
 REFUSED = ("tls", "auth", "unreachable")      # a refused client certificate has any of these symptoms
 
 
