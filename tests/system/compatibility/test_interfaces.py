@@ -28,6 +28,10 @@ CHANGED = {
 CHANGED |= {(release, "ctl case 6 --limit 1"): CHANGED.get((release, "ctl case 6 --limit 1"), {})
             | {".case.attempts_apart": 0, ".case.apart_until": None}
             for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4")}
+# Hotel Sol's recovered case keeps the 7,000 that a later partial loss has left.
+CHANGED |= {("f61a283a", line): {f"{row}.kept.{key}": value for row in rows for key, value in (("value", 7000), ("high", pytest.approx(26435.12)))}
+            for line, rows in (("ctl report", (".all", ".groups")), ("api reader report?by=territory&for=joe", (".body.all",)),
+                               ("api reader report?period=all", (".body.groups",)))}
 
 
 @pytest.mark.parametrize("release", RECORDINGS)

@@ -222,6 +222,11 @@ def test_from_e0de7c00_on_postgresql(env):
     assert_conversation_continues(*upgraded(env, "e0de7c00", "postgresql"))
 
 
+def corrected_accounts(before, **amounts):
+    """Hotel Sol is worth 12,000, and has a recovered case and a later loss of 5,000. Releases before 0.8.0 did not count the rest."""
+    return [row | {"status": "kept"} | amounts if row["account"] == "Hotel Sol" else row for row in before["output"]["accounts"]]
+
+
 @pytest.mark.parametrize("database", ["sqlite", "postgresql"])
 def test_from_5af6ffc4(env, database):
     site, before = upgraded_with_links(env, "5af6ffc4", database)
@@ -229,7 +234,7 @@ def test_from_5af6ffc4(env, database):
     team_link = re.search(r"/t/[-\w]+", before["team_messages"][0])[0]
     Page(f"http://{site.web}{team_link}").submit(("as", "vera")).submit(result="spoke")
     assert site.query("case 13")["case"]["state"] == "contacted"
-    assert [{key: value for key, value in row.items() if key not in REVENUE} for row in site.query("accounts")] == before["output"]["accounts"]
+    assert [{key: value for key, value in row.items() if key not in REVENUE} for row in site.query("accounts")] == corrected_accounts(before)
     old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
     assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
 
@@ -241,9 +246,9 @@ def test_from_f61a283a(env, database):
     team_link = re.search(r"/t/[-\w]+", before["team_messages"][-1])[0]
     Page(f"http://{site.web}{team_link}").submit(("as", "vera")).submit(result="spoke")
     assert not [work for work in site.query("case 15")["case"]["follow_ups"] if work["kind"] == "reply"]
-    assert site.query("accounts") == before["output"]["accounts"]
+    assert site.query("accounts") == corrected_accounts(before, kept=7000)
     old, new = before["output"]["report --period all"]["all"], site.query("report --period all")["all"]
-    assert [old[key] for key in REVENUE] == [new[key] for key in REVENUE]
+    assert (new["at_risk"], new["lost"], new["kept"]["value"]) == (old["at_risk"], old["lost"], old["kept"]["value"] + 7000)
 
 
 @pytest.mark.parametrize("database", ["sqlite", "postgresql"])
