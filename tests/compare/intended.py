@@ -135,6 +135,13 @@ def team_link_shows_what_was_sent(difference):
     return re.match(r"data\.(waiting|wish|wanted|last_message|verdict\.(note|commitment|amount|cause)|can_converse|marks)", difference.path)
 
 
+@intended()
+def call_answers_hidden_message(difference):
+    """The data of a page says whether a call answers the customer's message, and whether its text is hidden."""
+    is_new_member = difference.path in ("data.settles_reply", "data.waiting.hides_latest") and difference.before == ABSENT
+    return difference.record["record"] == "page" and is_new_member
+
+
 @intended(diverges=True)
 def words_of_a_no_follow_privately(difference):
     """If the alert for a customer's no goes to a team channel, a note brings its words to the private channel."""

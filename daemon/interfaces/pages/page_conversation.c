@@ -81,6 +81,14 @@ static bool is_hidden_from_team(const CasePage *page, const CaseEvent *e)
         return page->p->link.team.data && !page_shows_words(page, e);
 }
 
+static bool hides_latest_message(const CasePage *page)
+{
+        for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
+                if (case_event_is_customers(&row->event) && row->event.note.len > 0)
+                        return is_hidden_from_team(page, &row->event);
+        return false;
+}
+
 /* A yes or a no has a notice of its own. */
 static bool is_quoted_as_waiting(const CasePage *page, const ConversationEntry *e)
 {
@@ -101,6 +109,7 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
         json_field_open(w, "waiting", '{');
         json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)),
                      J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
+                     J_BOOL("hides_latest", hides_latest_message(page)),
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < all->count; i++)
@@ -187,15 +196,6 @@ static void question_write(const CasePage *page)
         json_close(&p->q->json, '}');
 }
 
-/* Nobody may mark or dismiss what they cannot read. */
-static bool hides_latest_message(const CasePage *page)
-{
-        for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
-                if (case_event_is_customers(&row->event) && row->event.note.len > 0)
-                        return is_hidden_from_team(page, &row->event);
-        return false;
-}
-
 void page_messages_write(const CasePage *page)
 {
         if (page->p->link.team.data && !page->has_words)
@@ -204,6 +204,7 @@ void page_messages_write(const CasePage *page)
         last_message_write(page);
 }
 
+/* Nobody may mark or dismiss a message that they cannot read. A call answers it if the page has said that it waits. */
 void page_conversation_write(const CasePage *page)
 {
         const Conversation *all = &page->conversation;
@@ -213,7 +214,7 @@ void page_conversation_write(const CasePage *page)
                 marks_write(page);
         if (page->c->state == CASE_CLOSED)
                 question_write(page);
-        json_members(&page->p->q->json, J_BOOL("can_converse", can_converse),
+        json_members(&page->p->q->json, J_BOOL("can_converse", can_converse), J_BOOL("settles_reply", page->has_words),
                      J_BOOL("confirms_appointment", page->confirms_appointment),
                      J_BOOL("is_contact_promised", customer_contact_is_promised(&all->history, page->c)));
 }

@@ -229,3 +229,17 @@ def test_a_link_shows_only_the_messages_that_the_room_was_sent(env: Env) -> None
     for page in Page(alert), acting(alert, "ben"):
         assert "Is anybody there" in page.text and "hospital" not in page.body
     assert not room.messages("hospital")
+
+
+def test_a_call_answers_a_message_that_the_link_announces_but_hides(env: Env) -> None:
+    room = Room(env, "Marta")
+    room.people["ana"]["channels"] = "room mail"
+    stale = acting(room.begin().link(1), "ana")
+    room.write("Marta", "I was in hospital")
+    stale.submit(result="spoke")
+    assert [work["kind"] for work in room.ctl("case", 1)["case"]["follow_ups"]].count("reply") == 1
+
+    page = acting(room.link(1), "ana")
+    assert "Reply to the customer by" in page.text and "The text is not shown here" in page.text and "hospital" not in page.body
+    assert "Reply to the customer by" not in page.submit(result="spoke").text
+    assert "reply" not in [work["kind"] for work in room.ctl("case", 1)["case"]["follow_ups"]]
