@@ -149,6 +149,17 @@ def words_of_a_no_follow_privately(difference):
     return is_no and (difference.record["record"] == "batch" or (difference.new or {}).get("kind") == "note")
 
 
+@intended(diverges=True)
+def team_gets_every_message(difference):
+    """A person with only a team channel is also notified of the fourth and later messages in a row, which the link would hide."""
+    message = re.match(r"customer (?:writes|prefers)( \d+)? ", difference.cause)
+    if not message or not any("team = true" in text for text in difference.files.values()):
+        return False
+    count = sum(bool(re.match(rf"customer \w+{message[1] or ''} ", line)) for line in difference.history)
+    new = difference.new or {}
+    return count >= 4 and (new.get("record") == "batch" or (new.get("kind") == "note" and new["is_team"]))
+
+
 # ---- Revenue
 
 @intended()

@@ -37,15 +37,28 @@ static void no_say(Subject *s, const CaseEvent *event, Text words)
                     event->is_mark ? event->by : TEXT_NONE, words);
 }
 
+static bool goes_to_team(const Txn *tx, Text recipient, Message kind)
+{
+        const Channel *channel = outbox_first_channel(tx, &(Delivery){ .recipient = recipient, .message = kind });
+        return channel && channel->is_team;
+}
+
+/* NOTIFIED_MAX does not apply to a team channel: its link shows only what it was sent, so nobody could read the message. */
+static void words_notify_team(Txn *tx, const Subject *s, CaseEvent *event)
+{
+        const StepList notes = owner_notify(tx, s);
+        for (size_t i = 0; i < notes.count; i++)
+                if (goes_to_team(tx, notes.items[i].recipient, MESSAGE_NOTE))
+                        steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
+}
+
 /* The alert of a reopened case may go to a team channel, which must not quote the customer. The words then follow privately. */
 static void words_notify_privately(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const StepList notes = owner_notify(tx, s);
         for (size_t i = 0; i < notes.count; i++) {
                 const Text recipient = notes.items[i].recipient;
-                const Channel *channel =
-                        outbox_first_channel(tx, &(Delivery){ .recipient = recipient, .message = MESSAGE_REOPENED });
-                if (channel && channel->is_team && outbox_private_channel(tx, recipient))
+                if (goes_to_team(tx, recipient, MESSAGE_REOPENED) && outbox_private_channel(tx, recipient))
                         steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
         }
 }
@@ -157,14 +170,16 @@ static int message_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest
 
         event->wants_answer = true;
         unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
-        if (unanswered == UNANSWERED_MAX - 1)
+        const bool is_last = unanswered == UNANSWERED_MAX - 1;
+        if (is_last)
                 subject_say(
                         s,
                         PHRASE("The customer has sent %what% messages and cannot send any more until someone replies."),
                         TEXT_NONE, arena_textf(tx->arena, "%d", (int)UNANSWERED_MAX));
-        else if (unanswered >= NOTIFIED_MAX && !is_new_yes(&s->c, act))
-                return 0;
-        event->tells = owner_notify(tx, s);
+        if (unanswered < NOTIFIED_MAX || is_last || is_new_yes(&s->c, act))
+                event->tells = owner_notify(tx, s);
+        else
+                words_notify_team(tx, s, event);
         return 0;
 }
 
