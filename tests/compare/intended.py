@@ -151,13 +151,15 @@ def words_of_a_no_follow_privately(difference):
 
 @intended(diverges=True)
 def team_gets_every_message(difference):
-    """A person with only a team channel is also notified of the fourth and later messages in a row, which the link would hide."""
+    """A person with only a team channel is also notified of the fourth and later messages in a row, which the link would hide.
+    Like any note, these go to the substitute while that person is away."""
     message = re.match(r"customer (?:writes|prefers)( \d+)? ", difference.cause)
     if not message or not any("team = true" in text for text in difference.files.values()):
         return False
     count = sum(bool(re.match(rf"customer \w+{message[1] or ''} ", line)) for line in difference.history)
     new = difference.new or {}
-    return count >= 4 and (new.get("record") == "batch" or (new.get("kind") == "note" and new["is_team"]))
+    is_their_note = new.get("kind") == "note" and (new["is_team"] or "covering for" in new["body"])
+    return count >= 4 and (is_their_note or new.get("record") == "batch")
 
 
 # ---- Revenue
