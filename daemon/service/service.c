@@ -730,12 +730,6 @@ static void others_join(Session *session, const Config *config, Arena *arena)
                 engine_join(engine_of(session), access->instance, (int64_t)(text_hash(seat) >> 1), access->lease);
 }
 
-/* As after a reload: a URL that was gone may have been replaced by a new credential. */
-static void addresses_enable(void *userdata UNUSED, Session *session, WallTime now UNUSED)
-{
-        (void)!outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
-}
-
 static bool has_webhooks(const Config *config)
 {
         for (size_t i = 0; i < config->source_count; i++)
@@ -806,6 +800,9 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
         s->started_at = s->reloaded_at = clock_wall();
         s->channels = channels_ref(session_channels(session));
         others_join(session, s->own, arena);
+        /* A URL that was gone may have been replaced, and the first transaction already queues messages. If the database cannot
+         * be written, the addresses stay disabled, and status says so. */
+        (void)!outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
         int r = signals_add(s);
         if (r >= 0)
                 r = feed_new(s->config, session, &FEED_OPS, s, &s->feed);
@@ -823,7 +820,7 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
                 r = sd_event_source_set_time_relative(s->tick, 0);
         if (r < 0)
                 return r;
-        committer_call(s->committer, (Call){ .run = addresses_enable });
+        committer_wake(s->committer);
         return 0;
 }
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import time
 from contextlib import closing
+from datetime import timedelta
 
 from harness.chats import secret_file
 from harness.core import Env, eventually
@@ -17,6 +18,7 @@ from harness.outbound import (
     oauth_client,
     smtp_channel,
 )
+from intake.test_review import restart_later
 from mocks.graph import Graph
 from mocks.receivers import Receivers
 
@@ -83,6 +85,18 @@ def test_alerts_that_had_no_channel_are_reported_until_they_are_retried(env: Env
     team.await_deliveries(4, "accepted")
     await_health(team)
     assert team.daemon.ctl("retry", "--failed") == {"queued": 0, "skipped": 0}
+
+
+def test_a_restart_enables_an_address_before_it_sends_what_is_due(env: Env) -> None:
+    team, receivers = crm_team(env)
+    team.alert("ana")
+    team.await_deliveries(1, "accepted")
+    receivers.http("/crm", {"status": 410, "times": 1})
+    team.alert("ana")
+    team.await_deliveries(1, "failed")
+    restart_later(env, team.daemon, timedelta(days=7))
+    eventually(lambda: team.deliveries(channel="") or len(team.deliveries(state="accepted")) > 1, "the overdue steps are decided")
+    assert not team.deliveries(channel="")
 
 
 def test_an_alert_whose_first_channel_was_removed_is_retried_on_the_next(env: Env) -> None:
