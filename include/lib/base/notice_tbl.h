@@ -42,8 +42,8 @@
         X(RELOAD_REFUSED, ERR, "6243f23e9d4f4086948c2ac01e505288", \
           "reload failed; keeping the previous configuration", \
           "The new configuration has errors, or it removes so much that an export may be truncated.", \
-          "Fix the files, check with closedloopctl reload --plan, then run closedloopctl reload; --yes confirms a large change. A new credential needs " \
-          "systemctl restart closedloopd instead.") \
+          "Fix the files, check with closedloopctl reload --plan, then run closedloopctl reload; --yes confirms a large change. A new credential that " \
+          "only root may read needs systemctl restart closedloopd instead.") \
         X(CATCH_ALL_LEFT, WARNING, "101bcad8697d438db0392f8185cd74a1", \
           "the owner of the last route is unknown or has left", \
           "The catch-all owner, who gets the cases that match no other route, is not in people.csv today. Their " \
