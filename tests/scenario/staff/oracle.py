@@ -151,7 +151,9 @@ class Oracle:
     def check_channel(self, message, text_kind):
         has_private_channel = self.roles.has_private_channel(message["to"])
         if text_kind in ("message", "no"):
-            is_private = has_private_channel or message["kind"] not in CARRY_MESSAGES
+            # Unlike the policy's step of the same kind, a colleague's request for help is a note.
+            kind = "note" if message["kind"] == "help-needed" and "asked for help" in message["body"] else message["kind"]
+            is_private = has_private_channel or kind not in CARRY_MESSAGES
         else:
             is_private = text_kind in ("note", "request", "review") or (message["kind"] in PREFER_PRIVATE and has_private_channel)
         if message["channel"] == ROOM and is_private:
