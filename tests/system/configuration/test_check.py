@@ -31,9 +31,9 @@ def test_the_program_says_all_that_is_wrong_and_nothing_else(env: Env):
     seen = 0
     for folder in sorted(BAD.iterdir()):
         # Those that need more than files laid over others are played by the unit test.
-        if not (folder / "expect").is_file() or (folder / "remove").exists() or (folder / "setup").exists():
+        if not (folder / "expect").is_file() or any((folder / name).exists() for name in ("remove", "setup", "before", "no-memory")):
             continue
-        wanted = (folder / "expect").read_text(encoding="utf-8")
+        wanted = re.sub(r"(?m)^in status: .*\n", "", (folder / "expect").read_text(encoding="utf-8"))     # -t shows no status
         said = checked(env, folder.name, "-t")
         # Only -t warns of channels and tables that are of no use, as some in the base configuration are, and of its level.
         loading = re.split(r"(?m)^.*: warning: (?:.*people cannot respond|no route|nothing uses channel)|^notice: with compatibility",
