@@ -11,9 +11,10 @@ CFLAGS_release := -O2 -g -D_FORTIFY_SOURCE=3
 # The demo and the tests set QUICK=1, which halves the build time. They reuse an optimised build if there is one.
 # The macro only marks the build in the flags file.
 CFLAGS_quick := -Og -g1 -D_FORTIFY_SOURCE=3 -DCLOSEDLOOP_QUICK
+CFLAGS_sanitized := $(if $(QUICK),-Og,-O1) -g1
 LAST_FLAGS := $(file <$(B)/flags)
 PROFILE := $(if $(QUICK),$(if $(findstring $(CFLAGS_release),$(LAST_FLAGS)),release,quick),release)
-CFLAGS ?= $(or $(CFLAGS_$(VARIANT)),$(if $(SAN),-O1 -g1,$(CFLAGS_$(PROFILE))))
+CFLAGS ?= $(or $(CFLAGS_$(VARIANT)),$(if $(SAN),$(CFLAGS_sanitized),$(CFLAGS_$(PROFILE))))
 
 # Build in parallel unless the caller passes -j. "make clean all" must stay sequential.
 ifeq ($(MAKELEVEL)$(filter clean,$(MAKECMDGOALS)),0)

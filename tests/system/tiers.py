@@ -25,8 +25,15 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_bare", "test_image", "test_package", "test_postfix", "test_group_faults", "test_vendors",
            "test_improvements:test_intervals_agree_with_statsmodels"}
 
-# make check-release too: these repeat what CI runs, with another seed, an older release, a larger input or under valgrind.
-REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]" for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00")),
+# make check-release too: these repeat what CI runs, with another seed or database, an older release, a larger input or under valgrind.
+REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{release}]"
+             for release in ("445de42b", "c5571813", "9ae739c9", "e0de7c00", "5af6ffc4")),
+           *(f"test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes[{quarter}]" for quarter in (1, 2, 3)),
+           "test_customer_messages:test_the_customer_has_the_last_word_and_a_kill_repeats_nothing[postgresql]",
+           "test_silent_loss:test_operators_hear_once_of_single_records_and_the_daemon_stays_healthy[postgresql]",
+           "test_pending_restart:test_no_link_is_sent_until_the_pages_are_served[postgresql]",
+           "test_table_memory:test_the_check_and_the_start_refuse_it_too[1000000]",
+           "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else",       # test_conf_bad has the same files
            "test_poll_crashes:test_polled_responses_reach_cases_scores_and_the_crm_through_kills[2]",
            "test_inputs:test_loading_grows_linearly", "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",
            "test_assess:test_long_files_are_counted_exactly_in_bounded_memory",
@@ -35,8 +42,7 @@ REPEATS = {*(f"test_interfaces:test_recorded_requests_have_the_same_results[{rel
 # make check-full, although their file is in MAIN.
 FULL = {"test_imports:test_a_holiday_calendar_that_runs_out_is_reported", "test_imports:test_a_month_of_nightly_exports",
         "test_old_scenarios:test_every_scenario_that_a_release_passed_still_passes",
-        "test_interfaces:test_recorded_requests_have_the_same_results[5af6ffc4]",
-        "test_check:test_the_program_says_all_that_is_wrong_and_nothing_else", "test_journey:test_a_rep_empties_her_queue_using_only_next",
+        "test_journey:test_a_rep_empties_her_queue_using_only_next",
         "test_alerts:test_a_long_summary_has_each_heading_once_whole_rows_and_one_count",
         "test_alerts:test_long_comments_and_many_fields_fit_every_receiver", "test_api:test_the_reference_lists_exactly_what_the_api_accepts",
         "test_exposure:test_each_role_sees_what_the_manual_says", "test_output:test_help_stands_behind_every_verb_also_while_the_daemon_is_down",

@@ -64,6 +64,11 @@ class Played:
         return self.rows("SELECT due_at / 1000000, note FROM delivery WHERE recipient = 'ines' AND case_number = 0 AND note <> 'summary'")
 
 
+def sample(items: list) -> list:
+    """With SAMPLE=N, every Nth item."""
+    return items[::int(os.environ.get("SAMPLE", "1"))]
+
+
 def run_all(program: str, seed_try: Callable[[int, Path], tuple[bool, str]], seeds: list[int],
             named: dict[str, Callable[[Path], tuple[bool, str]]]) -> int:
     """Those that the command line selects: FIRST-SEED [COUNT], or NAME. VERBOSE=1 also prints the results of passed ones.
@@ -74,7 +79,7 @@ def run_all(program: str, seed_try: Callable[[int, Path], tuple[bool, str]], see
     if words:
         named = {name: named[name] for name in words if name in named}
         seeds = [] if named else [int(words[0]) + i for i in range(int(words[1]) if words[1:] else 1)]
-    tests = {str(seed): partial(seed_try, seed) for seed in seeds[::int(os.environ.get("SAMPLE", "1"))]} | named
+    tests = {str(seed): partial(seed_try, seed) for seed in sample(seeds)} | named
     for name, test in tests.items():
         with tempfile.TemporaryDirectory(prefix=f"closedloop-{program}-") as folder:
             is_good, result = test(Path(folder))

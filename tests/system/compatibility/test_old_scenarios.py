@@ -3,6 +3,7 @@
 import gzip
 import json
 import subprocess
+import zlib
 
 import pytest
 from harness.core import CTL, DAEMON, PEOPLE, Env
@@ -33,19 +34,21 @@ def settings_of(files: Files) -> Files:
     return {name: text for name, text in files.items() if not name.startswith("stories.d/")}
 
 
-def test_every_scenario_that_a_release_passed_still_passes() -> None:
+@pytest.mark.parametrize("quarter", range(4))
+def test_every_scenario_that_a_release_passed_still_passes(quarter: int) -> None:
     seen, failures = set(), []
     for release, configurations in recordings().items():
         for files in configurations.values():
             settings = settings_of(files)
             key = json.dumps(settings)
-            stories = {name: RELEASE_LINES.get(release, "") + text for name, text in files.items() if name not in settings}
+            stories = {name: RELEASE_LINES.get(release, "") + text for name, text in files.items()
+                       if name not in settings and zlib.crc32(name.encode()) % 4 == quarter}
             new = {name: text for name, text in stories.items() if (key, text) not in seen}
             seen |= {(key, text) for text in new.values()}
             results = play(RUNNER, settings | new) if new else {}
             assert results.keys() == new.keys()
             failures += [f"{release}: {result['words']}" for result in results.values() if not result["passed"]]
-    assert len(seen) > 300 and not failures, "\n".join(["Declare a deliberate change in rehearsal/outdated.c.", *failures])
+    assert len(seen) > 250 and not failures, "\n".join(["Declare a deliberate change in rehearsal/outdated.c.", *failures])
 
 
 START = "at Tue 2026-11-17 09:00 America/Sao_Paulo\nanswer r-1 customer=c-1 territory=BR-S nps=2 comment=told\nexpect ana gets alert\n"
