@@ -541,7 +541,7 @@ static void what_is_personal_is_exported_and_forgotten(void **state UNUSED)
                         Text name = arena_textf(arena, "%s.%s", t->name, c->name);
                         bool is_beside = b->what && strcmp(t->name, "response") != 0;
                         if (c->privacy == PRIVACY_PERSONAL && !is_beside && !text_is_one_of(name, planted))
-                                fail_msg("nothing forgets %s: see store_besides, or daemon/decide/cases/erasure.c", name.data);
+                                fail_msg("nothing forgets %s: see store_besides, or daemon/decide/cases/erasure/erasure.c", name.data);
                 }
         }
 }

@@ -34,7 +34,7 @@ typedef struct Txn {
                 struct CurrentResponse *rows;
                 int count;
                 bool is_loaded;
-        } complaints; /* a cache of cases/customer_match.c */
+        } complaints; /* a cache of cases/actions/customer_match.c */
 } Txn;
 
 /* Does not begin a database transaction: see cluster_begin() and session_begin_read(). */

@@ -2,7 +2,7 @@
  *
  * The summary takes the daily lists, repeats of a day or longer, and what a manager hears about other people's work. Four
  * of the latter stay immediate: an escalation step for an unreached customer, a colleague's request, a customer's no, and a
- * lost customer. It is a grouped notification (outbox/list.c), so each line is a stored delivery.
+ * lost customer. It is a grouped notification (outbox/grouping/list.c), so each line is a stored delivery.
  * Pure. */
 #pragma once
 

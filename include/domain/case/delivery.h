@@ -107,7 +107,7 @@ enum {
         RUNG_OF_SYNC = -4, /* in epoch 0, which no other message about a case has */
         RUNG_OF_SUMMARIES = -(1 << 27), /* minus the day: see daily_summary_is_computed() */
         RUNG_OF_CUSTOMERS = -(1 << 28), /* minus the Message */
-        RUNG_OF_COVER = -(1 << 29), /* minus the first day of an absence: see daemon/decide/cases/cover.c */
+        RUNG_OF_COVER = -(1 << 29), /* minus the first day of an absence: see daemon/decide/cases/owner/cover.c */
         RUNG_OF_REPLIES = -(1 << 30),
         EPOCH_OF_LISTS = 1 /* of MESSAGE_LIST; other messages about no case have 0, until a review is forwarded */
 };

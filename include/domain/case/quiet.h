@@ -1,5 +1,5 @@
 /* quiet.h - which messages may wait for others, until when, and in which order they stand on their list.
- * Pure.    What a reader has had so far is for the turn to know: see daemon/decide/outbox/gate.c. */
+ * Pure.    What a reader has had so far is for the turn to know: see daemon/decide/outbox/grouping/gate.c. */
 #pragma once
 
 #include "case/delivery.h"

@@ -224,7 +224,7 @@ typedef struct Budget {
         const Text *above; /* "delegate", "manager", "list" */
         size_t above_count;
 } Budget;
-/* See jobs/signals.c. */
+/* See jobs/reports/signals.c. */
 typedef struct SignalPlan {
         const Text *readers; /* ids of persons; none: nothing is counted or watched */
         size_t reader_count;
