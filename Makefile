@@ -58,7 +58,7 @@ PROGRESS = $(eval STEPS += .)$(if $(filter 1 %00,$(words $(STEPS))),echo '  buil
 STEP = $(if $(filter 1,$(V)),,@$(if $(MAKE_TERMOUT),echo '  $(1) $@';,$(PROGRESS)))
 QUOTED = '$(subst ','\'',$(1))'
 
-MAINS := daemon/main.c daemon/interfaces/ctl/closedloopctl.c
+MAINS := daemon/main.c daemon/tool/ctl/closedloopctl.c
 SOURCES := $(filter-out $(MAINS),$(sort $(shell find daemon -name '*.c')))
 PROGRAMS := $(B)/closedloopd $(B)/closedloopctl
 START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads.o)
@@ -89,9 +89,13 @@ $(basename $(if $(WERROR),$(shell find $(addprefix $(B)/,daemon tests bench) -na
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
 LIBLINEAR = -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'
-$(B)/daemon/analysis/training/regression.o: SOURCE_FLAGS += $(LIBLINEAR)
+$(B)/daemon/tool/training/regression.o: SOURCE_FLAGS += $(LIBLINEAR)
 
-$(B)/libclosedloop.a: $(SOURCES:%.c=$(B)/%.o)
+# The daemon does not link the archive of daemon/tool, so it cannot come to depend on it. The other programs link both.
+ARCHIVES := $(B)/libtool.a $(B)/libclosedloop.a
+$(B)/libtool.a: $(patsubst %.c,$(B)/%.o,$(filter daemon/tool/%,$(SOURCES)))
+$(B)/libclosedloop.a: $(patsubst %.c,$(B)/%.o,$(filter-out daemon/tool/%,$(SOURCES)))
+$(ARCHIVES):
 	$(call STEP,AR  ) rm -f $@; ar rcs $@ $^
 
 # Only closedloopctl reads workbooks.
@@ -99,14 +103,14 @@ $(B)/closedloopd: UNLINKED := -lzip -lexpat
 $(B)/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
-$(B)/closedloopctl: $(B)/daemon/interfaces/ctl/closedloopctl.o $(B)/libclosedloop.a
+$(B)/closedloopctl: $(B)/daemon/tool/ctl/closedloopctl.o $(ARCHIVES)
 	$(LINK)
 
 # The dependency files record which objects include the generated headers.
 $(SOURCES:%.c=$(B)/%.o): | $(B)/templates.h $(B)/languages.h
 
 # Tables of the documentation, and what `journalctl -x` says under each message.
-$(B)/docs-tables: $(patsubst %.c,$(B)/%.o,$(wildcard tests/docs/*.c)) $(B)/libclosedloop.a
+$(B)/docs-tables: $(patsubst %.c,$(B)/%.o,$(wildcard tests/docs/*.c)) $(ARCHIVES)
 	$(LINK)
 
 $(B)/closedloopd.catalog: $(B)/docs-tables

@@ -10,19 +10,19 @@ system-build: all $(B)/player $(B)/tests/mockbroker
 
 tests-build: system-build $(UNIT_TESTS) $(B)/scenario $(FUZZED:%=$(B)/fuzz/%) ## build all test programs
 
-$(B)/unit/%: $(B)/tests/unit/%.o $(filter-out %/main.o,$(START)) $(B)/libclosedloop.a
+$(B)/unit/%: $(B)/tests/unit/%.o $(filter-out %/main.o,$(START)) $(ARCHIVES)
 	$(LINK) -lcmocka
 
 # With FUZZING the fuzzer chooses what it is given, else replay.c.
-$(B)/fuzz/%: $(B)/tests/fuzz/%.o $(if $(FUZZING),,$(B)/tests/fuzz/replay.o) $(B)/libclosedloop.a
+$(B)/fuzz/%: $(B)/tests/fuzz/%.o $(if $(FUZZING),,$(B)/tests/fuzz/replay.o) $(ARCHIVES)
 	$(LINK) $(if $(FUZZING),-fsanitize=fuzzer)
 
 DUMP := $(patsubst %.c,$(B)/%.o,$(wildcard tests/compare/*.c))
 
-$(B)/scenario: $(patsubst %.c,$(B)/%.o,$(wildcard tests/scenario/*.c)) $(DUMP) $(B)/libclosedloop.a
+$(B)/scenario: $(patsubst %.c,$(B)/%.o,$(wildcard tests/scenario/*.c)) $(DUMP) $(ARCHIVES)
 	$(LINK)
 
-$(B)/player: $(B)/tests/year/player.o $(DUMP) $(B)/libclosedloop.a
+$(B)/player: $(B)/tests/year/player.o $(DUMP) $(ARCHIVES)
 	$(LINK)
 
 $(B)/tests/mockbroker: $(B)/tests/system/mocks/mockbroker.o
@@ -33,7 +33,7 @@ $(B)/unit/test_conf_bad: override LDFLAGS += -Wl,--wrap=memory_available,--wrap=
 # SQL statements register themselves, so the query plan tests link every object of the store.
 $(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/storage/store/%,$(SOURCES)))
 
-$(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop.a
+$(B)/tests/statements: $(B)/tests/system/harness/statements.o $(ARCHIVES)
 	$(LINK)
 
 # The daemon for a debugger: each function is called where the sources call it.

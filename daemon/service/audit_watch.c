@@ -4,7 +4,7 @@
 
 #include "audit/consistency.h"
 #include "base/clock.h"
-#include "setup/score_guess.h"
+#include "detect/score_guess.h"
 #include "store/discontinuities.h"
 #include "store/meta.h"
 

@@ -6,7 +6,7 @@
 #include "chat/slack_socket.h"
 #include "chat/telegram.h"
 #include "clock_watch.h"
-#include "ctl/control.h"
+#include "control/control.h"
 #include "commands/tasks.h"
 #include "cases/case_log.h"
 #include "funnel.h"

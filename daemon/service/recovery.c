@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
-#include "ctl/peer.h"
+#include "control/peer.h"
 #include "engine/erasure_journal.h"
 #include "files/encoding.h"
 #include "files/file.h"

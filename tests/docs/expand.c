@@ -3,8 +3,8 @@
 #include <stdio.h>
 
 #include "config/option.h"
-#include "ctl/command_line.h"
-#include "ctl/help.h"
+#include "control/command_line.h"
+#include "control/help.h"
 #include "options.h"
 
 /* Long lists of choices may break after a bar. */

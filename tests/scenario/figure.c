@@ -1,6 +1,6 @@
 /* figure.c - what a report says at this moment of a story. */
 #include "access/link.h"
-#include "ctl/command_line.h"
+#include "control/command_line.h"
 #include "render/view.h"
 #include "stats/figures.h"
 #include "venue.h"

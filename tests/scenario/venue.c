@@ -19,7 +19,7 @@
 #include "commands/digest.h"
 #include "commands/sheet.h"
 #include "config/loader.h"
-#include "ctl/command_line.h"
+#include "control/command_line.h"
 #include "files/file.h"
 #include "render/view.h"
 #include "store/digests.h"

@@ -5,8 +5,8 @@
 
 #include <cmocka.h>
 
-#include "ctl/command_line.h"
-#include "ctl/help.h"
+#include "control/command_line.h"
+#include "control/help.h"
 #include "report/period.h"
 
 static Arena *arena;

@@ -1,0 +1,637 @@
+#include "detect/score_detect.h"
+
+#include <math.h>
+
+#include "detect/scale_wording.h"
+#include "detect/tone.h"
+#include "files/field_guess.h"
+#include "text/name_index.h"
+#include "values/number.h"
+#include "values/spelling.h"
+
+enum {
+        SOME_VALUES = 5,  /* if none of so many is above 5, the scale hardly goes to 10 */
+        MANY_VALUES = 20, /* enough to outweigh the wording of a question */
+};
+
+static const struct {
+        const char *labels;
+        bool is_score; /* whatever the field is called */
+} VERBAL_SCALES[] = {
+        { "very dissatisfied,extremely dissatisfied,highly dissatisfied,very unsatisfied,not at all satisfied,"
+          "not satisfied at all|dissatisfied,somewhat dissatisfied,unsatisfied,not very satisfied,not so satisfied,"
+          "not satisfied|neutral,neither satisfied nor dissatisfied|"
+          "satisfied,somewhat satisfied|very satisfied,extremely satisfied,highly satisfied",
+          true },
+        { "very poor,terrible|poor|neither good nor poor,fair,average|good|very good,excellent", true },
+        { "extremely unlikely,very unlikely,not at all likely|unlikely,not very likely,not so likely|"
+          "neither likely nor unlikely,neutral|likely|"
+          "extremely likely,very likely",
+          true },
+        { "sehr unzufrieden,gar nicht zufrieden,überhaupt nicht zufrieden|"
+          "unzufrieden,eher unzufrieden,weniger zufrieden,wenig zufrieden,nicht zufrieden,nicht sehr zufrieden|"
+          "neutral,teils/teils,weder noch|zufrieden,eher zufrieden|"
+          "sehr zufrieden",
+          true },
+        { "très insatisfait,pas du tout satisfait|insatisfait,plutôt insatisfait,peu satisfait,pas très satisfait,"
+          "pas satisfait|neutre|"
+          "satisfait,plutôt satisfait|très satisfait",
+          true },
+        { "muy insatisfecho,nada satisfecho|insatisfecho,poco satisfecho|neutral,indiferente,regular|"
+          "satisfecho|muy satisfecho",
+          true },
+        { "muito insatisfeito,nada satisfeito|insatisfeito,pouco satisfeito|neutro,indiferente,regular|"
+          "satisfeito|muito satisfeito",
+          true },
+        { "غير راض جدا,غير راض إطلاقا,غير راض على الإطلاق,غير راضٍ جدًا,غير راضٍ إطلاقًا,غير راضٍ على الإطلاق|"
+          "غير راض,غير راضٍ|محايد|راض,راضٍ|راض جدا,راضٍ جدًا",
+          true },
+        { "sehr schlecht|schlecht|mittel,mittelmäßig|gut|sehr gut,ausgezeichnet" },
+        { "très mauvais,très mauvaise|mauvais,mauvaise|moyen,moyenne|bien,bon,bonne|très bien,très bon,très "
+          "bonne,excellent,excellente" },
+        { "muy malo,muy mala,pésimo,pésima|malo,mala|regular|bueno,buena|muy bueno,muy buena,excelente" },
+        { "muito ruim,péssimo,péssima|ruim,mau|regular|bom,boa|muito bom,muito boa,ótimo,ótima,excelente" },
+        { "very unhappy|unhappy|neutral|happy|very happy" },
+        { "bad,not good,negative|okay,ok,neutral|good,great,positive" },
+        { "very bad,very poor,terrible,horrible,awful|bad,poor|okay,ok,fair,average,neutral|good|"
+          "very good,great,excellent" },
+};
+
+/* ---- Values ---- */
+
+typedef struct ScoreValues {
+        size_t count, fractions, negative, above_100;
+        size_t points[11], above_10; /* how often each score was given */
+} ScoreValues;
+
+static ScoreValues values_count(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        ScoreValues v = { 0 };
+        for (size_t i = 0; i < s->count; i++) {
+                double number;
+                if (!score_parse(leaf->values[i], 10, &number) && !score_parse(leaf->values[i], 5, &number))
+                        continue;
+                v.count++;
+                v.fractions += number != floor(number);
+                v.above_100 += number > 100;
+                if (number < 0)
+                        v.negative++;
+                else if (number > 10)
+                        v.above_10++;
+                else if (number > 5 && number < 5.5) /* no evidence that the scale has a 6 */
+                        v.points[5]++;
+                else
+                        v.points[(size_t)ceil(number)]++;
+        }
+        return v;
+}
+
+static size_t values_between(const ScoreValues *v, size_t from, size_t to)
+{
+        size_t count = 0;
+        for (size_t i = from; i <= to; i++)
+                count += v->points[i];
+        return count;
+}
+
+/* Customers mostly give high scores, whereas counters are mostly low. */
+static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
+{
+        const size_t top = values_between(v, 9, 10) > 0 ? 10 : 5;
+        return v->count >= SOME_VALUES && leaf->distinct >= 4 && v->fractions == 0 &&
+               values_between(v, top == 5, top) == v->count && values_between(v, top / 2 + 1, top) * 2 > v->count;
+}
+
+/* A spreadsheet's column for computing NPS: 1, 0 and -1, or 100, 0 and -100, or the groups 1 to 3. */
+static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
+{
+        if (leaf->distinct > 3 || leaf->distinct < 2 || v->fractions > 0)
+                return false;
+        return v->negative + v->above_10 + values_between(v, 0, 1) == v->count
+                       ? v->negative > 0 || v->count >= SOME_VALUES
+                       : v->count >= MANY_VALUES && values_between(v, 1, 3) == v->count;
+}
+
+/* From 1; 0 if it is none of them. */
+static int label_number(Text value, const char *labels)
+{
+        int number = 1;
+        for (Text points = text_from(labels), point; text_split(&points, '|', &point); number++)
+                for (Text label; text_split(&point, ',', &label);)
+                        if (value.len > 0 && value.len < PLAIN_BYTES && names_match(label, value))
+                                return number;
+        return 0;
+}
+
+/* The verbal scale that most values are from, or -1. */
+static int verbal_scale(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        size_t most = leaf->filled / 2;
+        int found = -1;
+        for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES) && leaf->distinct <= MANY_VALUES; j++) {
+                size_t count = 0;
+                for (size_t i = 0; i < s->count; i++)
+                        count += label_number(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
+                if (count > most)
+                        found = (int)j;
+                most = MAX_OF(most, count);
+        }
+        return found;
+}
+
+/* Some exports write the label in place of the number at either end of a scale: "Not at all likely", 1 ... 9, "Extremely
+ * likely". Each end has one word or none. */
+typedef struct EndWords {
+        Text words[2]; /* the bad one and the good one */
+        size_t counts[2];
+} EndWords;
+
+static EndWords end_words_find(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        EndWords ends = { 0 };
+        if (leaf->lowest >= leaf->highest || leaf->numbers == leaf->filled || leaf->distinct > MANY_VALUES)
+                return ends;
+        for (const Text *value = leaf->values; value < leaf->values + s->count; value++) {
+                const int sign = scale_is_worded_answer(*value) ? tone_sign(tone_of(*value, scratch)) : 0;
+                if (sign == 0)
+                        continue;
+                if (ends.counts[sign > 0]++ > 0 && !names_match(ends.words[sign > 0], *value))
+                        return (EndWords){ 0 };
+                ends.words[sign > 0] = *value;
+        }
+        const size_t count = ends.counts[0] + ends.counts[1];
+        return count > 1 && leaf_is_mostly(leaf, leaf->numbers + count) ? ends : (EndWords){ 0 };
+}
+
+static bool holds_numbers(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        if (leaf_is_mostly(leaf, leaf->numbers))
+                return true;
+        const EndWords ends = end_words_find(s, leaf);
+        return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale(s, leaf) < 0);
+}
+
+/* ---- Names ---- */
+
+FieldId score_kind_in(Text words)
+{
+        static const struct {
+                FieldId field;
+                const char *words;
+        } KINDS[] = {
+                { FIELD_CES, "ces" },
+                { FIELD_CSAT, "csat|osat|smileys|thumbs" },
+                { FIELD_NPS,
+                  "nps|enps|ltr|net "
+                  "promoter|recommend*|*recommend|*empfehl*|recomend*|recomiend*|recommand*|aanbevel*|توصي|التوصيه" },
+                { FIELD_CSAT, "satisf*|*zufrieden*|tevreden*|stars|رضا*|الرضا|راض" },
+                { FIELD_CES, "effort|*aufwand|esfuerzo|esforco|*جهد" },
+        };
+        for (size_t i = 0; i < COUNT_OF(KINDS); i++)
+                if (words_have(words, KINDS[i].words))
+                        return KINDS[i].field;
+        return FIELD_KNOWN_MAX;
+}
+
+bool score_kinds_are_mixed(const SampleLeaf *leaf)
+{
+        for (Text rest = leaf->about, line; text_split(&rest, '\n', &line);)
+                if (line.len > 0 && score_kind_in(line) != score_kind_in(leaf->about))
+                        return true;
+        return false;
+}
+
+FieldId score_kind(const SampleLeaf *leaf)
+{
+        if (score_kind_in(leaf->words) != FIELD_KNOWN_MAX)
+                return score_kind_in(leaf->words);
+        if (score_kind_in(leaf->about) != FIELD_KNOWN_MAX)
+                return score_kind_in(leaf->about);
+        for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++)
+                if (field_guess(field, leaf->parent) > 1)
+                        return field;
+        /* SurveyMonkey labels the ends of its NPS scale. */
+        return leaf->filled > 0 && strstr(leaf->example.data, "t all likely - 0") ? FIELD_NPS : FIELD_KNOWN_MAX;
+}
+
+static bool is_named_score(const SampleLeaf *leaf)
+{
+        static const char WORDS[] = "*score|*rating|ratings|rate|star|stars|opinion scale|linear scale|control scale|"
+                                    "*bewertung|bewerten|note|nota|cijfer|puntuacion|calificacion|valoracion|avaliacao|"
+                                    "schulnote|*تقييم*";
+        return words_have(leaf->words, WORDS) || words_have(leaf->about, WORDS);
+}
+
+static bool is_bookkeeping(const SampleLeaf *leaf)
+{
+        return text_ends(leaf->name, TEXT(" - Group")) ||
+               (!words_are_question(leaf->words) &&
+                (words_have(words_last(leaf->words),
+                            "id|version|count|status|group|category|type|seconds|duration|time|finished|*page|index|"
+                            "weight|partition|offset|min|max|threshold|retries|tries|attempt|attempts") ||
+                 words_have(words_first(leaf->words), "count|num|is|has|min|max")));
+}
+
+/* An earlier score, somebody else's, or one that a program has computed. */
+static bool is_another_score(const SampleLeaf *leaf)
+{
+        return leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_ACCOUNT ||
+               text_is(leaf->parent, "calculated") ||
+               (!words_are_question(leaf->words) &&
+                words_have(leaf->words, "prev*|prior|last|avg|average|mean|total|predicted|sentiment|spam|lead|credit|"
+                                        "health|risk|churn|fraud|confidence|*captcha|engagement|priority"));
+}
+
+static bool is_computed_nps(const SampleLeaf *leaf, const ScoreValues *v)
+{
+        return (!words_are_question(leaf->words) && holds_nps_groups(leaf, v)) ||
+               (v->count >= SOME_VALUES && (v->negative + v->above_10 + v->fractions) * 2 > v->count);
+}
+
+/* ---- Candidates ---- */
+
+typedef enum ScoreRank {
+        RANK_NONE,
+        RANK_POSSIBLE,
+        RANK_NAMED,
+        RANK_NPS, /* surveys ask for it once, and rate many details beside it */
+} ScoreRank;
+
+static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        if (leaf->is_label || leaf_is_in_envelope(leaf) || is_bookkeeping(leaf))
+                return RANK_NONE;
+        const FieldId kind = score_kind(leaf);
+        const bool is_named = kind != FIELD_KNOWN_MAX || is_named_score(leaf);
+        if (!holds_numbers(s, leaf)) {
+                const int scale = verbal_scale(s, leaf);
+                return scale < 0 ? RANK_NONE : is_named || VERBAL_SCALES[scale].is_score ? RANK_NAMED : RANK_POSSIBLE;
+        }
+        const ScoreValues v = values_count(s, leaf);
+        if (!is_named)
+                return values_between(&v, 0, 10) == v.count ? RANK_POSSIBLE : RANK_NONE;
+        if (is_another_score(leaf) || (kind == FIELD_NPS && is_computed_nps(leaf, &v)) ||
+            (kind == FIELD_KNOWN_MAX && (v.fractions * 2 > v.count || leaf->owner == REFERENT_PERSON)))
+                return RANK_POSSIBLE;
+        return kind == FIELD_NPS && leaf->owner != REFERENT_PERSON ? RANK_NPS : RANK_NAMED;
+}
+
+bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return score_rank(s, leaf) >= RANK_NAMED;
+}
+
+/* Some platforms repeat the score outside the list of answers. */
+static bool is_copy(const ResponseSample *s, const SampleLeaf *a, const SampleLeaf *b)
+{
+        if (score_kind(a) != score_kind(b) || text_equal(a->holder, b->holder))
+                return false;
+        for (size_t i = 0; i < s->count; i++)
+                if (!text_equal(a->values[i], b->values[i]))
+                        return false;
+        return score_kind(a) == FIELD_NPS || a->distinct > 2;
+}
+
+static void candidate_add(const ResponseSample *s, LeafList *list, const SampleLeaf *leaf)
+{
+        for (size_t i = 0; i < list->count; i++) {
+                if (!is_copy(s, list->items[i], leaf))
+                        continue;
+                if (list->items[i]->owner != REFERENT_RESPONSE && leaf->owner == REFERENT_RESPONSE)
+                        list->items[i] = leaf;
+                return;
+        }
+        leaves_add(s->arena, list, leaf);
+}
+
+/* The question of a score would have said so. */
+static bool is_score_by_values(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        const ScoreValues v = values_count(s, leaf);
+        return fills_scale(leaf, &v) && !is_another_score(leaf) && !words_are_question(leaf->about) &&
+               (leaf->is_question || leaf->owner == REFERENT_RESPONSE || v.count >= MANY_VALUES ||
+                words_have(words_first(leaf->words), "q|qid|question|answer|value") || text_is(leaf->parent, "data"));
+}
+
+ScoreCandidates score_candidates(const ResponseSample *s)
+{
+        ScoreRank *ranks = arena_array(s->arena, ScoreRank, s->leaf_count + 1), best = RANK_POSSIBLE;
+        ScoreCandidates found = { 0 };
+        for (size_t i = 0; i < s->leaf_count; i++) {
+                ranks[i] = score_rank(s, &s->leaves[i]);
+                best = MAX_OF(best, ranks[i]);
+        }
+        for (size_t i = 0; i < s->leaf_count; i++) {
+                const SampleLeaf *leaf = &s->leaves[i];
+                if (ranks[i] == best || (ranks[i] == RANK_NAMED && words_have(leaf->words, "csat|osat")))
+                        candidate_add(s, &found.leaves, leaf);
+        }
+        found.is_named = best >= RANK_NAMED;
+        found.is_certain = found.leaves.count == 1 && (found.is_named || is_score_by_values(s, found.leaves.items[0]));
+        return found;
+}
+
+/* From 0: a scale up to 10, a shorter one that customers seem to have filled, any other, and the rest. */
+static int choice_order(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        const ScoreValues v = values_count(s, leaf);
+        if (!leaf_is_mostly(leaf, leaf->numbers))
+                return verbal_scale(s, leaf) >= 0 ? 1 : 3;
+        if (values_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
+                return 3;
+        return values_between(&v, 9, 10) > 0 && values_between(&v, 6, 8) > 0 ? 0 : fills_scale(leaf, &v) ? 1 : 2;
+}
+
+/* Also with words that are on no known scale. */
+static bool may_be_rating(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        enum {
+                ANSWERS_MAX = 12 /* 0 to 10, and "don't know" */
+        };
+        if (score_rank(s, leaf) > RANK_NONE)
+                return true;
+        const bool is_counter =
+                is_bookkeeping(leaf) && leaf->numbers == leaf->filled && leaf->lowest < 1 && leaf->highest < 9;
+        return leaf->distinct > 1 && leaf->distinct <= ANSWERS_MAX && leaf->distinct < leaf->filled &&
+               leaf->times == 0 && !is_counter;
+}
+
+static bool is_called_rating(const SampleLeaf *leaf)
+{
+        return !is_bookkeeping(leaf) && (score_kind(leaf) != FIELD_KNOWN_MAX || is_named_score(leaf));
+}
+
+bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return may_be_rating(s, leaf) && (is_called_rating(leaf) || choice_order(s, leaf) <= 1);
+}
+
+/* The numbers of the leaves do not follow this order, because scripts choose columns by them. */
+LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
+{
+        const LeafList all = sample_leaves(s);
+        LeafList by_order[3 * 4] = { 0 }, sorted = { 0 };
+        for (size_t i = 0; i < all.count; i++) {
+                const SampleLeaf *leaf = all.items[i];
+                const int group = candidates.is_named && leaves_have(candidates.leaves, leaf) ? 0
+                                  : is_called_rating(leaf) && may_be_rating(s, leaf)          ? 1
+                                                                                              : 2;
+                if (candidates.leaves.count == 0 || may_be_rating(s, leaf))
+                        leaves_add(s->arena, &by_order[4 * group + choice_order(s, leaf)], leaf);
+        }
+        for (const LeafList *list = by_order; list < by_order + COUNT_OF(by_order); list++)
+                for (size_t i = 0; i < list->count; i++)
+                        leaves_add(s->arena, &sorted, list->items[i]);
+        return sorted;
+}
+
+void score_number_first(ResponseSample *s)
+{
+        const ScoreCandidates found = score_candidates(s);
+        if (!found.is_certain)
+                sample_number(s, found.leaves);
+}
+
+const char *score_problem(const ResponseSample *s, ScoreCandidates candidates)
+{
+        if (candidates.leaves.count > 1)
+                return "several fields could be the score";
+        if (candidates.leaves.count == 1)
+                return "one field could be the score, but neither its name nor its values show that it is";
+        for (size_t i = 0; i < s->leaf_count; i++)
+                if (text_starts(s->leaves[i].example, TEXT("{\"")))
+                        return "no field looks like a score (JSON inside a string, as from kcat -J, is not read)";
+        return "no field looks like a score";
+}
+
+/* ---- The scale ---- */
+
+static const char TOO_FEW[] = "its values fit several scales";
+
+static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, const char *doubt)
+{
+        const FieldId kind = score_kind(leaf);
+        const bool is_nps =
+                kind != FIELD_CSAT && max - min == 10 && (min == 0 || min == 1); /* exports may count from 1 */
+        return (ScoreChoice){ leaf,
+                              kind == FIELD_CES ? FIELD_CES
+                              : is_nps          ? FIELD_NPS
+                                                : FIELD_CSAT,
+                              min,
+                              max,
+                              .doubt = doubt,
+                              .needs_answer = doubt && !(doubt == TOO_FEW && max == 10),
+                              .is_range_guessed = true };
+}
+
+/* "never|1|2|3|4|5|6|7|8|9|surely" runs from 0 to 10. */
+static ScoreChoice labelled_scale(const SampleLeaf *leaf, const char *labels)
+{
+        int64_t points = 1;
+        for (const char *c = labels; *c; c++)
+                points += *c == '|';
+        const bool starts_at_0 =
+                points == 11 && label_number(TEXT("5"), labels) == 6 && label_number(TEXT("6"), labels) == 7;
+        ScoreChoice score = scale_of(leaf, !starts_at_0, points - starts_at_0, NULL);
+        score.labels = labels;
+        score.labels_start_at_0 = starts_at_0;
+        score.is_range_guessed = false;
+        score.evidence = EVIDENCE_STATED;
+        return score;
+}
+
+static bool is_declared_nps(const SampleLeaf *leaf)
+{
+        return words_have(leaf->words, "nps|ltr") || words_have(leaf->about, "nps|enps");
+}
+
+/* No value is above 7. In doubt the widest scale is proposed, because it misses no dissatisfied customer. */
+static ScoreChoice short_scale(const SampleLeaf *leaf, const ScoreValues *v)
+{
+        const FieldId kind = score_kind(leaf);
+        const bool has_many = v->count >= MANY_VALUES, has_high = values_between(v, 6, 7) > 0;
+        if (kind == FIELD_NPS &&
+            (is_declared_nps(leaf) || (v->count < SOME_VALUES && !words_have(leaf->about, "star*|5"))))
+                return scale_of(leaf, 0, 10, NULL);
+        if (values_between(v, 0, 1) == v->count && v->points[0] > 0 && (has_many || words_have(leaf->about, "thumbs")))
+                return scale_of(leaf, 0, 1, has_many ? "it has only the values 0 and 1" : NULL);
+        if (v->points[0] > 0)
+                return has_many && !has_high ? scale_of(leaf, 1, 5, "0 may be a score or mean no answer")
+                                             : scale_of(leaf, 0, 10, TOO_FEW);
+        if (words_have(leaf->about, "csat 3|three") && values_between(v, 1, 3) == v->count)
+                return scale_of(leaf, 1, 3, NULL);
+        if (words_have(leaf->about, "ces 7") || (has_many && v->points[7] > 0))
+                return scale_of(leaf, 1, 7, NULL);
+        if (has_high)
+                return has_many ? scale_of(leaf, 1, 6, "6 may be the best score, the worst, or mean no answer")
+                                : scale_of(leaf, kind == FIELD_CES, kind == FIELD_CES ? 7 : 10, TOO_FEW);
+        if (kind == FIELD_CSAT && has_many && v->points[5] == 0) {
+                ScoreChoice score = scale_of(leaf, 1, v->points[4] > 0 ? 4 : v->points[3] > 0 ? 3 : 5, NULL);
+                score.is_top_unsure = true;
+                return score;
+        }
+        if (kind == FIELD_CSAT || (v->count >= SOME_VALUES && v->points[5] > 0 && (has_many || kind != FIELD_NPS)))
+                return scale_of(leaf, 1, 5, NULL);
+        return kind == FIELD_CES || has_many ? scale_of(leaf, 1, 5, TOO_FEW) : scale_of(leaf, 0, 10, TOO_FEW);
+}
+
+/* Surveys code "don't know" as 8 or 9. Removes a few such values that a gap sets apart from the scores. */
+static void codes_remove(ScoreValues *v)
+{
+        size_t top = 5;
+        while (top < 7 && v->points[top + 1] > 0)
+                top++;
+        const size_t codes = values_between(v, top + 1, 10);
+        const bool is_wide_gap = top == 5 && v->points[7] == 0;
+        if (v->points[top + 1] > 0 || v->count < (is_wide_gap ? 2 * SOME_VALUES : MANY_VALUES) ||
+            codes * (v->points[10] > 0 ? 20 : 5) > v->count)
+                return;
+        memset(v->points + top + 1, 0, (10 - top) * sizeof(size_t));
+        v->count -= codes;
+}
+
+static ScoreChoice stated_scale(const ResponseSample *s, const SampleLeaf *leaf, StatedScale stated,
+                                const ScoreValues *v)
+{
+        ScoreChoice score = scale_of(leaf, stated.min, stated.max, NULL);
+        size_t within = v->count - leaf->numbers; /* words at the ends */
+        for (size_t i = 0; i < s->count; i++)
+                within += isnan(score_value(&score, leaf->values[i])) ? 0 : 1;
+        if (within * 3 < v->count * 2)
+                score = scale_of(leaf, stated.min, stated.max, "its values do not fit the scale in its question");
+        else if (stated.max == 10 && stated.direction >= 0) /* 1-10 has the same promoters and detractors as 0-10 */
+                score = scale_of(leaf, 0, 10, NULL);
+        score.min = stated.max == 10 && v->points[0] > 0 ? 0 : stated.min;
+        score.is_range_guessed = false;
+        return score;
+}
+
+static ScoreChoice observed_scale(const SampleLeaf *leaf, ScoreValues v)
+{
+        const FieldId kind = score_kind(leaf);
+        if (kind == FIELD_NPS && is_computed_nps(leaf, &v))
+                return scale_of(leaf, 0, 10, "its values look like groups or results computed from the scores");
+        /* A few values such as -1 or 99 are codes for "no answer". */
+        if ((v.negative + v.above_10) * 4 > v.count && kind != FIELD_NPS)
+                return scale_of(leaf, 0, 100, v.negative + v.above_100 > 0 ? "its values fit no usual scale" : NULL);
+        v.count = values_between(&v, 0, 10);
+        if (kind != FIELD_NPS && v.points[0] == 0)
+                codes_remove(&v);
+        ScoreChoice score = values_between(&v, 8, 10) > 0 ? scale_of(leaf, 0, 10, NULL) : short_scale(leaf, &v);
+        score.is_top_unsure |= score.max == 10 && v.count >= MANY_VALUES && v.points[10] == 0 && !is_declared_nps(leaf);
+        if (score.field == FIELD_NPS && kind != FIELD_NPS && v.fractions * 2 > v.count) /* means have no promoters */
+                score.field = FIELD_CSAT;
+        score.is_range_guessed = kind != FIELD_NPS || score.field != FIELD_NPS;
+        return score;
+}
+
+/* The number that a word for the best score stands for; 0 if the other values leave that open. */
+static size_t top_of_words(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
+{
+        size_t highest = 10;
+        while (highest > 0 && v->points[highest] == 0)
+                highest--;
+        const size_t top = stated.max > 0                                                   ? (size_t)stated.max
+                           : highest <= 4                                                   ? 5
+                           : highest >= 8 || (highest > 5 && score_kind(leaf) == FIELD_NPS) ? 10
+                           : highest == 6                                                   ? 7
+                                                                                            : 0;
+        return highest < top && top <= 10 ? top : 0;
+}
+
+static ScoreChoice numeric_scale(const ResponseSample *s, const SampleLeaf *leaf, ScoreValues v, StatedScale stated)
+{
+        const EndWords ends = stated.direction < 0 ? (EndWords){ 0 } : end_words_find(s, leaf);
+        const size_t top = ends.counts[1] > 0 ? top_of_words(leaf, &v, stated) : 0;
+        ScoreValues all = v; /* the worst score is 0 or 1, and every scale has a 1 */
+        all.points[1] += ends.counts[0];
+        all.points[top] += top > 0 ? ends.counts[1] : 0;
+        all.count += ends.counts[0] + (top > 0 ? ends.counts[1] : 0);
+        ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &all) : observed_scale(leaf, all);
+        if (score.max <= 10 && v.points[score.min] == 0)
+                score.end_words[0] = ends.words[0];
+        if (top > 0)
+                score.end_words[1] = ends.words[1];
+        return score;
+}
+
+ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        const int verbal = holds_numbers(s, leaf) ? -1 : verbal_scale(s, leaf);
+        if (verbal >= 0)
+                return labelled_scale(leaf, VERBAL_SCALES[verbal].labels);
+        if (leaf->filled > 0 && leaf->numbers == 0)
+                return scale_of(leaf, 1, 5, "its values are not numbers");
+        if (score_kinds_are_mixed(leaf))
+                return scale_of(leaf, 0, 10, "it holds the answers to different kinds of question");
+        const ScoreValues v = values_count(s, leaf);
+        const StatedScale stated = scale_stated(s, leaf);
+        ScoreChoice score = numeric_scale(s, leaf, v, stated);
+        score.is_reversed = stated.direction < 0;
+        score.may_be_summary =
+                (v.count >= SOME_VALUES && v.fractions * 2 > v.count) || (score.max == 100 && score.is_range_guessed);
+        if (stated.direction != 0 || (score.field == FIELD_NPS && score_kind(leaf) == FIELD_NPS))
+                score.evidence = EVIDENCE_STATED;
+        return score;
+}
+
+bool score_scale_set(ScoreChoice *score, Text scale)
+{
+        const char *dash = scale.len > 1 ? memchr(scale.data + 1, '-', scale.len - 1) : NULL;
+        const size_t at = dash ? (size_t)(dash - scale.data) : 0;
+        const ScoreChoice detected = *score;
+        int64_t worst, best;
+        if (memchr(scale.data, '|', scale.len)) {
+                *score = labelled_scale(score->leaf, scale.data);
+                return true;
+        }
+        if (!dash || !text_integer((Text){ scale.data, at }, &worst) ||
+            !text_integer(text_from_offset(scale, at + 1), &best) || worst == best || MIN_OF(worst, best) < -1000 ||
+            MAX_OF(worst, best) > 1000)
+                return false;
+        if (detected.labels && (MIN_OF(worst, best) > detected.min || MAX_OF(worst, best) < detected.max))
+                return false;
+        *score = scale_of(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
+        if (worst == 1 && best == 10 && score_kind(score->leaf) == FIELD_NPS) /* as in stated_scale() */
+                score->field = FIELD_NPS;
+        score->labels = detected.labels;
+        memcpy(score->end_words, detected.end_words, sizeof(score->end_words));
+        score->is_reversed = worst > best;
+        score->is_range_guessed = false;
+        score->evidence = detected.evidence == EVIDENCE_STATED && detected.is_reversed != score->is_reversed
+                                  ? EVIDENCE_AGAINST
+                                  : EVIDENCE_STATED;
+        return true;
+}
+
+Text score_scale_text(const ScoreChoice *score, Arena *arena)
+{
+        return arena_textf(arena, "%.0f-%.0f", score_mirror(score, (double)score->min),
+                           score_mirror(score, (double)score->max));
+}
+
+double score_mirror(const ScoreChoice *score, double value)
+{
+        return score->is_reversed ? (double)(score->min + score->max) - value : value;
+}
+
+double score_value(const ScoreChoice *score, Text cell)
+{
+        for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
+                if (score->end_words[i].data && cell.len > 0 && cell.len < PLAIN_BYTES &&
+                    names_match(score->end_words[i], cell))
+                        return (double)(i == 0 ? score->min : score->max);
+        const int label = score->labels ? label_number(cell, score->labels) : 0;
+        double value = label - score->labels_start_at_0;
+        if (label == 0 && !score_parse(cell, (double)score->max, &value))
+                return NAN;
+        return value >= (double)score->min && value <= (double)score->max ? score_mirror(score, value) : NAN;
+}
+
+int64_t score_threshold(const ScoreChoice *score)
+{
+        if (score->field == FIELD_NPS)
+                return score->max - 4; /* below two scores for promoters and two for passives */
+        return score->max >= 10 && score->min >= 0 ? score->max * 6 / 10 : (score->min + score->max - 1) / 2;
+}

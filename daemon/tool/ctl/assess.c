@@ -1,0 +1,80 @@
+/* The assess command: a survey export's figures, without a daemon or a configuration. */
+#include "base/clock.h"
+#include "commands/command.h"
+#include "control/progress.h"
+#include "init_files.h"
+#include "input_file.h"
+#include "setup/assessment.h"
+#include "setup/reservoir.h"
+
+enum {
+        CASE_MINUTES = 30
+};
+
+/* The configuration that init would write for this source, with its 24-hour policy. Nothing is contacted. */
+static Config *config_make(Request *q, Text source, Text rule)
+{
+        const InitAnswers answers = {
+                .brokers = TEXT("localhost:9092"),
+                .source_name = TEXT("survey"),
+                .source_text = source,
+                .rule = rule,
+                .rep = TEXT("rep@localhost"),
+                .manager = TEXT("manager@localhost"),
+                .listen = TEXT("127.0.0.1:8080"),
+                .has_mail = true,
+                .smtp = TEXT("smtp://localhost:25"),
+                .from = TEXT("closedloop@localhost"),
+                .time_zone = TEXT("UTC"),
+                .window = TEXT("24 hours"),
+        };
+        return init_files_try(q, &answers);
+}
+
+static bool columns_find(Request *q, const AssessArgs *a, ResponseFile *file, AssessColumns *ret)
+{
+        const ColumnOptions options = { a->score,      a->scale,    a->threshold, a->id,       a->time,
+                                        a->customer,   a->comment,  a->unit,      a->value,    a->currency,
+                                        a->date_order, a->question, a->account,   a->value_per };
+        if (!input_file_check(q, a->file, sample_read_file(file, &ret->sample)))
+                return false;
+        const char *fault = columns_choose(file, &options, ret);
+        if (fault && ret->is_refused)
+                return request_fail(q, ERROR_REFUSED, "cannot assess \"%s\": %s", a->file.data, fault);
+        return !fault || request_fail(q, ERROR_USAGE, "%s", fault);
+}
+
+static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
+{
+        AssessColumns columns = { 0 };
+        Assessment assessment;
+        if (!columns_find(q, a, file, &columns))
+                return false;
+        CLEANUP(config_unrefp)
+        Config *config = config_make(q, source_plan_text(&columns.plan, &columns.sample), columns.rule);
+        Config *simulated = config ? config_make(q, text_from(ASSESS_SIMULATED_SOURCE), TEXT("nps <= 6")) : NULL;
+        if (!simulated)
+                return false;
+        progress_begin("Counting responses", "");
+        const char *fault = assessment_make(file, &columns, config, simulated, clock_wall(), &assessment);
+        if (fault)
+                return request_fail(q, ERROR_REFUSED, "cannot assess \"%s\": %s", a->file.data, fault);
+        assessment.omits_quotes = a->no_quotes;
+        json_open(&q->json, '{');
+        assessment_write(&q->json, &assessment, a->minutes > 0 ? a->minutes : CASE_MINUTES,
+                         request_notation(q, language_find(a->language), TEXT_NONE));
+        json_members(&q->json, J_WORD("file", text_is(a->file, "-") ? NULL : basename(a->file.data)));
+        json_close(&q->json, '}');
+        file->warnings.count = 0; /* the result has them */
+        return true;
+}
+
+void command_assess(Request *q, const AssessArgs *a, const ClientOptions *options UNUSED)
+{
+        ResponseFile file = { 0 };
+        progress_begin("Finding the columns", "");
+        if (input_responses_open(q, a->file, (SheetChoice){ a->sheet, a->score }, INPUT_READ_AGAIN, &file))
+                (void)file_assess(q, a, &file);
+        progress_end();
+        input_file_close(&file);
+}

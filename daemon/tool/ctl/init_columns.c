@@ -1,0 +1,204 @@
+#include "init_columns.h"
+
+#include "config/roster_load.h"
+#include "detect/sample.h"
+#include "files/csv_scan.h"
+#include "text/sink.h"
+
+typedef struct ColumnQuestion {
+        ListId list;
+        size_t column;
+        const char *content;
+        bool may_share; /* its heading with another column */
+} ColumnQuestion;
+
+static const ColumnQuestion QUESTIONS[] = {
+        { LIST_PEOPLE, PERSON_ID, "a unique ID without spaces, such as the employee number or the email address" },
+        { LIST_PEOPLE, PERSON_NAME, "the name (for first and last name, enter both numbers)" },
+        { LIST_PEOPLE, PERSON_EMAIL, "the email address", .may_share = true },
+        { LIST_PEOPLE, PERSON_MANAGER, "the manager's ID, name or email address" },
+        { LIST_TERRITORIES, TERRITORY_PATTERN, "the territory, as it appears in the responses" },
+        { LIST_TERRITORIES, TERRITORY_OWNER, "the owner's ID, name or email address" },
+};
+
+static const ListId TABLES[] = { LIST_PEOPLE, LIST_TERRITORIES };
+
+/* ---- The option ---- */
+
+/* Even an empty one ends the loader's warning of extra columns. */
+static Setting *mapping_of(InitAnswers *a, ListId list, Arena *arena)
+{
+        if (!a->columns)
+                a->columns = setting_add(arena, arena_new_of(arena, Setting), TEXT("columns"), SETTING_GROUP);
+        return setting_child(a->columns, list_name(list))
+                       ?: setting_add(arena, a->columns, text_from(list_name(list)), SETTING_GROUP);
+}
+
+/* A further heading for the same column makes a list. */
+static void heading_add(InitAnswers *a, ListId list, size_t column, Text heading, Arena *arena)
+{
+        const char *name = roster_layout(list).columns[column].name;
+        Setting *mapping = mapping_of(a, list, arena), *given = setting_child(mapping, name);
+        if (given && given->type == SETTING_TEXT) {
+                given->type = SETTING_LIST;
+                setting_add(arena, given, TEXT_NONE, SETTING_TEXT)->text = given->text;
+        }
+        setting_add(arena, given ?: mapping, given ? TEXT_NONE : text_from(name), SETTING_TEXT)->text =
+                arena_text(arena, heading);
+}
+
+/* Without headings if the file is not given, or cannot be read; the loader reports the latter. */
+static CsvHeader header_of(const InitAnswers *a, ListId list, Arena *arena)
+{
+        const CsvLayout layout = roster_layout(list);
+        const Text content = list == LIST_PEOPLE ? a->people : a->territories;
+        return content.data ? csv_header_read(arena, content, &layout, a->columns ? a->columns->parent : NULL)
+                            : (CsvHeader){ 0 };
+}
+
+static Text headings_text(const CsvHeader *header, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < header->count; i++)
+                if (header->headings[i].len > 0)
+                        buffer_putf(&b, "\n  %2zu  %-28s  %s", i + 1,
+                                    arena_text(arena, sink_terminal(arena, header->headings[i])).data,
+                                    sample_example_text(arena, header->examples[i]));
+        return buffer_text(&b);
+}
+
+static Text unused_text(const CsvHeader *header, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < header->count; i++)
+                if (!header->is_taken[i] && header->headings[i].len > 0)
+                        buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", report_quote(arena, header->headings[i]));
+        return buffer_text(&b);
+}
+
+/* By its text or its number; TEXT_NONE: there is none. */
+static Text heading_find(const CsvHeader *header, Text given)
+{
+        int64_t number;
+        for (size_t i = 0; i < header->count && given.len > 0; i++)
+                if (csv_heading_equal(header->headings[i], given))
+                        return header->headings[i];
+        const bool is_number = text_integer(given, &number) && number >= 1 && (size_t)number <= header->count;
+        return is_number && header->headings[number - 1].len > 0 ? header->headings[number - 1] : TEXT_NONE;
+}
+
+/* ---- Flags ---- */
+
+static bool column_find(Text key, ListId *ret_list, size_t *ret_column, Arena *arena)
+{
+        for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
+                const CsvLayout layout = roster_layout(*ret_list = TABLES[i]);
+                for (*ret_column = 0; *ret_column < layout.column_count; ++*ret_column)
+                        if (text_equal(key, arena_textf(arena, "%s.%s", layout.name, layout.columns[*ret_column].name)))
+                                return true;
+        }
+        return false;
+}
+
+static bool flag_take(Request *q, InitAnswers *a, Text flag)
+{
+        Text given = flag, key;
+        ListId list;
+        size_t column;
+        if (!text_split(&given, '=', &key) || !column_find(key, &list, &column, q->arena))
+                return request_fail(q, ERROR_USAGE,
+                                    "--column %s names no column; write it as people.id=HEADING or "
+                                    "territories.owner=HEADING, with a column from docs/configuration/people.md",
+                                    report_quote(q->arena, flag));
+        const CsvHeader header = header_of(a, list, q->arena);
+        const Text heading = text_is(given, "-") && header.count > 0 ? given : heading_find(&header, given);
+        if (!heading.data)
+                return request_fail(q, ERROR_USAGE, "--column %s needs --%s with that heading%s" TEXT_F,
+                                    report_quote(q->arena, flag), list_name(list), header.count > 0 ? "; it has:" : "",
+                                    TEXT_ARG(headings_text(&header, q->arena)));
+        heading_add(a, list, column, heading, q->arena);
+        return true;
+}
+
+/* ---- Questions ---- */
+
+/* One heading, or several numbers. */
+static bool answer_take(InitAnswers *a, const ColumnQuestion *question, const CsvHeader *header, Text answer,
+                        Arena *arena)
+{
+        Text *chosen = arena_array(arena, Text, answer.len + 1);
+        size_t count = (chosen[0] = heading_find(header, answer)).data != NULL;
+        for (Text rest = count > 0 ? TEXT_NONE : answer, part; text_split(&rest, ',', &part);)
+                for (Text word; text_split(&part, ' ', &word);)
+                        if (word.len > 0 && !(chosen[count++] = heading_find(header, word)).data)
+                                return false;
+        for (size_t i = 0; i < count; i++)
+                heading_add(a, question->list, question->column, chosen[i], arena);
+        return count > 0;
+}
+
+/* *is_listed: the headings of this file have been shown. */
+static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *question, bool *is_listed)
+{
+        Arena *arena = p->q->arena;
+        const CsvLayout layout = roster_layout(question->list);
+        const CsvColumn *column = &layout.columns[question->column];
+        const CsvHeader header = header_of(a, question->list, arena);
+        const bool has_choice = question->may_share || unused_text(&header, arena).len > 0;
+        const bool is_open = has_choice && !setting_get(setting_get(a->columns, layout.name), column->name);
+        if (header.count == 0 || header.found_columns >> question->column & 1 ||
+            (!column->is_required && !(is_open && p->is_interactive)))
+                return true;
+        if (!p->is_interactive)
+                return request_fail(p->q, ERROR_CONFIG,
+                                    "column \"%s\" is missing in --%s, so nothing was written. Add --column "
+                                    "%s.%s=HEADING for the column that has %s. Do the same for %s, or run init in a "
+                                    "terminal. The file has:" TEXT_F,
+                                    column->name, layout.name, layout.name, column->name, question->content,
+                                    question->list == LIST_PEOPLE ? "name, email and manager" : "the other columns",
+                                    TEXT_ARG(headings_text(&header, arena)));
+        if (!*is_listed)
+                fprintf(stderr, "The %s file has these columns:" TEXT_F "\n", layout.name,
+                        TEXT_ARG(headings_text(&header, arena)));
+        *is_listed = true;
+        (void)mapping_of(a, question->list, arena); /* the user has seen the other columns */
+        const Text none = column->is_required ? TEXT("") : TEXT("none");
+        for (Text answer;
+             prompt_line(p, arena_textf(arena, "Which column has %s?", question->content).data, none, &answer);) {
+                if ((none.len > 0 && text_equal(answer, none)) || answer_take(a, question, &header, answer, arena))
+                        return true;
+                fprintf(stderr, "Please enter a column's number or heading.\n");
+        }
+        return false;
+}
+
+bool init_columns_ask(InitPrompt *p, InitAnswers *a)
+{
+        bool is_listed[LIST_MAX] = { 0 };
+        for (size_t i = 0; i < p->args->column.count; i++)
+                if (!flag_take(p->q, a, p->args->column.texts[i]))
+                        return false;
+        for (size_t i = 0; i < COUNT_OF(QUESTIONS); i++)
+                if (!column_ask(p, a, &QUESTIONS[i], &is_listed[QUESTIONS[i].list]))
+                        return false;
+        return true;
+}
+
+bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
+{
+        const char *content = arena_textf(p->q->arena, "the chat ID for mentions, which is %s", help).data;
+        return column_ask(p, a, &(ColumnQuestion){ LIST_PEOPLE, PERSON_CHAT_NAME, content }, &(bool){ false });
+}
+
+void init_columns_explain(InitPrompt *p, const InitAnswers *a)
+{
+        for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
+                const char *name = list_name(TABLES[i]);
+                const CsvHeader header = header_of(a, TABLES[i], p->q->arena);
+                const Text unused = unused_text(&header, p->q->arena);
+                if (unused.len > 0 && setting_get(a->columns, name))
+                        fprintf(p->out,
+                                "Unused columns in %s.csv: %s. To use one, add it to columns in closedloopd.conf.\n",
+                                name, unused.data);
+        }
+}

@@ -1,0 +1,525 @@
+#include "init_files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <grp.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "commands/command.h"
+#include "config/syntax.h"
+#include "control/peer.h"
+#include "files/file.h"
+#include "setup/source_plan.h"
+
+enum {
+        IMAGE_USER = 10001
+}; /* see the Containerfile */
+
+/* ---- Contents ---- */
+
+InitUrl init_url_split(Text url)
+{
+        const char *start = strstr(url.data, "://");
+        InitUrl parts = { .authority = start ? (Text){ start + 3, strcspn(start + 3, "/?") } : url,
+                          .is_plain_http = text_starts(url, TEXT("http:")) };
+        (void)host_split(parts.authority, &parts.host, &parts.port, &(bool){ false });
+        parts.is_loopback =
+                text_is(parts.host, "localhost") || text_is(parts.host, "127.0.0.1") || text_is(parts.host, "::1");
+        return parts;
+}
+
+static const char SERVICE_GROUP[] = "closedloop";
+
+/* Without systemd nobody copies credentials for the service, so it reads the files itself. */
+const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name)
+{
+        return arena_textf(arena, a->is_container ? "{ file = \"credentials/%s\" }" : "{ credential = \"%s\" }", name)
+                .data;
+}
+
+const char *init_webhook_listen(const InitAnswers *a)
+{
+        return a->url.len > 0 ? a->listen.data : a->is_container ? "0.0.0.0:8081" : "127.0.0.1:8081";
+}
+
+const char *init_channel_name(const InitAnswers *a)
+{
+        return a->http.driver ? a->http.driver->type : "mail";
+}
+
+/* The local part of the address, unless it cannot serve as an id. */
+static Text person_id(Arena *arena, Text mailbox, Text otherwise)
+{
+        static const char *const reserved[] = { "owner",     "manager",       "director",  "delegate", "inform",
+                                                "territory", "administrator", "team-lead", "none",     "null" };
+        Text name, address, local;
+        must(mailbox_parse(mailbox, &name, &address));
+        (void)text_split(&address, '@', &local);
+        local = arena_lower(arena, local);
+        return text_is_word(local, "._-") && !text_is_one_of(local, reserved) ? local : otherwise;
+}
+
+Text init_rep_id(Arena *arena, const InitAnswers *a)
+{
+        return a->rep_id.data ? a->rep_id : person_id(arena, a->rep, TEXT("rep"));
+}
+
+static Text manager_id(Arena *arena, const InitAnswers *a)
+{
+        if (a->manager_id.data)
+                return a->manager_id;
+        Text id = person_id(arena, a->manager, TEXT("team-lead"));
+        return text_equal(id, init_rep_id(arena, a)) ? TEXT("team-lead") : id;
+}
+
+static void person_put(Buffer *b, Text id, Text mailbox, Text channels, Text manager, Text chat_name)
+{
+        Text name, address, part;
+        must(mailbox_parse(mailbox, &name, &address));
+        buffer_putf(b, TEXT_F ",", TEXT_ARG(id));
+        while (text_split(&name, '"', &part))
+                buffer_putf(b, "\"" TEXT_F "\"", TEXT_ARG(part));
+        buffer_putf(b, "," TEXT_F ",%s," TEXT_F ",,%s" TEXT_F "\n", TEXT_ARG(address), channels.data, TEXT_ARG(manager),
+                    chat_name.data ? "," : "", TEXT_ARG(chat_name));
+}
+
+static Text people_text(Arena *arena, const InitAnswers *a)
+{
+        Buffer b = buffer_in(arena);
+        const Text channels =
+                arena_textf(arena, a->http.driver && a->has_mail ? "\"%s, mail\"" : "%s", init_channel_name(a));
+        buffer_putf(&b, "id,name,email,channels,manager,time_zone,hours%s\n",
+                    a->rep_chat_name.data ? ",chat_name" : "");
+        person_put(&b, init_rep_id(arena, a), a->rep, channels, manager_id(arena, a), a->rep_chat_name);
+        person_put(&b, manager_id(arena, a), a->manager, channels, TEXT_NONE, a->manager_chat_name);
+        return buffer_text(&b);
+}
+
+static void kafka_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_putf(b, "kafka = {\n  brokers = %s;\n", conf_quote(arena, a->brokers));
+        if (a->kafka_properties.len > 0)
+                buffer_putf(b, "  properties = [ " TEXT_F " ];\n", TEXT_ARG(a->kafka_properties));
+        if (a->kafka_password.data)
+                buffer_putf(b, "  password = %s;\n", init_secret_text(arena, a, "kafka"));
+        if (a->registry_user.data)
+                buffer_putf(b, "  schema_registry = { url = %s; user = %s; password = %s; };\n",
+                            conf_quote(arena, a->registry), conf_quote(arena, a->registry_user),
+                            init_secret_text(arena, a, "registry"));
+        else if (a->registry.data)
+                buffer_putf(b, "  schema_registry = { url = %s; };\n", conf_quote(arena, a->registry));
+        buffer_put_literal(b, "};\n\n");
+}
+
+static void http_channel_put(Buffer *b, const InitAnswers *a)
+{
+        const InitChannel *c = &a->http;
+        buffer_putf(b, "  name = \"%s\";\n  type = \"%s\";\n  url = %s;\n", init_channel_name(a), c->driver->type,
+                    init_secret_text(b->arena, a, "notify-url"));
+        if (c->signing_secret.data)
+                buffer_putf(b, "  secret = %s;    # signs each request\n",
+                            init_secret_text(b->arena, a, "notify-secret"));
+        if (!c->driver->is_system)
+                buffer_put_literal(b, "  team = true;    # a shared channel, so each message names its recipient\n");
+        if (c->is_private)
+                buffer_put_literal(b, "  private_network = true;    # the URL's host may have a private address\n");
+        if (init_url_split(c->url).is_plain_http)
+                buffer_put_literal(b, "  plain_http = true;    # the URL is not encrypted\n");
+}
+
+static void mail_channel_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_putf(b, "  name = \"mail\";\n  type = \"%s\";\n  smtp = %s;\n  from = %s;\n", INIT_CHANNEL_DEFAULT,
+                    conf_quote(arena, a->smtp), conf_quote(arena, a->from));
+        if (a->smtp_user.len > 0)
+                buffer_putf(b, "  user = %s;\n  password = %s;\n", conf_quote(arena, a->smtp_user),
+                            init_secret_text(arena, a, "smtp"));
+        else if (init_url_split(a->smtp).is_loopback && text_starts(a->smtp, TEXT("smtp:")))
+                buffer_put_literal(b, "  tls = \"none\";    # only for a mail server on this host\n");
+}
+
+static void channels_put(Buffer *b, const InitAnswers *a)
+{
+        buffer_putf(b,
+                    "# How notifications are sent. The column \"channels\" in people.csv overrides the default.\n"
+                    "default_channels = [ \"%s\"%s ];\nchannels = ( {\n",
+                    init_channel_name(a), a->http.driver && a->has_mail ? ", \"mail\"" : "");
+        if (a->http.driver)
+                http_channel_put(b, a);
+        if (a->http.driver && a->has_mail)
+                buffer_put_literal(b, "}, {\n");
+        if (a->has_mail)
+                mail_channel_put(b, a);
+        buffer_put_literal(b, "} );\n\n");
+}
+
+static void web_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_put_literal(
+                b, "# The web pages where reps record their calls. The listen address serves plain HTTP.\n"
+                   "# For HTTPS, set url to a reverse proxy that forwards to it. See docs/start/getting-started.md.\n");
+        buffer_putf(b, "%sweb = { url = %s; listen = %s; key = %s; };\n\n", a->url.len > 0 ? "" : "# ",
+                    conf_quote(arena, a->url.len > 0 ? a->url : TEXT("https://followup.example.com")),
+                    conf_quote(arena, a->listen), init_secret_text(arena, a, "link-key"));
+}
+
+static void service_put(Buffer *b, const InitAnswers *a)
+{
+        if (a->oauth.len > 0)
+                buffer_putf(b, "# The login for polling the survey platform.\n%s\n", a->oauth.data);
+        if (a->webhook_secret.data && a->url.len == 0)
+                buffer_putf(b, "# Receives the survey webhook.\nintake = { listen = \"%s\"; };\n\n",
+                            init_webhook_listen(a));
+        if (a->is_container)
+                buffer_put_literal(b,
+                                   "backup = { every = \"1 day\"; };\nmetrics = { listen = \"0.0.0.0:9464\"; };\n\n");
+        else if (getgrnam(PEER_GROUP))
+                buffer_put_literal(b, "# Members of this Unix group may run closedloopctl without sudo.\ncontrol = { "
+                                      "group = \"" PEER_GROUP "\"; };\n\n");
+}
+
+/* Four working hours, or half of a shorter window in working time. NULL if the window is too short for a reminder. */
+static const char *reminder_delay(Arena *arena, Text window_text)
+{
+        Delay window = { DELAY_ELAPSED, SPAN_DAY }, after = { DELAY_WORKING_TIME, span_times(SPAN_HOUR, 4) };
+        (void)delay_parse(window_text, false, true, &window); /* the loader reports an invalid one */
+        if (window.kind == DELAY_WORKING_TIME)
+                after.span.us = MIN_OF(after.span.us, window.span.us / 2);
+        if (after.span.us < SPAN_HOUR.us || after.span.us >= delay_nominal(window).us)
+                return NULL;
+        return delay_text(arena, after).data;
+}
+
+/* With least_notice as long as the reminder's delay, the weekend's complaints do not escalate first thing on Monday. A weekly
+ * repeat is enough for unresolved cases, because they also show in every summary that is sent for another reason. */
+static void policy_put(Buffer *b, Text window, Text manager)
+{
+        const char *reminder = reminder_delay(b->arena, window);
+        buffer_putf(b,
+                    "# The response deadline and the escalation steps. Increase the version whenever you change this "
+                    "policy.\n"
+                    "policy = {\n  name = \"default\";\n  version = 1;\n  window = %s;\n"
+                    "  resolution = { within = \"5 working days\"; repeat = \"5 working days\"; };\n"
+                    "  least_notice = \"%s\";    # minimum time to act before a manager is notified\n  ladder = (\n"
+                    "    { after = \"0 minutes\"; tell = [ \"owner\" ]; message = \"alert\"; at = \"any time\"; },\n",
+                    conf_quote(b->arena, window), reminder ?: "0 minutes");
+        if (reminder)
+                buffer_putf(b, "    { after = \"%s\"; tell = [ \"owner\" ]; message = \"reminder\"; },\n", reminder);
+        buffer_putf(b,
+                    "    { after = \"window\"; tell = [ \"owner\", %s ]; message = \"window-missed\"; repeat "
+                    "= \"1 working day\"; }\n  );\n};\n",
+                    conf_quote(b->arena, manager));
+}
+
+static void no_score_rule_put(Buffer *b, const InitAnswers *a)
+{
+        Text rule = a->rule, score;
+        const bool is_team_only = a->http.driver && !a->http.driver->is_system && !a->has_mail;
+        if (is_team_only && text_split(&rule, ' ', &score))
+                buffer_putf(b,
+                            ",\n  # A comment without a score opens a case. A review list (then = \"review\") would "
+                            "need email.\n"
+                            "  { name = \"no-score\"; when = \"exists comment and not exists " TEXT_F
+                            "\"; policy = \"default\"; }",
+                            TEXT_ARG(score));
+        else
+                buffer_put_literal(b, ",\n  # A comment without a score goes on its owner's daily review list.\n"
+                                      "  { name = \"no-score\"; when = \"exists comment\"; then = \"review\"; }");
+}
+
+static Text main_text(Arena *arena, const InitAnswers *a)
+{
+        Buffer b = buffer_in(arena);
+        buffer_putf(&b,
+                    "# Written by closedloopctl init. See closedloopd.conf(5). The field mapping is in sources.d.\n"
+                    "# Check a change with closedloopctl reload --plan, and apply it with closedloopctl reload.\n"
+                    "# While the service is stopped, check it with sudo closedloopd -t.\n\n"
+                    "compatibility = \"0.6\";    # use the defaults of this version; see "
+                    "docs/operations/upgrading.md\ntime_zone = %s;\n",
+                    conf_quote(arena, a->time_zone));
+        if (a->hours.len > 0)
+                buffer_putf(&b, "hours = %s;    # default working hours; people.csv overrides them\n",
+                            conf_quote(arena, a->hours));
+        buffer_put_literal(&b, "cover_days_off = true;    # delegates in people.csv cover part-timers' days off\n");
+        buffer_putf(&b, "operators = [ %s ];    # people who are notified of problems with the service\n\n",
+                    conf_quote(arena, manager_id(arena, a)));
+        if (a->columns) {
+                buffer_put_literal(&b, "# Maps the standard columns to the headings in your CSV files.\n");
+                setting_write(a->columns, false, 0, &b);
+                buffer_put_char(&b, '\n');
+        }
+        kafka_put(&b, a);
+        channels_put(&b, a);
+        web_put(&b, a);
+        service_put(&b, a);
+        buffer_putf(&b,
+                    "# Which responses open a case.\nrules = (\n  { name = \"dissatisfied\"; when = %s; policy = "
+                    "\"default\"; }",
+                    conf_quote(arena, a->rule));
+        if (a->threat_rule.data)
+                buffer_putf(
+                        &b,
+                        ",\n  { name = \"says-is-leaving\"; when = %s; severity = \"high\"; policy = \"default\"; }",
+                        conf_quote(arena, a->threat_rule));
+        if (a->wish_rule.data)
+                buffer_putf(&b, ",\n  { name = \"wants-a-call\"; when = %s; policy = \"default\"; }",
+                            conf_quote(arena, a->wish_rule));
+        if (a->threat_rule.data) /* the source has a comment */
+                no_score_rule_put(&b, a);
+        buffer_putf(&b,
+                    "\n);\n\n"
+                    "# Who owns a case. The first matching route applies.\nroutes = (\n"
+                    "  %s{ when = \"exists territory\"; owner = \"territory\"; },    # %s\n"
+                    "  { owner = %s; }\n);\n\n",
+                    a->territories.data ? "" : "# ",
+                    a->territories.data ? "see territories.csv" : "needs territories.csv (territory,owner)",
+                    conf_quote(arena, init_rep_id(arena, a)));
+        policy_put(&b, a->window, a->lacks_managers ? a->manager_id : TEXT("manager"));
+        return buffer_text(&b);
+}
+
+/* ---- Writing ---- */
+
+typedef struct FileWriter {
+        Request *q;
+        Text directory;
+        Text *created; /* files and directories, in order */
+        size_t count, capacity;
+        Buffer names;
+} FileWriter;
+
+static void created_add(FileWriter *w, Text path)
+{
+        w->created = arena_grow(w->q->arena, w->created, w->count, &w->capacity, sizeof(Text));
+        w->created[w->count++] = path;
+}
+
+static void created_remove(FileWriter *w)
+{
+        while (w->count > 0)
+                (void)remove(w->created[--w->count].data);
+}
+
+static int parents_create(FileWriter *w, Text path)
+{
+        for (size_t i = 1; i < path.len; i++) {
+                if (path.data[i] != '/')
+                        continue;
+                Text parent = arena_text(w->q->arena, (Text){ path.data, i });
+                if (mkdir(parent.data, text_ends(parent, TEXT("/credentials")) ? 0700 : 0755) == 0)
+                        created_add(w, parent);
+                else if (errno != EEXIST)
+                        return -errno;
+        }
+        return 0;
+}
+
+static int file_create(FileWriter *w, Text path, Text content, mode_t mode)
+{
+        int fd = open(path.data, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+        if (fd < 0)
+                return -errno;
+        created_add(w, path);
+        ssize_t written = write(fd, content.data, content.len);
+        int r = written < 0 ? -errno : (size_t)written < content.len ? -ENOSPC : 0;
+        return close(fd) < 0 ? -errno : r;
+}
+
+static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
+{
+        Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
+        if (!content.data)
+                return true;
+        int r = parents_create(w, path);
+        if (r >= 0)
+                r = file_create(w, path, content, mode);
+        buffer_putf(&w->names, "%s%s", w->names.len > 0 ? "\n" : "", path.data);
+        return r >= 0 ||
+               request_fail(w->q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path.data, strerror(-r));
+}
+
+/* The user's own file may already be in place. */
+static bool table_put(FileWriter *w, Text name, Text content)
+{
+        const Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
+        Text present;
+        return (file_read(w->q->arena, path.data, content.len + 1, &present) >= 0 && text_equal(present, content)) ||
+               file_put(w, name, content, 0644);
+}
+
+/* Sets up a new credentials/ as systemd-tmpfiles does, so that a reload can read its files. If that fails, they stay readable by
+ * root alone, and systemd passes them on at the start. */
+static void credentials_share(const FileWriter *w)
+{
+        const Text folder = arena_join(w->q->arena, w->directory, TEXT("/credentials"));
+        const struct group *group = getgrnam(SERVICE_GROUP);
+        for (size_t i = 0; group && i < w->count; i++) {
+                const Text path = w->created[i];
+                if (text_starts(path, folder) && chown(path.data, 0, group->gr_gid) == 0 && text_equal(path, folder))
+                        (void)chmod(path.data, 02710);
+        }
+}
+
+/* The service reads the secrets itself, also if root has run init. */
+static bool files_hand_over(FileWriter *w, const InitAnswers *a)
+{
+        if (!a->is_container && geteuid() == 0)
+                credentials_share(w);
+        for (size_t i = 0; i < w->count && a->is_container && geteuid() == 0; i++)
+                if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
+                    chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
+                        return request_fail(w->q, ERROR_CANNOT_CREATE, "could not give \"%s\" to user %d: %s",
+                                            w->created[i].data, IMAGE_USER, strerror(errno));
+        return true;
+}
+
+void init_table_problems_put(Buffer *b, const Report *report)
+{
+        for (size_t i = 0; i < report->count; i++) {
+                const Problem *p = &report->problems[i];
+                Text rest = p->message, line;
+                if (text_ends(p->file, TEXT(".csv")) && text_split(&rest, '\n', &line))
+                        buffer_putf(b, TEXT_F ":%u: " TEXT_F "\n", TEXT_ARG(p->file), MAX_OF(p->line, 1U),
+                                    TEXT_ARG(line));
+        }
+}
+
+/* The loader advises the option `columns`, which init writes. */
+static const char *columns_advice(Buffer *problems)
+{
+        return strstr(buffer_text(problems).data, " columns.")
+                       ? "\nTo map a heading with init, use an option such as --column people.email=HEADING."
+                       : "";
+}
+
+/* NULL after request_fail(), or with errors in the report. */
+static Config *write_and_load(FileWriter *w, const InitAnswers *a, Report *report)
+{
+        Arena *arena = w->q->arena;
+        Config *config;
+        (void)umask(0022); /* the daemon runs as another user */
+        if (!file_put(w, TEXT("closedloopd.conf"), main_text(arena, a), 0644) ||
+            !file_put(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text, 0644) ||
+            !table_put(w, TEXT("people.csv"), a->people.data ? a->people : people_text(arena, a)) ||
+            !table_put(w, TEXT("territories.csv"), a->territories) ||
+            !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0440) ||
+            !file_put(w, TEXT("credentials/registry"), a->registry_password, 0440) ||
+            !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0440) ||
+            !file_put(w, TEXT("credentials/notify-url"), a->http.url, 0440) ||
+            !file_put(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0440) ||
+            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0440) ||
+            !file_put(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0440) ||
+            !file_put(w, TEXT("credentials/webhook"), a->webhook_secret, 0440) || !files_hand_over(w, a))
+                return NULL;
+        (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
+        if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,
+                        &config) >= 0)
+                return config;
+        return NULL;
+}
+
+static void errors_refuse(Request *q, Report *report)
+{
+        Buffer b = buffer_in(q->arena);
+        if (q->error != 0)
+                return;
+        report_write(report, &b);
+        (void)request_fail(q, ERROR_CONFIG, "the configuration would be invalid, so nothing was written:\n" TEXT_F "%s",
+                           TEXT_ARG(text_trim(buffer_text(&b))), columns_advice(&b));
+}
+
+bool init_directory_is_free(Request *q, Text directory, bool may_have_people)
+{
+        static const char *const names[] = { "closedloopd.conf", "people.csv" };
+        if (text_is_empty(directory))
+                return request_misused(q, TEXT("the directory name is empty"));
+        for (size_t i = 0; i < COUNT_OF(names) - may_have_people; i++) {
+                struct stat info;
+                const char *path = arena_textf(q->arena, TEXT_F "/%s", TEXT_ARG(directory), names[i]).data;
+                if (lstat(path, &info) == 0)
+                        return request_fail(q, ERROR_CANNOT_CREATE,
+                                            "\"%s\" already exists and init never overwrites; choose another directory",
+                                            path);
+                if (errno != ENOENT)
+                        return request_fail(q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path,
+                                            strerror(errno));
+        }
+        return true;
+}
+
+/* The countries in people.csv refer to calendars that are installed in the real directory. */
+static void holidays_link(FileWriter *w, Text directory)
+{
+        char target[PATH_MAX];
+        const Text link = arena_join(w->q->arena, w->directory, TEXT("/holidays"));
+        if (directory.data && realpath(arena_join(w->q->arena, directory, TEXT("/holidays")).data, target) &&
+            symlink(target, link.data) == 0)
+                created_add(w, link);
+}
+
+static Config *temporary_load(Request *q, const InitAnswers *a, Report *report)
+{
+        char directory[] = P_tmpdir "/closedloop-init-XXXXXX";
+        if (!mkdtemp(directory)) {
+                (void)request_fail(q, ERROR_CANNOT_CREATE, "could not create a directory in " P_tmpdir ": %s",
+                                   strerror(errno));
+                return NULL;
+        }
+        FileWriter w = { q, text_from(directory), .names = buffer_in(q->arena) };
+        created_add(&w, w.directory);
+        holidays_link(&w, a->directory);
+        Config *config = write_and_load(&w, a, report);
+        created_remove(&w);
+        return config;
+}
+
+Config *init_files_check(Request *q, const InitAnswers *a, Report *report)
+{
+        Config *config = temporary_load(q, a, report);
+        if (!config)
+                errors_refuse(q, report);
+        return config;
+}
+
+Config *init_files_try(Request *q, const InitAnswers *a)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        return init_files_check(q, a, report);
+}
+
+bool init_files_refuse_people(Request *q, const InitAnswers *a, Text path)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        Buffer b = buffer_in(q->arena);
+        InitAnswers only_people = *a;
+        only_people.territories = TEXT_NONE;
+        (void)config_unref(temporary_load(q, &only_people, report));
+        init_table_problems_put(&b, report);
+        return q->error == 0 &&
+               request_fail(q, ERROR_CONFIG, "found no active person in \"%s\", so nothing was written%s" TEXT_F "%s",
+                            path.data, b.len > 0 ? ":\n" : "", TEXT_ARG(text_trim(buffer_text(&b))),
+                            columns_advice(&b));
+}
+
+/* Loaded once more, because other files in the directory may conflict with the new ones. */
+bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names)
+{
+        FileWriter w = { q, a->directory, .names = buffer_in(q->arena) };
+        CLEANUP(report_freep) Report *report = report_new();
+        CLEANUP(config_unrefp) Config *config = write_and_load(&w, a, report);
+        if (config) {
+                *ret_names = buffer_text(&w.names);
+        } else {
+                errors_refuse(q, report);
+                created_remove(&w);
+        }
+        return config != NULL;
+}

@@ -1,0 +1,333 @@
+/* model.c - closedloopctl model train and model predict. */
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "commands/command.h"
+#include "commands/map_test.h"
+#include "control/peer.h"
+#include "control/progress.h"
+#include "files/file.h"
+#include "input_file.h"
+#include "intake/history.h"
+#include "model/model_file.h"
+#include "text/sink.h"
+#include "training/comment_file.h"
+#include "training/evaluation.h"
+#include "training/past_responses.h"
+
+enum {
+        FEW_COMMENTS = 300
+};
+
+/* Text in an unknown encoding would validate well, and the model would recognise no real comment. */
+static bool file_check(Request *q, Text path, ResponseFile *f, const char *fault)
+{
+        if (f->has_unknown_encoding)
+                fault = f->warnings.texts[0].data;
+        f->warnings.count = fault ? 0 : f->warnings.count;
+        return input_file_check(q, path, fault);
+}
+
+/* ---- where the labels come from ---- */
+
+static void training_file_close(ResponseFile *f, Examples *examples)
+{
+        for (size_t i = 0; i < f->warnings.count; i++)
+                examples_warn(examples, "%s", f->warnings.texts[i].data);
+        response_file_close(f);
+}
+
+static bool columns_collect(Request *q, const ModelTrainArgs *a, ResponseFile *file, double max_score,
+                            Examples *examples)
+{
+        CommentFile comments;
+        if (!file_check(q, a->file, file, comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
+                return false;
+        if (!a->label.data && !comments.leaves[COMMENT_SCORE])
+                return request_misused(q, TEXT("name the column of the scores with --score"));
+        return input_file_check(q, a->file, comment_file_examples(&comments, a->scale, max_score, examples));
+}
+
+static bool file_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
+{
+        ResponseFile file = { 0 };
+        const bool is_read = input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
+                             columns_collect(q, a, &file, max_score, examples);
+        training_file_close(&file, examples);
+        return is_read;
+}
+
+static void export_record_add(void *userdata, Text value)
+{
+        past_responses_add(userdata, &(Record){ .value = value });
+}
+
+static bool export_collect(Request *q, const ModelTrainArgs *a, PastResponses *past)
+{
+        ResponseFile *file = &past->file;
+        if (!input_file_open(q, a->file, a->sheet, INPUT_READ_ONCE, file))
+                return false;
+        file->options = (SurveyOptions){ past->config, past->source };
+        const bool is_read = file_check(q, a->file, file, response_file_read(file, export_record_add, past));
+        training_file_close(file, past->examples);
+        return is_read;
+}
+
+static bool topic_collect(Request *q, WallTime since, PastResponses *past)
+{
+        const Text topic = past->source->topic;
+        Text error = TEXT_NONE;
+        return history_read(&past->config->kafka, topic, since, past_responses_add, past, q->arena, &error) >= 0 ||
+               request_fail(q, ERROR_UNAVAILABLE,
+                            "could not read topic \"" TEXT_F "\": " TEXT_F ". Use --file to train on an export",
+                            TEXT_ARG(topic), TEXT_ARG(error));
+}
+
+static bool sources_collect(Request *q, const ModelTrainArgs *a, PastResponses *past)
+{
+        const Config *config = past->config;
+        const Source *only = a->source.data ? request_source(q, config, a->source) : NULL;
+        if (a->source.data && !only)
+                return false;
+        if (a->file.data && !only && config->source_count > 1)
+                return request_fail(q, ERROR_USAGE, "use --source to name the source that the file belongs to");
+        for (past->source = config->sources; past->source < config->sources + config->source_count; past->source++)
+                if ((!only || past->source == only) &&
+                    !(a->file.data ? export_collect(q, a, past)
+                                   : topic_collect(q, wall_is_set(a->since) ? a->since : (WallTime){ 1 }, past)))
+                        return false;
+        return !past->error || request_fail(q, ERROR_UNAVAILABLE, "%s", past->error);
+}
+
+static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        CLEANUP(config_unrefp) Config *config = NULL;
+        const Text path = config_main_path(a->config.data ? a->config.data : "/etc/closedloop", q->arena);
+        if (config_load_past(path.data, clock_wall(), WALL_NONE, !a->file.data, report, &config) < 0) {
+                Buffer b = buffer_in(q->arena);
+                report_write(report, &b);
+                return request_fail(q, ERROR_CONFIG, "cannot use \"%s\":\n" TEXT_F, path.data,
+                                    TEXT_ARG(text_trim(buffer_text(&b))));
+        }
+        PastResponses past = { .config = config, .max_score = max_score, .examples = examples };
+        examples->flagged_by = TEXT("the current rules");
+        if (!sources_collect(q, a, &past))
+                return false;
+        if (past.unreadable > 0)
+                examples_warn(examples, "unreadable records left out: %zu; closedloopctl map test shows why",
+                              past.unreadable);
+        return true;
+}
+
+/* One piece of `cases --csv`. NULL after request_fail(). */
+static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
+{
+        const Text request = arena_textf(q->arena,
+                                         "{\"args\":[\"cases\",\"--csv\",\"--state=closed\",\"--source=!" MANUAL_SOURCE
+                                         "\"%s" TEXT_F "%s]}\n",
+                                         next.data ? ",\"" : "", TEXT_ARG(next), next.data ? "\"" : "");
+        const JsonValue *root = NULL;
+        Text reply = TEXT_NONE;
+        const int fd = peer_connect(socket), r = fd < 0 ? fd : peer_ask(socket, fd, request, q->arena, &reply);
+        if (fd >= 0)
+                (void)close(fd);
+        if (r >= 0 && json_read_in(q->arena, reply, &root) == JSON_FAULT_NONE &&
+            json_type(json_get(root, TEXT("data"))) == JSON_OBJECT)
+                return json_get(root, TEXT("data"));
+        const Text reason = r < 0 ? text_from(strerror(-r)) : json_text(json_get(root, TEXT("reason")));
+        (void)request_fail(q, ERROR_UNAVAILABLE, "could not get the cases from the daemon at \"%s\": " TEXT_F, socket,
+                           TEXT_ARG(reason));
+        return NULL;
+}
+
+static void cause_add(void *examples, const CommentRow *row)
+{
+        examples_add(examples, row->cells[COMMENT_TEXT], row->cells[COMMENT_LABEL], true);
+}
+
+static bool causes_collect(Request *q, const char *socket, Examples *examples)
+{
+        const Text headings[COMMENT_COLUMN_MAX] = { TEXT("Comment"), TEXT("Cause") };
+        Text next = TEXT_NONE;
+        do {
+                const JsonValue *piece = cases_fetch(q, socket, next);
+                if (!piece)
+                        return false;
+                const Text csv = arena_join(q->arena, text_without_bom(json_text(json_get(piece, TEXT("header")))),
+                                            json_text(json_get(piece, TEXT("rows"))));
+                ResponseFile file = response_file_from_bytes(csv, q->arena);
+                CommentFile comments;
+                const char *error = comment_file_open(&file, headings, &comments);
+                error = error ? error : comment_file_read(&comments, cause_add, examples);
+                response_file_close(&file);
+                if (error)
+                        return request_fail(q, ERROR_MALFORMED, "cannot use the daemon's list of cases: %s", error);
+                next = json_text(json_get(piece, TEXT("next")));
+        } while (next.data);
+        return true;
+}
+
+static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOptions *options, Examples *examples)
+{
+        const bool has_columns = a->text.data || a->label.data || a->score.data || a->scale.data;
+        double max_score = NAN;
+        if (a->max_score.data && !text_number(a->max_score, &max_score))
+                return request_misused(q, TEXT("--max-score takes a number"));
+        if (a->from.data && a->label.data)
+                return request_misused(q, TEXT("labels come either from --label or from --from"));
+        if (wall_is_set(a->since) && (a->file.data || !text_is(a->from, "scores")))
+                return request_misused(q, TEXT("--since applies only when --from scores reads Kafka"));
+        if (text_is(a->from, "causes"))
+                return has_columns || a->file.data
+                               ? request_misused(q, TEXT("--from causes reads the daemon's cases, not a file"))
+                               : causes_collect(q, options->socket ? options->socket : PEER_SOCKET, examples);
+        if (a->from.data && !has_columns)
+                return responses_collect(q, a, max_score, examples);
+        if (!a->file.data || !a->text.data || !(a->label.data || a->score.data || a->from.data))
+                return request_misused(q, TEXT("--file, --text and --label are needed, or --from"));
+        return file_collect(q, a, max_score, examples);
+}
+
+/* ---- training ---- */
+
+static bool output_check(Request *q, const ModelTrainArgs *a)
+{
+        struct stat output, input;
+        if (stat(a->output.data, &output) < 0)
+                return true;
+        if (a->file.data && stat(a->file.data, &input) == 0 && input.st_dev == output.st_dev &&
+            input.st_ino == output.st_ino)
+                return request_fail(q, ERROR_CANNOT_CREATE, "--output would overwrite the file with the comments");
+        return S_ISREG(output.st_mode) ||
+               request_fail(q, ERROR_CANNOT_CREATE, "\"%s\" is not a regular file", a->output.data);
+}
+
+/* By renaming, so that a reload never sees half a file. */
+static bool output_write(Request *q, Text path, Text bytes)
+{
+        Buffer name = buffer_in(q->arena);
+        buffer_putf(&name, "%s.XXXXXX", path.data);
+        (void)buffer_text(&name);
+        const int fd = mkstemp(name.data);
+        errno = fd < 0 ? errno : ENOSPC; /* of a short write */
+        const bool is_written = fd >= 0 && write(fd, bytes.data, bytes.len) == (ssize_t)bytes.len &&
+                                fchmod(fd, 0644) == 0 && fsync(fd) == 0 && rename(name.data, path.data) == 0;
+        const int error = errno;
+        if (fd >= 0)
+                (void)close(fd);
+        if (fd >= 0 && !is_written)
+                (void)unlink(name.data);
+        return is_written ||
+               request_fail(q, ERROR_CANNOT_CREATE, "could not write \"%s\": %s", path.data, strerror(error));
+}
+
+static void model_train(Request *q, const ModelTrainArgs *a, Examples *examples)
+{
+        Training training;
+        const char *error = examples_prepare(examples);
+        if (error) {
+                (void)request_fail(q, ERROR_REFUSED, "%s", error);
+                return;
+        }
+        progress_begin("Training", "labels");
+        error = trainer_run(examples, progress_set, q->arena, &training);
+        if (error) {
+                (void)request_fail(q, ERROR_REFUSED, "%s", error);
+                return;
+        }
+        const Text bytes = model_encode(&training.model, q->arena);
+        if (!output_write(q, a->output, bytes))
+                return;
+        if (examples->count < FEW_COMMENTS)
+                examples_warn(examples, "with fewer than %d comments, the model and these figures are unreliable",
+                              FEW_COMMENTS);
+        json_open(&q->json, '{');
+        json_members(&q->json, J_TEXT("output", a->output), J_INTEGER("bytes", bytes.len), J_TEXT("from", a->from));
+        evaluation_write(examples, &training, &q->json);
+        json_field_open(&q->json, "warnings", '[');
+        for (size_t i = 0; i < examples->warnings.count; i++)
+                json_put_text(&q->json, examples->warnings.texts[i]);
+        json_close(&q->json, ']');
+        json_close(&q->json, '}');
+}
+
+void command_model_train(Request *q, const ModelTrainArgs *a, const ClientOptions *options)
+{
+        Examples examples = { .arena = q->arena };
+        progress_begin("Reading comments", "");
+        if (output_check(q, a) && examples_collect(q, a, options, &examples))
+                model_train(q, a, &examples);
+        progress_end();
+        for (size_t i = 0; q->error && i < examples.warnings.count; i++)
+                fprintf(stderr, "closedloopctl: warning: " TEXT_F "\n",
+                        TEXT_ARG(sink_terminal(q->arena, examples.warnings.texts[i])));
+}
+
+/* ---- prediction ---- */
+
+typedef struct Predictor {
+        Model model;
+        bool wants_json;
+        Arena *scratch;
+} Predictor;
+
+static void prediction_print(void *userdata, const CommentRow *row)
+{
+        const Predictor *p = userdata;
+        const Model *model = &p->model;
+        Arena *arena = p->scratch;
+        double probabilities[MODEL_LABELS_MAX];
+        if (ferror(stdout))
+                return;
+        arena_reset(arena);
+        const bool has_words = model_predict(model, row->cells[COMMENT_TEXT], arena, probabilities);
+        const uint64_t labels = has_words ? model_labels_choose(model, probabilities) : 0;
+        Buffer json = buffer_in(arena), words = buffer_in(arena);
+        JsonWriter w = json_writer(&json);
+        json_open(&w, '{');
+        json_field_open(&w, "labels", '[');
+        for (size_t i = 0; i < model->label_count; i++)
+                if (labels >> i & 1) {
+                        json_put_text(&w, model->labels[i]);
+                        buffer_putf(&words, "%s%s (%.2f)", words.len > 0 ? ", " : "", model->labels[i].data,
+                                    probabilities[i]);
+                }
+        json_close(&w, ']');
+        json_field_open(&w, "probabilities", '{');
+        for (size_t i = 0; i < model->label_count; i++) {
+                json_key_text(&w, model->labels[i]);
+                json_put_number(&w, model_round(probabilities[i]));
+        }
+        json_close(&w, '}');
+        json_close(&w, '}');
+        const Text line = p->wants_json ? buffer_text(&json)
+                          : has_words   ? sink_terminal(arena, buffer_text(&words))
+                                        : TEXT("(no text)");
+        printf(TEXT_F "\n", TEXT_ARG(line));
+}
+
+void command_model_predict(Request *q, const ModelPredictArgs *a, const ClientOptions *options)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        Predictor p = { .wants_json = options->wants_json, .scratch = scratch };
+        ResponseFile file = { 0 };
+        CommentFile comments;
+        Text bytes = TEXT_NONE;
+        const int r = file_read(q->arena, a->model.data, MODEL_FILE_BYTES_MAX, &bytes);
+        const char *error =
+                r < 0 ? file_error_text(q->arena, r, MODEL_FILE_BYTES_MAX) : model_decode(bytes, q->arena, &p.model);
+        if (error) {
+                (void)request_fail(q, r < 0 && r != -EFBIG ? ERROR_NOT_FOUND : ERROR_REFUSED,
+                                   "cannot use the model \"%s\": %s", a->model.data, error);
+                return;
+        }
+        if (input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
+            file_check(q, a->file, &file, comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &comments)))
+                (void)input_file_check(q, a->file, comment_file_read(&comments, prediction_print, &p));
+        input_file_close(&file);
+}

@@ -1,0 +1,485 @@
+#include "setup/assessment.h"
+
+#include <math.h>
+
+#include "base/number_set.h"
+#include "detect/tone.h"
+#include "rehearsal/rehearsal.h"
+#include "text/mask.h"
+#include "text/name_index.h"
+#include "values/customer_id.h"
+#include "values/placeholder.h"
+
+enum {
+        SIMULATED_MAX = 3000,
+        UNIT_BYTES_MAX = 80,
+        EXCERPT_BYTES_BEST = 90,
+        EXCERPT_BYTES_MAX = 200,
+        TELLING_COMMENT_BYTES = 60,
+        OFFERS_MAX = 1000, /* for each topic; weighing a comment is slow */
+        ON_SCALE_MAX = 2001,
+        OFF_SCALE_MAX = 50,
+        KEYWORDS_MAX = 500,
+};
+
+const char ASSESS_SIMULATED_SOURCE[] =
+        "source = { name = \"survey\"; topic = \"export\"; fields = { id = \"id\"; customer = \"customer\";\n"
+        "  nps = { at = \"nps\"; type = \"number\"; scale = [0, 10]; }; }; };\n";
+
+typedef struct Complaint {
+        uint64_t customer; /* a hash */
+        WallTime at;
+} Complaint;
+
+typedef struct Counter {
+        Assessment a;
+        const Config *config;
+        Arena *arena, *scratch;
+        WallTime now;
+        Path time, unit, value, account, currency, question, scores[2], *names, *comments;
+        size_t name_count, comment_count;
+        NumberSet ids, versions, customers;
+        char (*quotes)[EXCERPT_BYTES_MAX];
+        /* All complaints of the customers whose hash ends with these zero bits. */
+        Complaint *complaints;
+        size_t complaint_count;
+        uint64_t sampled_bits;
+} Counter;
+
+/* FNV's low bits are weak. */
+static uint64_t hash_of(Text text)
+{
+        const uint64_t hash = text_hash(text) * UINT64_C(0x9e3779b97f4a7c15);
+        return hash ^ hash >> 32;
+}
+
+static bool is_first(Counter *x, NumberSet *seen, uint64_t hash)
+{
+        const int64_t number = (int64_t)(hash >> 1 | 1);
+        if (number_set_has(seen, number))
+                return false;
+        if (seen->count == ASSESS_REMEMBERED_MAX) {
+                number_set_clear(seen);
+                x->a.has_forgotten = true;
+        }
+        number_set_add(seen, number);
+        return true;
+}
+
+static Text cell_text(const Counter *x, const Path *path, const Response *r)
+{
+        return path->count > 0 ? sample_value_text(x->scratch, path_find(path, r->root)) : TEXT("");
+}
+
+/* ---- Groups ---- */
+
+/* NULL if the key is new and the list is full. */
+static GroupCount *group_find(Arena *arena, GroupList *list, int64_t key)
+{
+        size_t low = 0;
+        for (size_t high = list->count; low < high;) {
+                const size_t middle = (low + high) / 2;
+                if (list->items[middle].key < key)
+                        low = middle + 1;
+                else
+                        high = middle;
+        }
+        if (low < list->count && list->items[low].key == key)
+                return &list->items[low];
+        if (list->count == list->limit)
+                return NULL;
+        list->items = arena_grow(arena, list->items, list->count, &list->capacity, sizeof(GroupCount));
+        memmove(list->items + low + 1, list->items + low, (list->count++ - low) * sizeof(GroupCount));
+        list->items[low] = (GroupCount){ key };
+        return &list->items[low];
+}
+
+/* "Nord" and "NORD " are one unit. */
+static GroupCount *unit_find(Counter *x, Response *r)
+{
+        const bool is_na = x->unit.count > 0 && sample_is_na(path_find(&x->unit, r->root));
+        const Text name = is_na ? TEXT("NA") : text_cut(cell_text(x, &x->unit, r), UNIT_BYTES_MAX);
+        GroupCount *unit =
+                name.len > 0 ? group_find(x->arena, &x->a.units, (int64_t)hash_of(name_key(x->scratch, name))) : NULL;
+        if (unit && !unit->name.data)
+                unit->name = arena_text(x->arena, name);
+        return unit ? unit : &x->a.other_units;
+}
+
+/* Spreadsheets write 1899 or 1970 for an empty date. */
+static GroupCount *day_find(Counter *x, Response *r, WallTime *ret)
+{
+        int64_t day;
+        const bool is_dated = columns_time(x->a.columns, cell_text(x, &x->time, r), ret, &day) &&
+                              day > civil_days(2001, 12, 31) && day < zone_day(&ZONE_UTC, x->now) + 366;
+        x->a.undated += !is_dated;
+        return is_dated ? group_find(x->arena, &x->a.days, day) : NULL;
+}
+
+/* ---- Dissatisfied responses ---- */
+
+/* A full sample is halved by customer, which keeps each remaining customer's responses together. */
+static void complaint_keep(Counter *x, Complaint c)
+{
+        while (x->complaint_count == SIMULATED_MAX && x->sampled_bits != UINT64_MAX) {
+                x->sampled_bits = x->sampled_bits << 1 | 1;
+                x->complaint_count = 0;
+                for (size_t i = 0; i < SIMULATED_MAX; i++)
+                        if (!(x->complaints[i].customer & x->sampled_bits))
+                                x->complaints[x->complaint_count++] = x->complaints[i];
+        }
+        if (!(c.customer & x->sampled_bits) && x->complaint_count < SIMULATED_MAX)
+                x->complaints[x->complaint_count++] = c;
+}
+
+/* Lower is better: a plain complaint of medium length. SIZE_MAX: it praises something, or is private. */
+static size_t quote_misfit(Counter *x, Text text)
+{
+        const Tone tone = tone_of(text, x->scratch);
+        if (tone.praise > 0 || words_are_private(words_from(x->scratch, text)))
+                return SIZE_MAX;
+        return (text.len > EXCERPT_BYTES_BEST ? text.len - EXCERPT_BYTES_BEST : EXCERPT_BYTES_BEST - text.len) +
+               (tone.complaint > 0   ? 0U
+                : tone.negations > 0 ? 1U
+                                     : 2U) *
+                       EXCERPT_BYTES_MAX;
+}
+
+/* False if this comment is no better than the topic's quote. */
+static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
+{
+        AssessedTopic *t = &x->a.topics[topic];
+        Mask mask = { 0 };
+        const size_t misfit =
+                comment.len > EXCERPT_BYTES_MAX || t->offers++ > OFFERS_MAX ? SIZE_MAX : quote_misfit(x, comment);
+        if (misfit >= (t->quote.data ? t->misfit : SIZE_MAX))
+                return false;
+        for (size_t i = 0; i < x->name_count; i++) {
+                Text name = cell_text(x, &x->names[i], r), local;
+                mask_add(&mask, text_split(&name, '@', &local) ? local : TEXT(""), x->scratch);
+        }
+        const Text masked = text_cut(mask_apply(&mask, comment, x->scratch), EXCERPT_BYTES_MAX);
+        for (size_t i = 0; i < x->a.topic_count; i++)
+                if (text_equal(x->a.topics[i].quote, masked))
+                        return true;
+        if (masked.len > 0)
+                t->quote = (Text){ memcpy(x->quotes[topic], masked.data, masked.len), masked.len };
+        t->misfit = misfit;
+        return true;
+}
+
+/* Replaces the response's comment, in which a source would keep "NA", "." and the like. */
+static Text comment_join(Counter *x, Response *r)
+{
+        Text all = TEXT_NONE;
+        for (size_t i = 0; i < x->comment_count; i++) {
+                const Text part = cell_text(x, &x->comments[i], r);
+                if (part.len > 0 && strspn(part.data, " .,;:-_*/?!") < part.len && !text_equal(part, all))
+                        all = all.data ? arena_join(x->scratch, all, TEXT(" / "), part) : arena_text(x->scratch, part);
+        }
+        r->values[FIELD_COMMENT] = (Value){ .type = VALUE_TEXT, .text = all };
+        r->read |= UINT64_C(1) << FIELD_COMMENT;
+        return all;
+}
+
+/* Patterns match the beginning of a word, so the match is extended to its end. */
+static void keyword_count(Counter *x, AssessedTopic *t, Text comment)
+{
+        Text word = expr_match(t->topic->when, comment, x->scratch);
+        if (word.len == 0)
+                return;
+        for (Text rest = text_from_offset(comment, (size_t)(word.data - comment.data) + word.len);
+             rest.len > 0 && character_is_of_word(rest.data);)
+                word.len += text_next(&rest).bytes.len;
+        word = arena_lower(x->scratch, text_cut(word, UNIT_BYTES_MAX));
+        GroupCount *g = group_find(x->arena, &t->keywords, (int64_t)hash_of(word));
+        if (g && g->scored++ == 0)
+                g->name = arena_text(x->arena, word);
+}
+
+static void topics_count(Counter *x, Response *r)
+{
+        const Text comment = comment_join(x, r);
+        bool is_matched = false, is_quoted = false;
+        if (!comment.data)
+                return;
+        for (size_t i = 0; i < x->a.topic_count; i++) {
+                if (expr_eval(x->a.topics[i].topic->when, r, x->scratch) != TRUTH_TRUE)
+                        continue;
+                x->a.topics[i].count++;
+                keyword_count(x, &x->a.topics[i], comment);
+                is_matched = true;
+                is_quoted = is_quoted || quote_offer(x, i, r, comment);
+        }
+        x->a.comments++;
+        x->a.unmatched += !is_matched;
+}
+
+static void unit_share(void *userdata, int64_t key, double value)
+{
+        Counter *x = userdata;
+        (key != 0 ? group_find(x->arena, &x->a.units, key) : &x->a.other_units)->value += value;
+}
+
+/* A value belongs to the account, else to the customer, else to the response. */
+static void value_count(Counter *x, Response *r, Text customer, RevenueEntry entry)
+{
+        const ValueColumn *column = &x->a.columns->value;
+        const Text account = cell_text(x, &x->account, r);
+        Amount amount = { NAN };
+        if (account.len > 0 && !placeholder_is_identity(account))
+                entry.account = ~hash_of(name_key(x->scratch, account));
+        else
+                entry.account =
+                        hash_of(customer.data && !column->is_per_case ? customer : place_text(&r->place, x->scratch));
+        if (!value_column_read(column, path_find(&x->value, r->root), x->scratch, &amount))
+                x->a.revenue.unreadable += cell_text(x, &x->value, r).len > 0;
+        entry.value = amount.value;
+        /* The column tells which dollar a "$" is. */
+        const Text named = text_cut(cell_text(x, &x->currency, r), UNIT_BYTES_MAX);
+        if (revenue_add(&x->a.revenue, entry,
+                        named.len > 0             ? named
+                        : amount.currency.len > 0 ? amount.currency
+                                                  : column->currency)) {
+                revenue_settle(&x->a.revenue, unit_share, x);
+                x->a.has_forgotten = true;
+        }
+}
+
+/* at: unset if the response has no time. */
+static void flagged_count(Counter *x, Response *r, Text customer, WallTime at, const GroupCount *unit)
+{
+        const bool is_anonymous = !customer.data && r->source->place_of[FIELD_CUSTOMER];
+        const uint64_t hash = hash_of(customer.data ? customer : place_text(&r->place, x->scratch));
+        topics_count(x, r);
+        x->a.anonymous += is_anonymous;
+        if (wall_is_set(at) && !is_anonymous)
+                complaint_keep(x, (Complaint){ hash, at });
+        x->a.customers += !customer.data || is_first(x, &x->customers, hash);
+        if (x->value.count > 0)
+                value_count(x, r, customer, (RevenueEntry){ .at = at, .unit = unit->key });
+}
+
+/* ---- Rows ---- */
+
+static void score_count_in(ScoreHistogram *h, Response *r, const ScoreChoice *score)
+{
+        const Value *value = score->leaf ? response_value(r, score->field) : NULL;
+        if (value && value->type == VALUE_NUMBER)
+                score_add(h, value->number, (double)score->min, (double)score->max);
+}
+
+/* Also true if the list is full. */
+static bool label_is_listed(Text labels, Text label)
+{
+        if (labels.len > UNIT_BYTES_MAX || names_match(labels, label))
+                return true;
+        for (Text listed; text_split(&labels, '/', &listed);)
+                if (names_match(text_trim(listed), label))
+                        return true;
+        return false;
+}
+
+static void tally_add(Counter *x, Response *r, size_t index)
+{
+        const ScoreChoice *score = &x->a.columns->plan.scores[index];
+        const Text cell = text_cut(cell_text(x, &x->scores[index], r), UNIT_BYTES_MAX);
+        ScoreTally *t = &x->a.tallies[index];
+        if (cell.len == 0)
+                return;
+        const Value *value = response_value(r, score->field);
+        const bool is_scored = value->type == VALUE_NUMBER;
+        GroupCount *g = is_scored ? group_find(x->arena, &t->on_scale, llround(1000 * value->number))
+                                  : group_find(x->arena, &t->off_scale, (int64_t)hash_of(cell));
+        /* Beyond the limit, a fraction counts with the next whole score. */
+        g = g || !is_scored ? g : group_find(x->arena, &t->on_scale, 1000 * llround(ceil(value->number)));
+        double number;
+        t->exceeds_scale |= !is_scored && text_number(cell, &number) && number == (double)score->max + 1;
+        t->off_scale_count += !is_scored;
+        t->unknown_count += !is_scored && value->why != WHY_NULL;
+        if (g && g->scored++ == 0)
+                g->name = arena_text(x->arena, cell);
+        else if (g && is_scored && score->labels && !label_is_listed(g->name, cell))
+                g->name = arena_join(x->arena, g->name, TEXT(" / "), cell);
+}
+
+/* Every whole score is listed, also if nobody gave it. */
+static void tally_begin(Counter *x, size_t index)
+{
+        const ScoreChoice *score = &x->a.columns->plan.scores[index];
+        ScoreTally *t = &x->a.tallies[index];
+        *t = (ScoreTally){ .on_scale.limit = ON_SCALE_MAX, .off_scale.limit = OFF_SCALE_MAX };
+        x->scores[index] = leaf_path(x->arena, score->leaf);
+        for (int64_t point = score->min; score->leaf && point <= score->max; point++)
+                (void)group_find(x->arena, &t->on_scale, 1000 * point);
+}
+
+static void scored_count(Counter *x, Response *r, Text customer, bool is_flagged)
+{
+        const ScoreChoice *scores = x->a.columns->plan.scores;
+        WallTime at = WALL_NONE;
+        GroupCount *day = x->time.count > 0 ? day_find(x, r, &at) : NULL,
+                   *groups[] = { &x->a.all, unit_find(x, r), day };
+        if (is_flagged)
+                flagged_count(x, r, customer, day ? at : WALL_NONE, groups[1]);
+        for (size_t i = 0; i < COUNT_OF(groups) && groups[i]; i++) {
+                groups[i]->scored++;
+                groups[i]->flagged += is_flagged;
+                score_count_in(&groups[i]->scores, r, &scores[0]);
+        }
+        score_count_in(&x->a.second_scores, r, &scores[1]);
+}
+
+/* Short comments such as "Good" recur by chance. */
+static bool is_lookalike(Counter *x, Response *r, Text customer)
+{
+        const Text comment = comment_join(x, r);
+        return comment.len >= TELLING_COMMENT_BYTES &&
+               !is_first(x, &x->ids,
+                         hash_of(arena_join(x->scratch, comment, cell_text(x, &x->scores[0], r),
+                                            cell_text(x, &x->time, r), customer)));
+}
+
+/* Returns whether an earlier row has this ID and customer. */
+static bool duplicate_count(Counter *x, const Response *r, Text id, Text customer)
+{
+        const Text key = arena_join(x->scratch, id, TEXT("\n"), customer);
+        const Text version = arena_join(x->scratch, key, TEXT("\n"), cell_text(x, &x->time, r), TEXT("\n"),
+                                        cell_text(x, &x->scores[0], r));
+        const bool is_duplicate = !is_first(x, &x->ids, hash_of(key));
+        x->a.conflicts += is_first(x, &x->versions, hash_of(version)) && is_duplicate;
+        x->a.duplicates += is_duplicate;
+        return is_duplicate;
+}
+
+static void row_count(void *userdata, Text json)
+{
+        Counter *x = userdata;
+        const Source *source = x->config->sources;
+        const Place place = { source->topic, .offset = x->a.responses, .record_time = x->now };
+        Source without_id = *source; /* a row needs none to be counted */
+        const JsonValue *root;
+        Response r;
+        Verdict verdict;
+        arena_reset(x->scratch);
+        without_id.place_of[FIELD_ID] = NULL;
+        if (!json.data)
+                return;
+        if (json_read_in(x->scratch, json_unframed(json), &root) != JSON_FAULT_NONE ||
+            response_read(&without_id, &x->config->fields, root, &place, x->scratch, &r)) {
+                x->a.unreadable++;
+                return;
+        }
+        if (answer_is_ignored(&r)) {
+                const Text question = x->a.columns->plan.question;
+                const bool is_other = question.data && !names_match(cell_text(x, &x->question, &r), question);
+                x->a.other_answers += is_other;
+                x->a.ignored += !is_other;
+                return;
+        }
+        const Text id = source->place_of[FIELD_ID] ? cell_text(x, source->place_of[FIELD_ID]->paths, &r) : TEXT("");
+        r.id = id.len > 0 ? id : r.id; /* a customer without an ID is named after the response */
+        const Text written = response_text(&r, FIELD_CUSTOMER);
+        const Text customer = written.data ? customer_key(x->scratch, written) : TEXT_NONE;
+        if (id.len > 0 && duplicate_count(x, &r, id, customer))
+                return;
+        x->a.responses++;
+        x->a.lookalikes += !source->place_of[FIELD_ID] && is_lookalike(x, &r, customer);
+        for (size_t i = 0; i < COUNT_OF(x->scores); i++)
+                tally_add(x, &r, i);
+        rules_judge(&x->config->rules, &r, x->scratch, &verdict);
+        if (verdict.kind != VERDICT_UNJUDGEABLE)
+                scored_count(x, &r, customer, verdict.kind == VERDICT_CALL);
+}
+
+/* ---- The simulation ---- */
+
+/* Several responses of a customer share a case while it is open, so there can be fewer cases than responses. */
+static const char *cases_simulate(Counter *x, Rehearsal *play)
+{
+        const Source *source = play->stage.config->sources;
+        WallTime first = WALL_NEVER, last = WALL_NONE;
+        x->a.cases = (double)(x->a.all.flagged - x->a.anonymous);
+        if (x->complaint_count == 0)
+                return NULL;
+        for (size_t i = 0; i < x->complaint_count; i++) {
+                const Complaint *c = &x->complaints[i];
+                const Text json = arena_textf(x->scratch, "{\"id\":\"r%zu\",\"customer\":\"c%llx\",\"nps\":0}", i,
+                                              (unsigned long long)c->customer);
+                past_add(&play->past, source, &(Place){ source->topic, 0, (int64_t)i, c->at }, json,
+                         (Sifted){ JUDGED_FLAGGED, .is_for_turn = true });
+                first = wall_earlier(first, c->at);
+                last = wall_later(last, c->at);
+        }
+        if (rehearsal_begin(play, first, wall_add(last, SPAN_DAY)) < 0 || rehearsal_play(play) < 0)
+                return arena_join(x->arena, TEXT("the simulation failed: "), play->stage.fault).data;
+        x->a.cases *= (double)(play->turns.opened + play->turns.reopened) / (double)x->complaint_count;
+        return NULL;
+}
+
+/* Quotes lose the names of the customer and of anybody else whom the row names. */
+static void names_find(Counter *x, const AssessColumns *c)
+{
+        const ResponseSample *s = &c->sample;
+        const Detection *d = &c->plan.detected;
+        x->names = arena_array(x->arena, Path, s->leaf_count + 1);
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                const Referent referent =
+                        words_are_question(leaf->words) ? REFERENT_UNKNOWN : words_referent(words_last(leaf->words));
+                const bool is_name = words_have(leaf->words, "*name|nom|prenom|nombre|apellido*|nome|sobrenome") &&
+                                     leaf_referent(leaf) < REFERENT_SURVEY && leaf != c->unit && leaf->sentences == 0;
+                const bool is_answer = leaf_is_mostly(leaf, leaf->sentences) || score_is_named(s, leaf);
+                if (is_name || (leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses)) ||
+                    (referent == REFERENT_STAFF && !is_answer) || leaf == d->first_name || leaf == d->last_name ||
+                    leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] || leaf == c->value.account ||
+                    leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER))
+                        x->names[x->name_count++] = leaf_path(x->arena, leaf);
+        }
+}
+
+const char *assessment_make(ResponseFile *file, const AssessColumns *columns, const Config *config, Config *simulated,
+                            WallTime now, Assessment *ret)
+{
+        const Reaction reaction = { ASSESS_REACT_PERCENT, span_times(SPAN_HOUR, ASSESS_REACT_HOURS) };
+        CLEANUP(rehearsal_freep) Rehearsal *play = rehearsal_new(simulated, reaction);
+        CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
+        const Taxonomy *taxonomy = config->reports.taxonomy;
+        Arena *arena = file->arena;
+        Counter x = {
+                .a = { file, columns, .revenue.arena = arena, .days.limit = SIZE_MAX, .units.limit = ASSESS_UNITS_MAX,
+                       .topics = arena_array(arena, AssessedTopic, taxonomy->topic_count + 1),
+                       .topic_count = taxonomy->topic_count },
+                .config = config,
+                .arena = arena,
+                .scratch = scratch,
+                .now = now,
+                .time = leaf_path(arena, source_plan_leaf(&columns->plan, FIELD_SUBMITTED)),
+                .unit = leaf_path(arena, columns->unit),
+                .value = leaf_path(arena, columns->value.leaf),
+                .account = leaf_path(arena, columns->value.account),
+                .currency = leaf_path(arena, columns->value.currencies),
+                .question = leaf_path(arena, columns->plan.questions),
+                .quotes = arena_alloc(arena, (taxonomy->topic_count + 1) * EXCERPT_BYTES_MAX),
+                .complaints = arena_array(arena, Complaint, SIMULATED_MAX),
+        };
+        for (size_t i = 0; i < taxonomy->topic_count; i++)
+                x.a.topics[i] = (AssessedTopic){ &taxonomy->topics[i], .keywords.limit = KEYWORDS_MAX };
+        names_find(&x, columns);
+        const LeafList comments = source_plan_comments(&columns->plan, arena);
+        x.comments = arena_array(arena, Path, comments.count + 1);
+        for (; x.comment_count < comments.count; x.comment_count++)
+                x.comments[x.comment_count] = leaf_path(arena, comments.items[x.comment_count]);
+        for (size_t i = 0; i < COUNT_OF(x.scores); i++)
+                tally_begin(&x, i);
+        const char *fault = response_file_read(file, row_count, &x);
+        revenue_settle(&x.a.revenue, unit_share, &x);
+        number_set_done(&x.ids);
+        number_set_done(&x.versions);
+        number_set_done(&x.customers);
+        if (!fault && x.a.all.scored == 0)
+                fault = "no response has a score on the scale; check --score and --scale";
+        if (!fault)
+                fault = cases_simulate(&x, play);
+        *ret = x.a;
+        return fault;
+}

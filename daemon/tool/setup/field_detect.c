@@ -1,0 +1,670 @@
+#include "setup/field_detect.h"
+
+#include "detect/score_detect.h"
+#include "detect/tone.h"
+#include "files/csv_scan.h"
+#include "files/field_guess.h"
+#include "rules/threat.h"
+#include "values/spelling.h"
+
+enum {
+        TIER = 100000, /* a rank is a multiple of this, plus what breaks ties */
+        STEP = 200,
+        RECENT_DAYS = 30,
+};
+
+static const char ID_WORDS[] = "id|uuid|guid|uid|oid|token|ref|reference|key|no|nr|number|nummer|numero|n°|nº|codigo";
+
+typedef struct Detector {
+        const ResponseSample *sample;
+        Arena *arena;
+        const SampleLeaf *score;
+        WallTime now;
+        bool is_for_alerts;
+        Detection found;
+} Detector;
+
+typedef int LeafRank(const Detector *d, const SampleLeaf *leaf, FieldId field); /* 0: it is not the field */
+
+static const SampleLeaf *best_leaf(const Detector *d, LeafRank *rank_of, FieldId field, int *ret_rank)
+{
+        const SampleLeaf *found = NULL;
+        *ret_rank = 0;
+        for (const SampleLeaf *leaf = d->sample->leaves; leaf < d->sample->leaves + d->sample->leaf_count; leaf++) {
+                const size_t filled = leaf->filled + (field == FIELD_TERRITORY ? leaf->na_count : 0);
+                int rank = leaf->is_label || filled == 0 || leaf == d->score ? 0 : rank_of(d, leaf, field);
+                /* What all responses of a record share is the last resort. */
+                if (rank > 0 && leaf_is_in_envelope(leaf))
+                        rank = 1 + rank / TIER;
+                if (rank > *ret_rank) {
+                        *ret_rank = rank;
+                        found = leaf;
+                }
+        }
+        return found;
+}
+
+static bool is_top_level(const SampleLeaf *leaf)
+{
+        return spelling_is_one_of(leaf->parent, "|data|payload|after|result|event_data|hidden|values");
+}
+
+/* Positive if the leaf's object also holds the score, and higher the closer it is. It outweighs field_guess(). */
+static int closeness(const Detector *d, const SampleLeaf *leaf)
+{
+        const size_t len = leaf->holder.len;
+        if (len == 0 || !d->score)
+                return is_top_level(leaf) * STEP;
+        const bool holds = text_starts(d->score->path, leaf->holder) && strchr(".[", d->score->path.data[len]);
+        return holds ? STEP * (1 + (int)MIN_OF(len, (size_t)TIER / STEP / 2)) : 0;
+}
+
+static int name_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const bool needs_parent = !is_top_level(leaf) && spelling_is_one_of(leaf->name, "id|name|uuid");
+        const int alone = needs_parent ? 0 : field_guess(field, leaf->name);
+        const int qualified = field_guess(field, arena_join(d->arena, leaf->parent, TEXT(" "), leaf->name));
+        return MAX_OF(alone, qualified > 1 ? qualified : 0);
+}
+
+/* ---- Ids ---- */
+
+static bool is_bare_id(const SampleLeaf *leaf)
+{
+        return text_is(leaf->words, " unique id ") ||
+               (words_count(leaf->words) == 1 && words_have(leaf->words, ID_WORDS));
+}
+
+/* What "member_no", "member.id" or "ID du client" identifies; REFERENT_MAX if the name is not that of an id. */
+static Referent identified(const Detector *d, const SampleLeaf *leaf)
+{
+        const Text words = leaf->words;
+        if (words_are_question(words) || words_have(words, "contact number|contact no"))
+                return REFERENT_MAX;
+        if (is_bare_id(leaf)) {
+                const Text parent = words_from(d->arena, leaf->parent);
+                return words_have(parent, "author")               ? REFERENT_MAX
+                       : text_ends(parent, TEXT(" team member ")) ? REFERENT_STAFF
+                                                                  : words_referent(words_last(parent));
+        }
+        if (words_have(words, "team member"))
+                return REFERENT_STAFF;
+        if (words_have(words_last(words), ID_WORDS))
+                return words_referent(words_last(words_without_last(words)));
+        return words_have(words_first(words), ID_WORDS) ? words_referent(words_last(words)) : REFERENT_MAX;
+}
+
+static bool is_external_id(const SampleLeaf *leaf)
+{
+        return words_have(leaf->words, "external|remote|crm") && words_have(words_last(leaf->words), ID_WORDS);
+}
+
+/* SurveyMonkey's export has this name for the id of the response. */
+static bool is_monkey_id(const Detector *d, const SampleLeaf *leaf)
+{
+        return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_named(d->sample, "collector id");
+}
+
+/* A record may be sent again, but one response has one customer. */
+static bool is_unique_enough(const Detector *d, const SampleLeaf *id)
+{
+        const SampleLeaf *customer = d->found.fields[FIELD_CUSTOMER];
+        for (size_t i = 0; customer && i < d->sample->count; i++)
+                for (size_t j = 0; j < i; j++)
+                        if (id->values[i].len > 0 && text_equal(id->values[i], id->values[j]) &&
+                            customer->values[i].len > 0 && customer->values[j].len > 0 &&
+                            !text_equal(customer->values[i], customer->values[j]))
+                                return false;
+        return id->distinct * (customer ? 4 : 2) >= id->filled;
+}
+
+static int id_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const Referent referent = is_monkey_id(d, leaf) ? REFERENT_RESPONSE : identified(d, leaf);
+        const bool is_unique = leaf->distinct == leaf->filled;
+        const int close = closeness(d, leaf), tie = close + field_guess(field, leaf->name);
+        if (referent == REFERENT_MAX || leaf->filled * 10 < d->sample->count * 9 || leaf->addresses > 0 ||
+            leaf->sentences > 0 || leaf_is_in_envelope(leaf) || strchr(leaf->holder.data, '[') ||
+            leaf == d->found.fields[FIELD_CUSTOMER] || !is_unique_enough(d, leaf))
+                return 0;
+        if (referent == REFERENT_RESPONSE && leaf->owner != REFERENT_PERSON)
+                return 5 * TIER + tie;
+        if (is_bare_id(leaf) && close > 0 && (referent <= REFERENT_EVENT || referent == REFERENT_OTHER))
+                return (is_unique ? 4 : 3) * TIER + tie;
+        if (referent == REFERENT_EVENT && is_unique)
+                return 2 * TIER + tie;
+        const bool is_proven = is_unique && leaf->filled >= 3 && !is_external_id(leaf);
+        return referent == REFERENT_UNKNOWN && close > 0 && is_proven && d->found.fields[FIELD_CUSTOMER] ? TIER : 0;
+}
+
+static void id_detect(Detector *d)
+{
+        int rank;
+        const SampleLeaf *id = d->found.fields[FIELD_ID] = best_leaf(d, id_rank, FIELD_ID, &rank);
+        if (id && rank < 2 * TIER)
+                d->found.doubts[FIELD_ID] = "it is unique in the sample, but its name does not say what it identifies";
+        else if (id && rank < 5 * TIER && id->distinct < id->filled)
+                d->found.doubts[FIELD_ID] = "it repeats in the sample, so it may identify the customer instead";
+}
+
+/* ---- The customer ---- */
+
+static bool is_about_others(const SampleLeaf *leaf)
+{
+        const Referent referent = leaf_referent(leaf);
+        return referent == REFERENT_STAFF || leaf->owner == REFERENT_STAFF || referent == REFERENT_SURVEY;
+}
+
+static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const Referent referent = leaf_referent(leaf);
+        const int named = name_rank(d, leaf, field);
+        if (!leaf_is_mostly(leaf, leaf->addresses) || is_about_others(leaf) || leaf_is_constant(leaf) ||
+            words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
+                return 0;
+        if (referent == REFERENT_PERSON || (named > 0 && referent <= REFERENT_EVENT))
+                return 2 * TIER + named;
+        return named > 0 || leaf->distinct * 2 > leaf->filled ? TIER + named : 0;
+}
+
+/* The company's own account and the kind of client are the same for many people. */
+static bool varies_by_person(const Detector *d, const SampleLeaf *leaf)
+{
+        const SampleLeaf *email = d->found.fields[FIELD_EMAIL];
+        if (email && email->filled <= leaf->filled && email->distinct > (leaf->distinct == 1 ? 1 : leaf->distinct * 3))
+                return false;
+        return !leaf_is_constant(leaf) && (leaf->distinct > 3 || leaf->distinct * 4 > leaf->filled) &&
+               !spelling_is_one_of(leaf->example, "true|false|yes|no");
+}
+
+static int customer_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const Referent referent = identified(d, leaf);
+        const int named = name_rank(d, leaf, field);
+        if (leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_SURVEY || is_monkey_id(d, leaf) ||
+            !varies_by_person(d, leaf))
+                return 0;
+        if (referent == REFERENT_ACCOUNT)
+                return TIER + named;
+        /* Platforms give every browser an id such as "respondentId" or "hotjar_user_id". */
+        if (referent == REFERENT_PERSON &&
+            (words_have(leaf->words, "respondent|responder|visitor") ||
+             (words_have(leaf->words, "user") && !words_have(words_first(leaf->words), "user|end|external|id"))))
+                return 2 * TIER;
+        if (referent == REFERENT_PERSON || named > 1 || (is_external_id(leaf) && leaf->owner == REFERENT_PERSON))
+                return 4 * TIER + named + (leaf->owner == REFERENT_PERSON && !is_bare_id(leaf));
+        if (leaf == d->found.fields[FIELD_EMAIL])
+                return 3 * TIER;
+        return is_external_id(leaf) && leaf->owner == REFERENT_UNKNOWN ? 2 * TIER : 0;
+}
+
+static void customer_detect(Detector *d)
+{
+        int rank;
+        d->found.fields[FIELD_EMAIL] = best_leaf(d, email_rank, FIELD_EMAIL, &rank);
+        const SampleLeaf *customer = d->found.fields[FIELD_CUSTOMER] =
+                best_leaf(d, customer_rank, FIELD_CUSTOMER, &rank);
+        if (customer && identified(d, customer) == REFERENT_ACCOUNT && customer->distinct < 2)
+                d->found.doubts[FIELD_CUSTOMER] = "it may be your own account, which would put everybody in one case";
+}
+
+/* ---- The time ---- */
+
+typedef enum TimeTier {
+        TIME_NONE,
+        TIME_UNNAMED,
+        TIME_OF_CHANGE,
+        TIME_OF_RECORD,
+        TIME_OF_RESPONSE,
+} TimeTier;
+
+static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
+{
+        static const char PLAIN[] =
+                "received|created|create|creation|date|time|timestamp|stamp|ts|at|on|utc|gmt|local|ms|epoch|"
+                "unix|iso|survey|event|record|of|datum|zeit|uhrzeit|erstellt|am|fecha|data|hora|"
+                "heure|et|und|y|de";
+        const Referent referent = leaf_referent(leaf);
+        const bool is_own = leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && closeness(d, leaf) > 0);
+        /* Beside a response's ID, as in Qualtrics' exports, it is not the start of a contract or a job. */
+        if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
+            sample_named(d->sample, "response id"))
+                return TIME_UNNAMED;
+        if (!is_own ||
+            words_have(leaf->words, "start*|begin*|beginn|debut|inicio|landed|sent|opened|invit*|shown|seen|"
+                                    "due|expir*|sign*|joined|enrol*|regist*|since|seit|*birth*|dob|geburts*|first|"
+                                    "export*|import*|ingest*|loaded|sync*|renew*|closed|resolved|prev*|next"))
+                return TIME_NONE;
+        if (referent == REFERENT_PERSON || referent == REFERENT_ACCOUNT || referent == REFERENT_STAFF)
+                return TIME_NONE;
+        if (referent == REFERENT_OTHER && leaf->owner != REFERENT_OTHER)
+                return d->is_for_alerts ? TIME_NONE : TIME_UNNAMED;
+        if (words_have(leaf->words, "submi*|answer*|respon*|repl*|complet*|finish*|end|ended|recorded|rated|feedback|"
+                                    "scored|voted|publi*|posted|review*|veroffentlich*|"
+                                    "antwort*|beantwortet|abgeschlossen|reponse|respuesta|resposta"))
+                return TIME_OF_RESPONSE;
+        if (words_are_all(leaf->words, PLAIN) || field_guess(FIELD_SUBMITTED, leaf->name) > 0)
+                return TIME_OF_RECORD;
+        return words_have(leaf->words, "update*|modifi*|changed") ? TIME_OF_CHANGE : TIME_UNNAMED;
+}
+
+static int time_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const TimeTier tier = leaf_is_mostly(leaf, leaf->times) ? time_tier(d, leaf) : TIME_NONE;
+        if (tier == TIME_NONE)
+                return 0;
+        if (tier > TIME_UNNAMED)
+                return (leaf_is_constant(leaf) ? TIME_OF_CHANGE : (int)tier + 1) * TIER + closeness(d, leaf) +
+                       field_guess(field, leaf->name);
+        /* Phone numbers look like epoch times, and postcodes like a spreadsheet's day numbers. */
+        const bool is_old = wall_is_set(d->now) && leaf->mean_day < (double)(zone_day(&ZONE_UTC, d->now) - RECENT_DAYS);
+        return leaf->numbers > 0 || leaf_is_constant(leaf) || is_old || words_have(leaf->words, "last") ? 0 : TIER;
+}
+
+static void time_detect(Detector *d)
+{
+        int rank;
+        const SampleLeaf *best = best_leaf(d, time_rank, FIELD_SUBMITTED, &rank);
+        const char **doubt = &d->found.doubts[FIELD_SUBMITTED];
+        d->found.fields[FIELD_SUBMITTED] = best;
+        if (!best || time_tier(d, best) == TIME_OF_RESPONSE)
+                return;
+        if (time_tier(d, best) == TIME_UNNAMED)
+                *doubt = "it contains times, but they may not be submission times";
+        /* A plain "created_at" may be when the survey was sent, or when the customer signed up. */
+        for (const SampleLeaf *leaf = d->sample->leaves; leaf < d->sample->leaves + d->sample->leaf_count; leaf++) {
+                const double days_later = leaf->mean_day - best->mean_day;
+                if (days_later < 1 || leaf_is_constant(leaf) || leaf_is_in_envelope(leaf) ||
+                    time_rank(d, leaf, FIELD_SUBMITTED) == 0)
+                        continue;
+                const SampleLeaf *other = days_later > RECENT_DAYS ? best : leaf;
+                *doubt = arena_textf(d->arena, "%s might be the time of the response", other->path.data).data;
+                best = d->found.fields[FIELD_SUBMITTED] = other == best ? leaf : best;
+        }
+}
+
+/* ---- Other fields ---- */
+
+static bool holds_phone_numbers(const Detector *d, const SampleLeaf *leaf)
+{
+        enum {
+                DIGITS_MIN = 6
+        };
+        size_t count = 0;
+        for (const Text *value = leaf->values; value < leaf->values + d->sample->count; value++) {
+                size_t digits = 0;
+                for (size_t i = 0; i < value->len; i++)
+                        digits += char_is_digit(value->data[i]);
+                count += digits >= DIGITS_MIN && digits * 2 > value->len;
+        }
+        return leaf_is_mostly(leaf, count) && leaf->times <= leaf->numbers;
+}
+
+/* "Your name" or "Mobile (optional)", but not "Store phone" or a question that is answered with yes or no. */
+static bool asks_for_contact(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const Text words = arena_join(d->arena, leaf->words, leaf->about);
+        if (field == FIELD_NAME)
+                return (words_have(words, "your name|your full name") || words_have(leaf->about, "full name")) &&
+                       varies_by_person(d, leaf) && !leaf_is_mostly(leaf, leaf->sentences);
+        const bool is_asked = leaf->is_question || words_are_question(words) || words_have(words, "your");
+        for (Text rest = is_asked ? words : words_first(words), word; text_split(&rest, ' ', &word);)
+                if (field_guess(field, word) > 0)
+                        return holds_phone_numbers(d, leaf);
+        return false;
+}
+
+static int plain_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+{
+        const bool is_personal = field == FIELD_NAME || field == FIELD_PHONE;
+        if (leaf->owner == REFERENT_STAFF || (is_personal && (is_about_others(leaf) || leaf_is_constant(leaf))))
+                return 0;
+        int rank = name_rank(d, leaf, field);
+        if (rank == 0 && is_personal)
+                rank = asks_for_contact(d, leaf, field);
+        return rank > 0 ? TIER + rank : 0;
+}
+
+static bool is_mapped(const Detector *d, const SampleLeaf *leaf)
+{
+        for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
+                if (d->found.fields[field] == leaf)
+                        return true;
+        return leaf == d->score || leaf == d->found.first_name || leaf == d->found.last_name;
+}
+
+#define COMMENT_WORDS \
+        "comment*|*kommentar*|coment*|verbatim|remark*|anmerkung*|bemerkung*|freitext|opmerking*|*تعليق*|*ملاحظ*"
+#define WHY_WORDS "why|begrundung|warum|por que|pourquoi|لماذا"
+#define OPEN_WORDS                                                                \
+        "improve*|suggestion*|anything else|tell "                                \
+        "us|verbesser*|mejorar|sugerencia*|remarque*|ameliorer|melhorar|sugest*|" \
+        "toelichting|تحسين*|*اقتراح*"
+#define REASON_WORDS WHY_WORDS "|reason|reasons|motivo"
+
+/* The words of its heading and question, without the French "comment", which means "how". */
+static Text heading_words(const Detector *d, const SampleLeaf *leaf)
+{
+        const Text words = arena_join(d->arena, leaf->words, leaf->about);
+        const char *how = strstr(words.data, " comment ");
+        if (!how || !words_have(words, "vous|nous|votre|vos|tu|est|etait"))
+                return words;
+        const size_t at = (size_t)(how - words.data);
+        return arena_join(d->arena, (Text){ words.data, at }, text_from_offset(words, at + strlen(" comment")));
+}
+
+/* A long question that asks why must be about the score, and not about why the customer came. */
+static bool asks_for_comments(const SampleLeaf *leaf, Text words)
+{
+        static const char ASKING[] = COMMENT_WORDS "|" OPEN_WORDS "|feedback|complaint*|like least|dislike*|not like|"
+                                                   "better|went wrong|besser|melhoria*|mejora*|amelioration*|mejorarse";
+        static const char SCORE[] = "*score|*rating|rate|rated|answer*|response|above|*bewertung|note|nota|puntuacion|"
+                                    "calificacion|avaliacao|respuesta|resposta|reponse|*تقييم*";
+        if (words_have(words, ASKING))
+                return true;
+        if (!words_are_question(leaf->words))
+                return words_have(words, REASON_WORDS "|review|message") || field_guess(FIELD_COMMENT, leaf->name) > 1;
+        return words_have(words, REASON_WORDS) && (words_have(words, SCORE) || score_kind(leaf) != FIELD_KNOWN_MAX);
+}
+
+/* Hardly any response has a part of its own; several choices are separated by commas or semicolons. */
+static bool has_only_choices(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        enum {
+                FILLED_MIN = 8
+        };
+        size_t unique = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                bool is_unique = false;
+                for (Text rest = leaf->values[i]; rest.len > 0 && !is_unique;) {
+                        const Text part = { rest.data, strcspn(rest.data, ",;|") };
+                        size_t uses = 0;
+                        for (size_t j = 0; j < s->count && uses < 2; j++)
+                                uses += memmem(leaf->values[j].data, leaf->values[j].len, part.data, part.len) != NULL;
+                        is_unique = uses < 2;
+                        rest = text_trim(text_from_offset(rest, MIN_OF(part.len + 1, rest.len)));
+                }
+                unique += is_unique;
+        }
+        return leaf->filled >= FILLED_MIN && unique * 10 < leaf->filled;
+}
+
+/* A column that is called a comment is believed, and so is one that asks openly and gets a few recurring sentences.
+ * The rows of a grid, "Question [row]", are not. */
+static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text words)
+{
+        enum {
+                COMBINATIONS_MIN = 20
+        };
+        const bool is_open = (words_have(words, OPEN_WORDS "|" WHY_WORDS) && asks_for_comments(leaf, words)) ||
+                             words_are_all(leaf->words, "reason|feedback|text|customer");
+        const bool is_called_comment =
+                words_have(words, COMMENT_WORDS) && (leaf->sentences > 0 || !words_are_question(leaf->words));
+        if (!text_ends(leaf->name, TEXT("?")) &&
+            words_have(words_last(leaf->words), "insight|label|category|theme|tags")) /* an analyst's coding */
+                return true;
+        if (!text_ends(leaf->name, TEXT("]")) &&
+            (is_called_comment ||
+             (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN)))
+                return false;
+        return has_only_choices(d->sample, leaf);
+}
+
+static const char COMMENT_NAMES[] = COMMENT_WORDS "|" OPEN_WORDS "|" REASON_WORDS "|feedback|complaint";
+
+/* A fifth of the answers praise or complain. A bare negation counts half, because of "prefer not to say". */
+static bool holds_opinions(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        size_t halves = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                const Tone tone = tone_of(leaf->values[i], scratch);
+                halves += tone.praise + tone.complaint > 0 ? 2U : tone.negations > 0;
+        }
+        return halves > 0 && halves * 5 >= leaf->filled * 2;
+}
+
+/* A fifth of the answers threaten to leave. */
+static bool holds_threats(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        const ThreatFinder *finder = threat_finder_new(scratch);
+        size_t threats = 0;
+        for (size_t i = 0; i < s->count; i++)
+                threats += threat_find(finder, leaf->values[i], scratch).data != NULL;
+        return threats > 0 && threats * 5 >= leaf->filled;
+}
+
+bool leaf_holds_labels(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return leaf->filled >= 3 && leaf->sentences * 3 < leaf->filled && !holds_opinions(s, leaf);
+}
+
+/* Exports name a write-in box after its question: "Q3" and "Q3_4_TEXT". The box of a score or a reason does not count. */
+static bool is_write_in(const Detector *d, const SampleLeaf *leaf)
+{
+        for (const SampleLeaf *q = d->sample->leaves; q < d->sample->leaves + d->sample->leaf_count; q++)
+                if (q->words.len > 1 && q->words.len < leaf->words.len && text_starts(leaf->words, q->words) &&
+                    text_equal(q->holder, leaf->holder) && !is_mapped(d, q) && !score_is_named(d->sample, q) &&
+                    !asks_for_comments(q, heading_words(d, q)))
+                        return true;
+        return false;
+}
+
+static bool is_for_complaints(const Detector *d, const SampleLeaf *leaf, Text words)
+{
+        const bool is_staffs = !words_are_question(words) && words_have(words, "reply|replies|internal");
+        return !is_staffs && !words_ask_for_praise(words) && !is_closed_question(d, leaf, words);
+}
+
+/* "Tell us about yourself" asks for no comment, unlike "Tell us why". */
+static bool only_says_tell_us(const Detector *d, const SampleLeaf *leaf, Text words)
+{
+        const char *at = strstr(words.data, " tell us ");
+        return at && !words_have(words, REASON_WORDS) &&
+               !asks_for_comments(leaf, arena_join(d->arena, (Text){ words.data, (size_t)(at - words.data) },
+                                                   text_from(at + strlen(" tell us"))));
+}
+
+/* "To help us improve" also introduces questions about the customer, so the answers must agree. */
+static bool is_asked_comment(const Detector *d, const SampleLeaf *leaf)
+{
+        const Text words = heading_words(d, leaf);
+        if (!asks_for_comments(leaf, words) || !is_for_complaints(d, leaf, words))
+                return false;
+        if (is_write_in(d, leaf) || only_says_tell_us(d, leaf, words))
+                return holds_opinions(d->sample, leaf);
+        return words_have(words, COMMENT_WORDS) || field_guess(FIELD_COMMENT, leaf->name) > 1 ||
+               !leaf_holds_labels(d->sample, leaf);
+}
+
+/* If a question asks for comments, no other text counts unless it threatens to leave. */
+static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf, bool has_asked)
+{
+        return is_for_complaints(d, leaf, heading_words(d, leaf)) && !is_write_in(d, leaf) &&
+               ((!has_asked && holds_opinions(d->sample, leaf)) || holds_threats(d->sample, leaf));
+}
+
+static void comments_sort(Detector *d, LeafList texts)
+{
+        bool has_asked = false;
+        for (size_t i = 0; i < texts.count && !has_asked; i++)
+                has_asked = texts.items[i]->filled > 0 && is_asked_comment(d, texts.items[i]);
+        for (size_t i = 0; i < texts.count; i++) {
+                const SampleLeaf *leaf = texts.items[i];
+                const bool is_asked = is_asked_comment(d, leaf);
+                const bool is_guessed = !is_asked && is_likely_comment(d, leaf, has_asked);
+                leaves_add(d->arena, is_asked || is_guessed ? &d->found.comments : &d->found.other_texts, leaf);
+                if (is_guessed)
+                        leaves_add(d->arena, &d->found.guessed_comments, leaf);
+        }
+}
+
+static bool is_comment(const Detector *d, const SampleLeaf *leaf)
+{
+        const bool is_short = !words_are_question(leaf->words);
+        if (leaf->is_label || leaf_is_in_envelope(leaf) || is_mapped(d, leaf) ||
+            (leaf->owner >= REFERENT_ACCOUNT && closeness(d, leaf) == 0 && !leaf->is_question) ||
+            leaf_is_mostly(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
+            spelling_is_one_of(leaf->example, "true|false") ||
+            words_have(leaf->about, "*choice*|radio|dropdown|checkbox*"))
+                return false;
+        if (is_short && (leaf_referent(leaf) == REFERENT_STAFF || words_have(leaf->words, "internal|translat*|error") ||
+                         words_have(words_last(leaf->words), "id|uuid|type|tags|topics|url|link|status|at|date|count|"
+                                                             "code|category|sentiment|language|source|channel")))
+                return false;
+        if (sample_named(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data)) /* chosen from a list */
+                return false;
+        if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES) ||
+            words_have(leaf->about, "long text|long answer|textarea|essay|open ended") ||
+            (words_have(leaf->about, "qid") && words_have(leaf->about, "text")))
+                return true;
+        const bool is_near = is_top_level(leaf) || (d->score && text_equal(leaf->parent, d->score->parent));
+        if (!is_near || leaf_is_constant(leaf))
+                return false;
+        if (field_guess(FIELD_COMMENT, leaf->name) > 1 || words_have(leaf->words, "text"))
+                return true;
+        return leaf->sentences > 0 && leaf->sentences * 3 >= leaf->filled && leaf->distinct * 4 > leaf->filled &&
+               !(is_short && !words_have(leaf->words, "question|q|answer|frage|pregunta|pergunta|*سوال") &&
+                 (words_referent(leaf->words) >= REFERENT_ACCOUNT ||
+                  words_have(leaf->words, "name|title|subject|address|street|city|description")));
+}
+
+/* "Not responded" may also say that the company has not replied to a review, so it counts only if 0 stands in for the
+ * score of all such rows. */
+static bool marks_unanswered(const Detector *d, const SampleLeaf *column, Text status)
+{
+        enum {
+                ZEROS_MIN = 3
+        };
+        size_t zeros = 0;
+        for (size_t i = 0; d->score && i < d->sample->count; i++) {
+                double score;
+                if (!text_is_in_any_case(column->values[i], status.data) || d->score->values[i].len == 0)
+                        continue;
+                if (!text_number(d->score->values[i], &score) || score != 0)
+                        return false;
+                zeros++;
+        }
+        return zeros >= ZEROS_MIN;
+}
+
+static bool marks_any(const Detector *d, const SampleLeaf *column, Text status)
+{
+        for (size_t i = 0; i < d->sample->count; i++)
+                if (text_is_in_any_case(column->values[i], status.data))
+                        return true;
+        return false;
+}
+
+static void status_detect(Detector *d)
+{
+        static const struct {
+                const char *statuses;
+                bool (*applies)(const Detector *d, const SampleLeaf *column, Text status);
+        } KINDS[] = {
+                { "survey preview|survey test|preview|test|spam", marks_any },
+                { "not responded|no response|not answered|unanswered|not started|sent|invited|pending|bounced|expired",
+                  marks_unanswered },
+        };
+        const SampleLeaf *column = sample_named(d->sample, "response type|response status|survey status|status");
+        Buffer b = buffer_in(d->arena);
+        for (size_t i = 0; column && column->owner <= REFERENT_EVENT && i < COUNT_OF(KINDS); i++)
+                for (Text rest = text_from(KINDS[i].statuses), status; text_split(&rest, '|', &status);)
+                        if (KINDS[i].applies(d, column, arena_text(d->arena, status)))
+                                buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? "|" : "", TEXT_ARG(status));
+        d->found.status = b.len > 0 ? column : NULL;
+        d->found.ignored_statuses = buffer_text(&b);
+}
+
+Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now, bool is_for_alerts)
+{
+        static const FieldId PLAIN[] = { FIELD_NAME,       FIELD_PHONE,    FIELD_ACCOUNT,    FIELD_TERRITORY,
+                                         FIELD_DEPARTMENT, FIELD_LANGUAGE, FIELD_TOUCHPOINT, FIELD_CONTACT_ME };
+        Detector d = { s, s->arena, score, now, is_for_alerts };
+        customer_detect(&d);
+        id_detect(&d);
+        time_detect(&d);
+        if (!d.found.fields[FIELD_SUBMITTED])
+                d.found.other_time =
+                        best_leaf(&(Detector){ s, s->arena, score }, time_rank, FIELD_SUBMITTED, &(int){ 0 });
+        for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
+                d.found.fields[PLAIN[i]] = best_leaf(&d, plain_rank, PLAIN[i], &(int){ 0 });
+        d.found.first_name = sample_named(s, "first name|given name|recipient first name|vorname|prénom|first");
+        d.found.last_name = sample_named(s, "last name|family name|surname|recipient last name|nachname|nom|last");
+        d.found.test_flag = sample_named(s, "is test|is test data|test mode|is preview");
+        d.found.channel = sample_named(s, "distribution channel|collection mode");
+        status_detect(&d);
+        LeafList texts = { 0 };
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
+                if (is_comment(&d, leaf))
+                        leaves_add(s->arena, &texts, leaf);
+        comments_sort(&d, texts);
+        return d.found;
+}
+
+/* ---- Records with several responses ---- */
+
+/* Whether the records name a customer outside of any array. An account may be that of the survey's owner. */
+static bool has_own_customer(const ResponseSample *s)
+{
+        const Detector d = { s, s->arena };
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
+                if (leaf->filled > 0 && !strchr(leaf->path.data, '[') &&
+                    (customer_rank(&d, leaf, FIELD_CUSTOMER) >= 2 * TIER || email_rank(&d, leaf, FIELD_EMAIL) > 0))
+                        return true;
+        return false;
+}
+
+static bool is_in_most(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return leaf && leaf->filled * 2 > s->count;
+}
+
+/* The answers of one response also have ids and scores, but they name a question and no customer. */
+static bool holds_responses(const ResponseSample *records, const JsonValue *array)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        ResponseSample items = { scratch };
+        for (JsonWalk w = json_walk(array); items.count < SAMPLE_RESPONSES_MAX && json_next(&w);) {
+                if (json_type(w.value) != JSON_OBJECT)
+                        return false;
+                items.responses[items.count++] = w.value;
+        }
+        sample_analyse(&items);
+        const LeafList scores = score_candidates(&items).leaves;
+        if (scores.count == 0 && !sample_named(&items, "score"))
+                return false;
+        const bool has_known_score = scores.count > 0 && score_kind(scores.items[0]) != FIELD_KNOWN_MAX;
+        const SampleLeaf *question = sample_named(&items, "question|question id");
+        const Detection found = fields_detect(&items, scores.count > 0 ? scores.items[0] : NULL, WALL_NONE, false);
+        if (!has_known_score && has_own_customer(records))
+                return false;
+        if (is_in_most(&items, found.fields[FIELD_CUSTOMER]))
+                return true;
+        return (!question || question->parent.data) && is_in_most(&items, found.fields[FIELD_ID]) &&
+               (is_in_most(&items, found.fields[FIELD_SUBMITTED]) ||
+                (has_known_score && !scores.items[0]->is_question && scores.items[0]->about.len == 0));
+}
+
+static Text responses_find(const ResponseSample *s, Text at, const JsonValue *value)
+{
+        Text path = TEXT_NONE;
+        if (json_type(value) == JSON_ARRAY)
+                return holds_responses(s, value) ? at : TEXT_NONE;
+        for (JsonWalk w = json_walk(value); !path.data && json_next(&w);)
+                path = responses_find(s, path_member(s->arena, at, w.key), w.value);
+        return path;
+}
+
+Text split_detect(const ResponseSample *s)
+{
+        Text path = TEXT_NONE;
+        for (size_t i = 0; i < s->count && !path.data; i++)
+                path = responses_find(s, TEXT(""), s->responses[i]);
+        /* A record with a score of its own is a response, whatever else it lists. */
+        for (size_t i = 0; i < s->leaf_count && path.data; i++)
+                if (!text_starts(s->leaves[i].path, path) && score_is_named(s, &s->leaves[i]))
+                        return TEXT_NONE;
+        return path;
+}
