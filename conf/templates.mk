@@ -1,8 +1,9 @@
-# templates.mk - the texts in conf/ as C: TEMPLATE_ALERT, TEMPLATE_ALERT_SHARED, ..., PAGE_CASE_HTML, ...
+# templates.mk - the texts in conf/ and the markup of the pages as C: TEMPLATE_ALERT, TEMPLATE_ALERT_SHARED, ..., PAGE_CASE_HTML, ...
 TEMPLATES := $(sort $(wildcard conf/templates/*.mustache))
 TRANSLATED := $(sort $(wildcard conf/templates/*/*.mustache))
-PAGES := $(sort $(wildcard conf/pages/*.html conf/pages/*.css conf/pages/*.json))
-PARTS := $(patsubst conf/pages/part-%.html,%,$(filter conf/pages/part-%.html,$(PAGES)))
+HTML := daemon/interfaces/pages/html
+PAGES := $(sort $(wildcard $(addprefix $(HTML)/,*.html *.css *.json parts/*.html)))
+PARTS := $(patsubst $(HTML)/parts/part-%.html,%,$(filter $(HTML)/parts/%,$(PAGES)))
 PRESETS := $(sort $(wildcard conf/presets/*.conf))
 POLLING := $(sort $(wildcard conf/presets/polling/*.conf))
 $(B)/templates.h: $(PRESETS) $(POLLING) $(TEMPLATES) $(TRANSLATED) $(PAGES) conf/templates.mk

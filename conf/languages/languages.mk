@@ -13,7 +13,7 @@ $(B)/languages.h: $(CATALOGUES:conf/languages/%.po=$(B)/po/%.mo)
 # xgettext cannot parse the page templates, so each {=...} is passed as PHRASE() or PHRASES(). It mistakes some placeholders for printf
 # formats; those flags are removed, and so is the date.
 $(POT):
-	@mkdir -p $(@D); grep -ozhP '\{=\K[^}]*' conf/pages/*.html | sed -z 's/[\\"]/\\&/g; s/\n */\\n/g; s/\(.*\)|\(.*\)/PHRASES("\1", "\2");\n/; /^PHRASES(/!s/.*/PHRASE("&");\n/' | tr -d '\0' | \
+	@mkdir -p $(@D); grep -ozhP '\{=\K[^}]*' $(filter %.html,$(PAGES)) | sed -z 's/[\\"]/\\&/g; s/\n */\\n/g; s/\(.*\)|\(.*\)/PHRASES("\1", "\2");\n/; /^PHRASES(/!s/.*/PHRASE("&");\n/' | tr -d '\0' | \
 	  xgettext -LC --from-code=UTF-8 -k -kPHRASE -kPHRASES:1,2 --no-location -o $@ - $$(find daemon include -name '*.[ch]')
 	@sed -i '/^#, .*c-format/d; /^"POT-Creation-Date:/d; /^"Report-Msgid-Bugs-To:/d' $@
 

@@ -76,7 +76,8 @@ static void every_page_parses_and_its_parts_exist(void **state)
         static char source[1 << 17];
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         glob_t pages;
-        assert_int_equal(glob("conf/pages/*.html", 0, NULL, &pages), 0);
+        assert_int_equal(glob("daemon/interfaces/pages/html/*.html", 0, NULL, &pages), 0);
+        assert_int_equal(glob("daemon/interfaces/pages/html/parts/*.html", GLOB_APPEND, NULL, &pages), 0);
         for (size_t i = 0; i < pages.gl_pathc; i++) {
                 Buffer b = buffer_in(arena);
                 FILE *file = fopen(pages.gl_pathv[i], "re");

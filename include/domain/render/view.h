@@ -11,7 +11,7 @@
  *     {?a} .. {;} .. {/}  the first part if a is something: not null, no, 0 or empty; else the second, if there is one
  *     {?a=x,y} {?a!=x}    if it is one of these words, or is not
  *     {?a=$b}             if it equals another value
- *     {&name}             a fragment that several pages share: conf/pages/part-NAME.html
+ *     {&name}             a fragment that several pages share: daemon/interfaces/pages/html/parts/part-NAME.html
  *     {?a>1}              if it is more, or a list of more
  *     {*a} .. {/}         for each element of a list, once for an object. In it {#} is the element's number from 1 on, and
  *                         {,} puts ", " behind all but the last

@@ -76,7 +76,7 @@ struct Command {
         const char *progress;  /* label of the progress bar */
         bool reports_failures; /* its result goes to standard output whatever the exit code */
         struct {
-                const char *path, *operation_id, *schema; /* /v1/PATH; a schema of conf/pages/api-schemas.json */
+                const char *path, *operation_id, *schema; /* /v1/PATH; a schema of daemon/interfaces/pages/html/api-schemas.json */
                 bool is_list;
                 bool is_post; /* the arguments are a JSON object; otherwise GET with a query */
         } route;

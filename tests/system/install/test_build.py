@@ -78,7 +78,7 @@ def test_the_compilation_database_has_working_commands(tree):
 
 
 def test_an_untranslated_phrase_fails_only_the_check_for_completeness(tree):
-    with (tree / "conf/pages/case.html").open("a") as page:
+    with (tree / "daemon/interfaces/pages/html/case.html").open("a") as page:
         page.write("<p>{=A phrase that nobody has translated}</p>\n")
     for _ in "before make update-po", "after it":
         assert make(tree, "lint-po").returncode == 0

@@ -115,6 +115,6 @@ def test_mail_is_accessible_and_greets_the_customer(env):
 
 
 def test_the_stylesheet_has_five_font_sizes_and_two_breakpoints():
-    css = (ROOT / "conf/pages/page.css").read_text(encoding="utf-8").partition("@media print")[0]
+    css = (ROOT / "daemon/interfaces/pages/html/page.css").read_text(encoding="utf-8").partition("@media print")[0]
     assert len(set(re.findall(r"font-size: ([^;]+)", css))) == 5
     assert set(re.findall(r"\(m..-width: (\w+)\)", css)) == {"40rem", "60rem"}
