@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "cases/inputs.h"
+#include "cases/conversation.h"
 #include "outbox/customer.h"
 
 static const char *const conversation_kind_texts[CONVERSATION_KIND_MAX] = { "received", "written", "automatic",

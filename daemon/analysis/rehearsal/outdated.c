@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cases/inputs.h"
+#include "cases/actions.h"
 #include "math/rhythm.h"
 #include "message/layout.h"
 #include "outbox/customer.h"

@@ -2,8 +2,9 @@
  * The response may be about another visit, so the case gets a note and its owner decides. */
 #include <errno.h>
 
+#include "cases/actions.h"
+#include "cases/contact_wish.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "store/cases.h"
 #include "store/events.h"
 #include "store/id.h"

@@ -2,8 +2,8 @@
  * severe, and they go on when it is taken back. Their owners hear of both (promise S3). */
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "store/cases.h"
 #include "store/events.h"
 #include "store/responses.h"

@@ -1,8 +1,8 @@
 /* escalation.c - what the clock makes of a case that is due. */
 #include <errno.h>
 
+#include "cases/conversation.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/owners.h"
 #include "store/cases.h"
 #include "store/outbox.h"

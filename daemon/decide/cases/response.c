@@ -4,13 +4,12 @@
 #include "cases/customer_match.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/manual_case.h"
 #include "cases/owners.h"
+#include "cases/response.h"
 #include "classify/judge.h"
 #include "outbox/customer.h"
 #include "store/cases.h"
-#include "store/dead_letters.h"
 #include "store/id.h"
 #include "store/responses.h"
 #include "store/retention.h"
@@ -117,23 +116,6 @@ static void trail_write(const Answer *answer, const Routed *routed, const Policy
         json_field_integer(&w, "version", policy->version);
         json_field_text(&w, "submitted", text_from(submitted_note_text(answer->response->submitted_note)));
         json_close(&w, '}');
-}
-
-ResponseRow response_to_row(Txn *tx, Response *r)
-{
-        Buffer fields = buffer_in(tx->arena);
-        JsonWriter writer = json_writer(&fields);
-        response_store_fields(r, &writer);
-        return (ResponseRow){
-                .source = r->source->name,
-                .id = r->id,
-                .place = r->place,
-                .submitted_at = r->submitted,
-                .recorded_at = tx->now,
-                .submitted_note = (int32_t)r->submitted_note,
-                .fields = buffer_text(&fields),
-                .traceparent = r->traceparent,
-        };
 }
 
 /* 1: it is stored now; 0: it is a repetition. */
@@ -473,36 +455,4 @@ int case_on_response(Txn *tx, Answer *answer)
         if (earlier && inherits) /* so that an address changed by staff shows */
                 contact_details_correct(s.response, earlier, &corrected);
         return error < 0 ? error : answer_case(tx, answer, &routed, &corrected, &s);
-}
-
-int dead_letters_trim(Txn *tx)
-{
-        int64_t lost = 0;
-        int r = store_dead_letters_trim(tx->store, tx->config->dead_letter_bytes_max,
-                                        !tx->config->pauses_for_dead_letters, &lost);
-        tx->batch->result.figures.dead_dropped += lost;
-        return r;
-}
-
-int dead_letter_record(Txn *tx, DeadLetterRow *row)
-{
-        DeadLetterRow numbered = *row;
-        numbered.recorded_at = tx->now;
-        int r = dead_letter_is_erased(tx, row);
-        if (r > 0)
-                dead_letter_erase(&numbered, tx->arena);
-        numbered.state = r == 0 && tx->config->kafka.dead_letters.data ? DEAD_LETTER_PENDING : DEAD_LETTER_KEPT;
-        if (r >= 0)
-                r = store_dead_letter_add(tx->store, &numbered);
-        if (r <= 0)
-                return r;
-        tx->batch->result.figures.dead++;
-        if (numbered.state == DEAD_LETTER_PENDING) {
-                Batch *batch = tx->batch;
-                if (!batch->result.letters)
-                        batch->result.letters = arena_array(batch->arena, DeadLetterRow, batch->input_count);
-                batch->result.letters[batch->result.letter_count++] = numbered;
-        }
-        tx->effects.has_dead_letters = true;
-        return 0;
 }

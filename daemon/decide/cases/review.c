@@ -2,11 +2,12 @@
 
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/age.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/owners.h"
+#include "cases/response.h"
 #include "outbox/outbox.h"
 #include "outbox/reviewer.h"
 #include "store/outbox.h"

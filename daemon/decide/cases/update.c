@@ -8,12 +8,14 @@
  * offset like any other, and has no case. */
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/age.h"
 #include "cases/corrections.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/owners.h"
+#include "cases/response.h"
+#include "cases/update.h"
 #include "classify/judge.h"
 #include "cluster/cluster.h"
 #include "outbox/sync.h"

@@ -3,8 +3,8 @@
 #include <errno.h>
 
 #include "base/clock.h"
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/prefetch.h"
 #include "classify/growing.h"
 #include "cluster/cluster.h"

@@ -6,8 +6,9 @@
  * One at a time. Its case is closed when its time is over. */
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
+#include "cases/response.h"
 #include "classify/judge.h"
 #include "cluster/cluster.h"
 #include "jobs/commands.h"

@@ -1,7 +1,7 @@
 /* settle.c - classifies partial responses that have waited long enough for their remaining pages. */
 #include <errno.h>
 
-#include "cases/inputs.h"
+#include "cases/update.h"
 #include "store/responses.h"
 #include "txn/scheduler.h"
 

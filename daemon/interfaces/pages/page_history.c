@@ -1,6 +1,7 @@
 /* page_history.c - the events of the case page: its history, and the confirmation of what the reader has just saved. */
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/mark.h"
 #include "config/taxonomy.h"
 #include "outbox/customer.h"

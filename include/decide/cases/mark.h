@@ -4,8 +4,8 @@
  * Errors:  those of the store; a refusal is in the Act. */
 #pragma once
 
-#include "cases/inputs.h"
 #include "text/phrase.h"
+#include "txn/subject.h"
 
 #define MARK_UNCLOSED_WARNING PHRASE("the case stays open; close it if the customer does not want a call either")
 

@@ -44,6 +44,8 @@ static inline const Case *subject_case(const Subject *s)
 int subject_load(Txn *tx, int64_t case_number, bool with_answer, Subject *ret) MUST_CHECK;
 int subject_answer(Txn *tx, Subject *s) MUST_CHECK;
 void subject_done(Subject *s);
+/* As it is stored, but for its case and its trail. */
+ResponseRow response_to_row(Txn *tx, Response *r);
 void response_restore(Txn *tx, const ResponseRow *row, Arena *arena, Response *r); /* points into the row */
 /* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
 int subject_of_promoter(Txn *tx, int64_t number, Arena *memory, Subject *ret) MUST_CHECK;

@@ -1,8 +1,9 @@
 /* action.c - what a person did becomes an event of the case, or is answered with the reason why not. */
 #include <errno.h>
 
+#include "cases/actions.h"
+#include "cases/conversation.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/mark.h"
 #include "cases/owners.h"
 #include "outbox/customer.h"

@@ -1,6 +1,6 @@
 /* details.c - a person corrects the customer's name, phone number or email address. */
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "outbox/customer_address.h"
 #include "text/grapheme.h"
 #include "text/outside.h"

@@ -1,7 +1,7 @@
 /* help.c - a request for help stays with whoever was asked until they answer, and the answer reaches whoever asked. The owner
  * is notified of other people's notes, too. */
 #include "case/follow_up.h"
-#include "cases/inputs.h"
+#include "cases/actions.h"
 #include "store/events.h"
 #include "text/phrase.h"
 

@@ -2,8 +2,9 @@
 
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/customer_match.h"
-#include "cases/inputs.h"
+#include "cases/response.h"
 #include "store/case_scan.h"
 #include "store/id.h"
 #include "text/grapheme.h"

@@ -1,7 +1,7 @@
 /* outcome.c - how a case ended: what closing requires, and how it is amended. */
 #include "case/follow_up.h"
 #include "case/resolution_history.h"
-#include "cases/inputs.h"
+#include "cases/actions.h"
 #include "outbox/customer.h"
 #include "store/events.h"
 #include "text/phrase.h"

@@ -2,8 +2,8 @@
  * These triggers are kept for existing configurations. Add none: outcome_check.h has the rule that replaces them. */
 #include "case/follow_up.h"
 #include "case/resolution_history.h"
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "rules/threat.h"
 #include "store/case_scan.h"
 #include "store/cases.h"

@@ -1,6 +1,6 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
 #include "case/resolution_history.h"
-#include "cases/inputs.h"
+#include "cases/actions.h"
 #include "outbox/customer.h"
 #include "store/events.h"
 #include "text/fold.h"

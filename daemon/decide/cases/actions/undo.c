@@ -6,8 +6,8 @@
  * late, but it comes. */
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/mark.h"
 #include "cases/owners.h"
 #include "cases/stranded.h"

@@ -2,8 +2,9 @@
  * appointment, or change whether the address takes messages. */
 #include "case/follow_up.h"
 #include "case/overdue.h"
+#include "cases/actions.h"
+#include "cases/conversation.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/owners.h"
 #include "deliver/link.h"
 #include "outbox/customer.h"

@@ -1,8 +1,9 @@
 /* customer_action.c - what the customer says: when to call, whether it is resolved, or something else. */
 #include <errno.h>
 
+#include "cases/actions.h"
+#include "cases/conversation.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "outbox/outbox.h"
 #include "rules/threat.h"
 #include "store/cases.h"

@@ -1,5 +1,6 @@
 #include "cases/mark.h"
 
+#include "cases/conversation.h"
 #include "cases/events.h"
 #include "outbox/customer.h"
 #include "text/outside.h"

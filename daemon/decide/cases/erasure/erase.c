@@ -3,9 +3,9 @@
  * not part of it, promises only until they are kept, and who the customer is goes by an event of its own. */
 #include <errno.h>
 
+#include "cases/actions.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "outbox/sync.h"
 #include "store/customer_log.h"
 #include "store/events.h"

@@ -1,12 +1,12 @@
 /* handover.c - a case whose owner is no longer there goes to whom the routes name today (promise S3); that of
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
 #include "case/follow_up.h"
+#include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/inputs.h"
 #include "cases/owners.h"
-#include "store/events.h"
 #include "outbox/outbox.h"
 #include "roster/person_label.h"
+#include "store/events.h"
 
 bool handover_is_possible(Txn *tx, Text owner, Text away)
 {

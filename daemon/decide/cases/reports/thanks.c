@@ -1,6 +1,6 @@
 /* thanks.c - a promoter has no case, no window and no ladder: only a place on the weekly list of who would own their case. */
 #include "cases/erasure.h"
-#include "cases/inputs.h"
+#include "cases/thanks.h"
 #include "outbox/outbox.h"
 #include "store/outbox.h"
 #include "store/promoters.h"

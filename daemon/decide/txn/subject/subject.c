@@ -99,6 +99,23 @@ static bool policy_tells_field(const Policy *p)
 /* A source that is no longer in the configuration: nothing is known of its fields' scales. */
 static const Source SOURCE_GONE = { .name = { "", 0 }, .zone = &ZONE_UTC };
 
+ResponseRow response_to_row(Txn *tx, Response *r)
+{
+        Buffer fields = buffer_in(tx->arena);
+        JsonWriter writer = json_writer(&fields);
+        response_store_fields(r, &writer);
+        return (ResponseRow){
+                .source = r->source->name,
+                .id = r->id,
+                .place = r->place,
+                .submitted_at = r->submitted,
+                .recorded_at = tx->now,
+                .submitted_note = (int32_t)r->submitted_note,
+                .fields = buffer_text(&fields),
+                .traceparent = r->traceparent,
+        };
+}
+
 void response_restore(Txn *tx, const ResponseRow *row, Arena *arena, Response *r)
 {
         const JsonValue *object = NULL;

@@ -1,0 +1,8 @@
+/* contact_wish.h - handles a response that asks for no contact while a case of that customer is not closed.
+ * Errors:  those of the store. */
+#pragma once
+
+#include "txn/txn.h"
+
+/* Adds a note to each such case. */
+int contact_wish_record(Txn *tx, const Answer *answer) MUST_CHECK;
