@@ -18,19 +18,21 @@ void funnel_count_judged(Funnel *funnel, Judged judged, int64_t count)
 
 static void answer_count(FunnelCounts *counts, const Answer *answer)
 {
-        if (!answer->rule || (answer->is_again && (answer->is_repeated || answer->is_anonymous)))
+        const CaseResultKind kind = answer->result.kind;
+        const bool was_counted = answer->is_again && (kind == CASE_RESULT_REPEATED || kind == CASE_RESULT_ANONYMOUS);
+        if (!answer->rule || was_counted)
                 return;
         counts->of[FUNNEL_FLAGGED]++;
-        if (answer->is_repeated)
+        if (kind == CASE_RESULT_REPEATED)
                 counts->of[FUNNEL_DUPLICATE]++;
-        else if (answer->is_change)
+        else if (kind == CASE_RESULT_CHANGED)
                 counts->of[FUNNEL_UPDATED]++;
-        else if (answer->is_anonymous)
+        else if (kind == CASE_RESULT_ANONYMOUS)
                 counts->of[FUNNEL_ANONYMOUS]++;
-        else if (answer->is_too_old)
+        else if (answer->result.is_too_old)
                 counts->of[FUNNEL_TOO_OLD]++;
-        else if (!answer->waits)
-                counts->of[answer->opened ? FUNNEL_OPENED : FUNNEL_JOINED]++;
+        else if (kind != CASE_RESULT_WAITING)
+                counts->of[kind == CASE_RESULT_OPENED ? FUNNEL_OPENED : FUNNEL_JOINED]++;
 }
 
 static bool has_reached_person(const Delivery *d)

@@ -28,13 +28,14 @@ static void answer_count(Service *s, const Answer *answer)
         if (!answer->rule)
                 return; /* counted when it was read */
         feed_note_again(s->feed, answer);
-        Text outcome = answer->is_repeated    ? TEXT("repeated")
-                       : answer->is_change    ? TEXT("changed")
-                       : answer->is_anonymous ? TEXT("anonymous")
-                       : answer->is_too_old   ? TEXT("too_old")
-                                              : TEXT("flagged");
+        const CaseResult *result = &answer->result;
+        Text outcome = result->kind == CASE_RESULT_REPEATED    ? TEXT("repeated")
+                       : result->kind == CASE_RESULT_CHANGED   ? TEXT("changed")
+                       : result->kind == CASE_RESULT_ANONYMOUS ? TEXT("anonymous")
+                       : result->is_too_old                    ? TEXT("too_old")
+                                                               : TEXT("flagged");
         metrics_add(s->metrics, METRIC_RESPONSES, answer->source->name, outcome, 1);
-        if (answer->opened)
+        if (result->kind == CASE_RESULT_OPENED)
                 metrics_add(s->metrics, METRIC_CASES_OPENED, answer->rule->name, TEXT_NONE, 1);
 }
 

@@ -131,11 +131,13 @@ static WallTime on_send(void *userdata, const Delivery *d)
 
 static void response_result_write(const Answer *answer, JsonWriter *w)
 {
+        const CaseResultKind kind = answer->result.kind;
         json_object(w, J_TEXT("response", answer->response->id),
                     J_TEXT("rule", answer->rule ? answer->rule->name : TEXT_NONE),
-                    J_INTEGER("case", answer->case_number), J_BOOL("opened", answer->opened),
-                    J_BOOL("repeated", answer->is_repeated), J_BOOL("anonymous", answer->is_anonymous),
-                    J_BOOL("waits", answer->waits), J_BOOL("changed", answer->is_change));
+                    J_INTEGER("case", answer->result.case_number), J_BOOL("opened", kind == CASE_RESULT_OPENED),
+                    J_BOOL("repeated", kind == CASE_RESULT_REPEATED),
+                    J_BOOL("anonymous", kind == CASE_RESULT_ANONYMOUS), J_BOOL("waits", kind == CASE_RESULT_WAITING),
+                    J_BOOL("changed", kind == CASE_RESULT_CHANGED));
 }
 
 static void action_result_write(const Act *act, JsonWriter *w)

@@ -6,8 +6,8 @@
 #include "cases/age.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
+#include "cases/open.h"
 #include "cases/owners.h"
-#include "cases/response.h"
 #include "outbox/outbox.h"
 #include "outbox/reviewer.h"
 #include "store/outbox.h"
@@ -82,20 +82,27 @@ static int case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
         if (!config_source(tx->config, row->source))
                 return act_reject(act, NULL,
                                   PHRASE("the source of this response no longer exists; enter it as a new case"));
-        Answer answer = { .memory = memory,
-                          .response = r,
-                          .source = r->source,
-                          .rule = review_rule(tx, r, memory, &verdict),
-                          .reviewed = act };
+        const Rule *rule = review_rule(tx, r, memory, &verdict);
         Buffer trail = buffer_in(memory);
         JsonWriter w = json_writer(&trail);
         rules_write_trail(&tx->config->rules, &verdict, r, tx->arena, &w);
-        answer.rules_trail = buffer_text(&trail);
-        const int64_t reopened = tx->batch->result.figures.reopened;
-        const int error = case_on_response(tx, &answer);
-        act->has_reopened = tx->batch->result.figures.reopened > reopened;
-        row->case_number = answer.case_number;
-        return error;
+
+        const CaseRequest request = {
+                .origin = ORIGIN_REVIEW,
+                .memory = memory,
+                .response = r,
+                .rule = rule,
+                .rules_trail = buffer_text(&trail),
+                .act = act,
+                .claimant = act->by,
+        };
+        CaseResult result;
+        const int error = case_on_request(tx, &request, &result);
+        if (error < 0)
+                return error;
+        act->has_reopened = result.kind == CASE_RESULT_REOPENED;
+        row->case_number = result.case_number;
+        return 0;
 }
 
 int case_on_review(Txn *tx, Act *act)

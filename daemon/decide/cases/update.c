@@ -13,8 +13,8 @@
 #include "cases/corrections.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
+#include "cases/open.h"
 #include "cases/owners.h"
-#include "cases/response.h"
 #include "cases/update.h"
 #include "classify/judge.h"
 #include "cluster/cluster.h"
@@ -106,29 +106,30 @@ static int row_settle(Txn *tx, ResponseRow *row, Arena *memory)
                 };
                 r->source = gone;
         }
-        Answer answer = { .memory = memory, .response = r, .source = r->source, .waited = row };
-        answer.rule = rule_find(tx, r, row, &verdict);
+        CaseRequest request = { .origin = ORIGIN_SURVEY, .memory = memory, .response = r, .waited = row };
+        request.rule = rule_find(tx, r, row, &verdict);
         int error = store_response_remove(tx->store, row->row);
-        if (error >= 0 && !answer.rule)
+        if (error >= 0 && !request.rule)
                 error = store_discarded_add(tx->store,
                                             id_mark(session_reply_key(tx->session), row->source, row->id, tx->arena),
                                             row->place.record_time);
-        if (error < 0 || !answer.rule)
+        if (error < 0 || !request.rule)
                 return error;
         Buffer trail = buffer_in(tx->arena);
         JsonWriter writer = json_writer(&trail);
         rules_write_trail(&tx->config->rules, &verdict, r, tx->arena, &writer);
-        answer.rules_trail = buffer_text(&trail);
-        answer.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), row->recorded_at) &&
-                            !text_is(row->trail, TRAIL_READ_LATE);
+        request.rules_trail = buffer_text(&trail);
+        request.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), row->recorded_at) &&
+                             !text_is(row->trail, TRAIL_READ_LATE);
         growing_note(tx, r->source, r->id, row->recorded_at, source_grows_for(r->source));
         row->row = 0;
         row->settles_at = WALL_NONE;
         row->is_withdrawn = false;
-        error = case_on_response(tx, &answer);
-        if (answer.opened) {
+        CaseResult result;
+        error = case_on_request(tx, &request, &result);
+        if (error >= 0 && result.kind == CASE_RESULT_OPENED) {
                 Settled *settled = arena_new_of(tx->batch->arena, Settled);
-                *settled = (Settled){ tx->batch->result.figures.settled, answer.rule };
+                *settled = (Settled){ tx->batch->result.figures.settled, request.rule };
                 tx->batch->result.figures.settled = settled;
         }
         return error;
@@ -326,25 +327,45 @@ static int row_change(Txn *tx, Growth *g, Response *all, const Answer *answer)
         return r;
 }
 
+static int survey_open(Txn *tx, Answer *answer)
+{
+        const CaseRequest request = {
+                .origin = ORIGIN_SURVEY,
+                .memory = answer->memory,
+                .response = answer->response,
+                .rule = answer->rule,
+                .rules_trail = answer->rules_trail,
+                .is_too_old = answer->is_too_old,
+                .is_reread = answer->is_again,
+                .is_replayed = answer->dead_letter != 0,
+        };
+        return case_on_request(tx, &request, &answer->result);
+}
+
 static int first_take(Txn *tx, Answer *answer)
 {
         if (answer_is_anonymous(answer->response) || !must_wait(tx, answer->response))
-                return case_on_response(tx, answer);
+                return survey_open(tx, answer);
         int forgotten = response_is_erased(tx, answer->response);
-        if (forgotten != 0)
-                return forgotten < 0 ? forgotten : response_skip_duplicate(tx, answer);
+        if (forgotten < 0)
+                return forgotten;
+        if (forgotten) {
+                answer->result.kind = CASE_RESULT_REPEATED;
+                tx->batch->result.figures.repeated++;
+                return 0;
+        }
         ResponseRow row = response_to_row(tx, answer->response);
         if (!answer->is_too_old && wall_since(tx->now, row.submitted_at).us > answer->source->max_age.us)
                 row.trail = TEXT(TRAIL_READ_LATE);
         wait_on(tx, answer->source, &row);
         int r = store_response_add(tx->store, &row);
-        answer->waits = r > 0;
-        answer->is_repeated = r == 0;
+        answer->result = (CaseResult){ r > 0 ? CASE_RESULT_WAITING : CASE_RESULT_REPEATED, .is_too_old = answer->is_too_old };
         return MIN_OF(r, 0);
 }
 
 int response_ingest(Txn *tx, Answer *answer)
 {
+        answer->result = (CaseResult){ CASE_RESULT_NONE };
         if (tx->writer->cluster && (answer->rule || answer->review == REVIEW_NEEDED)) /* as its own judge has done */
                 growing_note(tx, answer->source, answer->response->id, tx->now, source_grows_for(answer->source));
         if (tx->writer->cluster && answer->rule)
@@ -352,7 +373,7 @@ int response_ingest(Txn *tx, Answer *answer)
                              tx->config->reports.second_score);
         int r = answer->rule ? age_check(tx, answer, answer->response->submitted, &answer->is_too_old) : 0;
         if (r < 0 || source_grows_for(answer->source).us == 0)
-                return r >= 0 && answer->rule ? case_on_response(tx, answer) : r;
+                return r >= 0 && answer->rule ? survey_open(tx, answer) : r;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         Growth g = { 0 };
         Response all;
@@ -366,8 +387,7 @@ int response_ingest(Txn *tx, Answer *answer)
         response_restore(tx, &g.row, memory, &all);
         if (may_change(tx, &g.row, &all, answer))
                 g.fields = response_merge(&all, answer->response, erased_fields(&g.row, answer->response));
-        answer->is_change = g.fields != 0;
-        answer->is_repeated = !answer->is_change;
-        tx->batch->result.figures.repeated += answer->is_repeated;
-        return answer->is_change ? row_change(tx, &g, &all, answer) : 0;
+        answer->result.kind = g.fields != 0 ? CASE_RESULT_CHANGED : CASE_RESULT_REPEATED;
+        tx->batch->result.figures.repeated += g.fields == 0;
+        return g.fields != 0 ? row_change(tx, &g, &all, answer) : 0;
 }

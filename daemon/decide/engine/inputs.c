@@ -75,13 +75,13 @@ static int response_apply(Txn *tx, Answer *answer)
                 r = second_score_record(tx, answer);
         if (r >= 0)
                 r = confirmation_record(tx, answer);
-        if (r >= 0 && answer->is_promoter && !answer->is_drill)
+        if (r >= 0 && answer->is_promoter)
                 r = promoter_record(tx, answer);
-        if (r >= 0 && answer->review != REVIEW_UNAFFECTED && !answer->is_drill)
+        if (r >= 0 && answer->review != REVIEW_UNAFFECTED)
                 r = review_record(tx, answer);
-        if (r >= 0 && answer->declines_contact && !answer->is_drill && !answer->is_repeated && !answer->is_change)
+        if (r >= 0 && answer->declines_contact && case_result_is_new_response(&answer->result))
                 r = contact_wish_record(tx, answer);
-        if (r >= 0 && !answer->is_repeated && !answer->is_change)
+        if (r >= 0 && case_result_is_new_response(&answer->result))
                 r = tallies_store(tx, answer->tallies);
         if (r >= 0 && (answer->may_be_second || answer->has_left))
                 r = cohort_on_response(tx, answer);

@@ -8,7 +8,7 @@
 
 #include "cases/actions.h"
 #include "cases/events.h"
-#include "cases/response.h"
+#include "cases/open.h"
 #include "classify/judge.h"
 #include "cluster/cluster.h"
 #include "jobs/commands.h"
@@ -111,14 +111,20 @@ static WallTime alert_due_at(const Txn *tx, const Case *c)
 static int drill_open(Txn *tx, DrillRow *d, Answer *answer, Text key)
 {
         Case c;
-        answer->is_drill = true;
-        answer->is_too_old = false;
+        CaseResult result;
+        const CaseRequest request = {
+                .origin = ORIGIN_DRILL,
+                .memory = answer->memory,
+                .response = answer->response,
+                .rule = answer->rule,
+                .rules_trail = answer->rules_trail,
+        };
         answer->response->id = arena_join(answer->memory, TEXT(DRILL_MARK), key);
         answer->response->submitted = tx->now;
         int r = store_case_next(tx->store, &d->case_number);
         if (r >= 0)
-                r = case_on_response(tx, answer);
-        if (r >= 0 && !answer->opened) {
+                r = case_on_request(tx, &request, &result);
+        if (r >= 0 && result.kind != CASE_RESULT_OPENED) {
                 d->case_number = 0;
                 return drill_fail(tx, d, TEXT("the test response opened no case"));
         }

@@ -204,16 +204,16 @@ void reread_forget(Feed *f)
 
 void feed_note_again(Feed *f, const Answer *answer)
 {
-        if (answer->is_repeated)
+        const CaseResultKind kind = answer->result.kind;
+        if (kind == CASE_RESULT_REPEATED)
                 source_health_duplicate(f, answer->response);
         if (!f->reread || !answer->is_again)
                 return;
         AgainCounts *became = &f->reread->became;
-        became->known += answer->is_repeated;
-        became->anonymous += answer->is_anonymous;
-        became->opened += answer->opened;
-        became->too_old += answer->opened && answer->is_too_old;
-        became->growing += answer->waits || answer->is_change;
-        became->joined += !answer->is_repeated && !answer->is_anonymous && !answer->opened && !answer->waits &&
-                          !answer->is_change;
+        became->known += kind == CASE_RESULT_REPEATED;
+        became->anonymous += kind == CASE_RESULT_ANONYMOUS;
+        became->opened += kind == CASE_RESULT_OPENED;
+        became->too_old += kind == CASE_RESULT_OPENED && answer->result.is_too_old;
+        became->growing += kind == CASE_RESULT_WAITING || kind == CASE_RESULT_CHANGED;
+        became->joined += kind == CASE_RESULT_JOINED || kind == CASE_RESULT_REOPENED;
 }

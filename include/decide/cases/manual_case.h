@@ -27,9 +27,6 @@ typedef struct StaffComplaint {
         Principal author; /* the rights with which it is entered */
 } StaffComplaint;
 
-/* Anybody may add a complaint to a case, but only an author who may act on the case changes anything else in it. */
-bool complaint_may_change(const StaffComplaint *complaint, const Case *c);
-
 const char *complaint_field_text(ComplaintField field); /* the name of the option and of the form field */
 
 /* Normalises the values and sets the problems. Returns the first invalid field; COMPLAINT_FIELD_MAX: all are valid. */
@@ -37,9 +34,3 @@ ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, 
 
 /* act->complaint has passed complaint_check(). */
 int case_on_complaint(Txn *tx, Act *act) MUST_CHECK;
-
-/* The case that a response may join across sources: a survey response an unclosed manual case, and a complaint any
- * live case, also a closed one. -ENOENT: there is none. */
-int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret) MUST_CHECK;
-/* A response with another customer ID joins the case: its complaints take that ID, by which export and erasure find them. */
-int manual_case_identify(Txn *tx, const Case *c, Text customer) MUST_CHECK;

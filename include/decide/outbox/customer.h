@@ -11,7 +11,7 @@
 #include "text/phrase.h"
 
 /* Whether the case of this response gets messages. */
-bool customer_may_be_informed(const Txn *tx, const Answer *answer);
+bool customer_may_be_informed(const Txn *tx, const Response *response);
 
 /* The case has an appointment that is confirmed to the customer. */
 bool customer_expects_appointment(const Txn *tx, const Case *c);

@@ -9,6 +9,7 @@
 #include "store/dead_letters.h"
 #include "store/offsets.h"
 #include "store/responses.h"
+#include "txn/case_result.h"
 #include "txn/session.h"
 
 /* What a record means for the review list. */
@@ -29,28 +30,18 @@ typedef struct Answer {
         Text rules_trail; /* JSON array */
         WallTime arrived_at; /* the earliest time at which its record can have reached Kafka; unset: unknown, or a replay */
         bool is_too_old;     /* by the time of reading, until the engine has applied cases/age.h */
-        bool is_drill;
         bool has_left; /* its customer, by pilot.left */
         bool is_promoter; /* who is to be thanked */
         ReviewEffect review;
         bool declines_contact; /* a named customer, and an overriding rule honours it */
         bool may_be_second; /* its score may be the second one of a case */
         TallyList tallies; /* what it counts for, if it is a new one */
-        const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
-        const struct Act *entry;   /* the action by which staff have entered it; NULL: it is a survey response */
-        const Case *matched;       /* the case that such a complaint joins by its contact details; NULL: its ID decides */
-        const struct Act *reviewed; /* the action by which staff open it from the review list; NULL: none */
 
         int64_t dead_letter; /* judged again from there; 0: not */
         Config *judged_by;   /* a reference, where that is no longer the batch's configuration; else NULL */
         bool is_again;       /* read again from Kafka, beside what the offsets cover */
 
-        int64_t case_number; /* out: that it has opened or joined */
-        bool opened;       /* out: a new case */
-        bool is_repeated;  /* out: known already, nothing was done */
-        bool is_anonymous; /* out: only counted */
-        bool waits;        /* out: stored, until there is all of it */
-        bool is_change;    /* out: of one that is stored */
+        CaseResult result;
 } Answer;
 
 /* What a person did, or an administrator for them. */

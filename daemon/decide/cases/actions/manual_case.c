@@ -3,22 +3,20 @@
 #include <errno.h>
 
 #include "cases/actions.h"
+#include "cases/complaint_join.h"
 #include "cases/customer_match.h"
-#include "cases/response.h"
-#include "store/case_scan.h"
+#include "cases/open.h"
 #include "store/id.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
 #include "txn/case_view.h"
 #include "txn/contact_details.h"
-#include "values/customer_id.h"
 #include "values/person_name.h"
 #include "values/placeholder.h"
 
 enum {
         LINE_CHARACTERS_MAX = 100,
-        COMMENT_CHARACTERS_MAX = 4000,
-        CASES_MAX = 16 /* the newest ones of a customer */
+        COMMENT_CHARACTERS_MAX = 4000
 };
 
 static const struct {
@@ -100,51 +98,6 @@ ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, 
 
 /* ---- joining ----------------------------------------------------------------------------------------------------- */
 
-/* The newest one; one that was closed in favour of another case only if there is nothing else. */
-static int live_case_find(Txn *tx, Text customer, StateFilter state, Case *ret)
-{
-        Case *cases = NULL;
-        const Case *found = NULL;
-        bool has_original = false;
-        const CaseFilter filter = { .state = state, .customer = customer, .limit = CASES_MAX };
-        const int count = store_cases(tx->store, &filter, tx->arena, &cases);
-        for (int i = count - 1; i >= 0; i--) {
-                const bool is_duplicate = text_is(cases[i].outcome, outcome_text(OUTCOME_DUPLICATE)) ||
-                                          text_is(cases[i].outcome, outcome_text(OUTCOME_REACHED_BEFORE));
-                if (case_mode_tells_nobody(cases[i].mode) || (is_duplicate && has_original))
-                        continue;
-                found = &cases[i];
-                has_original = !is_duplicate;
-        }
-        if (found)
-                *ret = *found;
-        return count < 0 ? count : found ? 0 : -ENOENT;
-}
-
-int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret)
-{
-        const Text customer = response_text(answer->response, FIELD_CUSTOMER);
-        if (!answer->entry) {
-                if (!config_has_default_retention(tx->config, answer->response->source))
-                        return -ENOENT;
-                const int r = store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), customer, tx->arena, ret);
-                return r == -ENOENT || (r >= 0 && ret->state == CASE_CLOSED)
-                               ? customer_match_response(tx, answer->response, ret)
-                               : r;
-        }
-        if (answer->matched) {
-                *ret = *answer->matched;
-                return 0;
-        }
-        const int r = live_case_find(tx, customer, STATE_FILTER_OPEN, ret);
-        return r == -ENOENT ? live_case_find(tx, customer, STATE_FILTER_ANY, ret) : r;
-}
-
-bool complaint_may_change(const StaffComplaint *complaint, const Case *c)
-{
-        return access_decide(&complaint->author, OPERATION_ACT, c) != ACCESS_NONE;
-}
-
 /* Whether correcting the case would put one person's name beside another's phone number or address. */
 static bool would_mix_people(const StaffComplaint *complaint, Response *view)
 {
@@ -178,26 +131,7 @@ static void text_set(Response *r, FieldId field, Text text)
                 r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
 }
 
-int manual_case_identify(Txn *tx, const Case *c, Text customer)
-{
-        ResponseRow *rows;
-        if (!source_is_manual(c->source) || customer_equal(c->customer, customer))
-                return 0;
-        const int count = store_responses_of_case(tx->store, c->number, PAGE_ALL, tx->arena, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
-                Response complaint;
-                if (!source_is_manual(rows[i].source))
-                        continue;
-                response_restore(tx, &rows[i], tx->arena, &complaint);
-                text_set(&complaint, FIELD_CUSTOMER, customer);
-                rows[i].fields = response_to_row(tx, &complaint).fields;
-                r = store_response_erase(tx->store, &rows[i]); /* rewrites the row */
-        }
-        return r;
-}
-
-/* ---- the response ------------------------------------------------------------------------------------------------ */
+/* ---- the request ------------------------------------------------------------------------------------------------- */
 
 /* Every case needs a customer ID, by which it joins and can be erased. A phone number loses its notation. */
 static Text customer_derive(const Txn *tx, const StaffComplaint *complaint, bool is_unique)
@@ -209,9 +143,10 @@ static Text customer_derive(const Txn *tx, const StaffComplaint *complaint, bool
         return email.data ? email : customer_phone_key(tx, phone, tx->arena);
 }
 
-static Response *response_build(const Txn *tx, const Act *act, Text customer, int64_t serial, Arena *arena)
+static Response *response_build(const Txn *tx, const CaseRequest *request, Text customer, int64_t serial)
 {
-        const Text *values = act->complaint->values;
+        const Text *values = request->complaint->values;
+        Arena *arena = request->memory;
         Response *r = arena_new_of(arena, Response);
         *r = (Response){
                 .source = &SOURCE_MANUAL,
@@ -220,7 +155,7 @@ static Response *response_build(const Txn *tx, const Act *act, Text customer, in
                 .submitted = tx->now,
         };
         response_read_fields(NULL, &tx->config->fields, arena, r);
-        r->entered_by = arena_text(arena, act->by);
+        r->entered_by = arena_text(arena, request->act->by);
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 if (FIELDS[f].field != FIELDS_MAX)
                         text_set(r, FIELDS[f].field, values[f]);
@@ -230,42 +165,90 @@ static Response *response_build(const Txn *tx, const Act *act, Text customer, in
 
 /* A rule that matches, such as one for legal threats, decides unless staff have chosen another severity. No rule can
  * dismiss a complaint. */
-static void rule_choose(const Txn *tx, Text chosen, Answer *answer)
+static void rule_choose(const Txn *tx, Text chosen, CaseRequest *request)
 {
         const RuleSet *rules = &tx->config->rules;
         Severity severity = SEVERITY_NORMAL;
         Verdict verdict;
         const bool is_chosen = chosen.data && severity_parse(chosen, &severity);
-        rules_judge(rules, answer->response, tx->arena, &verdict);
+        rules_judge(rules, request->response, tx->arena, &verdict);
         if (verdict.kind != VERDICT_CALL ||
             (is_chosen ? verdict.rule->severity != severity : verdict.rule->severity < severity))
                 verdict.rule = NULL;
-        Rule *own = arena_new_of(answer->memory, Rule);
+        Rule *own = arena_new_of(request->memory, Rule);
         *own = (Rule){ .name = TEXT(MANUAL_SOURCE),
                        .then = THEN_CALL,
                        .severity = severity,
                        .policy = config_policy_of_severity(tx->config, severity) };
-        answer->rule = verdict.rule ? verdict.rule : own;
+        request->rule = verdict.rule ? verdict.rule : own;
 
-        Buffer trail = buffer_in(answer->memory);
+        Buffer trail = buffer_in(request->memory);
         JsonWriter w = json_writer(&trail);
-        rules_write_trail(rules, &verdict, answer->response, tx->arena, &w);
-        answer->rules_trail = buffer_text(&trail);
+        rules_write_trail(rules, &verdict, request->response, tx->arena, &w);
+        request->rules_trail = buffer_text(&trail);
 }
 
 /* Gives a complaint without a customer ID that of the matching case, or else one by which it joins no case. */
-static int customer_identify(Txn *tx, const StaffComplaint *complaint, Answer *answer)
+static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseRequest *request)
 {
-        Case *c = arena_new_of(answer->memory, Case);
+        Case *c = arena_new_of(request->memory, Case);
         int r = customer_match(tx, complaint, c);
         if (r > 0 && (c->state != CASE_CLOSED || !c->customer.data))
-                answer->matched = c;
-        text_set(answer->response, FIELD_CUSTOMER,
+                request->matched = c;
+        text_set(request->response, FIELD_CUSTOMER,
                  r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
-        rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], answer); /* a rule may test the ID */
-        if (r == 0 && (r = case_find_joined(tx, answer, c)) > 0)
-                text_set(answer->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
+        rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request); /* a rule may test the ID */
+        if (r == 0 && (r = case_find_joined(tx, request, c)) > 0)
+                text_set(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
         return r;
+}
+
+/* If the complaint joins a case that it must not correct, it is restricted to a comment. */
+static int request_restrict(Txn *tx, CaseRequest *request)
+{
+        Case joined;
+        int r = case_find_joined(tx, request, &joined);
+        if (r <= 0)
+                return r;
+
+        Response view;
+        r = case_view_load(tx, &joined, tx->arena, &view);
+        if (r < 0)
+                return r;
+        if (complaint_may_change(request->complaint, &joined) && !would_mix_people(request->complaint, &view))
+                return 0;
+
+        Response *whole = request->response;
+        request->complaint = complaint_restrict(request->complaint, &joined, tx->arena);
+        request->response = response_build(tx, request, response_text(whole, FIELD_CUSTOMER), whole->place.offset);
+        return 0;
+}
+
+static int request_build(Txn *tx, const Act *act, Arena *memory, CaseRequest *ret)
+{
+        const StaffComplaint *complaint = act->complaint;
+        const Text customer = complaint->values[COMPLAINT_CUSTOMER];
+        int64_t last_serial;
+        int r = store_manual_serial(tx->store, &last_serial);
+        if (r < 0)
+                return r;
+
+        CaseRequest request = { .origin = ORIGIN_COMPLAINT, .memory = memory, .act = act, .complaint = complaint };
+        request.response = response_build(tx, &request, customer, last_serial + 1);
+        if (customer.data) {
+                rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], &request);
+        } else {
+                r = customer_identify(tx, complaint, &request);
+                if (r < 0)
+                        return r;
+        }
+
+        r = request_restrict(tx, &request);
+        if (r < 0)
+                return r;
+        request.named_owner = request.complaint->values[COMPLAINT_OWNER];
+        *ret = request;
+        return 0;
 }
 
 /* ---- the action -------------------------------------------------------------------------------------------------- */
@@ -316,39 +299,20 @@ static int repeat_answer(Txn *tx, Act *act, const ResponseRow *row)
 static int complaint_record(Txn *tx, Act *act)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
-        const int64_t reopened = tx->batch->result.figures.reopened;
-        int64_t serial;
-        const Text customer = act->complaint->values[COMPLAINT_CUSTOMER];
-        int r = store_manual_serial(tx->store, &serial);
+        CaseRequest request;
+        int r = request_build(tx, act, memory, &request);
         if (r < 0)
                 return r;
-        Answer answer = { .memory = memory,
-                          .response = response_build(tx, act, customer, serial + 1, memory),
-                          .source = &SOURCE_MANUAL,
-                          .entry = act };
-        if (customer.data)
-                rule_choose(tx, act->complaint->values[COMPLAINT_SEVERITY], &answer);
-        else if ((r = customer_identify(tx, act->complaint, &answer)) < 0)
-                return r;
-        Act entry = *act;
-        Case joined;
-        Response view;
-        r = case_find_joined(tx, &answer, &joined);
-        if (r > 0 && (r = case_view_load(tx, &joined, tx->arena, &view)) >= 0 &&
-            (!complaint_may_change(act->complaint, &joined) || would_mix_people(act->complaint, &view))) {
-                entry.complaint = complaint_restrict(act->complaint, &joined, tx->arena);
-                answer.entry = &entry;
-                answer.response =
-                        response_build(tx, &entry, response_text(answer.response, FIELD_CUSTOMER), serial + 1, memory);
-        }
-        if (r >= 0)
-                r = case_on_response(tx, &answer);
+
+        CaseResult result;
+        r = case_on_request(tx, &request, &result);
         if (r < 0)
                 return r;
+
         act->is_done = true;
-        act->is_repeated = answer.is_repeated;
-        act->has_reopened = tx->batch->result.figures.reopened > reopened;
-        return result_load(tx, act, answer.case_number);
+        act->is_repeated = result.kind == CASE_RESULT_REPEATED;
+        act->has_reopened = result.kind == CASE_RESULT_REOPENED;
+        return result_load(tx, act, result.case_number);
 }
 
 /* The caller may have kept the ID that an earlier complaint returned. */

@@ -1,9 +1,9 @@
 /* conversation.c - what the customer writes becomes open work, and what staff do about it: they answer, dismiss it, cancel an
  * appointment, or change whether the address takes messages. */
+#include "cases/conversation.h"
 #include "case/follow_up.h"
 #include "case/overdue.h"
 #include "cases/actions.h"
-#include "cases/conversation.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "deliver/link.h"

@@ -30,7 +30,7 @@ int confirmation_record(Txn *tx, const Answer *answer)
 {
         Response *r = answer->response;
         const Truth said = answer_confirms(tx->config, r);
-        if (said == TRUTH_UNKNOWN || answer->is_drill)
+        if (said == TRUTH_UNKNOWN)
                 return 0;
         return store_contact_confirm(tx->store, response_text(r, FIELD_CUSTOMER), r->submitted, said == TRUTH_TRUE);
 }

@@ -48,13 +48,14 @@ int cohort_on_response(Txn *tx, const Answer *answer)
         Response *response = answer->response;
         const WallTime at = response->submitted;
         Followed f;
-        if (!tx->config->pilot.is_on || answer->is_drill)
+        if (!tx->config->pilot.is_on)
                 return 0;
         int r = followed_find(tx, response_text(response, FIELD_CUSTOMER), at, &f);
         if (r <= 0 || !wall_before(at, f.ends_at))
                 return MIN_OF(r, 0);
         const Real score = measure_score(response);
-        const bool is_second = score.is_known && !answer->is_change && text_equal(f.source, response->source->name) &&
+        const bool is_second = score.is_known && answer->result.kind != CASE_RESULT_CHANGED &&
+                               text_equal(f.source, response->source->name) &&
                                wall_before(f.promised_at, at) &&
                                (!wall_is_set(f.second_at) || wall_before(at, f.second_at));
         if (is_second) {

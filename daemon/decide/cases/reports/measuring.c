@@ -212,7 +212,7 @@ int second_score_record(Txn *tx, const Answer *answer)
 {
         Response *r = answer->response;
         const SecondScore second = { measure_score(r), r->submitted };
-        if (!second.score.is_known || answer->is_repeated || answer->is_change || answer->is_drill)
+        if (!second.score.is_known || !case_result_is_new_response(&answer->result))
                 return 0;
         return store_second_score(tx->store, r->source->name, response_text(r, FIELD_CUSTOMER),
                                   wall_sub(r->submitted, tx->config->reports.second_score), &second);

@@ -13,10 +13,10 @@ enum {
         RUNGS_PER_EVENT = 64, /* see message_add() */
 };
 
-bool customer_may_be_informed(const Txn *tx, const Answer *answer)
+bool customer_may_be_informed(const Txn *tx, const Response *response)
 {
-        return tx->config->customers.channel && !answer->is_drill && !answer->is_again && answer->dead_letter == 0 &&
-               wall_since(tx->now, answer->response->submitted).us < RESPONSE_HOURS_MAX * SPAN_HOUR.us;
+        return tx->config->customers.channel &&
+               wall_since(tx->now, response->submitted).us < RESPONSE_HOURS_MAX * SPAN_HOUR.us;
 }
 
 static bool is_informed(const Txn *tx, const Case *c, Message message)

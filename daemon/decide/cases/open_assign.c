@@ -1,0 +1,112 @@
+/* open_assign.c - the step "assign": who gets the case?
+ *
+ * The routes have named a person or a group. owner_refine() lists the rules that may replace that choice; each of them
+ * is in owner/assignment.c, and records its reason in the event. */
+#include "cases/complaint_join.h"
+#include "cases/events.h"
+#include "cases/owners.h"
+#include "opening.h"
+#include "outbox/customer.h"
+
+bool opening_may_reroute(const Opening *o)
+{
+        const CaseRequest *request = o->request;
+        const Case *c = &o->subject.c;
+        if (request->rule->severity <= c->severity || o->is_too_old)
+                return false;
+        if (request->named_owner.data)
+                return false;
+        return !request->complaint || complaint_may_change(request->complaint, c);
+}
+
+/* Returns whether the case reopens with a higher severity, for which the routes name somebody else. */
+static bool reopens_with_other_owner(const Txn *tx, const Opening *o)
+{
+        const Case *c = &o->subject.c;
+        Response *response = o->request->response;
+        if (c->state == CASE_OPEN || !opening_may_reroute(o))
+                return false;
+        return case_starts_ladder(c, EVENT_FLAGGED, MODE_LIVE, response->submitted) &&
+               severity_changes_owner(tx, c, response, c->severity, &o->routed);
+}
+
+/* A new case goes to the routed owner. An existing case stays with its owner, unless that person has left. */
+static Party initial_owner(const Txn *tx, const Opening *o)
+{
+        if (opening_is_new_case(o) || reopens_with_other_owner(tx, o))
+                return o->routed.owner;
+        const Party current = roster_owner(&tx->config->roster, o->subject.c.owner, tx->now);
+        return party_is_somebody(current) ? current : o->routed.owner;
+}
+
+/* A response may give the case that it joins a stricter policy, unless it is too old, or is a shadow of a live case. */
+static bool may_tighten_policy(const Opening *o)
+{
+        if (opening_is_new_case(o) || o->mode == MODE_TOO_OLD)
+                return false;
+        return o->mode == MODE_LIVE || o->mode == o->subject.c.mode;
+}
+
+static bool may_inform_customer(const Txn *tx, const Opening *o)
+{
+        const CaseRequest *request = o->request;
+        if (!o->rules->informs_customer || request->is_reread || request->is_replayed)
+                return false;
+        return customer_may_be_informed(tx, request->response);
+}
+
+/* Applies the rules that move a case from the routed owner to the person who should make the call. */
+static int owner_refine(Txn *tx, Opening *o)
+{
+        const Text named = o->request->named_owner;
+        Subject *s = &o->subject;
+        CaseEvent *event = &o->event;
+
+        /* 1. A substitute takes the place of an absent owner, and a member that of a group. */
+        const int r = owner_choose_member(tx, s, &o->owner, event);
+        if (r < 0)
+                return r;
+
+        /* 2. A delegate covers a day off, except for an owner whom staff have named or who is opening the case. */
+        if (!text_equal(event->owner, named) && !text_equal(event->owner, event->by))
+                o->owner = owner_cover_day_off(tx, s, o->owner, event);
+
+        /* 3. A new case goes to somebody else, or waits, if the owner has used up the week's budget. */
+        if (o->rules->has_budget && opening_is_new_case(o) && !named.data)
+                return owner_apply_budget(tx, s, &o->owner, event, &o->is_over_budget);
+        return 0;
+}
+
+int opening_assign(Txn *tx, Opening *o)
+{
+        const CaseRequest *request = o->request;
+        Subject *s = &o->subject;
+        CaseEvent *event = &o->event;
+
+        o->owner = initial_owner(tx, o);
+        event_owner(event, o->owner);
+        if (opening_is_new_case(o) && request->named_owner.data && text_equal(request->named_owner, event->owner))
+                event->choice = arena_join(tx->arena, event->by, TEXT(" named "), event->owner);
+
+        /* The policy is settled here, because the choice of a person depends on its deadline. */
+        if (may_tighten_policy(o)) {
+                subject_scene(tx, s, o->owner);
+                policy_tighten(s, request->rule, event);
+        }
+
+        /* The rest matters only if somebody is to be asked to call. */
+        if (o->mode != MODE_LIVE || !case_starts_ladder(&s->c, EVENT_FLAGGED, o->mode, event->submitted_at))
+                return 0;
+
+        /* The cooldown: a recent contact in another case of this customer replaces the call. */
+        if (o->rules->has_cooldown) {
+                const int r = cooldown_find_contact(tx, event->customer, event->severity, &event->reached_in);
+                if (r < 0)
+                        return r;
+                if (event->reached_in != 0)
+                        return 0;
+        }
+
+        event->informs_customer = may_inform_customer(tx, o);
+        return owner_refine(tx, o);
+}

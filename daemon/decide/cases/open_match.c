@@ -1,0 +1,132 @@
+/* open_match.c - the step "match": does the response belong to a case that its customer already has?
+ * The functions that find a case return 1 and set *ret, or return 0 if there is none. */
+#include <errno.h>
+
+#include "cases/complaint_join.h"
+#include "opening.h"
+#include "store/cases.h"
+
+/* Returns NULL if the case's policy is no longer known. */
+static const Policy *policy_of(Txn *tx, const Case *c)
+{
+        return txn_policy(tx, c->policy_name, c->policy_version);
+}
+
+/* Returns whether the case's policy gives each response a case of its own. */
+static bool is_standalone(Txn *tx, const Case *c)
+{
+        const Policy *policy = policy_of(tx, c);
+        return policy && !policy->joins;
+}
+
+/* Finds the customer's newest case from the response's own source. */
+static int same_source_case_find(Txn *tx, Text source, Text customer, Case *ret)
+{
+        int r = store_case_of_customer(tx->store, source, customer, tx->arena, ret);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        if (ret->state == CASE_OPEN || !is_standalone(tx, ret))
+                return 1;
+
+        /* A standalone case was opened beside the customer's other cases, so an older one may still be unclosed. */
+        Case older;
+        r = store_case_not_closed_of_customer(tx->store, source, customer, tx->arena, &older);
+        if (r < 0)
+                return r == -ENOENT ? 1 : r;
+        *ret = older;
+        return 1;
+}
+
+/* A staff complaint may join the case of a survey response, and the other way round. */
+static int other_source_case_find(Txn *tx, const CaseRequest *request, Case *ret)
+{
+        Case c;
+        int r = 0;
+        if (request->matched)
+                c = *request->matched;
+        else if (request->complaint)
+                r = complaint_find_case(tx, response_text(request->response, FIELD_CUSTOMER), &c);
+        else
+                r = response_find_complaint_case(tx, request->response, &c);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+
+        if (is_standalone(tx, &c))
+                return 0;
+        *ret = c;
+        return 1;
+}
+
+static int last_case_find(Txn *tx, const Opening *o, Text customer, Case *ret)
+{
+        const CaseRequest *request = o->request;
+        const int has_own = same_source_case_find(tx, request->response->source->name, customer, ret);
+        if (has_own < 0)
+                return has_own;
+
+        /* A shadow route must not affect the live cases of another source. */
+        if (o->routed.is_shadow)
+                return has_own;
+        /* An unclosed case of the same source wins, unless contact details have led to another case. */
+        if (has_own && ret->state != CASE_CLOSED && !request->matched)
+                return 1;
+
+        const int has_other = other_source_case_find(tx, request, ret);
+        return has_other != 0 ? has_other : has_own;
+}
+
+static bool is_past_reopening(const Txn *tx, const Case *c, const Policy *policy)
+{
+        if (c->state != CASE_CLOSED)
+                return false;
+        return !policy || !wall_before(tx->now, wall_add(c->closed_at, policy->reopens));
+}
+
+/* Returns whether the case was closed with the loss of only a part of the customer's value. */
+static bool is_partial_loss(const Txn *tx, const Case *c)
+{
+        const Measure *m = &c->measure;
+        if (!case_is_lost(c) || !m->amount.is_known || tx->config->reports.is_value_per_case)
+                return false;
+        const bool is_whole_value = m->value.number > 0 && m->amount.number >= m->value.number;
+        return !is_whole_value;
+}
+
+static bool may_join(const Txn *tx, const Opening *o, const Case *c, const Policy *policy)
+{
+        if (is_past_reopening(tx, c, policy))
+                return false;
+
+        const WallTime submitted = o->request->response->submitted;
+        const bool would_reopen = c->state != CASE_OPEN && case_starts_ladder(c, EVENT_FLAGGED, MODE_LIVE, submitted);
+        if (!would_reopen)
+                return true;
+
+        /* A case reopens only to alert, so a response that is too old for that would vanish in it. After a partial loss,
+         * the next closing would replace the lost amount. Both responses get a case of their own. */
+        return !o->is_too_old && !is_partial_loss(tx, c);
+}
+
+int opening_match(Txn *tx, Opening *o)
+{
+        const CaseRequest *request = o->request;
+        const Text customer = response_text(request->response, FIELD_CUSTOMER);
+
+        o->subject.policy = request->rule->policy;
+        if (!customer.data || !o->rules->joins || !request->rule->policy->joins)
+                return 0;
+
+        const int r = last_case_find(tx, o, customer, &o->last);
+        if (r <= 0)
+                return r;
+
+        const Policy *policy = policy_of(tx, &o->last);
+        if (!may_join(tx, o, &o->last, policy))
+                return 0;
+
+        /* A joined case keeps its own policy, if that is still known. */
+        o->subject.c = o->last;
+        if (policy)
+                o->subject.policy = policy;
+        return 0;
+}

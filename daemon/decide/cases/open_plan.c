@@ -1,0 +1,134 @@
+/* open_plan.c - the step "plan": what is the deadline, and who is notified when?
+ *
+ * The event carries the plan in two lists. `steps` replaces the case's escalation, which begins with the alert. `tells`
+ * holds notifications that leave the escalation as it is. The ladder_*() functions compute both from the policy (its
+ * option `ladder` lists the steps) and from the subject's scene: the owner, the roster and the time. */
+#include "cases/events.h"
+#include "opening.h"
+#include "text/phrase.h"
+
+/* ---- the escalation ---------------------------------------------------------------------------------------------- */
+
+static void escalation_start(Txn *tx, Opening *o)
+{
+        LadderScene *scene = &o->subject.scene;
+        CaseEvent *event = &o->event;
+
+        scene->submitted_at = event->submitted_at;
+        scene->window_ends_at = event->window_ends_at;
+        event->has_steps = true;
+        if (o->mode == MODE_LIVE)
+                event->steps = ladder_plan(scene, tx->arena);
+}
+
+/* Returns the notifications that tell the owner of a further response, which happens at most once an hour. */
+static StepList further_response_steps(Txn *tx, const Opening *o)
+{
+        const Subject *s = &o->subject;
+        if (s->c.mode != MODE_LIVE || s->c.state == CASE_CLOSED || case_mode_tells_nobody(o->mode))
+                return (StepList){ 0 };
+
+        const StepList steps = ladder_tell_news(&s->scene, &s->c, o->event.severity, tx->arena);
+        if (s->c.state == CASE_OPEN)
+                return steps;
+
+        /* The customer was reached after giving this response. A contacted case has no waiting steps, so the owner is
+         * told now or not at all. */
+        const bool would_wait = steps.count > 0 && wall_before(tx->now, steps.items[0].due_at);
+        return would_wait || o->mode == MODE_TOO_OLD ? (StepList){ 0 } : steps;
+}
+
+/* The response joins a case without restarting it. Only a stricter policy changes the steps. */
+static int escalation_continue(Txn *tx, Opening *o)
+{
+        Subject *s = &o->subject;
+        CaseEvent *event = &o->event;
+
+        event->owner = TEXT_NONE; /* The case keeps its owner. */
+        if (event->changes_policy && s->c.state == CASE_OPEN)
+                return escalation_replan(tx, s, event->submitted_at, event);
+        event->tells = further_response_steps(tx, o);
+        return 0;
+}
+
+/* ---- adjustments ------------------------------------------------------------------------------------------------- */
+
+static void alert_delay_to_next_day(const Txn *tx, Opening *o)
+{
+        const Zone *zone = party_zone(o->owner);
+        const WallTime tomorrow = zone_day_begins(zone, zone_day(zone, tx->now) + 1);
+        ladder_delay_alert(&o->subject.scene, o->event.steps, tomorrow);
+}
+
+/* The time that a partial response has waited on purpose does not make its alert late. */
+static void alert_allow_for_wait(const Txn *tx, Opening *o)
+{
+        const CaseRequest *request = o->request;
+        Span waited = wall_since(tx->now, request->waited->recorded_at);
+        waited.us = MIN_OF(waited.us, request->response->source->settle_at_most.us);
+
+        for (size_t i = 0; i < o->event.steps.count; i++) {
+                Step *step = &o->event.steps.items[i];
+                if (step->message == MESSAGE_ALERT && wall_before(step->due_at, tx->now))
+                        step->due_at = wall_earlier(wall_add(step->due_at, waited), tx->now);
+        }
+}
+
+/* During a cooldown, nobody is asked to call. The step "apply" closes a new or open case, which notifies its owner. A
+ * contacted or closed case stays as it is, so its owner is notified here. */
+static int escalation_cancel_for_cooldown(Txn *tx, Opening *o)
+{
+        const Subject *s = &o->subject;
+        CaseEvent *event = &o->event;
+
+        event->steps = (StepList){ 0 };
+        if (s->c.state == CASE_NEW || s->c.state == CASE_OPEN)
+                return 0;
+
+        event->has_steps = false;
+        event->owner = TEXT_NONE;
+        const int r = case_postscript(tx, s, MESSAGE_NO_SECOND_CALL, false, &event->tells);
+        if (r < 0)
+                return r;
+        for (size_t i = 0; i < event->tells.count; i++)
+                event->tells.items[i].occurrence = 1; /* This message counts the responses that it is about. */
+        return 0;
+}
+
+/* ---- the step ---------------------------------------------------------------------------------------------------- */
+
+int opening_plan(Txn *tx, Opening *o)
+{
+        const CaseRequest *request = o->request;
+        Subject *s = &o->subject;
+        CaseEvent *event = &o->event;
+        int r;
+
+        subject_scene(tx, s, o->owner);
+        s->scene.inform = o->routed.inform;
+        s->scene.inform_count = o->routed.inform_count;
+        event->window_ends_at = ladder_deadline(&s->scene, event->submitted_at);
+
+        if (case_starts_ladder(&s->c, EVENT_FLAGGED, o->mode, event->submitted_at)) {
+                escalation_start(tx, o);
+        } else {
+                r = escalation_continue(tx, o);
+                if (r < 0)
+                        return r;
+        }
+
+        /* If a complaint reopens a case, the manager may have to be told who did that. */
+        if (request->complaint && event->has_steps) {
+                r = reopening_report(tx, s, PHRASE("%who% reopened the case with another complaint."), event);
+                if (r < 0)
+                        return r;
+        }
+
+        if (o->is_over_budget)
+                alert_delay_to_next_day(tx, o);
+        if (request->waited)
+                alert_allow_for_wait(tx, o);
+        if (event->reached_in != 0)
+                return escalation_cancel_for_cooldown(tx, o);
+        return 0;
+}
