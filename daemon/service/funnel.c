@@ -8,19 +8,20 @@
 #define STAGE_NAME(id, name) name,
 static const char *const STAGES[] = { FUNNEL_STAGES(STAGE_NAME) };
 
-void funnel_count_judged(Funnel *funnel, Judged judged, int64_t count)
+void funnel_count_judged(Funnel *funnel, RecordClass judged, int64_t count)
 {
-        funnel->unsaved.of[FUNNEL_SATISFIED] += judged == JUDGED_SATISFIED ? count : 0;
-        funnel->unsaved.of[FUNNEL_UNCLASSIFIED] += judged == JUDGED_UNJUDGEABLE ? count : 0;
-        funnel->unsaved.of[FUNNEL_UNREADABLE] += judged == JUDGED_DEAD ? count : 0;
-        funnel->unsaved.of[FUNNEL_IGNORED] += judged == JUDGED_IGNORED ? count : 0;
+        funnel->unsaved.of[FUNNEL_SATISFIED] += judged == RECORD_SATISFIED ? count : 0;
+        funnel->unsaved.of[FUNNEL_UNCLASSIFIED] += judged == RECORD_UNCLASSIFIED ? count : 0;
+        funnel->unsaved.of[FUNNEL_UNREADABLE] += judged == RECORD_UNREADABLE ? count : 0;
+        funnel->unsaved.of[FUNNEL_IGNORED] += judged == RECORD_IGNORED ? count : 0;
 }
 
-static void answer_count(FunnelCounts *counts, const Answer *answer)
+static void answer_count(FunnelCounts *counts, const ResponseInput *input)
 {
-        const CaseResultKind kind = answer->result.kind;
-        const bool was_counted = answer->is_again && (kind == CASE_RESULT_REPEATED || kind == CASE_RESULT_ANONYMOUS);
-        if (!answer->rule || was_counted)
+        const CaseResultKind kind = input->result.kind;
+        const bool was_counted =
+                input->kept.is_reread && (kind == CASE_RESULT_REPEATED || kind == CASE_RESULT_ANONYMOUS);
+        if (!input->kept.rule || was_counted)
                 return;
         counts->of[FUNNEL_FLAGGED]++;
         if (kind == CASE_RESULT_REPEATED)
@@ -29,7 +30,7 @@ static void answer_count(FunnelCounts *counts, const Answer *answer)
                 counts->of[FUNNEL_UPDATED]++;
         else if (kind == CASE_RESULT_ANONYMOUS)
                 counts->of[FUNNEL_ANONYMOUS]++;
-        else if (answer->result.is_too_old)
+        else if (input->result.is_too_old)
                 counts->of[FUNNEL_TOO_OLD]++;
         else if (kind != CASE_RESULT_WAITING)
                 counts->of[kind == CASE_RESULT_OPENED ? FUNNEL_OPENED : FUNNEL_JOINED]++;
@@ -45,8 +46,8 @@ void funnel_count_batch(Funnel *funnel, const Batch *batch)
 {
         for (size_t i = 0; i < batch->input_count; i++) {
                 const Input *input = &batch->inputs[i];
-                if (input->kind == INPUT_ANSWER)
-                        answer_count(&funnel->unsaved, &input->answer);
+                if (input->kind == INPUT_RESPONSE)
+                        answer_count(&funnel->unsaved, &input->response);
                 else if (input->kind == INPUT_RESULT)
                         funnel->unsaved.of[FUNNEL_DELIVERED] += has_reached_person(input->sent);
         }

@@ -3,7 +3,7 @@
  * Called:  from the loop thread. */
 #pragma once
 
-#include "classify/judge.h"
+#include "classify/classify.h"
 #include "runtime/committer.h"
 
 #define FUNNEL_STAGES(X) \
@@ -32,7 +32,7 @@ typedef struct Funnel {
         MonoTime save_at;
 } Funnel;
 
-void funnel_count_judged(Funnel *funnel, Judged judged, int64_t count); /* those that do not reach a batch */
+void funnel_count_judged(Funnel *funnel, RecordClass judged, int64_t count); /* those that do not reach a batch */
 void funnel_count_batch(Funnel *funnel, const Batch *batch);            /* once it is committed */
 bool funnel_save(Funnel *funnel, Committer *committer, bool is_urgent); /* each second; true: it writes now */
 int funnel_load(Store *store, WallTime now, Arena *arena, FunnelCounts *ret) MUST_CHECK;

@@ -23,20 +23,20 @@ static bool is_healthy(const Service *s, const Problems *problems)
 
 /* ---- figures ---------------------------------------------------------------------------------------------------- */
 
-static void answer_count(Service *s, const Answer *answer)
+static void answer_count(Service *s, const ResponseInput *input)
 {
-        if (!answer->rule)
+        if (!input->kept.rule)
                 return; /* counted when it was read */
-        feed_note_again(s->feed, answer);
-        const CaseResult *result = &answer->result;
+        feed_note_again(s->feed, input);
+        const CaseResult *result = &input->result;
         Text outcome = result->kind == CASE_RESULT_REPEATED    ? TEXT("repeated")
                        : result->kind == CASE_RESULT_CHANGED   ? TEXT("changed")
                        : result->kind == CASE_RESULT_ANONYMOUS ? TEXT("anonymous")
                        : result->is_too_old                    ? TEXT("too_old")
                                                                : TEXT("flagged");
-        metrics_add(s->metrics, METRIC_RESPONSES, answer->source->name, outcome, 1);
+        metrics_add(s->metrics, METRIC_RESPONSES, input->kept.response->source->name, outcome, 1);
         if (result->kind == CASE_RESULT_OPENED)
-                metrics_add(s->metrics, METRIC_CASES_OPENED, answer->rule->name, TEXT_NONE, 1);
+                metrics_add(s->metrics, METRIC_CASES_OPENED, input->kept.rule->name, TEXT_NONE, 1);
 }
 
 static void act_count(Service *s, const Act *act)
@@ -57,8 +57,8 @@ void service_figures_add(Service *s, const Batch *batch)
         feed_letters_budget(s->feed, s->overview.counts.dead_letter_bytes, f->dead_dropped);
         for (size_t i = 0; i < batch->input_count; i++) {
                 const Input *input = &batch->inputs[i];
-                if (input->kind == INPUT_ANSWER)
-                        answer_count(s, &input->answer);
+                if (input->kind == INPUT_RESPONSE)
+                        answer_count(s, &input->response);
                 else if (input->kind == INPUT_ACT && !input->act->after.is_drill)
                         act_count(s, input->act);
         }
@@ -80,21 +80,21 @@ void service_outcomes_flush(Service *s)
 {
         static const struct {
                 const char *name;
-                Judged judged;
+                RecordClass judged;
         } OUTCOMES[] = {
-                { "satisfied", JUDGED_SATISFIED }, { "unjudgeable", JUDGED_UNJUDGEABLE },
-                { "dead", JUDGED_DEAD },           { "flagged", JUDGED_MAX },
-                { "repeated", JUDGED_MAX },        { "too_old", JUDGED_MAX },
-                { "anonymous", JUDGED_MAX },       { "changed", JUDGED_MAX },
-                { "ignored", JUDGED_IGNORED },
+                { "satisfied", RECORD_SATISFIED }, { "unjudgeable", RECORD_UNCLASSIFIED },
+                { "dead", RECORD_UNREADABLE },           { "flagged", RECORD_CLASS_MAX },
+                { "repeated", RECORD_CLASS_MAX },        { "too_old", RECORD_CLASS_MAX },
+                { "anonymous", RECORD_CLASS_MAX },       { "changed", RECORD_CLASS_MAX },
+                { "ignored", RECORD_IGNORED },
         };
         static const char *const ACTS[] = { "done", "repeated", "refused" };
         for (size_t i = 0; s->config->acts && i < COUNT_OF(ACTS); i++)
                 metrics_add(s->metrics, METRIC_ACTS, TEXT("kafka"), text_from(ACTS[i]), 0);
         for (size_t i = 0; i < s->config->source_count; i++)
                 for (size_t j = 0; j < COUNT_OF(OUTCOMES); j++) {
-                        const Judged judged = OUTCOMES[j].judged;
-                        const int64_t count = judged < JUDGED_MAX ? feed_judged_take(s->feed, i, judged) : 0;
+                        const RecordClass judged = OUTCOMES[j].judged;
+                        const int64_t count = judged < RECORD_CLASS_MAX ? feed_judged_take(s->feed, i, judged) : 0;
                         metrics_add(s->metrics, METRIC_RESPONSES, s->config->sources[i].name,
                                     text_from(OUTCOMES[j].name), (double)count);
                         funnel_count_judged(&s->funnel, judged, count);

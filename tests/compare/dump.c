@@ -129,12 +129,12 @@ static WallTime on_send(void *userdata, const Delivery *d)
 
 /* ---- batches ---------------------------------------------------------------------------------------------------- */
 
-static void response_result_write(const Answer *answer, JsonWriter *w)
+static void response_result_write(const ResponseInput *input, JsonWriter *w)
 {
-        const CaseResultKind kind = answer->result.kind;
-        json_object(w, J_TEXT("response", answer->response->id),
-                    J_TEXT("rule", answer->rule ? answer->rule->name : TEXT_NONE),
-                    J_INTEGER("case", answer->result.case_number), J_BOOL("opened", kind == CASE_RESULT_OPENED),
+        const CaseResultKind kind = input->result.kind;
+        json_object(w, J_TEXT("response", input->kept.response->id),
+                    J_TEXT("rule", input->kept.rule ? input->kept.rule->name : TEXT_NONE),
+                    J_INTEGER("case", input->result.case_number), J_BOOL("opened", kind == CASE_RESULT_OPENED),
                     J_BOOL("repeated", kind == CASE_RESULT_REPEATED),
                     J_BOOL("anonymous", kind == CASE_RESULT_ANONYMOUS), J_BOOL("waits", kind == CASE_RESULT_WAITING),
                     J_BOOL("changed", kind == CASE_RESULT_CHANGED));
@@ -159,8 +159,8 @@ static Text results_json(const Batch *batch, Arena *arena)
         json_open(&w, '[');
         for (size_t i = 0; i < batch->input_count; i++) {
                 const Input *input = &batch->inputs[i];
-                if (input->kind == INPUT_ANSWER)
-                        response_result_write(&input->answer, &w);
+                if (input->kind == INPUT_RESPONSE)
+                        response_result_write(&input->response, &w);
                 else if (input->kind == INPUT_ACT)
                         action_result_write(input->act, &w);
                 else if (input->kind == INPUT_DEAD)

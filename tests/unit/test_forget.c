@@ -3,7 +3,7 @@
 #include <errno.h>
 
 #include "cases/erasure.h"
-#include "classify/judge.h"
+#include "classify/classifier.h"
 #include "engine/engine.h"
 #include "jobs/commands.h"
 #include "store/cases.h"
@@ -13,7 +13,7 @@
 static Config *config;
 static Engine *engine;
 static Session *session;
-static Judge *judge;
+static Classifier *classifier;
 static WallTime now;
 static int64_t offset;
 
@@ -34,7 +34,7 @@ static int scene_begin(void **state)
         CLEANUP(report_freep) Report *report = report_new();
         now = NOON;
         offset = 0;
-        judge = judge_new();
+        classifier = classifier_new(NULL);
         assert_int_equal(make_folder(state), 0);
         Text command = arena_textf(arena, "cd tests/scenario/config && cp -rT example %s && cp -rT retention %s",
                                    folder, folder);
@@ -47,7 +47,7 @@ static int scene_begin(void **state)
 static int scene_end(void **state UNUSED)
 {
         engine = engine_free(engine);
-        judge = judge_free(judge);
+        classifier = classifier_free(classifier);
         config = config_unref(config);
         int r = system(arena_textf(arena, "rm -r %s", folder).data);
         arena = arena_free(arena);
@@ -92,9 +92,9 @@ static void answer_add(Batch *batch, Text customer)
         Text json =
                 arena_textf(batch->arena, "{\"id\":\"%s-%lld\",\"customer\":\"%s\",\"territory\":\"DE-S\",\"nps\":2}",
                             customer.data, (long long)offset, customer.data);
-        assert_int_equal(judge_record(judge, config, config_source(config, TEXT("relationship")), &place, json, now,
-                                      &batch_add(batch, INPUT_ANSWER)->answer, &reason),
-                         JUDGED_FLAGGED);
+        const SurveyRecord survey_record = { config, config_source(config, TEXT("relationship")), &place, json, now };
+        assert_int_equal(classifier_process(classifier, &survey_record, &batch_add(batch, INPUT_RESPONSE)->response.kept, &reason),
+                         RECORD_FLAGGED);
 }
 
 static void answers_come(const char *word, int count, bool is_one_customer)

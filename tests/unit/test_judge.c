@@ -13,19 +13,19 @@ static const WallTime NOW = { INT64_C(1794913200000000) }; /* 2026-11-17 11:00 U
 
 static Arena *arena;
 static Config *config;
-static Judge *judge;
+static Classifier *classifier;
 
 static int begin(void **state UNUSED)
 {
         CLEANUP(report_freep) Report *report = report_new();
         arena = arena_new(1 << 16);
-        judge = judge_new();
+        classifier = classifier_new(NULL);
         return config_load(CONFIG, NOW, report, &config);
 }
 
 static int end(void **state UNUSED)
 {
-        judge = judge_free(judge);
+        classifier = classifier_free(classifier);
         config = config_unref(config);
         arena = arena_free(arena);
         return 0;
@@ -37,7 +37,7 @@ static const JsonValue *explained(const char *source, const char *json)
         JsonWriter w = json_writer(&b);
         const JsonValue *root = NULL;
         Place place = { .topic = TEXT("t"), .record_time = NOW };
-        judge_explain(judge, config, config_source(config, text_from(source)), &place, text_from(json), NOW, &w);
+        judge_explain(classifier, config, config_source(config, text_from(source)), &place, text_from(json), NOW, &w);
         assert_int_equal(json_read_in(arena, buffer_text(&b), &root), JSON_FAULT_NONE);
         return root;
 }
@@ -94,11 +94,11 @@ static void a_field_that_is_not_there_is_shown_with_its_path_and_the_keys_that_a
 
 static bool is_for_a_turn(const Source *source, int id, int nps, WallTime at)
 {
-        Answer answer;
+        KeptResponse answer;
         const char *reason;
         Text json = arena_textf(arena, "{\"id\":%d,\"nps\":%d}", id, nps);
-        (void)judge_record(judge, config, source, &(Place){ .topic = TEXT("t"), .record_time = at }, json, at, &answer,
-                           &reason);
+        const SurveyRecord survey_record = { config, source, &(Place){ .topic = TEXT("t"), .record_time = at }, json, at };
+        (void)classifier_process(classifier, &survey_record, &answer, &reason);
         bool is_kept = answer.memory != NULL;
         (void)arena_free(answer.memory);
         return is_kept;
@@ -112,7 +112,7 @@ static void a_satisfied_answer_is_looked_up_only_where_it_may_correct_another(vo
         Growing *growing = growing_new();
         Source source = config->sources[0];
         int in_vain = 0;
-        judge_follow(judge, growing);
+        classifier->keep.growing = growing;
         assert_false(is_for_a_turn(&source, 0, 9, NOW));
         source.updates = SPAN_DAY;
         assert_true(is_for_a_turn(&source, 0, 9, NOW)); /* what the store has is not known yet */
@@ -125,7 +125,7 @@ static void a_satisfied_answer_is_looked_up_only_where_it_may_correct_another(vo
         }
         assert_in_range(in_vain, 0, UNHAPPY / 100);
         assert_false(is_for_a_turn(&source, 0, 9, wall_add(NOW, span_times(source.updates, 2))));
-        judge_follow(judge, growing_free(growing));
+        classifier->keep.growing = growing_free(growing);
 }
 
 int main(void)

@@ -313,10 +313,11 @@ static int64_t trips_of_strangers(Scene *s, size_t count)
         for (size_t i = 0; i < count; i++) {
                 const Place place = { .topic = TEXT("shop-responses"), .offset = (int64_t)i, .record_time = TUESDAY };
                 const Text json = arena_textf(s->arena, "{\"id\":\"s-%zu\",\"customer\":\"s-%zu\",\"nps\":10}", i, i);
-                Answer *answer = &batch_add(batch, INPUT_ANSWER)->answer;
+                KeptResponse *answer = &batch_add(batch, INPUT_RESPONSE)->response.kept;
                 const char *why;
-                assert_int_equal(judge_record(s->judge, s->config, source, &place, json, TUESDAY, answer, &why),
-                                 JUDGED_SATISFIED);
+                const SurveyRecord survey_record = { s->config, source, &place, json, TUESDAY };
+                assert_int_equal(classifier_process(s->classifier, &survey_record, answer, &why),
+                                 RECORD_SATISFIED);
         }
         int64_t so_far = store->db->pgsql->round_trips;
         assert_int_equal(batch_run(s, batch), 0);
@@ -426,7 +427,7 @@ static void what_was_asked_ahead_is_not_believed_once_it_was_written(void **stat
                 for (int i = 0; i < 5; i++) {
                         s->offset = 10 * turn;
                         batch_answer(s, batch, TUESDAY);
-                        Response *r = batch->inputs[i].answer.response;
+                        Response *r = batch->inputs[i].response.kept.response;
                         r->place.offset += i == 1 ? 0 : i; /* 1: the same place; 2: the same id; then two that join */
                         r->id = arena_textf(arena, "%d-%d", (int)turn, i == 2 ? 0 : i);
                 }

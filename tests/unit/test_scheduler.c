@@ -118,7 +118,7 @@ static void response_add(Run *run, const char *name, const char *owner)
         const Place place = { .topic = source->topic, .offset = run->records++, .record_time = s->now };
         const Text json =
                 arena_textf(s->arena, "{\"id\":\"%lld\",\"nps\":2,\"rep\":\"%s\"}", (long long)place.offset, owner);
-        assert_int_equal(stage_record(s, source, &place, json), JUDGED_FLAGGED);
+        assert_int_equal(stage_record(s, source, &place, json), RECORD_FLAGGED);
 }
 
 static void action_add(Run *run, EventKind kind)

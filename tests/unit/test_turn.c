@@ -63,10 +63,10 @@ static void a_turn_that_fails_for_days_takes_no_more_memory(void **state)
                 assert_true(!act.is_done && !act.customer.data && act.after.number == 0);
                 if (i > 0)
                         continue;
-                of_answer = arena_bytes(batch->inputs[0].answer.memory);
+                of_answer = arena_bytes(batch->inputs[0].response.kept.memory);
                 of_batch = arena_bytes(batch->arena);
         }
-        assert_int_equal(arena_bytes(batch->inputs[0].answer.memory), of_answer);
+        assert_int_equal(arena_bytes(batch->inputs[0].response.kept.memory), of_answer);
         assert_true(arena_bytes(batch->arena) < of_batch + 256 * 1024); /* the words that say why */
         batch->input_count = 2;
         engine_run(s->engine, batch);
@@ -182,7 +182,7 @@ static void the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_fail
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         char trace[] = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
         batch_answer(s, batch, TUESDAY);
-        answer_trace(&batch->inputs[0].answer, text_from(trace));
+        keep_traceparent(&batch->inputs[0].response.kept, text_from(trace));
         memset(trace, 'x', sizeof(trace) - 1); /* the record is gone by then */
         batch_spoil(batch);
         engine_run(s->engine, batch);

@@ -10,7 +10,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "classify/judge.h"
+#include "classify/classifier.h"
 #include "engine/engine.h"
 #include "txn/batch.h"
 
@@ -22,7 +22,7 @@ typedef struct Scene {
         Config *config;
         Engine *engine;
         Session *session;
-        Judge *judge;
+        Classifier *classifier;
         int64_t offset;
 } Scene;
 
@@ -32,7 +32,7 @@ static Scene *scene_on(Store *its)
         static Scene scene;
         CLEANUP(report_freep) Report *report = report_new();
         Text message;
-        scene = (Scene){ .arena = arena_new(1 << 16), .judge = judge_new() };
+        scene = (Scene){ .arena = arena_new(1 << 16), .classifier = classifier_new(NULL) };
         assert_int_equal(config_load(CONFIG, TUESDAY, report, &scene.config), 0);
         assert_int_equal(engine_new(its, scene.arena, &scene.engine, &message), 0);
         scene.session = engine_session(scene.engine);
@@ -44,7 +44,7 @@ static int scene_end(void **state)
 {
         Scene *s = *state;
         s->engine = engine_free(s->engine);
-        s->judge = judge_free(s->judge);
+        s->classifier = classifier_free(s->classifier);
         (void)config_unref(s->config);
         (void)arena_free(s->arena);
         return 0;
@@ -68,12 +68,12 @@ static void batch_answer_of(Scene *s, Batch *batch, WallTime submitted, const ch
                                 "\",\"customer\":\"c-%lld\",\"territory\":\"%s\",\"nps\":2}",
                                 (long long)place.offset, TEXT_ARG(wall_format(submitted, iso)), (long long)place.offset,
                                 territory);
-        Answer answer;
+        KeptResponse answer;
         const char *reason;
-        assert_int_equal(judge_record(s->judge, s->config, config_source(s->config, TEXT("relationship")), &place, json,
-                                      batch->now, &answer, &reason),
-                         JUDGED_FLAGGED);
-        batch_add(batch, INPUT_ANSWER)->answer = answer;
+        const SurveyRecord survey_record = { s->config, config_source(s->config, TEXT("relationship")), &place, json, batch->now };
+        assert_int_equal(classifier_process(s->classifier, &survey_record, &answer, &reason),
+                         RECORD_FLAGGED);
+        batch_add(batch, INPUT_RESPONSE)->response.kept = answer;
 }
 
 static inline void batch_answer(Scene *s, Batch *batch, WallTime submitted)

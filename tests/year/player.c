@@ -28,23 +28,24 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../../daemon/service/audit_watch.h"
 #include "../compare/dump.h"
 #include "../unit/postgres_sample.h"
-#include "../../daemon/service/audit_watch.h"
 #include "audit/consistency.h"
 #include "audit/report.h"
 #include "cases/erasure.h"
 #include "cases/manual_case.h"
+#include "classify/judge.h"
 #include "commands/action_json.h"
 #include "commands/sheet.h"
 #include "control/command_line.h"
 #include "deliver/answer.h"
+#include "detect/score_guess.h"
 #include "intake/lookback.h"
 #include "outbox/customer_health.h"
 #include "rehearsal/stage.h"
 #include "render/view.h"
 #include "service/problem_watch.h"
-#include "detect/score_guess.h"
 #include "store/cases.h"
 #include "store/dead_letters.h"
 
@@ -140,7 +141,7 @@ static int record(Text name, Text value)
         const Source *source = config_source(stage.config, name);
         must(source != NULL);
         const Place place = topic_append(source->topic, value);
-        judge_watch(stage.judge, checks_live ? fits : NULL, checks_live);
+        observer_sample_mapping(stage.classifier->observer, checks_live ? fits : NULL, checks_live);
         (void)stage_record(&stage, source, &place, value);
         return stage_advance(&stage, stage.now, true);
 }
@@ -158,14 +159,14 @@ static void offsets_store(Topic *t)
 
 static void records_audit(Audit *a, Topic *t, AuditReport *report, int64_t fresh[static AUDIT_OUTCOME_MAX])
 {
-        CLEANUP(judge_freep) Judge *judge = judge_new();
+        CLEANUP(classifier_freep) Classifier *classifier = classifier_new(NULL);
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
         AuditBatch batch = { .arena = memory };
-        judge_leave_no_trail(judge);
+        classifier->keep.omits_trail = true;
         const size_t first = FIRST_INDEX(t->count, j, !wall_before(t->records[j].at, a->since));
         for (size_t i = MAX_OF(first, t->expired); i < t->count; i++) {
                 const Place place = { .topic = t->name, .offset = (int64_t)i, .record_time = t->records[i].at };
-                audit_add(a, &batch, judge, &place, t->records[i].value, stage.now);
+                audit_add(a, &batch, classifier, &place, t->records[i].value, stage.now);
                 if (batch.count < LOOK_BACK_PORTION && i + 1 < t->count)
                         continue;
                 batch.end_offset = (int64_t)t->count;
@@ -264,13 +265,13 @@ static int health(Text name, Arena *arena)
 
 static int explain(Text name, Text value, Arena *arena)
 {
-        CLEANUP(judge_freep) Judge *judge = judge_new();
+        CLEANUP(classifier_freep) Classifier *classifier = classifier_new(NULL);
         const Source *source = config_source(stage.config, name);
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         must(source != NULL);
         const Place place = { .topic = source->topic, .record_time = stage.now };
-        (void)judge_explain(judge, stage.config, source, &place, value, stage.now, &w);
+        (void)judge_explain(classifier, stage.config, source, &place, value, stage.now, &w);
         return reply_print("explanation", buffer_text(&b));
 }
 

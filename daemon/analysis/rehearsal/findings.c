@@ -110,9 +110,9 @@ static void answers_write(JsonWriter *w, const Rehearsal *r)
         const int64_t *judged = r->judged;
         json_key(w, "answers");
         json_object(
-                w, J_INTEGER("read", judged[JUDGED_SATISFIED] + judged[JUDGED_FLAGGED] + judged[JUDGED_UNJUDGEABLE]),
-                J_INTEGER("flagged", judged[JUDGED_FLAGGED]), J_INTEGER("unjudgeable", judged[JUDGED_UNJUDGEABLE]),
-                J_INTEGER("unreadable", judged[JUDGED_DEAD]), J_INTEGER("repeated", r->turns.repeated),
+                w, J_INTEGER("read", judged[RECORD_SATISFIED] + judged[RECORD_FLAGGED] + judged[RECORD_UNCLASSIFIED]),
+                J_INTEGER("flagged", judged[RECORD_FLAGGED]), J_INTEGER("unjudgeable", judged[RECORD_UNCLASSIFIED]),
+                J_INTEGER("unreadable", judged[RECORD_UNREADABLE]), J_INTEGER("repeated", r->turns.repeated),
                 J_INTEGER("anonymous", r->turns.anonymous), J_INTEGER("joined", r->turns.joined + r->turns.reopened),
                 J_INTEGER("too_old", r->turns.too_old), J_INTEGER("shadow", r->shadow));
 }

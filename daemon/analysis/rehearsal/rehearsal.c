@@ -307,7 +307,7 @@ Rehearsal *rehearsal_free(Rehearsal *r)
         return NULL;
 }
 
-/* Its bytes are kept, and judged once more when their time has come: they take a tenth of the room of an Answer. */
+/* Its bytes are kept, and judged once more when their time has come: they take a tenth of the room of a KeptResponse. */
 void past_add(PastAnswers *past, const Source *source, const Place *place, Text value, Sifted sifted)
 {
         past->judged[sifted.judged]++;
@@ -365,7 +365,7 @@ int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until)
                 error = stage_start(&r->stage, NULL);
         if (error < 0)
                 return error;
-        judge_leave_no_trail(r->stage.judge);
+        r->stage.classifier->keep.omits_trail = true;
         return 0;
 }
 
@@ -379,7 +379,7 @@ int rehearsal_play(Rehearsal *r)
         NumberSet flagged = { 0 };
         for (size_t at = 0, i = 0; error >= 0 && at < r->past.count; at++) {
                 const PastRecord *record = &r->past.records[at];
-                if (record->sifted.judged == JUDGED_FLAGGED && record->sifted.mark != 0)
+                if (record->sifted.judged == RECORD_FLAGGED && record->sifted.mark != 0)
                         number_set_add(&flagged, record->sifted.mark);
                 if (!record->sifted.is_for_turn && !number_set_has(&flagged, record->sifted.mark))
                         continue;

@@ -84,10 +84,8 @@ int stage_start(Stage *s, const char *path)
         s->path = path;
         if (path) /* else it cannot be opened again */
                 s->store = store_free(s->store);
-        if (!s->judge) {
-                s->judge = judge_new();
-                judge_count(s->judge);
-        }
+        if (!s->classifier)
+                s->classifier = classifier_new(observer_new());
         for (size_t i = 0; i < MAX_OF(s->instance_count, (size_t)1) && r >= 0; i++)
                 r = stage_instance_start(s, i);
         return r;
@@ -106,7 +104,7 @@ void stage_end(Stage *s)
 {
         service_kill(s);
         s->store = store_free(s->store);
-        s->judge = judge_free(s->judge);
+        s->classifier = classifier_free(s->classifier);
         s->config = config_unref(s->config);
 }
 
@@ -117,16 +115,17 @@ Batch *stage_batch(Stage *s)
         return s->batch;
 }
 
-Judged stage_record(Stage *s, const Source *source, const Place *place, Text value)
+RecordClass stage_record(Stage *s, const Source *source, const Place *place, Text value)
 {
-        Answer answer;
+        KeptResponse answer;
         const char *reason = NULL;
         (void)!engine_listen(s->engine, s->now); /* what fails here fails the turn, too */
-        judge_follow(s->judge, session_writer(s->session)->growing);
-        Judged judged = judge_record(s->judge, s->config, source, place, value, s->now, &answer, &reason);
+        s->classifier->keep.growing = session_writer(s->session)->growing;
+        const SurveyRecord survey_record = { s->config, source, place, value, s->now };
+        RecordClass judged = classifier_process(s->classifier, &survey_record, &answer, &reason);
         if (answer.memory)
-                batch_add(stage_batch(s), INPUT_ANSWER)->answer = answer;
-        if (judged == JUDGED_DEAD) {
+                batch_add(stage_batch(s), INPUT_RESPONSE)->response.kept = answer;
+        if (judged == RECORD_UNREADABLE) {
                 Batch *batch = stage_batch(s);
                 Text kept = arena_text(batch->arena, value);
                 batch_add(batch, INPUT_DEAD)->dead =
@@ -179,7 +178,7 @@ int stage_turn(Stage *s)
         batch->deliveries_wanted = me->presence.is_stopping ? 0 : s->outbox_room;
         batch->bytes_wanted = INT64_MAX;
         results_add(s, batch);
-        judge_tallies_move(s->judge, batch);
+        observer_move_counts(s->classifier->observer, batch);
         if (s->hooks.prepare)
                 s->hooks.prepare(s->userdata, batch);
         engine_run(s->engine, batch);

@@ -302,17 +302,17 @@ static void move_add(Batch *batch, const StoryTopic *topic, WallTime time)
 /* At the next offset. */
 static void record_judge(World *w, const StoryRecord *record)
 {
-        static const char *const verdicts[JUDGED_MAX] = { [JUDGED_SATISFIED] = "satisfied",
-                                                          [JUDGED_FLAGGED] = "flagged",
-                                                          [JUDGED_UNJUDGEABLE] = "unjudgeable",
-                                                          [JUDGED_DEAD] = "unreadable" };
+        static const char *const verdicts[RECORD_CLASS_MAX] = { [RECORD_SATISFIED] = "satisfied",
+                                                                [RECORD_FLAGGED] = "flagged",
+                                                                [RECORD_UNCLASSIFIED] = "unjudgeable",
+                                                                [RECORD_UNREADABLE] = "unreadable" };
         StoryTopic *topic = topic_of(w, record->topic);
         Place place = { .topic = topic->name, .offset = topic->next_offset, .record_time = record->record_time };
         Batch *batch = stage_batch(&w->stage);
         const size_t index = batch->input_count;
         w->verdict = verdicts[stage_record(&w->stage, record->source, &place, record->value)];
-        if (record->has_waited && index < batch->input_count && batch->inputs[index].kind == INPUT_ANSWER)
-                batch->inputs[index].answer.arrived_at = record->record_time;
+        if (record->has_waited && index < batch->input_count && batch->inputs[index].kind == INPUT_RESPONSE)
+                batch->inputs[index].response.kept.arrived_at = record->record_time;
         move_add(batch, topic, record->record_time);
         topic->next_offset++;
 }

@@ -21,15 +21,16 @@ static int history_end_load(Txn *tx, const Source *source)
         return 0;
 }
 
-int age_check(Txn *tx, const Answer *answer, WallTime given_at, bool *ret_is_too_old)
+int age_check(Txn *tx, const KeptResponse *kept, WallTime given_at, bool *ret_is_too_old)
 {
-        const WallTime fresh_until = wall_add(given_at, answer->source->max_age);
+        const Source *source = kept->response->source;
+        const WallTime fresh_until = wall_add(given_at, source->max_age);
         bool is_too_old = wall_before(fresh_until, tx->now);
-        if (is_too_old && wall_is_set(answer->arrived_at) && !wall_before(fresh_until, answer->arrived_at)) {
-                const int r = tx->history.source == answer->source ? 0 : history_end_load(tx, answer->source);
+        if (is_too_old && wall_is_set(kept->arrived_at) && !wall_before(fresh_until, kept->arrived_at)) {
+                const int r = tx->history.source == source ? 0 : history_end_load(tx, source);
                 if (r < 0)
                         return r;
-                is_too_old = wall_before(answer->arrived_at, tx->history.ends_at);
+                is_too_old = wall_before(kept->arrived_at, tx->history.ends_at);
         }
         *ret_is_too_old = is_too_old;
         return 0;

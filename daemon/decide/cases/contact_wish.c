@@ -36,22 +36,22 @@ static int note_add(Txn *tx, Subject *s, const Response *later)
         return r < 0 ? r : case_apply(tx, s, &event, &outcome);
 }
 
-int contact_wish_record(Txn *tx, const Answer *answer)
+int contact_wish_record(Txn *tx, Response *response)
 {
         Case *cases;
-        const Text customer = response_text(answer->response, FIELD_CUSTOMER);
+        const Text customer = response_text(response, FIELD_CUSTOMER);
         const int count = store_cases_of_customer(tx->store, customer, tx->arena, &cases);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 Subject s;
                 /* In another survey, the same ID may be another customer's. */
                 if (cases[i].state == CASE_CLOSED || cases[i].mode != MODE_LIVE ||
-                    !(text_equal(cases[i].source, answer->source->name) || source_is_manual(cases[i].source)))
+                    !(text_equal(cases[i].source, response->source->name) || source_is_manual(cases[i].source)))
                         continue;
                 r = subject_load(tx, cases[i].number, true, &s);
                 if (r < 0)
                         break;
-                r = note_add(tx, &s, answer->response);
+                r = note_add(tx, &s, response);
                 subject_done(&s);
         }
         return r;

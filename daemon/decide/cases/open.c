@@ -16,7 +16,7 @@
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/owners.h"
-#include "classify/judge.h"
+#include "classify/classify.h"
 #include "opening.h"
 
 /* A request by staff is live even on a shadow route, where nobody would ever see it. It has no cooldown, because a
@@ -64,7 +64,7 @@ static int anonymous_response_count(Txn *tx, const CaseRequest *request)
         if (request->is_reread)
                 return 0;
         /* A response that arrives page by page counts with its last page. */
-        if (answer_is_complete(response, tx->arena) == TRUTH_FALSE)
+        if (response_is_complete(response, tx->arena) == TRUTH_FALSE)
                 return 0;
 
         const Territory *territory =
@@ -79,7 +79,7 @@ static int opening_admit(Txn *tx, Opening *o, CaseResult *ret)
 {
         const CaseRequest *request = o->request;
 
-        if (answer_is_anonymous(request->response)) {
+        if (response_is_anonymous(request->response)) {
                 *ret = (CaseResult){ .kind = CASE_RESULT_ANONYMOUS };
                 const int r = anonymous_response_count(tx, request);
                 return r < 0 ? r : 0;

@@ -17,17 +17,17 @@ static void linked_foresee(Txn *tx, const Case *c)
         (void)!subject_link(tx, &(Subject){ .memory = tx->arena }, c);
 }
 
-static void answer_foresee(Txn *tx, const Answer *answer)
+static void response_foresee(Txn *tx, const KeptResponse *kept)
 {
-        Response *r = answer->response;
+        Response *r = kept->response;
         store_response_foresee(tx->store, r->source->name, r->id, &r->place);
-        if (!answer->rule)
+        if (!kept->rule)
                 return;
         (void)!response_is_erased(tx, r);
         Case c = { .customer = response_text(r, FIELD_CUSTOMER), .account = response_account(r, tx->arena) };
         (void)!store_group_choose(tx->store, &c, &(int64_t){ 0 });
         linked_foresee(tx, &c);
-        (void)!cooldown_find_contact(tx, c.customer, answer->rule->severity, &c.number);
+        (void)!cooldown_find_contact(tx, c.customer, kept->rule->severity, &c.number);
         if (c.customer.data)
                 (void)!store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), c.customer, tx->arena, &(Case){ 0 });
         (void)!store_case_of_customer(tx->store, r->source->name, c.customer, tx->arena, &c);
@@ -62,8 +62,8 @@ static void inputs_foresee(Txn *tx)
         corrections_prefetch(tx);
         for (size_t i = 0; i < tx->batch->input_count; i++) {
                 const Input *input = &tx->batch->inputs[i];
-                if (input->kind == INPUT_ANSWER)
-                        answer_foresee(tx, &input->answer);
+                if (input->kind == INPUT_RESPONSE)
+                        response_foresee(tx, &input->response.kept);
                 else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
                         result_foresee(tx, input->sent);
                 else if (input->kind == INPUT_DEAD)

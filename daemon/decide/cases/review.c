@@ -16,11 +16,11 @@
 /* ---- entries ----------------------------------------------------------------------------------------------------- */
 
 /* 1: it is too old, erased, or stored as a flagged response. */
-static int is_left_out(Txn *tx, const Answer *answer)
+static int is_left_out(Txn *tx, const KeptResponse *kept)
 {
-        Response *r = answer->response;
+        Response *r = kept->response;
         bool is_too_old;
-        int error = age_check(tx, answer, r->submitted, &is_too_old);
+        int error = age_check(tx, kept, r->submitted, &is_too_old);
         if (error < 0)
                 return error;
         is_too_old &= wall_since(tx->now, r->submitted).us > span_times(SPAN_DAY, REVIEW_RECENT_DAYS).us;
@@ -31,12 +31,12 @@ static int is_left_out(Txn *tx, const Answer *answer)
         return error == -ENOENT ? response_is_erased(tx, r) : error < 0 ? error : 1;
 }
 
-static int entry_add(Txn *tx, const Answer *answer)
+static int entry_add(Txn *tx, const KeptResponse *kept)
 {
-        Subject s = { .memory = answer->memory, .response = answer->response };
+        Subject s = { .memory = kept->memory, .response = kept->response };
         const Routed routed = review_route(tx, s.response);
         int64_t last;
-        int r = routed.is_shadow ? 1 : is_left_out(tx, answer);
+        int r = routed.is_shadow ? 1 : is_left_out(tx, kept);
         if (r != 0 || (r = store_delivery_last(tx->store, &last)) < 0)
                 return MIN_OF(r, 0);
         ReviewRow row = { response_to_row(tx, s.response), response_text(s.response, FIELD_CUSTOMER) };
@@ -59,16 +59,16 @@ static int entry_update(Txn *tx, const ReviewRow *row, Response *later)
         return store_review_update(tx->store, row->response.row, response_to_row(tx, &all).fields);
 }
 
-int review_record(Txn *tx, Answer *answer)
+int review_record(Txn *tx, const KeptResponse *kept)
 {
-        Response *r = answer->response;
+        Response *r = kept->response;
         ReviewRow row;
-        if (answer->review == REVIEW_UNNEEDED)
+        if (kept->review == REVIEW_UNNEEDED)
                 return store_review_remove(tx->store, r->source->name, r->id);
         const int error = store_review_find(tx->store, r->source->name, r->id, tx->arena, &row);
         if (error >= 0)
                 return entry_update(tx, &row, r);
-        return error != -ENOENT ? error : answer->review == REVIEW_NEEDED ? entry_add(tx, answer) : 0;
+        return error != -ENOENT ? error : kept->review == REVIEW_NEEDED ? entry_add(tx, kept) : 0;
 }
 
 /* ---- opening the case -------------------------------------------------------------------------------------------- */

@@ -10,13 +10,12 @@
 
 #include "cases/actions.h"
 #include "cases/age.h"
-#include "cases/corrections.h"
-#include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/open.h"
 #include "cases/owners.h"
 #include "cases/update.h"
-#include "classify/judge.h"
+#include "classify/classify.h"
+#include "classify/growing.h"
 #include "cluster/cluster.h"
 #include "outbox/sync.h"
 #include "store/audit.h"
@@ -47,11 +46,6 @@ static void growing_note(const Txn *tx, const Source *source, Text id, WallTime 
 }
 
 /* ---- while it waits --------------------------------------------------------------------------------------------- */
-
-static bool must_wait(const Txn *tx, Response *r)
-{
-        return r->source->settle.us > 0 && answer_is_complete(r, tx->arena) != TRUTH_TRUE;
-}
 
 /* By our clock, not the record's: what is read late is read together with what follows it. */
 static void wait_on(Txn *tx, const Source *source, ResponseRow *row)
@@ -247,47 +241,9 @@ static int case_follow(Txn *tx, Subject *s, const Growth *g)
 
 /* ---- a record --------------------------------------------------------------------------------------------------- */
 
-/* Kafka repeats, operators replay, and tools send a page again after the next: none of that turns an answer back. */
-static bool is_older(const Txn *tx, const ResponseRow *row, Response *known, Response *r)
+static int row_change(Txn *tx, Growth *g, Response *all, const KeptResponse *kept)
 {
-        const Place *had = &row->place, *has = &r->place;
-        bool is_same_log =
-                text_equal(had->topic, has->topic) && had->partition == has->partition && had->log == has->log;
-        WallTime given = row->submitted_note == SUBMITTED_GIVEN ? row->submitted_at : WALL_NONE;
-        return (is_same_log && (has->offset != had->offset ? has->offset < had->offset : has->item <= had->item)) ||
-               wall_before(has->record_time, had->record_time) ||
-               (r->submitted_note == SUBMITTED_GIVEN &&
-                wall_before(r->submitted, wall_later(given, row->changed_at))) ||
-               (answer_is_complete(known, tx->arena) == TRUTH_TRUE && answer_is_complete(r, tx->arena) == TRUTH_FALSE);
-}
-
-/* A polled edit may have been made right after the previous poll. */
-static bool may_change(const Txn *tx, const ResponseRow *row, Response *known, const Answer *answer)
-{
-        Response *r = answer->response;
-        Text was = response_text(known, FIELD_CUSTOMER);
-        const bool has_waited = r->source->poll && wall_is_set(answer->arrived_at);
-        WallTime at = wall_earlier(has_waited ? answer->arrived_at : r->place.record_time, tx->now);
-        bool is_in_time = r->source->updates.us > 0 && at.us <= wall_add(row->recorded_at, r->source->updates).us;
-        bool is_of_another = was.data && response_has(r, FIELD_CUSTOMER) && !response_is_known_as(r, was);
-        return (row->case_number == 0 || is_in_time) && !is_of_another && !is_older(tx, row, known, r);
-}
-
-/* A repeat of a response must not bring back what retention has erased; a later edit may. */
-static uint64_t erased_fields(const ResponseRow *row, const Response *r)
-{
-        const bool is_edit = r->submitted_note == SUBMITTED_GIVEN &&
-                             wall_before(wall_later(row->submitted_at, row->changed_at), r->submitted);
-        uint64_t fields = 0;
-        for (size_t i = 0; i < r->source->place_count && !is_edit && response_comments_are_erased(row); i++)
-                if (r->source->places[i].erased_with == ERASURE_COMMENTS)
-                        fields |= BIT(r->source->places[i].field);
-        return fields;
-}
-
-static int row_change(Txn *tx, Growth *g, Response *all, const Answer *answer)
-{
-        const Response *later = answer->response;
+        const Response *later = kept->response;
         Verdict verdict;
         Subject s;
         ResponseRow *row = &g->row;
@@ -307,7 +263,7 @@ static int row_change(Txn *tx, Growth *g, Response *all, const Answer *answer)
                 row->changed_at = later->submitted;
         if (row->case_number == 0)
                 wait_on(tx, all->source, row);
-        int r = age_check(tx, answer, g->edited_at, &g->is_too_old);
+        int r = age_check(tx, kept, g->edited_at, &g->is_too_old);
         if (r >= 0)
                 r = row_replace(tx, row, had);
         if (r >= 0)
@@ -315,7 +271,7 @@ static int row_change(Txn *tx, Growth *g, Response *all, const Answer *answer)
         if (r < 0)
                 return r;
         if (row->case_number == 0) /* a satisfied one waits on: its first page may come once more */
-                return g->rule && !must_wait(tx, all) ? row_settle(tx, row, all->arena) : 0;
+                return g->rule && !response_is_partial(all, tx->arena) ? row_settle(tx, row, all->arena) : 0;
         r = subject_load(tx, row->case_number, true, &s);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
@@ -327,67 +283,31 @@ static int row_change(Txn *tx, Growth *g, Response *all, const Answer *answer)
         return r;
 }
 
-static int survey_open(Txn *tx, Answer *answer)
+int update_apply(Txn *tx, const KeptResponse *kept, const ResponseVersion *version)
 {
-        const CaseRequest request = {
-                .origin = ORIGIN_SURVEY,
-                .memory = answer->memory,
-                .response = answer->response,
-                .rule = answer->rule,
-                .rules_trail = answer->rules_trail,
-                .is_too_old = answer->is_too_old,
-                .is_reread = answer->is_again,
-                .is_replayed = answer->dead_letter != 0,
-        };
-        return case_on_request(tx, &request, &answer->result);
+        Growth g = { .row = version->stored, .fields = version->changed_fields };
+        return row_change(tx, &g, version->merged, kept);
 }
 
-static int first_take(Txn *tx, Answer *answer)
+int update_wait(Txn *tx, const KeptResponse *kept, const ResponseVersion *version, CaseResult *ret)
 {
-        if (answer_is_anonymous(answer->response) || !must_wait(tx, answer->response))
-                return survey_open(tx, answer);
-        int forgotten = response_is_erased(tx, answer->response);
-        if (forgotten < 0)
-                return forgotten;
-        if (forgotten) {
-                answer->result.kind = CASE_RESULT_REPEATED;
-                tx->batch->result.figures.repeated++;
-                return 0;
-        }
-        ResponseRow row = response_to_row(tx, answer->response);
-        if (!answer->is_too_old && wall_since(tx->now, row.submitted_at).us > answer->source->max_age.us)
+        const Source *source = kept->response->source;
+        ResponseRow row = response_to_row(tx, kept->response);
+        if (!version->is_too_old && wall_since(tx->now, row.submitted_at).us > source->max_age.us)
                 row.trail = TEXT(TRAIL_READ_LATE);
-        wait_on(tx, answer->source, &row);
+        wait_on(tx, source, &row);
         int r = store_response_add(tx->store, &row);
-        answer->result = (CaseResult){ r > 0 ? CASE_RESULT_WAITING : CASE_RESULT_REPEATED, .is_too_old = answer->is_too_old };
-        return MIN_OF(r, 0);
-}
-
-int response_ingest(Txn *tx, Answer *answer)
-{
-        answer->result = (CaseResult){ CASE_RESULT_NONE };
-        if (tx->writer->cluster && (answer->rule || answer->review == REVIEW_NEEDED)) /* as its own judge has done */
-                growing_note(tx, answer->source, answer->response->id, tx->now, source_grows_for(answer->source));
-        if (tx->writer->cluster && answer->rule)
-                growing_note(tx, answer->source, response_text(answer->response, FIELD_CUSTOMER), tx->now,
-                             tx->config->reports.second_score);
-        int r = answer->rule ? age_check(tx, answer, answer->response->submitted, &answer->is_too_old) : 0;
-        if (r < 0 || source_grows_for(answer->source).us == 0)
-                return r >= 0 && answer->rule ? survey_open(tx, answer) : r;
-        CLEANUP(arena_freep) Arena *memory = arena_new(8192);
-        Growth g = { 0 };
-        Response all;
-        r = store_response_find(tx->store, answer->source->name, answer->response->id, memory, &g.row);
-        if (r == -ENOENT) {
-                r = answer->rule ? correction_date(tx, answer) : 0;
-                return r < 0 || !answer->rule ? r : first_take(tx, answer);
-        }
         if (r < 0)
                 return r;
-        response_restore(tx, &g.row, memory, &all);
-        if (may_change(tx, &g.row, &all, answer))
-                g.fields = response_merge(&all, answer->response, erased_fields(&g.row, answer->response));
-        answer->result.kind = g.fields != 0 ? CASE_RESULT_CHANGED : CASE_RESULT_REPEATED;
-        tx->batch->result.figures.repeated += g.fields == 0;
-        return g.fields != 0 ? row_change(tx, &g, &all, answer) : 0;
+        *ret = (CaseResult){ r > 0 ? CASE_RESULT_WAITING : CASE_RESULT_REPEATED, .is_too_old = version->is_too_old };
+        return 0;
+}
+
+void update_announce(const Txn *tx, const KeptResponse *kept)
+{
+        Response *r = kept->response;
+        if (tx->writer->cluster && (kept->rule || kept->review == REVIEW_NEEDED)) /* as the stage "keep" has done here */
+                growing_note(tx, r->source, r->id, tx->now, source_grows_for(r->source));
+        if (tx->writer->cluster && kept->rule)
+                growing_note(tx, r->source, response_text(r, FIELD_CUSTOMER), tx->now, tx->config->reports.second_score);
 }

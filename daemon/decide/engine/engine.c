@@ -293,9 +293,9 @@ static void batch_rewind(Batch *batch, ArenaMark start)
 {
         for (size_t i = 0; i < batch->input_count; i++) {
                 Input *input = &batch->inputs[i];
-                if (input->kind == INPUT_ANSWER) {
-                        input->answer.response->folded = NULL;
-                        arena_rewind(input->answer.memory, input->answer.end);
+                if (input->kind == INPUT_RESPONSE) {
+                        input->response.kept.response->folded = NULL;
+                        arena_rewind(input->response.kept.memory, input->response.kept.end);
                 } else if (input->kind == INPUT_ACT) {
                         act_clear(input->act);
                 }

@@ -1,13 +1,11 @@
 /* inputs.c - stores a batch's offsets and passes each input to the module that handles it. */
 #include "cases/actions.h"
-#include "cases/contact_wish.h"
 #include "cases/corrections.h"
 #include "cases/events.h"
 #include "cases/manual_case.h"
 #include "cases/prefetch.h"
 #include "cases/review.h"
-#include "cases/thanks.h"
-#include "cases/update.h"
+#include "cases/survey.h"
 #include "dead_letters.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
@@ -68,28 +66,6 @@ static int partition_move(Txn *tx, const PartitionMove *move)
                                                    .found_at = tx->now });
 }
 
-static int response_apply(Txn *tx, Answer *answer)
-{
-        int r = response_ingest(tx, answer);
-        if (r >= 0 && answer->may_be_second)
-                r = second_score_record(tx, answer);
-        if (r >= 0)
-                r = confirmation_record(tx, answer);
-        if (r >= 0 && answer->is_promoter)
-                r = promoter_record(tx, answer);
-        if (r >= 0 && answer->review != REVIEW_UNAFFECTED)
-                r = review_record(tx, answer);
-        if (r >= 0 && answer->declines_contact && case_result_is_new_response(&answer->result))
-                r = contact_wish_record(tx, answer);
-        if (r >= 0 && case_result_is_new_response(&answer->result))
-                r = tallies_store(tx, answer->tallies);
-        if (r >= 0 && (answer->may_be_second || answer->has_left))
-                r = cohort_on_response(tx, answer);
-        return r < 0 || answer->dead_letter == 0
-                       ? r
-                       : store_dead_letter_save(tx->store, answer->dead_letter, DEAD_LETTER_REPLAYED);
-}
-
 static int act_follow(Txn *tx, Act *act)
 {
         int r = act->next ? case_check_actions(tx, act) : 0;
@@ -136,8 +112,8 @@ static int input_follow(Txn *tx, Input *input)
         switch (input->kind) {
         case INPUT_RESULT:
                 return outbox_record_result(tx, input->sent);
-        case INPUT_ANSWER:
-                return response_apply(tx, &input->answer);
+        case INPUT_RESPONSE:
+                return survey_process(tx, &input->response.kept, &input->response.result);
         case INPUT_DEAD:
                 return dead_letter_record(tx, &input->dead);
         case INPUT_DRILL:
@@ -178,8 +154,8 @@ static int input_apply(Txn *tx, Input *input)
                 return 0;
         }
         ArenaMark start = arena_mark(tx->arena);
-        if (input->kind == INPUT_ANSWER && input->answer.judged_by)
-                tx->config = input->answer.judged_by;
+        if (input->kind == INPUT_RESPONSE && input->response.classified_with)
+                tx->config = input->response.classified_with;
         int r = input_follow(tx, input);
         tx->config = tx->batch->config;
         arena_rewind(tx->arena, start);

@@ -9,7 +9,7 @@
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "cases/open.h"
-#include "classify/judge.h"
+#include "classify/classifier.h"
 #include "cluster/cluster.h"
 #include "jobs/commands.h"
 #include "jobs/jobs.h"
@@ -108,7 +108,7 @@ static WallTime alert_due_at(const Txn *tx, const Case *c)
 }
 
 /* The same bytes each time: id and time are the drill's. */
-static int drill_open(Txn *tx, DrillRow *d, Answer *answer, Text key)
+static int drill_open(Txn *tx, DrillRow *d, const KeptResponse *answer, Text key)
 {
         Case c;
         CaseResult result;
@@ -141,22 +141,22 @@ static int drill_open(Txn *tx, DrillRow *d, Answer *answer, Text key)
 int drill_on_record(Txn *tx, const DeadLetterRow *record)
 {
         DrillRow d;
-        Answer answer;
+        KeptResponse answer;
         const char *reason;
         const Source *source = config_source_of(tx->config, record->place.topic);
         int r = drill_last(tx, &d);
         if (r < 0 || !source || !is_under_way(&d) || wall_is_set(d.read_at) ||
             !text_equal(record->key, drill_key(tx, &d, tx->arena)))
                 return r;
-        CLEANUP(judge_freep) Judge *judge = judge_new();
-        Judged judged =
-                judge_record(judge, tx->config, source, &record->place, record->value, tx->now, &answer, &reason);
+        CLEANUP(classifier_freep) Classifier *classifier = classifier_new(NULL);
+        const SurveyRecord survey_record = { tx->config, source, &record->place, record->value, tx->now };
+        RecordClass judged = classifier_process(classifier, &survey_record, &answer, &reason);
         d.read_at = tx->now;
-        if (judged == JUDGED_DEAD)
+        if (judged == RECORD_UNREADABLE)
                 r = drill_fail(tx, &d, arena_textf(tx->arena, "the test response cannot be read: %s", reason));
-        else if (judged != JUDGED_FLAGGED)
+        else if (judged != RECORD_FLAGGED)
                 r = drill_fail(tx, &d, TEXT("no rule flags the test response"));
-        else if (answer_is_anonymous(answer.response))
+        else if (response_is_anonymous(answer.response))
                 r = drill_fail(tx, &d, TEXT("the test response has no customer"));
         else
                 r = drill_open(tx, &d, &answer, record->key);

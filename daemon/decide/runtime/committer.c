@@ -296,8 +296,8 @@ static void records_forget(Batch *batch)
                 Input *input = &batch->inputs[i];
                 if (!input_is_of_log(input))
                         batch->inputs[kept++] = *input;
-                else if (input->kind == INPUT_ANSWER)
-                        (void)arena_free(input->answer.memory);
+                else if (input->kind == INPUT_RESPONSE)
+                        (void)arena_free(input->response.kept.memory);
         }
         batch_cut(batch, kept);
         batch->move_count = 0;

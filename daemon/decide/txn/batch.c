@@ -17,9 +17,9 @@ Batch *batch_free(Batch *batch)
         if (!batch)
                 return NULL;
         for (size_t i = 0; i < batch->input_count; i++)
-                if (batch->inputs[i].kind == INPUT_ANSWER) {
-                        (void)arena_free(batch->inputs[i].answer.memory);
-                        (void)config_unref(batch->inputs[i].answer.judged_by);
+                if (batch->inputs[i].kind == INPUT_RESPONSE) {
+                        (void)arena_free(batch->inputs[i].response.kept.memory);
+                        (void)config_unref(batch->inputs[i].response.classified_with);
                 }
         for (Delivery *d = batch->result.deliveries; d;) {
                 Delivery *next = d->next;
@@ -37,7 +37,7 @@ Input *batch_add(Batch *batch, InputKind kind)
                 arena_grow(batch->arena, batch->inputs, batch->input_count, &batch->input_capacity, sizeof(Input));
         Input *input = &batch->inputs[batch->input_count++];
         *input = (Input){ .kind = kind };
-        if (kind == INPUT_ANSWER)
+        if (kind == INPUT_RESPONSE)
                 batch->answer_count++;
         return input;
 }
@@ -46,8 +46,8 @@ void batch_reconfigure(Batch *batch, const Config *config)
 {
         Config *before = batch->config;
         for (size_t i = 0; i < batch->input_count; i++)
-                if (batch->inputs[i].kind == INPUT_ANSWER && !batch->inputs[i].answer.judged_by)
-                        batch->inputs[i].answer.judged_by = config_ref(before);
+                if (batch->inputs[i].kind == INPUT_RESPONSE && !batch->inputs[i].response.classified_with)
+                        batch->inputs[i].response.classified_with = config_ref(before);
         batch->config = config_ref(config);
         (void)config_unref(before);
 }
@@ -106,7 +106,7 @@ bool batch_withdraws(const Batch *batch, const Delivery *d)
 
 bool input_is_of_log(const Input *input)
 {
-        return (input->kind == INPUT_ANSWER && input->answer.dead_letter == 0 && !input->answer.is_again) ||
+        return (input->kind == INPUT_RESPONSE && input->response.kept.dead_letter == 0 && !input->response.kept.is_reread) ||
                (input->kind == INPUT_ACT && input->act->record && input->act->record->row == 0) ||
                input->kind == INPUT_DEAD || input->kind == INPUT_DRILL || input->kind == INPUT_PLACE;
 }
@@ -116,7 +116,7 @@ void batch_cut(Batch *batch, size_t count)
         batch->input_count = count;
         batch->answer_count = 0;
         for (size_t i = 0; i < count; i++)
-                batch->answer_count += batch->inputs[i].kind == INPUT_ANSWER;
+                batch->answer_count += batch->inputs[i].kind == INPUT_RESPONSE;
 }
 
 int act_refuse(const Batch *batch, Act *act, const char *format, ...)

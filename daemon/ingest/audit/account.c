@@ -116,20 +116,21 @@ static bool source_has_updates(const Source *source)
         return source_grows_for(source).us > 0;
 }
 
-void audit_add(const Audit *a, AuditBatch *batch, Judge *judge, const Place *place, Text json, WallTime now)
+void audit_add(const Audit *a, AuditBatch *batch, Classifier *classifier, const Place *place, Text json, WallTime now)
 {
-        static const AuditOutcome OUTCOMES[JUDGED_MAX] = {
-                [JUDGED_SATISFIED] = AUDIT_SATISFIED,      [JUDGED_FLAGGED] = AUDIT_MISSING,
-                [JUDGED_UNJUDGEABLE] = AUDIT_UNCLASSIFIED, [JUDGED_DEAD] = AUDIT_UNREADABLE,
-                [JUDGED_IGNORED] = AUDIT_IGNORED,
+        static const AuditOutcome OUTCOMES[RECORD_CLASS_MAX] = {
+                [RECORD_SATISFIED] = AUDIT_SATISFIED,       [RECORD_FLAGGED] = AUDIT_MISSING,
+                [RECORD_UNCLASSIFIED] = AUDIT_UNCLASSIFIED, [RECORD_UNREADABLE] = AUDIT_UNREADABLE,
+                [RECORD_IGNORED] = AUDIT_IGNORED,
         };
-        Answer answer;
+        KeptResponse answer;
         const char *reason;
-        const Judged judged = judge_record(judge, a->config, a->source, place, json, now, &answer, &reason);
+        const SurveyRecord survey_record = { a->config, a->source, place, json, now };
+        const RecordClass judged = classifier_process(classifier, &survey_record, &answer, &reason);
         AuditItem *item = audit_add_known(batch, place, OUTCOMES[judged]);
-        item->fault = judged == JUDGED_DEAD ? text_from(reason) : TEXT_NONE;
+        item->fault = judged == RECORD_UNREADABLE ? text_from(reason) : TEXT_NONE;
         item->json = a->repairs ? TEXT_NONE : arena_text(batch->arena, json);
-        if (answer.memory && (judged == JUDGED_FLAGGED || source_has_updates(a->source)))
+        if (answer.memory && (judged == RECORD_FLAGGED || source_has_updates(a->source)))
                 item->answer = answer;
         else
                 (void)arena_free(answer.memory);
@@ -315,7 +316,7 @@ static int reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const 
                                                                  : wall_before(stored->record_time, at->record_time);
         Case c;
         if (!item->answer.rule || !is_later || row->case_number == 0 ||
-            wall_before(row->recorded_at, a->mapped_since) || answer_is_complete(r, tx->arena) == TRUTH_FALSE ||
+            wall_before(row->recorded_at, a->mapped_since) || response_is_complete(r, tx->arena) == TRUTH_FALSE ||
             !has_other_content(tx, row, r, false) ||
             (r->submitted_note == SUBMITTED_GIVEN &&
              wall_before(r->submitted, wall_later(row->submitted_at, row->changed_at))))
@@ -381,7 +382,7 @@ static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
         else if (wall_is_set(discarded_at) &&
                  (item->place.is_undated || !wall_before(discarded_at, item->place.record_time)))
                 item->outcome = AUDIT_UPDATED;
-        else if (answer_is_anonymous(r) || past.was_anonymous)
+        else if (response_is_anonymous(r) || past.was_anonymous)
                 item->outcome = AUDIT_ANONYMOUS;
         else if (trace.dismissed_letters > 0)
                 item->outcome = AUDIT_DISMISSED;

@@ -347,7 +347,7 @@ static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look 
                 item->cause = unknown_text(&r, FIELD_ID);
         if (guessed != MOOD_UNKNOWN && item->unchecked != AUDIT_IGNORED)
                 item->cause = guess_text(guess, item->cause, tx->arena);
-        item->is_exempt = item->unchecked == AUDIT_UNCLASSIFIED && answer_is_complete(&r, tx->arena) == TRUTH_FALSE;
+        item->is_exempt = item->unchecked == AUDIT_UNCLASSIFIED && response_is_complete(&r, tx->arena) == TRUTH_FALSE;
         item->is_dissatisfied = mood == MOOD_LOW || has_threat(a, &r, mood);
         if (unreadable)
                 r.id = TEXT_NONE;
@@ -368,7 +368,7 @@ static AuditSign flagged_sign(const Audit *a, AuditItem *item, Arena *arena)
         Response *r = item->answer.response;
         const bool has_contact = response_text(r, FIELD_PHONE).data || response_text(r, FIELD_EMAIL).data;
         if (item->outcome == AUDIT_ANONYMOUS && !a->source->is_confidential) {
-                if (has_contact && answer_is_anonymous(r))
+                if (has_contact && response_is_anonymous(r))
                         item->cause = arena_join(arena, unknown_text(r, FIELD_CUSTOMER),
                                                  TEXT(", although there are contact details"));
                 return item->cause.data ? SIGN_LOST : SIGN_ANONYMOUS;

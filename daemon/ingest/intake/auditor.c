@@ -35,7 +35,7 @@ struct Auditor {
         AuditBatch batch;
         size_t batch_position, batch_records; /* in the portion; before the batch */
         LookBack *back;
-        Judge *judge;
+        Classifier *classifier;
         SchemaRecheck recheck;
         size_t records;
         Text error;
@@ -55,7 +55,7 @@ static void pass_clear(Auditor *x)
 {
         audit_batch_clear(&x->batch);
         x->back = lookback_free(x->back);
-        x->judge = judge_free(x->judge);
+        x->classifier = classifier_free(x->classifier);
         x->audit.arena = arena_free(x->audit.arena);
         x->config = config_unref(x->config);
 }
@@ -262,9 +262,9 @@ static bool responses_replay(Auditor *x)
         for (AuditItem *item = x->batch.items; item < x->batch.items + x->batch.count; item++) {
                 if (!audit_needs_replay(&x->audit, item))
                         continue;
-                item->answer.is_again = has_any = true;
+                item->answer.is_reread = has_any = true;
                 item->answer.end = arena_mark(item->answer.memory);
-                committer_add(x->feed->committer, INPUT_ANSWER)->answer = item->answer;
+                committer_add(x->feed->committer, INPUT_RESPONSE)->response.kept = item->answer;
                 item->answer.memory = NULL;
         }
         return has_any;
@@ -357,7 +357,7 @@ static Text record_add(Auditor *x, const Record *record)
                         arena_text(x->batch.arena, text_from(d.error));
         Place place = record->place;
         for (Text json; decoded_next(&d, &json); place.item++)
-                audit_add(&x->audit, &x->batch, x->judge, &place, json, clock_wall());
+                audit_add(&x->audit, &x->batch, x->classifier, &place, json, clock_wall());
         return TEXT_NONE;
 }
 
@@ -437,11 +437,11 @@ static void source_begin(Auditor *x, bool repairs)
                 .scope = x->request->parameters.scope,
                 .repairs = repairs,
         };
-        x->judge = judge_new();
+        x->classifier = classifier_new(NULL);
         if (repairs)
-                judge_follow(x->judge, x->feed->growing);
+                x->classifier->keep.growing = x->feed->growing;
         else
-                judge_leave_no_trail(x->judge);
+                x->classifier->keep.omits_trail = true;
         x->recheck = (SchemaRecheck){ clock_wall() };
         x->records = 0;
         x->error = TEXT_NONE;

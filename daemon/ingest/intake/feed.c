@@ -221,16 +221,17 @@ static WallTime arrival_find(const Bookmark *b, const Record *record)
 /* NULL, or why it is unreadable. */
 static const char *response_judge(Feed *f, const Bookmark *b, const Record *record, const Place *place, Text json)
 {
-        Answer answer;
-        const char *reason;
-        Judged judged = judge_record(f->judge, f->config, record->source, place, json, f->now, &answer, &reason);
-        if (judged == JUDGED_DEAD)
-                return reason;
-        f->judged[record->source - f->config->sources][judged]++;
-        if (answer.memory) {
-                answer.arrived_at = offset_was_counted(&b->at, place->offset) ? WALL_NONE : arrival_find(b, record);
-                answer_trace(&answer, record_header(record, "traceparent"));
-                committer_add(f->committer, INPUT_ANSWER)->answer = answer;
+        const SurveyRecord survey_record = { f->config, record->source, place, json, f->now };
+        KeptResponse kept;
+        const char *fault;
+        const RecordClass kind = classifier_process(f->classifier, &survey_record, &kept, &fault);
+        if (kind == RECORD_UNREADABLE)
+                return fault;
+        f->judged[record->source - f->config->sources][kind]++;
+        if (kept.memory) {
+                kept.arrived_at = offset_was_counted(&b->at, place->offset) ? WALL_NONE : arrival_find(b, record);
+                keep_traceparent(&kept, record_header(record, "traceparent"));
+                committer_add(f->committer, INPUT_RESPONSE)->response.kept = kept;
         }
         return NULL;
 }
@@ -251,7 +252,7 @@ static void record_judge(Feed *f, const Bookmark *b, const Record *record, Decod
         f->answers += d->count - 1; /* on_record() counts one */
         source_health_count(f, record->source, has_readable ? NULL : reason);
         if (reason) {
-                f->judged[record->source - f->config->sources][JUDGED_DEAD]++;
+                f->judged[record->source - f->config->sources][RECORD_UNREADABLE]++;
                 dead_add(f, record, reason);
         }
 }
@@ -306,13 +307,13 @@ static bool record_take(Feed *f, Bookmark *b, const Record *record)
                 return true;
         }
         mark_set(f->mark, &record->place);
-        judge_skip_scores(f->judge, offset_was_counted(&b->at, record->place.offset));
+        observer_skip_scores(f->classifier->observer, offset_was_counted(&b->at, record->place.offset));
         bool is_taken = true;
         if (record->source == f->config->acts)
                 act_read(f, record);
         else
                 is_taken = survey_record_take(f, b, record);
-        judge_skip_scores(f->judge, false);
+        observer_skip_scores(f->classifier->observer, false);
         mark_clear(f->mark);
         return is_taken;
 }
@@ -371,9 +372,9 @@ static bool has_room(void *userdata, bool is_act)
         Feed *f = userdata;
         if (f->is_stopping || !f->is_continued || f->letters.is_full || !committer_can_write(f->committer))
                 return false;
-        if (judge_is_full(f->judge))
+        if (observer_is_full(f->classifier->observer))
                 committer_wake(f->committer);
-        bool has = gather_has_room(f) && !judge_is_full(f->judge) && f->ops->has_room(f->userdata) &&
+        bool has = gather_has_room(f) && !observer_is_full(f->classifier->observer) && f->ops->has_room(f->userdata) &&
                    (!is_act || f->acts_gathered < ACTS_MAX);
         if (!has) {
                 f->now = WALL_NONE;
@@ -397,7 +398,7 @@ void feed_offsets_add(Feed *f, Batch *batch)
                 move->to.topic = arena_text(batch->arena, b->at.topic);
                 b->stored_offset = b->at.next_offset;
         }
-        judge_tallies_move(f->judge, batch);
+        observer_move_counts(f->classifier->observer, batch);
         batch->is_behind = !f->has_caught_up;
         if (f->events.arrived > f->events.told)
                 batch->published = f->events.told = f->events.arrived;
@@ -435,10 +436,9 @@ int feed_new(const Config *config, Session *session, const FeedOps *ops, void *u
         f->config = config_ref(config);
         f->bookmark_memory = arena_new(4096);
         f->decoding = arena_new(64 * 1024);
-        f->judge = judge_new();
-        judge_count(f->judge);
+        f->classifier = classifier_new(observer_new());
         f->growing = session_writer(session)->growing;
-        judge_follow(f->judge, f->growing);
+        f->classifier->keep.growing = f->growing;
         f->letters.gather_bytes_max = (size_t)memory_share(32, 1 << 20, 4 << 20);
         fits_renew(f, NULL);
         passed_load(f, store);
@@ -569,7 +569,7 @@ Feed *feed_free(Feed *f, bool is_good_end)
         f->intake = intake_free(f->intake);
         while (f->lookups)
                 lookup_free(f->lookups);
-        f->judge = judge_free(f->judge);
+        f->classifier = classifier_free(f->classifier);
         f->mark = mark_close(f->mark, is_good_end);
         f->bookmark_memory = arena_free(f->bookmark_memory);
         f->letters.pending.arena = arena_free(f->letters.pending.arena);
@@ -616,7 +616,7 @@ FeedFigures feed_figures(const Feed *f)
         };
 }
 
-int64_t feed_judged_take(Feed *f, size_t source, Judged judged)
+int64_t feed_judged_take(Feed *f, size_t source, RecordClass judged)
 {
         int64_t count = f->judged[source][judged];
         f->judged[source][judged] = 0;

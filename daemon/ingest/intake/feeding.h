@@ -172,7 +172,7 @@ struct Feed {
         const FeedOps *ops;
         void *userdata;
         Intake *intake;
-        Judge *judge;
+        Classifier *classifier;
         Arena *decoding; /* of one record */
         struct {
                 SchemaLookup *lookups;
@@ -192,7 +192,7 @@ struct Feed {
         int64_t answers, replays;
         size_t acts_gathered; /* in the batch that has not left yet */
         Growing *growing; /* the turn's */
-        int64_t (*judged)[JUDGED_MAX]; /* of each source, since they were last asked for */
+        int64_t (*judged)[RECORD_CLASS_MAX]; /* of each source, since they were last asked for */
 
         bool is_shared; /* the store */
         GroupCensus census;
@@ -231,7 +231,7 @@ struct Feed {
         bool reread_needs_schema;
         SchemaRecheck reread_recheck;
         LookBack *back; /* which reads it */
-        Judge *reread_judge; /* its own: these answers say nothing of how well a source fits today's messages */
+        Classifier *reread_classifier; /* its own: these answers say nothing of how well a source fits today's messages */
 };
 
 /* bookmark.c */

@@ -36,7 +36,7 @@ void fits_renew(Feed *f, const Config *before)
         free(f->judged);
         f->judged = calloc(config->source_count, sizeof(*f->judged));
         must(f->judged != NULL);
-        judge_watch(f->judge, f->fits, LOOKS_A_SECOND);
+        observer_sample_mapping(f->classifier->observer, f->fits, LOOKS_A_SECOND);
 }
 
 const Fit *feed_fit(const Feed *f, size_t source)
@@ -133,7 +133,7 @@ static void passed_follow(Feed *f, const Source *source, const Misfit *m)
 
 void fits_tick(Feed *f)
 {
-        judge_watch(f->judge, f->fits, LOOKS_A_SECOND);
+        observer_sample_mapping(f->classifier->observer, f->fits, LOOKS_A_SECOND);
         for (size_t i = 0; i < f->config->source_count; i++) {
                 Fit *fit = &f->fits[i];
                 for (size_t j = 0; j < COUNT_OF(MISFIT_NOTICES); j++)

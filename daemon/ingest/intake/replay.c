@@ -2,6 +2,7 @@
  * takes the road of every answer, and in the same transaction its dead letter is marked as replayed. What has killed
  * the process is tried by another one first. */
 #include "base/clock.h"
+#include "classify/judge.h"
 #include "feeding.h"
 #include "store/dead_letters.h"
 
@@ -33,7 +34,7 @@ static DecodedRecord letter_decode(Feed *f, const Source *source, const DeadLett
 static bool is_all_readable(Feed *f, const Source *source, Place place, DecodedRecord d)
 {
         for (Text json; decoded_next(&d, &json);)
-                if (judge_sift(f->judge, f->config, source, &place, json).judged == JUDGED_DEAD)
+                if (judge_sift(f->classifier, f->config, source, &place, json).judged == RECORD_UNREADABLE)
                         return false;
         return !d.error;
 }
@@ -48,22 +49,23 @@ static void letter_judge(Replay *replay, const Source *source, const DeadLetterR
         place.item = 0;
         mark_set(f->mark, &place);
         const bool is_readable = is_all_readable(f, source, place, d);
-        judge_skip_scores(f->judge, !is_readable || text_ends(row->reason, TEXT(PARTLY_READ))); /* none counts twice */
+        observer_skip_scores(f->classifier->observer, !is_readable || text_ends(row->reason, TEXT(PARTLY_READ))); /* none counts twice */
         bool has_answer = false;
         for (Text json; decoded_next(&d, &json); place.item++) {
-                Answer answer;
+                KeptResponse answer;
                 const char *reason;
-                Judged judged = judge_record(f->judge, f->config, source, &place, json, clock_wall(), &answer, &reason);
+                const SurveyRecord survey_record = { f->config, source, &place, json, clock_wall() };
+                RecordClass judged = classifier_process(f->classifier, &survey_record, &answer, &reason);
                 f->judged[source - f->config->sources][judged] += is_readable;
-                replay->flagged += is_readable && judged == JUDGED_FLAGGED;
+                replay->flagged += is_readable && judged == RECORD_FLAGGED;
                 if (!answer.memory)
                         continue;
                 answer.dead_letter = is_readable ? row->row : 0;
-                answer.is_again = !is_readable;
-                committer_add(f->committer, INPUT_ANSWER)->answer = answer;
+                answer.is_reread = !is_readable;
+                committer_add(f->committer, INPUT_RESPONSE)->response.kept = answer;
                 has_answer = true;
         }
-        judge_skip_scores(f->judge, false);
+        observer_skip_scores(f->classifier->observer, false);
         mark_clear(f->mark);
         replay->unreadable += !is_readable;
         replay->replayed += is_readable;

@@ -23,18 +23,18 @@ static bool has_room(const Feed *f)
 
 static void record_judge(Feed *f, const Record *record)
 {
-        Answer answer;
+        KeptResponse answer;
         const char *reason;
         if (is_of_drill(record))
                 return;
-        Judged judged = judge_record(f->reread_judge, f->config, record->source, &record->place, record->value,
-                                     clock_wall(), &answer, &reason);
+        const SurveyRecord survey_record = { f->config, record->source, &record->place, record->value, clock_wall() };
+        RecordClass judged = classifier_process(f->reread_classifier, &survey_record, &answer, &reason);
         f->reread->judged[judged]++;
         if (!answer.memory)
                 return;
-        answer_trace(&answer, record_header(record, "traceparent"));
-        answer.is_again = true;
-        committer_add(f->committer, INPUT_ANSWER)->answer = answer;
+        keep_traceparent(&answer, record_header(record, "traceparent"));
+        answer.is_reread = true;
+        committer_add(f->committer, INPUT_RESPONSE)->response.kept = answer;
 }
 
 static void schema_found(void *userdata, const char *error)
@@ -58,7 +58,7 @@ static void responses_take(Feed *f, Record *record)
                 feed_schema_lookup(f, d.schema_url, schema_found, f);
                 return;
         }
-        reread->judged[JUDGED_DEAD] += d.error != NULL;
+        reread->judged[RECORD_UNREADABLE] += d.error != NULL;
         if (d.error && reread->look)
                 reread->look(reread, record, d.error);
         for (; decoded_next(&d, &record->value); record->place.item++)
@@ -81,7 +81,7 @@ static bool record_take(Feed *f, Record *record)
         const Suspect *suspect = suspect_find(f, &record->place);
         mark_set(f->mark, &record->place);
         if (suspect && suspect->state != SUSPECT_INNOCENT) /* it may kill the process */
-                reread->judged[JUDGED_DEAD]++;
+                reread->judged[RECORD_UNREADABLE]++;
         else
                 responses_take(f, record);
         mark_clear(f->mark);
@@ -101,7 +101,7 @@ static void committed_done(void *userdata)
         }
         const AgainCounts *n = &reread->became;
         const bool is_futile = reread->read == 0 || /* Kafka may no longer have what was asked for */
-                               (n->opened + n->joined + n->growing == 0 && n->anonymous + reread->judged[JUDGED_UNJUDGEABLE] > 0);
+                               (n->opened + n->joined + n->growing == 0 && n->anonymous + reread->judged[RECORD_UNCLASSIFIED] > 0);
         if (reread->error == 0 && !reread->look && reread->partition < 0 && reread->from < 0 && reread->to < 0 && !is_futile)
                 passed_forget(f, reread->source, reread->oldest);
         f->replays += !reread->look;
@@ -165,8 +165,8 @@ static const char *look_start(Feed *f, Reread *reread)
                 return "the Kafka client refuses its settings";
         f->reread = reread;
         f->reread_recheck = (SchemaRecheck){ clock_wall() };
-        f->reread_judge = judge_new();
-        judge_follow(f->reread_judge, f->growing);
+        f->reread_classifier = classifier_new(NULL);
+        f->reread_classifier->keep.growing = f->growing;
         reread->became = (AgainCounts){ 0 };
         return NULL;
 }
@@ -199,21 +199,21 @@ const char *feed_reread(Feed *f, Reread *reread)
 void reread_forget(Feed *f)
 {
         f->back = lookback_free(f->back);
-        f->reread_judge = judge_free(f->reread_judge);
+        f->reread_classifier = classifier_free(f->reread_classifier);
 }
 
-void feed_note_again(Feed *f, const Answer *answer)
+void feed_note_again(Feed *f, const ResponseInput *input)
 {
-        const CaseResultKind kind = answer->result.kind;
+        const CaseResultKind kind = input->result.kind;
         if (kind == CASE_RESULT_REPEATED)
-                source_health_duplicate(f, answer->response);
-        if (!f->reread || !answer->is_again)
+                source_health_duplicate(f, input->kept.response);
+        if (!f->reread || !input->kept.is_reread)
                 return;
         AgainCounts *became = &f->reread->became;
         became->known += kind == CASE_RESULT_REPEATED;
         became->anonymous += kind == CASE_RESULT_ANONYMOUS;
         became->opened += kind == CASE_RESULT_OPENED;
-        became->too_old += kind == CASE_RESULT_OPENED && answer->result.is_too_old;
+        became->too_old += kind == CASE_RESULT_OPENED && input->result.is_too_old;
         became->growing += kind == CASE_RESULT_WAITING || kind == CASE_RESULT_CHANGED;
         became->joined += kind == CASE_RESULT_JOINED || kind == CASE_RESULT_REOPENED;
 }

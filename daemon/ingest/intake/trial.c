@@ -60,13 +60,13 @@ static void limit_set(__rlimit_resource_t resource, rlim_t most)
 
 static void responses_judge(const Trial *t)
 {
-        judge_watch(t->feed->judge, NULL, 0); /* its fits may be those of a newer configuration */
+        observer_sample_mapping(t->feed->classifier->observer, NULL, 0); /* its fits may be those of a newer configuration */
         DecodedRecord d = record_decode(t->source, t->value, t->header, t->arena);
         for (Text json; decoded_next(&d, &json);) {
-                Answer answer;
+                KeptResponse answer;
                 const char *reason;
-                (void)judge_record(t->feed->judge, t->config, t->source, &t->place, json, clock_wall(), &answer,
-                                   &reason);
+                const SurveyRecord survey_record = { t->config, t->source, &t->place, json, clock_wall() };
+                (void)classifier_process(t->feed->classifier, &survey_record, &answer, &reason);
                 (void)arena_free(answer.memory);
         }
 }

@@ -362,7 +362,7 @@ static int item_explain(const Diagnoser *x, Session *session, const AuditItem *i
                 *x->d = diagnose_waiting(session, &row, x->now, x->arena);
         else if (item->unchecked != AUDIT_MISSING)
                 unflagged_explain(x, item->unchecked, r);
-        else if (answer_is_anonymous(r))
+        else if (response_is_anonymous(r))
                 anonymous_explain(x, r);
         else if (item->outcome == AUDIT_UPDATED)
                 conclude(x, "withdrawn", "a later part of the response replaced this one, and needs no call");
@@ -373,12 +373,12 @@ static int item_explain(const Diagnoser *x, Session *session, const AuditItem *i
 
 static int response_explain(const Diagnoser *x, Session *session, Response *r, Text json)
 {
-        CLEANUP(judge_freep) Judge *judge = judge_new();
+        CLEANUP(classifier_freep) Classifier *classifier = classifier_new(NULL);
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Audit audit = { x->arena, x->config, r->source, .scope.at_least_since = r->place.record_time };
         AuditBatch batch = { scratch };
         int error = audit_open(&audit, session, x->now);
-        audit_add(&audit, &batch, judge, &r->place, json, x->now);
+        audit_add(&audit, &batch, classifier, &r->place, json, x->now);
         if (error >= 0)
                 error = audit_check(&audit, &batch, session);
         if (error >= 0)
@@ -398,7 +398,7 @@ int diagnose_record(Session *session, const Source *source, const Place *place, 
         if (!error)
                 error = fault ? json_fault_text(fault)
                               : response_read(source, &x.config->fields, root, place, arena, &r);
-        if (error && json_type(root) == JSON_OBJECT && answer_is_ignored(&r)) { /* previews may lack an id */
+        if (error && json_type(root) == JSON_OBJECT && response_is_ignored(&r)) { /* previews may lack an id */
                 unflagged_explain(&x, AUDIT_IGNORED, &r);
                 return 0;
         }

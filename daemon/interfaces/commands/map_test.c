@@ -3,6 +3,7 @@
 
 #include "answers.h"
 #include "base/clock.h"
+#include "classify/judge.h"
 #include "commands/map_test.h"
 #include "config/response_file.h"
 #include "intake/registry.h"
@@ -117,7 +118,7 @@ static DecodedRecord sample_decode(const MapTest *t, Text value, Arena *arena)
         return shorter.error ? d : shorter;
 }
 
-static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime now, Arena *scratch)
+static void record_explain(MapTest *t, Classifier *classifier, DecodedRecord *d, WallTime now, Arena *scratch)
 {
         Place place = { .topic = t->source->topic, .record_time = now };
         const Text near = d->unsplit ? path_near(t->source->format->split, d->unsplit, scratch) : TEXT_NONE;
@@ -126,7 +127,7 @@ static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime 
         t->unreadable += d->error != NULL;
         t->count += d->count;
         for (Text json; decoded_next(d, &json); place.item++) {
-                const char *verdict = judge_explain(judge, t->config, t->source, &place, json, now, &t->q->json);
+                const char *verdict = judge_explain(classifier, t->config, t->source, &place, json, now, &t->q->json);
                 if (verdict)
                         verdict_count(t->counts, verdict);
                 else
@@ -137,7 +138,7 @@ static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime 
 static void test_run(MapTest *t, WallTime now)
 {
         Request *q = t->q;
-        CLEANUP(judge_freep) Judge *judge = judge_new();
+        CLEANUP(classifier_freep) Classifier *classifier = classifier_new(NULL);
         CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
         bool is_list = false;
         for (size_t i = 0; i < t->record_count; i++, arena_reset(scratch)) {
@@ -151,7 +152,7 @@ static void test_run(MapTest *t, WallTime now)
                         json_open(&q->json, '[');
                         is_list = true;
                 }
-                record_explain(t, judge, &d, now, scratch);
+                record_explain(t, classifier, &d, now, scratch);
         }
         if (is_list)
                 json_close(&q->json, ']');

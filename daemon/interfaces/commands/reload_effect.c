@@ -39,7 +39,7 @@ typedef struct Move {
 typedef struct Effect {
         RecentScan recent;
         WallTime now;
-        Judge *judge;
+        Classifier *classifier;
         Arena *scratch;
         Side sides[SIDES];
         int64_t responses, simulated, unflagged, newly_flagged, rerouted, reclassified;
@@ -62,18 +62,18 @@ static const Source *source_in(const Config *config, const Source *running)
 static Treatment side_treat(Effect *e, Side *side, const Source *source, const Record *record)
 {
         Treatment t = { 0 };
-        Answer answer;
+        KeptResponse answer;
         const char *reason;
         const WallTime arrived = record->place.is_undated ? e->now : record->place.record_time;
-        const Judged judged =
-                judge_record(e->judge, side->config, source, &record->place, record->value, arrived, &answer, &reason);
-        side->unclassified += judged == JUDGED_UNJUDGEABLE || judged == JUDGED_DEAD;
-        if (judged == JUDGED_FLAGGED) {
+        const SurveyRecord survey_record = { side->config, source, &record->place, record->value, arrived };
+        const RecordClass judged = classifier_process(e->classifier, &survey_record, &answer, &reason);
+        side->unclassified += judged == RECORD_UNCLASSIFIED || judged == RECORD_UNREADABLE;
+        if (judged == RECORD_FLAGGED) {
                 Routed routed;
                 route_resolve(&side->config->routes, &side->config->roster, answer.response, answer.rule->severity,
                               e->now, e->scratch, &routed);
                 t.rule = answer.rule;
-                t.owner = answer_is_anonymous(answer.response) ? TEXT_NONE : party_id(routed.owner);
+                t.owner = response_is_anonymous(answer.response) ? TEXT_NONE : party_id(routed.owner);
                 t.alerts = !routed.is_shadow && !answer.is_too_old;
                 side->flagged++;
                 side->anonymous += !t.owner.data;
@@ -90,7 +90,7 @@ static Treatment side_treat(Effect *e, Side *side, const Source *source, const R
 static void side_keep(Effect *e, Side *side, const Source *source, const Record *record)
 {
         Place place = record->place;
-        const Sifted sifted = judge_sift(e->judge, side->config, source, &place, record->value);
+        const Sifted sifted = judge_sift(e->classifier, side->config, source, &place, record->value);
         place.record_time = wall_later(e->recent.since, wall_earlier(place.record_time, e->now));
         if (source != side->config->reports.confirm.source)
                 past_add(&side->rehearsal->past, source, &place, record->value, sifted);
@@ -190,7 +190,7 @@ static void effect_end(void *userdata)
                 (void)rehearsal_free(e->sides[i].rehearsal);
                 (void)config_unref(e->sides[i].config);
         }
-        (void)judge_free(e->judge);
+        (void)classifier_free(e->classifier);
         (void)arena_free(e->scratch);
         request_end(q);
 }
@@ -233,10 +233,10 @@ void reload_effect_find(Request *q, const Change *change)
         Effect *e = arena_new_of(q->arena, Effect);
         e->recent = (RecentScan){ q, .look = on_response, .done = on_read, .userdata = e };
         e->now = clock_wall();
-        e->judge = judge_new();
+        e->classifier = classifier_new(NULL);
         e->scratch = arena_new(4096);
         e->is_decoded_differently = changes_decoding(change);
-        judge_leave_no_trail(e->judge);
+        e->classifier->keep.omits_trail = true;
         side_init(&e->sides[RUNNING], *q->backend->config);
         side_init(&e->sides[NEXT], change->next);
         recent_read(&e->recent);

@@ -209,10 +209,10 @@ static void reread_answer(Reread *r)
                              TEXT_ARG(r->words));
         else
                 json_object(&q->json, J_TEXT("source", r->source), J_INTEGER("read", r->read),
-                            J_INTEGER("satisfied", r->judged[JUDGED_SATISFIED]),
-                            J_INTEGER("unhappy", r->judged[JUDGED_FLAGGED]),
-                            J_INTEGER("unjudgeable", r->judged[JUDGED_UNJUDGEABLE]),
-                            J_INTEGER("unreadable", r->judged[JUDGED_DEAD]), J_INTEGER("opened", r->became.opened),
+                            J_INTEGER("satisfied", r->judged[RECORD_SATISFIED]),
+                            J_INTEGER("unhappy", r->judged[RECORD_FLAGGED]),
+                            J_INTEGER("unjudgeable", r->judged[RECORD_UNCLASSIFIED]),
+                            J_INTEGER("unreadable", r->judged[RECORD_UNREADABLE]), J_INTEGER("opened", r->became.opened),
                             J_INTEGER("growing", r->became.growing), J_INTEGER("joined", r->became.joined),
                             J_INTEGER("known", r->became.known), J_INTEGER("without_customer", r->became.anonymous),
                             J_INTEGER("too_old", r->became.too_old));

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "answers.h"
+#include "classify/judge.h"
 #include "diagnosis.h"
 #include "query/case_list.h"
 #include "query/customer_search.h"
@@ -36,7 +37,7 @@ typedef struct Trace {
         const WhyArgs *args;
         Text wanted;
         Clue clue;
-        Judge *judge;
+        Classifier *classifier;
         Arena *scratch;
         Likeness best;
         Found found[FOUND_MAX];
@@ -265,7 +266,7 @@ static int found_write(Trace *t, Found *f, Session *session, WallTime now)
         if (f->error)
                 judge_explain_undecodable(source, f->error, TEXT_NONE, &q->json);
         else
-                (void)judge_explain(t->judge, session_config(session), source, &f->row.place, f->value, now, &q->json);
+                (void)judge_explain(t->classifier, session_config(session), source, &f->row.place, f->value, now, &q->json);
         json_close(&q->json, '}');
         return 0;
 }
@@ -294,7 +295,7 @@ static void result_write(void *userdata, Session *session, WallTime now)
         int r = t->args->customer.data ? 0 : answers_write(t, session, now);
         if (r >= 0 && !t->args->response.data)
                 r = cases_write(t, session, now);
-        if (r >= 0 && t->judge)
+        if (r >= 0 && t->classifier)
                 r = kafka_write(t, session, now);
         diagnoses_write(&q->json, t->diagnoses, t->diagnosis_count);
         json_close(&q->json, '}');
@@ -306,7 +307,7 @@ static void trace_end(void *userdata)
 {
         Trace *t = userdata;
         found_clear(t);
-        (void)judge_free(t->judge);
+        (void)classifier_free(t->classifier);
         (void)arena_free(t->scratch);
         request_end(t->recent.q);
 }
@@ -342,7 +343,7 @@ static Trace *trace_new(Request *q)
 static void kafka_search(Request *q)
 {
         Trace *t = trace_new(q);
-        t->judge = judge_new();
+        t->classifier = classifier_new(NULL);
         t->scratch = arena_new(1 << 16);
         recent_read(&t->recent);
 }

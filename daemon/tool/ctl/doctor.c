@@ -17,7 +17,7 @@
 #include "base/memory.h"
 #include "base/notice.h"
 #include "chat/slack_socket.h"
-#include "classify/judge.h"
+#include "classify/classify.h"
 #include "commands/command.h"
 #include "config/config.h"
 #include "deliver/oauth.h"
@@ -497,7 +497,7 @@ static ItemCounts items_count(Doctor *d, const Source *source, const JsonValue *
                 Response r;
                 if (response_read(source, &d->config->fields, item.value, &place, d->arena, &r))
                         continue;
-                if (answer_is_ignored(&r)) {
+                if (response_is_ignored(&r)) {
                         counts.ignored++;
                         continue;
                 }

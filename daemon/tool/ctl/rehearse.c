@@ -20,7 +20,7 @@ typedef struct Rehearsing {
         Reaction reaction;
         WallTime now, from, until;
         ResponseFile file;
-        Judge *judge;
+        Classifier *classifier;
         WallTime first, last; /* of the answers that were found */
         int64_t undated, records;
         const char *registry_error;
@@ -102,9 +102,9 @@ static void responses_add(Rehearsing *x, Rehearsal *play, const Source *source, 
         Place place = record->place;
         DecodedRecord d = past_decode(x, config, source, record, arena);
         if (d.error)
-                past_add(&play->past, source, &place, record->value, (Sifted){ JUDGED_DEAD });
+                past_add(&play->past, source, &place, record->value, (Sifted){ RECORD_UNREADABLE });
         for (Text json; decoded_next(&d, &json); place.item++)
-                past_add(&play->past, source, &place, json, judge_sift(x->judge, config, source, &place, json));
+                past_add(&play->past, source, &place, json, judge_sift(x->classifier, config, source, &place, json));
 }
 
 static void record_take(void *userdata, const Record *record)
@@ -249,7 +249,7 @@ static bool plays_run(Rehearsing *x)
 
 void command_rehearse(Request *q, const RehearseArgs *a, const ClientOptions *options UNUSED)
 {
-        Rehearsing x = { q, a, .now = clock_wall(), .judge = judge_new(), .first = WALL_NEVER };
+        Rehearsing x = { q, a, .now = clock_wall(), .classifier = classifier_new(NULL), .first = WALL_NEVER };
         if (plays_load(&x, a) && answers_read(&x) && plays_run(&x)) {
                 json_open(&q->json, '{');
                 findings_write(&q->json, x.plays[0], x.plays[1], &(Notation){ .is_for_programs = q->wants_data }, q->arena);
@@ -260,5 +260,5 @@ void command_rehearse(Request *q, const RehearseArgs *a, const ClientOptions *op
         progress_end();
         for (size_t i = 0; i < COUNT_OF(x.plays); i++)
                 (void)rehearsal_free(x.plays[i]);
-        (void)judge_free(x.judge);
+        (void)classifier_free(x.classifier);
 }

@@ -370,7 +370,7 @@ static void row_count(void *userdata, Text json)
                 x->a.unreadable++;
                 return;
         }
-        if (answer_is_ignored(&r)) {
+        if (response_is_ignored(&r)) {
                 const Text question = x->a.columns->plan.question;
                 const bool is_other = question.data && !names_match(cell_text(x, &x->question, &r), question);
                 x->a.other_answers += is_other;
@@ -407,7 +407,7 @@ static const char *cases_simulate(Counter *x, Rehearsal *play)
                 const Text json = arena_textf(x->scratch, "{\"id\":\"r%zu\",\"customer\":\"c%llx\",\"nps\":0}", i,
                                               (unsigned long long)c->customer);
                 past_add(&play->past, source, &(Place){ source->topic, 0, (int64_t)i, c->at }, json,
-                         (Sifted){ JUDGED_FLAGGED, .is_for_turn = true });
+                         (Sifted){ RECORD_FLAGGED, .is_for_turn = true });
                 first = wall_earlier(first, c->at);
                 last = wall_later(last, c->at);
         }

@@ -1,6 +1,6 @@
 #include "setup/preview.h"
 
-#include "classify/judge.h"
+#include "classify/classify.h"
 #include "setup/contradiction.h"
 #include "setup/score_direction.h"
 #include "text/sink.h"
@@ -22,7 +22,7 @@ static void flagged_count(Previewer *x, Response *r)
         Preview *p = &x->p;
         if (text_is_among(r->id, x->flagged_ids, p->flagged))
                 p->repeated++;
-        else if (answer_is_anonymous(r))
+        else if (response_is_anonymous(r))
                 p->anonymous++;
         else if (wall_before(wall_add(r->submitted, r->source->max_age), x->now))
                 p->too_old++;
@@ -49,7 +49,7 @@ static void response_count(Previewer *x, size_t index)
         Verdict verdict;
         if (response_read(config->sources, &config->fields, x->sample->responses[index], &place, x->sample->arena, &r))
                 return;
-        if (answer_is_ignored(&r)) {
+        if (response_is_ignored(&r)) {
                 x->p.ignored++;
                 return;
         }

@@ -2,8 +2,9 @@
 
 #include <math.h>
 
-#include "classify/judge.h"
+#include "classify/classify.h"
 #include "intake/registry.h"
+#include "txn/batch.h"
 
 static Text response_label(const PastResponses *past, Response *r)
 {
@@ -29,7 +30,7 @@ static void response_add(PastResponses *past, Text json, Arena *arena)
         if (json_read(arena, json_unframed(json), past->source->limits, &root) != JSON_FAULT_NONE ||
             response_read(past->source, &past->config->fields, root, &place, arena, &r)) {
                 past->unreadable++;
-        } else if (!answer_is_ignored(&r) && answer_is_complete(&r, arena) != TRUTH_FALSE) {
+        } else if (!response_is_ignored(&r) && response_is_complete(&r, arena) != TRUTH_FALSE) {
                 rules_judge(&past->config->rules, &r, arena, &verdict);
                 examples_add(past->examples, response_text(&r, FIELD_COMMENT), response_label(past, &r),
                              verdict.kind == VERDICT_CALL);

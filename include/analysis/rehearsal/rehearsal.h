@@ -7,6 +7,7 @@
 #pragma once
 
 #include "base/heap.h"
+#include "classify/judge.h"
 #include "rehearsal/stage.h"
 #include "stats/figures.h"
 
@@ -36,7 +37,7 @@ typedef struct Hindrance {
 
 typedef struct PastAnswers {
         Arena *arena;
-        int64_t judged[JUDGED_MAX];
+        int64_t judged[RECORD_CLASS_MAX];
         struct PastRecord *records; /* that need a turn */
         size_t count, capacity;
 } PastAnswers;
@@ -47,7 +48,7 @@ typedef struct Rehearsal {
         WallTime from, until;
         void (*progress)(int64_t done, int64_t total); /* while it plays; may be NULL */
 
-        int64_t judged[JUDGED_MAX];
+        int64_t judged[RECORD_CLASS_MAX];
         BatchCounts turns;  /* added up */
         Burden all, *people; /* as the roster has them; of several rows of a person the first counts */
         int64_t first_monday;

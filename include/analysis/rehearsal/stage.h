@@ -1,13 +1,13 @@
-/* stage.h - a service in virtual time: the real judge and the real turn, without threads, network or clock. Time moves
+/* stage.h - a service in virtual time: the real classifier and the real turn, without threads, network or clock. Time moves
  * only when it is told to, and whatever becomes due on the way is done then. Nothing is sent: whoever plays on it says
  * what becomes of each message. Rehearsals and stories both do.
- * Owns:    a reference to the configuration, a judge, a turn with its store, the messages that are on their way.
+ * Owns:    a reference to the configuration, a classifier, a turn with its store, the messages that are on their way.
  * Errors:  negative errno, with words in `fault`; the stage is good for stage_end() only. So it is when a hook does not
  *          come back.
  * Called:  from one thread. */
 #pragma once
 
-#include "classify/judge.h"
+#include "classify/classifier.h"
 #include "engine/engine.h"
 #include "txn/batch.h"
 
@@ -57,7 +57,7 @@ typedef struct Stage {
         Store *store; /* an embedded one is lent to each of them */
         Engine *engine;
         Session *session;
-        Judge *judge;
+        Classifier *classifier;
         WallTime wake_at;
         Batch *batch; /* see stage_batch() */
         Batch *last;  /* of the last turn: what came of its inputs is good until the next one */
@@ -81,7 +81,7 @@ int stage_adopt(Stage *s, const Config *config, Text *reterr_message) MUST_CHECK
 
 Batch *stage_batch(Stage *s); /* the inputs of the next turn */
 /* Judged now, and what comes of it is among them. */
-Judged stage_record(Stage *s, const Source *source, const Place *place, Text value);
+RecordClass stage_record(Stage *s, const Source *source, const Place *place, Text value);
 /* Now, with these inputs, the answers of receivers and whatever is due. */
 int stage_turn(Stage *s) MUST_CHECK;
 /* Everything that becomes due before `until`, or also then, each at its own time; afterwards it is that late. */

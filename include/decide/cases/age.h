@@ -5,5 +5,5 @@
 
 #include "txn/txn.h"
 
-/* given_at: when the customer submitted or edited the response that the answer's record holds. */
-int age_check(Txn *tx, const Answer *answer, WallTime given_at, bool *ret_is_too_old) MUST_CHECK;
+/* given_at: when the customer submitted or edited the response. */
+int age_check(Txn *tx, const KeptResponse *kept, WallTime given_at, bool *ret_is_too_old) MUST_CHECK;

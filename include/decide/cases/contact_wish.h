@@ -5,4 +5,4 @@
 #include "txn/txn.h"
 
 /* Adds a note to each such case. */
-int contact_wish_record(Txn *tx, const Answer *answer) MUST_CHECK;
+int contact_wish_record(Txn *tx, Response *response) MUST_CHECK;

@@ -8,5 +8,6 @@
 int corrections_store(Txn *tx) MUST_CHECK;
 void corrections_prefetch(Txn *tx);
 
-/* For a flagged response that is not stored yet: if its score was changed, its age and deadline count from the change. */
-int correction_date(Txn *tx, Answer *answer) MUST_CHECK;
+/* For a flagged response that is not stored yet: if its score was changed, its age and deadline count from the change.
+ * Only then are its submission time and *is_too_old updated. */
+int correction_date(Txn *tx, const KeptResponse *kept, bool *is_too_old) MUST_CHECK;

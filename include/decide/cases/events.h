@@ -39,16 +39,16 @@ int cooldown_on_action(Txn *tx, const Act *act) MUST_CHECK;
 /* measuring.c */
 /* What the figures have to know of this moment goes into the event. */
 int case_measure(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
-int second_score_record(Txn *tx, const Answer *answer) MUST_CHECK; /* once it is known whether it is a new one */
+int second_score_record(Txn *tx, Response *r) MUST_CHECK; /* of a new response */
 
 /* following.c */
 int cohort_add(Txn *tx, const Subject *s, const CaseEvent *flagged, Party routed) MUST_CHECK;
-int cohort_on_response(Txn *tx, const Answer *answer) MUST_CHECK; /* any, also a satisfied one */
+int cohort_on_response(Txn *tx, const KeptResponse *kept, const CaseResult *result) MUST_CHECK; /* any, also a satisfied one */
 int cohort_on_event(Txn *tx, const Case *before, const Case *next, const CaseEvent *event) MUST_CHECK;
 
 /* confirmation.c */
 int confirmation_sample(Txn *tx, const Case *before, const Case *c) MUST_CHECK; /* after any step */
-int confirmation_record(Txn *tx, const Answer *answer) MUST_CHECK;             /* any answer */
+int confirmation_record(Txn *tx, Response *r) MUST_CHECK;                      /* any answer */
 
 /* tallies.c */
 int tallies_store(Txn *tx, TallyList list) MUST_CHECK; /* skips those without a name */

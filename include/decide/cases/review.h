@@ -6,7 +6,7 @@
 #include "txn/subject.h"
 
 /* Adds the response, or updates or removes its entry. */
-int review_record(Txn *tx, Answer *answer) MUST_CHECK;
+int review_record(Txn *tx, const KeptResponse *kept) MUST_CHECK;
 
 /* Opens the case of act->review, or finds the one that the response is in already. */
 int case_on_review(Txn *tx, Act *act) MUST_CHECK;

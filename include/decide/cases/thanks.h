@@ -5,4 +5,4 @@
 #include "txn/txn.h"
 
 /* Puts a recent promoter on the list of the person who would own their case. */
-int promoter_record(Txn *tx, Answer *answer) MUST_CHECK;
+int promoter_record(Txn *tx, const KeptResponse *kept) MUST_CHECK;

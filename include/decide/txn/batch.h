@@ -10,39 +10,16 @@
 #include "store/offsets.h"
 #include "store/responses.h"
 #include "txn/case_result.h"
+#include "txn/kept_response.h"
 #include "txn/session.h"
 
-/* What a record means for the review list. */
-typedef enum ReviewEffect {
-        REVIEW_UNAFFECTED,
-        REVIEW_NEEDED,
-        REVIEW_UPDATED,  /* it may add to a response that is listed */
-        REVIEW_UNNEEDED, /* it may bring the good score of one */
-} ReviewEffect;
-
-/* A response that asks for a call, or one that has to be kept for another reason, judged on the loop. */
-typedef struct Answer {
-        Arena *memory; /* holds the response; becomes the memory of its deliveries */
-        Response *response;  /* kept */
-        ArenaMark end;       /* of what is kept: a turn that failed gives back what it took behind it */
-        const Source *source;
-        const Rule *rule; /* NULL: by itself it asks for no call, but it may change an answer that did */
-        Text rules_trail; /* JSON array */
-        WallTime arrived_at; /* the earliest time at which its record can have reached Kafka; unset: unknown, or a replay */
-        bool is_too_old;     /* by the time of reading, until the engine has applied cases/age.h */
-        bool has_left; /* its customer, by pilot.left */
-        bool is_promoter; /* who is to be thanked */
-        ReviewEffect review;
-        bool declines_contact; /* a named customer, and an overriding rule honours it */
-        bool may_be_second; /* its score may be the second one of a case */
-        TallyList tallies; /* what it counts for, if it is a new one */
-
-        int64_t dead_letter; /* judged again from there; 0: not */
-        Config *judged_by;   /* a reference, where that is no longer the batch's configuration; else NULL */
-        bool is_again;       /* read again from Kafka, beside what the offsets cover */
-
+/* A survey response on its way to the writer and back. */
+typedef struct ResponseInput {
+        KeptResponse kept;
+        Config *classified_with; /* A reference, if that is no longer the batch's configuration; otherwise NULL. */
+        /* Each attempt overwrites the result. A rollback does not clear it, because a doubtful commit may have succeeded. */
         CaseResult result;
-} Answer;
+} ResponseInput;
 
 /* What a person did, or an administrator for them. */
 typedef struct Act Act;
@@ -135,7 +112,7 @@ typedef struct PartitionMove {
 
 typedef enum InputKind {
         INPUT_RESULT,
-        INPUT_ANSWER,
+        INPUT_RESPONSE,
         INPUT_DEAD,   /* a record to set aside */
         INPUT_DRILL,  /* a record of a drill, in `dead` as well */
         INPUT_LETTER, /* a dead letter is in its topic now, or will never be */
@@ -149,7 +126,7 @@ typedef struct Input {
         InputKind kind;
         union {
                 Delivery *sent; /* still the loop's; its fate is read here */
-                Answer answer;
+                ResponseInput response;
                 DeadLetterRow dead; /* texts in the batch's arena; row is handed out by the turn */
                 struct {
                         int64_t row;

@@ -10,7 +10,7 @@
 #pragma once
 
 #include "base/notice.h"
-#include "classify/judge.h"
+#include "classify/classifier.h"
 #include "store/audit.h"
 
 /* In the order of the report. */
@@ -93,7 +93,7 @@ typedef ScoreGuesses (*ScoreDetector)(const Text *responses, size_t count, Arena
 
 typedef struct AuditItem {
         Place place;
-        Answer answer; /* no memory: the outcome is known without the database */
+        KeptResponse answer; /* no memory: the outcome is known without the database */
         AuditOutcome outcome, unchecked;
         AuditReason reason;
         int64_t case_number;
@@ -186,7 +186,7 @@ int audit_open(Audit *a, Session *session, WallTime now) MUST_CHECK;
 /* Call it after replacing config and source, which must keep its topic, between two batches. */
 int audit_reconfigure(Audit *a, Session *session) MUST_CHECK;
 /* Classifies one response. Of a drill or an undecodable record, only the place and the outcome are given. */
-void audit_add(const Audit *a, AuditBatch *batch, Judge *judge, const Place *place, Text json, WallTime now);
+void audit_add(const Audit *a, AuditBatch *batch, Classifier *classifier, const Place *place, Text json, WallTime now);
 AuditItem *audit_add_known(AuditBatch *batch, const Place *place, AuditOutcome outcome);
 int audit_check(const Audit *a, AuditBatch *batch, Session *session) MUST_CHECK; /* may be repeated */
 void audit_count(Audit *a, const AuditBatch *batch);

@@ -1,13 +1,13 @@
 /* feed.h - from Kafka to the turn: records are judged where they come in, and what has to be stored joins the committer's
  * batch. Partitions find their place and go on from there; a record that kills the process is tried apart; what did not
  * fit its source is known, and can be judged again.
- * Owns:    the Kafka client, the judge, and how far each partition has been read.
+ * Owns:    the Kafka client, the classifier, and how far each partition has been read.
  * Errors:  in the log, and to operators: reading goes on by itself wherever it can.
  * Called:  from the loop thread. */
 #pragma once
 
 #include "base/notice.h"
-#include "classify/judge.h"
+#include "classify/classifier.h"
 #include "intake/intake.h"
 #include "runtime/committer.h"
 #include "runtime/viewer.h"
@@ -55,7 +55,7 @@ Text restore_text(const Config *config, const Discontinuity *restore, Arena *are
 /* What a turn has to say of a drill. */
 void feed_drill(Feed *feed, const BatchCounts *figures);
 /* What became of a flagged answer, once it is committed. */
-void feed_note_again(Feed *feed, const Answer *answer);
+void feed_note_again(Feed *feed, const ResponseInput *input);
 /* What became of an act that was read from a record. */
 void feed_note_act(const Act *act);
 
@@ -83,7 +83,7 @@ typedef struct FeedFigures {
 } FeedFigures;
 FeedFigures feed_figures(const Feed *feed);
 /* Answers of a source, by its place in the configuration, since this was last asked for. */
-int64_t feed_judged_take(Feed *feed, size_t source, Judged judged);
+int64_t feed_judged_take(Feed *feed, size_t source, RecordClass judged);
 size_t feed_misfit_count(const Feed *feed, size_t source);
 /* Accepts what does not fit a source, or all, and returns how much that was. A mismatch that lasts returns after a restart. */
 int feed_dismiss(Feed *feed, Text source);
@@ -191,7 +191,7 @@ struct Reread {
         /* out */
         int error; /* 0; -ETIMEDOUT, -EIO: Kafka; -EAGAIN: the store */
         Text words;
-        size_t read, judged[JUDGED_MAX];
+        size_t read, judged[RECORD_CLASS_MAX];
         WallTime oldest; /* of the records that were read */
         AgainCounts became; /* of the flagged ones */
 };

@@ -1,7 +1,7 @@
 /* confirmation.c - a sample of first contacts is put to the customer: "did we get in touch?". Like a second score, what they
  * say stands beside the case and is no event of it: whoever works on the case does not see it. */
 #include "cases/events.h"
-#include "classify/judge.h"
+#include "classify/classify.h"
 #include "deliver/cloud_event.h"
 #include "store/events.h"
 #include "store/reporting.h"
@@ -26,10 +26,9 @@ int confirmation_sample(Txn *tx, const Case *before, const Case *c)
                                            &(EventOut){ 0, c->number, c->sequence, TEXT(CLOUD_EVENT_SAMPLED) });
 }
 
-int confirmation_record(Txn *tx, const Answer *answer)
+int confirmation_record(Txn *tx, Response *r)
 {
-        Response *r = answer->response;
-        const Truth said = answer_confirms(tx->config, r);
+        const Truth said = response_confirms_contact(tx->config, r);
         if (said == TRUTH_UNKNOWN)
                 return 0;
         return store_contact_confirm(tx->store, response_text(r, FIELD_CUSTOMER), r->submitted, said == TRUTH_TRUE);

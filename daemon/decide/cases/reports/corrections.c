@@ -113,9 +113,9 @@ void corrections_prefetch(Txn *tx)
                                                 tx->arena, &counted);
 }
 
-int correction_date(Txn *tx, Answer *answer)
+int correction_date(Txn *tx, const KeptResponse *kept, bool *is_too_old)
 {
-        Response *r = answer->response;
+        Response *r = kept->response;
         ScoreVersion counted;
         /* Less than an hour is not worth a look-up for every flagged response. */
         if (r->source->updates.us == 0 || wall_since(r->place.record_time, r->submitted).us < SPAN_HOUR.us)
@@ -125,5 +125,5 @@ int correction_date(Txn *tx, Answer *answer)
                 return found == -ENOENT ? 0 : MIN_OF(found, 0);
         r->submitted = counted.edited_at;
         r->submitted_note = SUBMITTED_EDITED;
-        return age_check(tx, answer, r->submitted, &answer->is_too_old);
+        return age_check(tx, kept, r->submitted, is_too_old);
 }

@@ -43,9 +43,9 @@ int cohort_add(Txn *tx, const Subject *s, const CaseEvent *flagged, Party routed
 }
 
 /* The same record again changes nothing, nor does the order in which later ones come. */
-int cohort_on_response(Txn *tx, const Answer *answer)
+int cohort_on_response(Txn *tx, const KeptResponse *kept, const CaseResult *result)
 {
-        Response *response = answer->response;
+        Response *response = kept->response;
         const WallTime at = response->submitted;
         Followed f;
         if (!tx->config->pilot.is_on)
@@ -54,7 +54,7 @@ int cohort_on_response(Txn *tx, const Answer *answer)
         if (r <= 0 || !wall_before(at, f.ends_at))
                 return MIN_OF(r, 0);
         const Real score = measure_score(response);
-        const bool is_second = score.is_known && answer->result.kind != CASE_RESULT_CHANGED &&
+        const bool is_second = score.is_known && result->kind != CASE_RESULT_CHANGED &&
                                text_equal(f.source, response->source->name) &&
                                wall_before(f.promised_at, at) &&
                                (!wall_is_set(f.second_at) || wall_before(at, f.second_at));
@@ -62,9 +62,9 @@ int cohort_on_response(Txn *tx, const Answer *answer)
                 f.second_score = score;
                 f.second_at = at;
         }
-        if (answer->has_left)
+        if (kept->has_left)
                 f.kept.number = 0;
-        return is_second || answer->has_left ? store_followed_put(tx->store, &f) : 0;
+        return is_second || kept->has_left ? store_followed_put(tx->store, &f) : 0;
 }
 
 static bool is_call(const CaseEvent *event)

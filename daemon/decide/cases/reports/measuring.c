@@ -208,11 +208,10 @@ int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
         return is_unknown && event->kind != EVENT_FLAGGED ? delay_measure(tx, c, event) : 0;
 }
 
-int second_score_record(Txn *tx, const Answer *answer)
+int second_score_record(Txn *tx, Response *r)
 {
-        Response *r = answer->response;
         const SecondScore second = { measure_score(r), r->submitted };
-        if (!second.score.is_known || !case_result_is_new_response(&answer->result))
+        if (!second.score.is_known)
                 return 0;
         return store_second_score(tx->store, r->source->name, response_text(r, FIELD_CUSTOMER),
                                   wall_sub(r->submitted, tx->config->reports.second_score), &second);

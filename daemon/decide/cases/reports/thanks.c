@@ -29,9 +29,9 @@ static int promoter_store(Txn *tx, Response *r, int64_t number)
         return store_promoter_add(tx->store, &row, wall_sub(tx->now, span_times(SPAN_DAY, KEPT_DAYS)));
 }
 
-int promoter_record(Txn *tx, Answer *answer)
+int promoter_record(Txn *tx, const KeptResponse *kept)
 {
-        Subject s = { .memory = answer->memory, .response = answer->response };
+        Subject s = { .memory = kept->memory, .response = kept->response };
         Routed routed;
         int64_t last;
         if (wall_since(tx->now, s.response->submitted).us > span_times(SPAN_DAY, FRESH_DAYS).us)

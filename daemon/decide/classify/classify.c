@@ -1,0 +1,159 @@
+#include "classify/classify.h"
+
+#include "format/decode.h"
+#include "rules/connect.h"
+
+/* ---- the stage --------------------------------------------------------------------------------------------------- */
+
+/* Returns what the rule pilot.left made of the response. It is unknown if there is no such rule. */
+static Truth left_rule_truth(const Classification *c)
+{
+        const Config *config = c->record->config;
+        if (!config->pilot.left)
+                return TRUTH_UNKNOWN;
+        return (Truth)c->verdict.truths[config->pilot.left - config->rules.rules];
+}
+
+/* A record that says that a customer has stayed, or whether we got in touch, is complete without a score. */
+static bool needs_no_score(Classification *c)
+{
+        if (c->record->source->is_of_churn && left_rule_truth(c) == TRUTH_FALSE)
+                return true;
+        return response_confirms_contact(c->record->config, &c->response) != TRUTH_UNKNOWN;
+}
+
+static RecordClass verdict_class(VerdictKind kind)
+{
+        if (kind == VERDICT_CALL)
+                return RECORD_FLAGGED;
+        return kind == VERDICT_UNJUDGEABLE ? RECORD_UNCLASSIFIED : RECORD_SATISFIED;
+}
+
+void classify_record(const SurveyRecord *record, Arena *scratch, Classification *ret)
+{
+        const Config *config = record->config;
+        const Source *source = record->source;
+        ret->record = record;
+
+        if (!record->json.data) {
+                ret->kind = source->ignores_tombstones ? RECORD_IGNORED : RECORD_UNREADABLE;
+                ret->fault = "tombstone";
+                return;
+        }
+
+        const JsonValue *root;
+        const JsonFault json_fault = json_read(scratch, json_unframed(record->json), source->limits, &root);
+        if (json_fault != JSON_FAULT_NONE) {
+                ret->kind = RECORD_UNREADABLE;
+                ret->fault = json_fault_text(json_fault);
+                return;
+        }
+
+        /* An ignored record is no fault even without an ID, which test responses and deleted rows often lack. */
+        ret->fault = response_read(source, &config->fields, root, record->place, scratch, &ret->response);
+        if (json_type(root) == JSON_OBJECT && (response_is_ignored(&ret->response) || connect_is_deletion(root))) {
+                ret->kind = RECORD_IGNORED;
+                ret->fault = NULL;
+                return;
+        }
+        if (ret->fault) {
+                ret->kind = RECORD_UNREADABLE;
+                return;
+        }
+
+        rules_judge(&config->rules, &ret->response, scratch, &ret->verdict);
+        if (ret->verdict.kind == VERDICT_UNJUDGEABLE && needs_no_score(ret))
+                ret->verdict.kind = VERDICT_SATISFIED;
+        ret->kind = verdict_class(ret->verdict.kind);
+}
+
+/* ---- questions about a classification ---------------------------------------------------------------------------- */
+
+bool classification_is_promoter(Classification *c)
+{
+        return c->verdict.kind == VERDICT_THANK && response_text(&c->response, FIELD_CUSTOMER).data;
+}
+
+bool classification_needs_review(Classification *c)
+{
+        return c->kind == RECORD_UNCLASSIFIED && c->verdict.rule && response_text(&c->response, FIELD_CUSTOMER).data;
+}
+
+bool classification_needs_case(Classification *c)
+{
+        return c->kind == RECORD_FLAGGED && !response_is_anonymous(&c->response);
+}
+
+bool classification_has_left(const Classification *c)
+{
+        return left_rule_truth(c) == TRUTH_TRUE;
+}
+
+/* Returns whether an alert or a report shows the field. */
+static bool is_shown(const Config *config, const FieldPlace *place)
+{
+        if (place->field < FIELD_KNOWN_MAX)
+                return place->field >= FIELD_CUSTOMER;
+        return place->field == config->reports.value || (place->label.len > 0 && place->in_alerts);
+}
+
+/* Finds what would be omitted or misstated: an array or an object in place of a text, or a number such as "1,200". */
+static uint64_t unreadable_shown_fields(const Config *config, Response *r)
+{
+        uint64_t fields = 0;
+        for (size_t i = 0; i < r->source->place_count; i++) {
+                const FieldPlace *place = &r->source->places[i];
+                if (!is_shown(config, place))
+                        continue;
+                const Value *value = response_value(r, place->field);
+                if (value_is_unreadable(value) && (value->why == WHY_AMBIGUOUS || value->why == WHY_NOT_A_TEXT))
+                        fields |= UINT64_C(1) << place->field;
+        }
+        return fields;
+}
+
+uint64_t classification_unreadable_fields(Classification *c)
+{
+        const Config *config = c->record->config;
+        Response *r = &c->response;
+        uint64_t fields = c->verdict.unreadable_fields;
+
+        /* Routes and alerts matter only if somebody gets the response. */
+        if (classification_needs_case(c) || classification_needs_review(c)) {
+                fields |= unreadable_shown_fields(config, r);
+                fields |= route_unreadable_fields(&config->routes, r, verdict_severity(&c->verdict), r->arena);
+        }
+        return fields;
+}
+
+/* ---- questions about a response ---------------------------------------------------------------------------------- */
+
+bool response_is_anonymous(Response *r)
+{
+        return r->source->anonymous == ANONYMOUS_COUNT && !response_text(r, FIELD_CUSTOMER).data;
+}
+
+bool response_is_ignored(Response *r)
+{
+        return r->source->ignore && expr_eval(r->source->ignore, r, r->arena) == TRUTH_TRUE;
+}
+
+Truth response_is_complete(Response *r, Arena *scratch)
+{
+        return r->source->complete ? expr_eval(r->source->complete, r, scratch) : TRUTH_UNKNOWN;
+}
+
+bool response_is_partial(Response *r, Arena *scratch)
+{
+        return r->source->settle.us > 0 && response_is_complete(r, scratch) != TRUTH_TRUE;
+}
+
+Truth response_confirms_contact(const Config *config, Response *r)
+{
+        if (r->source != config->reports.confirm.source || !response_text(r, FIELD_CUSTOMER).data)
+                return TRUTH_UNKNOWN;
+        const Value *reply = response_value(r, config->reports.confirm.reached);
+        if (reply->type != VALUE_FLAG)
+                return TRUTH_UNKNOWN;
+        return reply->flag ? TRUTH_TRUE : TRUTH_FALSE;
+}
