@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "commands/digest.h"
 #include "deliver/link.h"
@@ -229,7 +230,7 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
                               .recipient = reader->id,
                               .why = RECIPIENT_PERSON,
                               .message = MESSAGE_TEST,
-                              .rung = -1,
+                              .key = delivery_key_plain(0),
                               .due_at = now },
                 .done = done,
                 .userdata = userdata,

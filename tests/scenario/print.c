@@ -1,6 +1,7 @@
 /* print.c - prints what receivers would get, as lines of JSON, for tests/scenario/transcript. */
 #include <stdio.h>
 
+#include "case/delivery_key.h"
 #include "channels/drivers.h"
 #include "outbox/outbox.h"
 #include "venue.h"

@@ -2,6 +2,7 @@
 #include "venue.h"
 
 #include "audit/consistency.h"
+#include "case/delivery_key.h"
 #include "outbox/outbox.h"
 #include "query/query.h"
 #include "store/cases.h"

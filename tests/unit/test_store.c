@@ -3,6 +3,7 @@
 
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "store/cases.h"
 #include "store/counts.h"
 #include "store/dead_letters.h"

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "store/channels.h"
 #include "store/dead_letters.h"
 #include "store/meta.h"

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "case/delivery_key.h"
 #include "cases/conversation.h"
 #include "outbox/customer.h"
 
@@ -34,7 +35,7 @@ static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversa
 {
         const CustomerLogRow *entry = customer_history_entry(&all->history, row);
         const CaseEvent *written = row->message == MESSAGE_CUSTOMER_MESSAGE
-                                           ? customer_history_event(&all->history, row->occurrence)
+                                           ? customer_history_event(&all->history, delivery_written_event(row))
                                            : NULL;
         Text problem = row->state >= DELIVERY_FAILED ? row->detail : TEXT_NONE;
         if (row->state == DELIVERY_PENDING && all->address_state > ADDRESS_AT_LIMIT)
@@ -46,9 +47,10 @@ static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversa
                                                     !text_ends(problem, TEXT(CUSTOMER_UNSURE)) &&
                                                     (!is_unsent || text_is(problem, CUSTOMER_OBSOLETE));
         if (written)
-                all->entries[all->count++] =
-                        (ConversationEntry){ CONVERSATION_WRITTEN, written->at, row->occurrence, written, row,
-                                             written->note,        problem };
+                all->entries[all->count++] = (ConversationEntry){
+                        CONVERSATION_WRITTEN, written->at, delivery_written_event(row), written, row,
+                        written->note,        problem
+                };
         else if (!is_overtaken)
                 all->entries[all->count++] = (ConversationEntry){ CONVERSATION_AUTOMATIC,
                                                                   entry ? entry->at : row->due_at,

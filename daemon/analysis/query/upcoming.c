@@ -1,5 +1,6 @@
 #include "query/upcoming.h"
 
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/recipient.h"
 #include "store/outbox.h"
@@ -46,7 +47,7 @@ static void schedule_add(Schedule *all, Step step, bool is_queued)
 
 static void delivery_add(Schedule *all, const Delivery *d, WallTime at, bool is_queued)
 {
-        const Step step = { d->rung < 0 ? RUNG_NONE : (uint8_t)d->rung,
+        const Step step = { delivery_is_of_step(d) ? (uint8_t)d->rung : RUNG_NONE,
                             d->occurrence,
                             d->why,
                             d->message,

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/number_set.h"
+#include "case/delivery_key.h"
 #include "query/query.h"
 #include "store/cases.h"
 #include "store/grouping.h"
@@ -183,7 +184,7 @@ static int entries_count(Rehearsal *r, const Delivery *list)
                 Delivery *rows;
                 Case c;
                 arena_reset(arena);
-                count = store_entries(store, list->occurrence, true, page, arena, &rows);
+                count = store_entries(store, delivery_list_number(list), true, page, arena, &rows);
                 for (int i = 0; i < count; i++) {
                         if (!asks_for_a_call(&rows[i]))
                                 continue;

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "case/delivery_key.h"
 #include "message/layout.h"
 #include "rehearsal/outdated.h"
 #include "store/case_scan.h"
@@ -83,10 +84,11 @@ static ToldEntry *entries_make(World *w, const Delivery *d, size_t count)
         bool is_new_summary = false;
         for (size_t i = 0; i < count; i++) {
                 const Delivery *e = d->about->list ? d->about->list->shown[i] : d;
-                entries[i] = (ToldEntry){ e->case_number, e->sequence, e->message, e->why, e->rung <= RUNG_OF_COVER };
+                entries[i] = (ToldEntry){ e->case_number, e->sequence, e->message, e->why,
+                                          delivery_is_of_cover(e) || delivery_is_receipt(e) };
                 entries[i].is_moved_review = e->message == MESSAGE_REVIEW && (e->epoch > 0 || e->about->linked);
                 entries[i].is_redacted = e->about->is_restricted || d->about->channel->is_team;
-                is_new_summary |= d->about->list && (daily_summary_is_computed(e) || d->about->list->summary.has_merged_work || e->merged_notes.data ||
+                is_new_summary |= d->about->list && (delivery_is_computed_line(e) || d->about->list->summary.has_merged_work || e->merged_notes.data ||
                         (e->about->c && daily_summary_section(e) == SUMMARY_SETTLED && daily_summary_is_correction(e->about->c, e->due_at)));
         }
         for (size_t i = 0; i < count; i++)

@@ -1,7 +1,8 @@
 /* apply.c - what case_step() decided becomes rows; nothing else writes a case. */
-#include "cases/erasure.h"
+#include "case/delivery_key.h"
 #include "case/resolution_deadline.h"
 #include "cases/case_log.h"
+#include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/outcome_check.h"
 #include "cases/owners.h"
@@ -21,7 +22,7 @@
 static void figures_count(Txn *tx, const Delivery *told)
 {
         tx->batch->result.figures.rungs[told->message]++;
-        if (told->rung >= 0)
+        if (delivery_is_of_step(told))
                 tx->batch->result.figures.rung_late_us = MAX_OF(tx->batch->result.figures.rung_late_us, told->late.us);
 }
 
@@ -66,7 +67,7 @@ static int owner_tally(Txn *tx, const Case *before, const CaseEvent *event, cons
         const int64_t day = zone_day(tx->config->zone, tx->now);
         Tally told = { TALLY_OWNER, outcome->next.owner, day };
         for (size_t i = 0; i < outcome->tell_count; i++)
-                told.messages += outcome->tells[i].why == RECIPIENT_OWNER && outcome->tells[i].rung >= 0;
+                told.messages += outcome->tells[i].why == RECIPIENT_OWNER && delivery_is_of_step(&outcome->tells[i]);
         bool has_acted = text_equal(event->by, before->owner) || text_is(event->by, "administrator") ||
                          group_has(roster_group(&tx->config->roster, before->owner), event->by);
         int r = told.messages > 0 ? store_tally_add(tx->store, &told) : 0;

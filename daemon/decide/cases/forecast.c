@@ -1,5 +1,6 @@
 #include "cases/forecast.h"
 
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/recipient.h"
 
@@ -26,7 +27,7 @@ static void said_add(Outlook *o, const Delivery *d)
         for (; s > o->said.items && s[-1].due_at.us > wall_later(d->due_at, o->scene.now).us; s--)
                 *s = s[-1];
         *s = (Step){
-                .rung = d->rung < 0 ? RUNG_NONE : (uint8_t)d->rung,
+                .rung = delivery_is_of_step(d) ? (uint8_t)d->rung : RUNG_NONE,
                 .occurrence = d->occurrence,
                 .why = d->why,
                 .message = d->message,

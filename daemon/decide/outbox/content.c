@@ -1,4 +1,5 @@
 /* content.c - collects what a notification is about, so that the event loop can word it without the database. */
+#include "case/delivery_key.h"
 #include "deliver/link.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
@@ -132,7 +133,7 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
 {
         Occasion *occasion = &about->occasion;
         const bool is_team = quoting == QUOTING_WITHOUT_NOTES || quoting == QUOTING_WITHOUT_MESSAGES;
-        const bool has_note = d->note.data && d->rung < 0 && message_has(d->message, KIND_SHOWS_NOTE) &&
+        const bool has_note = d->note.data && !delivery_is_of_step(d) && message_has(d->message, KIND_SHOWS_NOTE) &&
                               d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
         const bool is_no = occasion->is_from_customer && occasion->kind == EVENT_REJECT;
         if (has_note && is_no && quoting == QUOTING_WITHOUT_MESSAGES)
@@ -182,15 +183,17 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                 .list = s->list,
                 .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
                 .count = s->list ? s->list->counts.pending
-                         : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
-                                                                                                    : 0,
+                         : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL
+                                 ? delivery_response_count(row)
+                                 : 0,
                 .delay = wall_since(tx->now, s->list ? s->list->counts.since : row->due_at),
         };
         if (about->digest && about->reader && tx->config->digest.asks_receipts)
-                about->reply_to = link_address(session_reply_key(tx->session), tx->config->inbox.address,
-                                               &(Link){ 0, row->occurrence, .key = person_key(about->reader),
-                                                        .id = link_id(row->due_at, person_key(about->reader)) },
-                                               memory);
+                about->reply_to =
+                        link_address(session_reply_key(tx->session), tx->config->inbox.address,
+                                     &(Link){ 0, delivery_digest_number(row), .key = person_key(about->reader),
+                                              .id = link_id(row->due_at, person_key(about->reader)) },
+                                     memory);
         if ((s->list || row->message == MESSAGE_REVIEW) && about->reader && about->channel->driver->is_mail &&
             tx->config->inbox.address.data)
                 about->reply_to = link_address(/* only for bounces */

@@ -1,6 +1,7 @@
 /* delivery.c - queues notifications, and hands those that are due to the event loop. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "config/team_channel.h"
 #include "outbox/channel_problem.h"

@@ -1,4 +1,5 @@
 /* forward.c - carries out the decisions of recipient.c. A message for somebody else is a new delivery (S4). */
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
@@ -41,7 +42,7 @@ static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decisi
 {
         EventRow *cause = NULL;
         const bool is_of_action =
-                decision->has_role_moved && message_has(row->message, KIND_SHOWS_NOTE) && row->rung < 0;
+                decision->has_role_moved && message_has(row->message, KIND_SHOWS_NOTE) && !delivery_is_of_step(row);
         const int count =
                 is_of_action ? store_events_after(tx->store, row->case_number, row->sequence - 1, 1, tx->arena, &cause)
                              : 0;
@@ -107,11 +108,11 @@ int outbox_forward_failed(Txn *tx, const Delivery *row)
 
         ListSight list;
         Delivery *entries;
-        int r = outbox_list_load(tx, row->occurrence, &list);
+        int r = outbox_list_load(tx, delivery_list_number(row), &list);
         if (r < 0 || list.state != DELIVERY_FAILED || list_kind(row, NULL) != LIST_OF_SUMMARY)
                 return r;
-        const int count = r =
-                store_entries(tx->store, row->occurrence, true, (Page){ .limit = ROWS_MAX }, tx->arena, &entries);
+        const int count = r = store_entries(tx->store, delivery_list_number(row), true, (Page){ .limit = ROWS_MAX },
+                                            tx->arena, &entries);
         for (int i = 0; i < count && r >= 0; i++) {
                 Delivery *line = &entries[i];
                 if (delivery_is_to_assignee(line) || daily_summary_section(line) >= SUMMARY_TOO_OLD)

@@ -1,4 +1,5 @@
 /* overtaken.c - what a chat can change does not stay as it was sent: a call that somebody has made is no longer asked for. */
+#include "case/delivery_key.h"
 #include "outbox/outbox.h"
 #include "store/cases.h"
 #include "store/outbox.h"
@@ -60,8 +61,7 @@ static int change_add(Txn *tx, const Case *c, const Delivery *old, int32_t place
         Delivery row = {
                 .case_number = c->number,
                 .epoch = c->epoch,
-                .rung = -c->sequence,
-                .occurrence = place,
+                .key = delivery_key_of_event(c->sequence, place),
                 .sequence = c->sequence,
                 .recipient = old->recipient,
                 .channel = old->channel,

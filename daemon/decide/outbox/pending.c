@@ -1,4 +1,5 @@
 /* pending.c - what is asked of, and done with, a message or a list that waits in the store. */
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/state.h"
 #include "store/grouping.h"
@@ -32,7 +33,7 @@ int outbox_await_return(Txn *tx, Delivery *row)
 WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t)
 {
         const Person *reader = roster_person(&tx->config->roster, row->recipient, tx->now);
-        bool is_asked_for = row->rung == RUNG_OF_REPLIES || row->changes.data; /* a change makes no sound */
+        bool is_asked_for = delivery_is_receipt(row) || row->changes.data; /* a change makes no sound */
         if (!reader || is_asked_for || delivery_is_any_time(row, policy))
                 return t;
         return hours_next_open(&reader->hours, reader->zone, t);
@@ -73,7 +74,7 @@ int outbox_entry_release(Txn *tx, Delivery *row, Hold hold)
 int outbox_sweep_request(Txn *tx, const Delivery *list, DeliveryState of)
 {
         scheduler_hint(tx->writer->scheduler, JOB_SWEEP, tx->now);
-        return store_sweep_save(tx->store, &(SweepRow){ .list = list->occurrence, .state = of });
+        return store_sweep_save(tx->store, &(SweepRow){ .list = delivery_list_number(list), .state = of });
 }
 
 /* The ladder waits for what becomes of it. */

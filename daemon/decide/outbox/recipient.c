@@ -11,6 +11,7 @@
 #include "outbox/recipient.h"
 
 #include "access/link.h"
+#include "case/delivery_key.h"
 #include "outbox/alert_failure.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
@@ -24,7 +25,7 @@ static const char *work_drop_reason(const Txn *tx, const FollowUp *work, const D
 {
         if (!work)
                 return "the work is done";
-        if (row->rung <= RUNG_OF_COVER && !absence_at(session_absences(tx->session), work->who, tx->now))
+        if (delivery_is_of_cover(row) && !absence_at(session_absences(tx->session), work->who, tx->now))
                 return "the assignee is back";
         if (row->message == MESSAGE_RESOLUTION_DUE && work->asked > 0)
                 return "the deadline has passed";
@@ -46,8 +47,8 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
         const Message kind = row->message;
         if (is_postscript(kind))
                 return is_in_later_alert(c, row) ? "a later alert has said it" : NULL;
-        if (kind == MESSAGE_OUTCOME_QUESTIONED && row->occurrence > 0 &&
-            !follow_up_find(c->follow_ups, row->occurrence))
+        if (kind == MESSAGE_OUTCOME_QUESTIONED && delivery_follow_up_number(row) > 0 &&
+            !follow_up_find(c->follow_ups, delivery_follow_up_number(row)))
                 return "the outcome has been checked";
         if ((kind == MESSAGE_HANDED_OVER && c->state != CASE_CONTACTED) ||
             (kind == MESSAGE_SHIFT && c->state != CASE_OPEN))
@@ -61,7 +62,7 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
                 return NULL;
         if (row->epoch != c->epoch)
                 return "the case was reassigned or reopened";
-        const bool is_request = kind == MESSAGE_HELP_NEEDED && row->rung < 0 && c->state == CASE_CONTACTED;
+        const bool is_request = delivery_is_help_request(row) && c->state == CASE_CONTACTED;
         const bool needs_open_case = kind != MESSAGE_CONTACTED && kind != MESSAGE_CLOSED && !is_request;
         return needs_open_case && c->state != CASE_OPEN ? "the customer was reached, or the case closed" : NULL;
 }
@@ -179,23 +180,24 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
         const bool is_named = !is_for_superior(row->why) ||
                               (!is_of_follow_up(row->message) && owner_is_gone(tx, s->c.owner)) ||
                               (request && request->kind == FOLLOW_UP_HELP);
-        if (!is_own && (is_employed ? is_named : row->rung < 0 && !is_for_superior(row->why)))
+        if (!is_own && (is_employed ? is_named : !delivery_is_of_step(row) && !is_for_superior(row->why)))
                 return false;
 
         LadderScene scene = s->scene;
         scene.now = tx->now;
         scene.owner = row->message == MESSAGE_TOO_OLD ? scene.catch_all
                                                       : recipient_assignee(tx, s, delivery_follow_up(&s->c, row));
-        const Text holder = is_own                          ? party_id(scene.owner)
-                            : row->why == RECIPIENT_MANAGER ? party_manager(scene.owner)
-                            : row->why == RECIPIENT_DIRECTOR && row->rung < 0 && !is_of_follow_up(row->message)
-                                    ? party_director(scene.owner)
-                                    : TEXT_NONE;
+        const Text holder =
+                is_own                          ? party_id(scene.owner)
+                : row->why == RECIPIENT_MANAGER ? party_manager(scene.owner)
+                : row->why == RECIPIENT_DIRECTOR && !delivery_is_of_step(row) && !is_of_follow_up(row->message)
+                        ? party_director(scene.owner)
+                        : TEXT_NONE;
         if (is_employed && party_includes(roster_party(scene.roster, holder, tx->now), meant))
                 return false;
-        *ret = is_own           ? ladder_tell_owner(&scene, row->message, tx->arena)
-               : row->rung >= 0 ? step_recipients(&scene, &s->c, row, tx->arena)
-                                : ladder_tell_above(&scene, row->message, tx->arena);
+        *ret = is_own                     ? ladder_tell_owner(&scene, row->message, tx->arena)
+               : delivery_is_of_step(row) ? step_recipients(&scene, &s->c, row, tx->arena)
+                                          : ladder_tell_above(&scene, row->message, tx->arena);
         bool has_moved = true;
         for (size_t i = 0; i < ret->count; i++) {
                 has_moved &= !text_equal(ret->items[i].recipient, meant);
@@ -305,7 +307,7 @@ static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, C
         if (cover == COVER_LEFT) /* if they had a role, it has moved */
                 return txn_recipient(tx, row) ? HANDLING_SEND : HANDLING_DROP;
         /* The case of an owner who cannot be alerted escalates instead (L3). */
-        const bool is_owners_step = row->why == RECIPIENT_OWNER && row->rung >= 0;
+        const bool is_owners_step = row->why == RECIPIENT_OWNER && delivery_is_of_step(row);
         if (if_away == HANDLING_SEND || (cover == COVER_UNREACHABLE && (if_away != HANDLING_FORWARD || is_owners_step)))
                 return HANDLING_SEND;
         Staff staff = txn_staff(tx);
@@ -457,7 +459,7 @@ static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, co
 {
         /* The configuration has named them, or it is about their own reply or task. */
         const bool is_step =
-                delivery_step(row) >= 0 || (daily_summary_is_computed(row) && !is_of_follow_up(row->message));
+                delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
         if (is_system(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
             row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER ||
             (is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON && !row->instead_of.data))
@@ -482,7 +484,7 @@ static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, co
 static Message channel_kind(const Delivery *row)
 {
         const ListKind list = row->message == MESSAGE_LIST ? list_kind(row, NULL) : LIST_KIND_MAX;
-        if (list == LIST_OF_SUMMARY || (row->message == MESSAGE_HELP_NEEDED && row->rung < 0))
+        if (list == LIST_OF_SUMMARY || delivery_is_help_request(row))
                 return MESSAGE_NOTE;
         return list == LIST_OF_REVIEWS ? MESSAGE_REVIEW : row->message;
 }
@@ -492,7 +494,7 @@ static Message channel_kind(const Delivery *row)
 static bool team_is_last_resort(const Txn *tx, const Delivery *row)
 {
         const bool prefers_private = !message_has(channel_kind(row), KIND_FOR_TEAMS);
-        const bool is_entry = row->list > 0 || daily_summary_is_computed(row);
+        const bool is_entry = row->list > 0 || delivery_is_computed_line(row);
         if (prefers_private && !is_entry)
                 return true;
         const bool brings_message = prefers_private || row->message == MESSAGE_REOPENED;

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include "case/delivery_key.h"
 #include "case/retry.h"
 #include "cluster/cluster.h"
 #include "deliver/link.h"
@@ -404,7 +405,7 @@ static int result_late(Txn *tx, const Delivery *sent)
                 return 0;
         int r = result_row(tx, sent, &row);
         if (r >= 0 && list)
-                r = store_list_counts(tx->store, sent->occurrence, &counts);
+                r = store_list_counts(tx->store, delivery_list_number(sent), &counts);
         if (r < 0 || row.state == DELIVERY_ACCEPTED || (list && counts.entries != list->counts.entries))
                 return r;
         cluster_invalidate(tx->writer->cluster, STALE_LANES);

@@ -1,6 +1,7 @@
 /* retry.c - an administrator queues failed notifications again, or enables disabled addresses. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
 #include "outbox/lists.h"

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "store/outbox.h"
@@ -29,7 +30,7 @@ static const Person *member_choose(const Txn *tx, Party party, const Delivery *r
 {
         const size_t count = party.group ? party.group->member_count : 1;
         for (size_t i = 0; i < count; i++) {
-                const size_t at = ((size_t)request->occurrence + i) % count;
+                const size_t at = ((size_t)delivery_review_number(request) + i) % count;
                 const Person *p = party.group ? roster_person(&tx->config->roster, party.group->members[at], tx->now)
                                               : party.person;
                 if (p && (!must_be_reachable || review_can_reach(tx, p->id, list_time(tx, p, request))))
@@ -86,11 +87,9 @@ Routed review_route(const Txn *tx, Response *r)
 Delivery review_request(Txn *tx, const Subject *s, int64_t number, WallTime due_at)
 {
         const Party owner = s->linked ? roster_owner(&tx->config->roster, s->linked->owner, tx->now) : (Party){ 0 };
-        Delivery request = { .rung = -1,
-                             .occurrence = (int32_t)number,
-                             .why = RECIPIENT_OWNER,
-                             .message = MESSAGE_REVIEW,
-                             .due_at = due_at };
+        Delivery request = {
+                .key = delivery_key_plain(number), .why = RECIPIENT_OWNER, .message = MESSAGE_REVIEW, .due_at = due_at
+        };
         request_address(tx, party_is_somebody(owner) ? owner : review_route(tx, s->response).owner, &request);
         return request;
 }
@@ -106,8 +105,8 @@ static int history_read(Txn *tx, const Delivery *request, RequestHistory *ret)
 {
         for (*ret = (RequestHistory){ 0 };; ret->next_epoch++) {
                 Delivery *rows;
-                const int count =
-                        store_review_requests(tx->store, request->occurrence, ret->next_epoch, tx->arena, &rows);
+                const int count = store_review_requests(tx->store, delivery_review_number(request), ret->next_epoch,
+                                                        tx->arena, &rows);
                 if (count <= 0)
                         return count;
                 for (Delivery *row = rows; row < rows + count; row++) {
@@ -125,7 +124,7 @@ static int history_read(Txn *tx, const Delivery *request, RequestHistory *ret)
 int review_forward(Txn *tx, Subject *s, Delivery *row)
 {
         /* With its first due time, it still makes this morning's list. */
-        Delivery request = review_request(tx, s, row->occurrence, row->due_at);
+        Delivery request = review_request(tx, s, delivery_review_number(row), row->due_at);
         RequestHistory history;
         if (text_equal(request.recipient, row->recipient))
                 return 0;

@@ -2,6 +2,7 @@
 
 #include "case/deadline.h"
 #include "case/delivery.h"
+#include "case/delivery_key.h"
 #include "case/measure.h"
 #include "case/resolution_history.h"
 #include "case/time_limits.h"
@@ -44,8 +45,8 @@ static void tell_add(CaseWork *w, const Step *s, int32_t rung, Span late, Text n
                 .case_number = w->next.number,
                 .epoch = w->next.epoch,
                 .sequence = w->next.sequence,
-                .rung = rung < 0 ? -w->next.sequence : rung,
-                .occurrence = s->occurrence,
+                .key = rung < 0 ? delivery_key_of_event(w->next.sequence, s->occurrence)
+                                : delivery_key_of_step(rung, s->occurrence),
                 .recipient = s->recipient,
                 .why = s->why,
                 .message = s->message,

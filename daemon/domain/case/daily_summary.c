@@ -1,5 +1,6 @@
 #include "case/daily_summary.h"
 
+#include "case/delivery_key.h"
 #include "case/overdue.h"
 
 static const SummarySection SECTIONS[MESSAGE_MAX] = {
@@ -20,7 +21,7 @@ static const SummarySection SECTIONS[MESSAGE_MAX] = {
 
 SummarySection daily_summary_section(const Delivery *entry)
 {
-        return entry->rung >= 0 ? SUMMARY_UNREACHED : SECTIONS[entry->message];
+        return delivery_is_of_step(entry) ? SUMMARY_UNREACHED : SECTIONS[entry->message];
 }
 
 static bool is_a_day_or_longer(Delay interval)
@@ -36,22 +37,22 @@ bool daily_summary_takes_repeats(const Rung *step)
 static bool is_daily_step_repeat(const Delivery *d, const Policy *policy)
 {
         const Rung *step = (size_t)d->rung < policy->rung_count ? &policy->ladder[d->rung] : NULL;
-        return step && d->occurrence > 0 && daily_summary_takes_repeats(step);
+        return step && delivery_is_step_repeat(d) && daily_summary_takes_repeats(step);
 }
 
 /* To a delegate, the first message about overdue work is no repeat. */
 static bool is_daily_work_repeat(const Delivery *d, const Case *c, const Policy *policy)
 {
-        const FollowUp *work = follow_up_find(c->follow_ups, d->occurrence);
-        return work && work->asked > 1 && d->rung > RUNG_OF_COVER &&
+        const FollowUp *work = follow_up_find(c->follow_ups, delivery_follow_up_number(d));
+        return work && work->asked > 1 && !delivery_is_of_cover(d) &&
                is_a_day_or_longer(overdue_interval(policy, work->kind));
 }
 
 static bool takes_case_message(const Delivery *d, const Case *c, const Policy *policy)
 {
-        if (d->rung >= 0)
+        if (delivery_is_of_step(d))
                 return is_daily_step_repeat(d, policy);
-        if (daily_summary_is_computed(d))
+        if (delivery_is_computed_line(d))
                 return true;
         if (d->message == MESSAGE_HELP_NEEDED) { /* about repeated appointments, or else a colleague's request */
                 const FollowUp *cause = follow_up_find(c->follow_ups, d->sequence);

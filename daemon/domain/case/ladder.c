@@ -1,5 +1,6 @@
 #include "case/daily_summary.h"
 #include "case/delivery.h"
+#include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "case/quiet.h"
 
@@ -87,7 +88,7 @@ static WallTime attended_time(const LadderScene *scene, const Person *p, const S
         const WallTime own = hours_next_open(&p->hours, p->zone, t);
         if (p->covered_weekdays == 0)
                 return own;
-        const Delivery d = { .rung = -1, .occurrence = -1, .recipient = p->id, .why = s->why, .message = s->message };
+        const Delivery d = { .key = delivery_key_unique(), .recipient = p->id, .why = s->why, .message = s->message };
         return wall_earlier(own, ladder_day_off_cover(scene, &d, t).at);
 }
 

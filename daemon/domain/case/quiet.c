@@ -1,3 +1,4 @@
+#include "case/delivery_key.h"
 #include "case/quiet.h"
 
 enum {
@@ -15,7 +16,7 @@ DEFINE_TEXT(ListKind, list_kind)
 
 bool delivery_is_any_time(const Delivery *d, const Policy *policy)
 {
-        if (d->message == MESSAGE_REOPENED || (d->message == MESSAGE_NOTE && d->occurrence > 0)) /* see ladder_alert_owner() */
+        if (d->message == MESSAGE_REOPENED || delivery_is_customer_note(d)) /* see ladder_alert_owner() */
                 return policy && d->why == RECIPIENT_OWNER && policy_alerts_any_time(policy);
         const int32_t step = delivery_step(d);
         return policy && step >= 0 && (size_t)step < policy->rung_count && policy->ladder[step].any_time;
@@ -34,7 +35,7 @@ static ListKind message_list_kind(const Delivery *d, const Policy *policy)
 {
         if (d->message == MESSAGE_LIST)
                 return kind_named(d->note);
-        if ((d->message == MESSAGE_HELP_NEEDED && d->rung < 0) ||
+        if (delivery_is_help_request(d) ||
             (d->message == MESSAGE_COMMITMENT_DUE && delivery_is_to_keeper(d)))
                 return LIST_KIND_MAX;
         if (d->message == MESSAGE_WAITING_LIST && delivery_is_any_time(d, policy))

@@ -1,6 +1,7 @@
 /* findings.c - what an audit writes: findings and warnings, which last until they are resolved or dismissed, and alerts
  * for cases that reached nobody. */
 #include "audit/consistency.h"
+#include "case/delivery_key.h"
 #include "checks.h"
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
@@ -28,15 +29,15 @@ static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
                         r = outbox_drop(tx, &failed[i], TEXT("failed; replaced by audit --repair"));
         if (r < 0)
                 return r;
-        return outbox_enqueue_plain(tx, &(Delivery){ .case_number = c->number,
-                                                     .epoch = c->epoch,
-                                                     .rung = is_alert ? 0 : -1,
-                                                     .occurrence = OCCURRENCE_OWN,
-                                                     .sequence = c->sequence,
-                                                     .recipient = step->recipient,
-                                                     .why = is_alert ? RECIPIENT_OWNER : RECIPIENT_CATCH_ALL,
-                                                     .message = step->message,
-                                                     .due_at = step->due_at });
+        return outbox_enqueue_plain(
+                tx, &(Delivery){ .case_number = c->number,
+                                 .epoch = c->epoch,
+                                 .key = is_alert ? delivery_key_of_step(0, OCCURRENCE_OWN) : delivery_key_unique(),
+                                 .sequence = c->sequence,
+                                 .recipient = step->recipient,
+                                 .why = is_alert ? RECIPIENT_OWNER : RECIPIENT_CATCH_ALL,
+                                 .message = step->message,
+                                 .due_at = step->due_at });
 }
 
 /* Checked again inside the transaction, so that two repairs at once alert once. */

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "answers.h"
+#include "case/delivery_key.h"
 #include "commands/sheet.h"
 #include "deliver/link.h"
 #include "jobs/commands.h"
@@ -50,7 +51,7 @@ void digest_fill(const Delivery *d, Session *session, WallTime now)
         const JsonValue *root;
         *d->about->digest = (AboutDigest){ 0 };
         if (!digest_reader(&session_config(session)->digest, d->recipient) || /* handed out during a reload */
-            store_digest_load(session_store(session), d->occurrence, arena, &g.digest) < 0 ||
+            store_digest_load(session_store(session), delivery_digest_number(d), arena, &g.digest) < 0 ||
             digest_make(&g, RATING_NONE, &w) < 0)
                 return;
         const Text mail = arena_textf(arena, "{\"color\": \"%s\", \"digest\": " TEXT_F "}",

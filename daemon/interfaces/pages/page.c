@@ -3,6 +3,7 @@
 
 #include "access/link.h"
 #include "calendar/country.h"
+#include "case/delivery_key.h"
 #include "config/taxonomy.h"
 #include "message/details.h"
 #include "message/layout.h"
@@ -322,12 +323,12 @@ static int promoter_write(const PageView *p, const Delivery *entry)
 {
         CaseSight s;
         JsonWriter *w = &p->q->json;
-        int r = query_promoter(p->session, entry->occurrence, p->reader, p->now, p->q->arena, &s);
+        int r = query_promoter(p->session, delivery_promoter_number(entry), p->reader, p->now, p->q->arena, &s);
         if (r < 0)
                 return r;
         json_open(w, '{');
         customer_write(w, &s);
-        json_members(w, J_INTEGER("promoter", entry->occurrence),
+        json_members(w, J_INTEGER("promoter", delivery_promoter_number(entry)),
                      J_BOOL("is_thanked", wall_is_set(s.outlook.c.contacted_at)));
         json_close(w, '}');
         return 0;
@@ -337,7 +338,7 @@ static int review_write(const PageView *p, const Delivery *entry)
 {
         CaseSight s;
         JsonWriter *w = &p->q->json;
-        const int r = query_review(p->session, entry->occurrence, p->reader, p->now, p->q->arena, &s);
+        const int r = query_review(p->session, delivery_review_number(entry), p->reader, p->now, p->q->arena, &s);
         if (r < 0)
                 return r;
         const Case *c = &s.outlook.c;

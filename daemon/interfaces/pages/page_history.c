@@ -1,6 +1,7 @@
 /* page_history.c - the events of the case page: its history, and the confirmation of what the reader has just saved. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cases/actions.h"
 #include "cases/mark.h"
 #include "config/taxonomy.h"
@@ -180,7 +181,7 @@ static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome 
 {
         for (size_t i = 0; i < outcome->tell_count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
                 const Delivery *s = &outcome->tells[i];
-                if ((s->rung >= 0 || s->message == MESSAGE_JOINED || s->message == MESSAGE_UNRESOLVED ||
+                if ((delivery_is_of_step(s) || s->message == MESSAGE_JOINED || s->message == MESSAGE_UNRESOLVED ||
                      s->message == MESSAGE_UNANSWERED) &&
                     !text_starts(s->recipient, TEXT("channel:")))
                         json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),

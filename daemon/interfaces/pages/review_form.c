@@ -1,6 +1,7 @@
 /* review_form.c - the button that opens a response's case, on a review list and in "My work". */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "outbox/reviewer.h"
 #include "store/outbox.h"
 #include "store/reviews.h"
@@ -19,7 +20,7 @@ static int request_find(const PageView *p)
                 return r;
         if (row.message != MESSAGE_REVIEW || !text_equal(row.recipient, p->reader->id))
                 return -ENOENT;
-        json_put_integer(&p->q->json, row.occurrence);
+        json_put_integer(&p->q->json, delivery_review_number(&row));
         return 0;
 }
 

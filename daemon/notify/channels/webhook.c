@@ -1,5 +1,6 @@
 /* webhook.c - a delivery as one JSON document for any system, whose shape is published (docs/integrations/api.md) and only grows;
  * or as the channel's own body says. A shared channel gets no word of the customer. */
+#include "case/delivery_key.h"
 #include "config/loader.h"
 #include "deliver/about.h"
 #include "deliver/cloud_event.h"
@@ -250,7 +251,7 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
         if (has_text && d->note.data && !is_shy && !about->list && d->message != MESSAGE_LINK)
                 json_field_text(w, "text", d->note);
         if (d->message == MESSAGE_REVIEW)
-                json_field_integer(w, "review", d->occurrence);
+                json_field_integer(w, "review", delivery_review_number(d));
         if (d->message == MESSAGE_LINK || d->message == MESSAGE_IMPROVEMENT || d->message == MESSAGE_REVIEW)
                 json_field_text(w, "url", delivery_link(d, arena));
         if (about->count > 1 || about->list)
@@ -293,7 +294,7 @@ static void put_list(JsonWriter *w, const Delivery *d, WallTime now, Arena *aren
 {
         const AboutList *list = d->about->list;
         Text link = delivery_link(d, arena);
-        json_members(w, J_INTEGER("list", d->occurrence), J_TEXT("text", delivery_wording(d, now, arena).title));
+        json_members(w, J_INTEGER("list", delivery_list_number(d)), J_TEXT("text", delivery_wording(d, now, arena).title));
         if (link.data)
                 json_field_text(w, "url", link);
         json_field_open(w, "cases", '[');

@@ -1,5 +1,6 @@
 #include "deliver/about.h"
 
+#include "case/delivery_key.h"
 #include "config/team_channel.h"
 #include "message/layout.h"
 #include "message/summary_wording.h"
@@ -73,7 +74,7 @@ const Language *delivery_language(const Delivery *d)
 static Text mailto(const Delivery *d, ReplyKind kind, Text words, Arena *arena)
 {
         if (kind == REPLY_KEPT)
-                words = phrase_with(arena, delivery_language(d), REPLY_KEPT_PATTERN, { "n", arena_textf(arena, "%d", (int)d->occurrence) });
+                words = phrase_with(arena, delivery_language(d), REPLY_KEPT_PATTERN, { "n", arena_textf(arena, "%d", (int)delivery_follow_up_number(d)) });
         return arena_textf(arena, "mailto:" TEXT_F "?subject=%%23%lld&body=" TEXT_F, TEXT_ARG(d->about->reply_to),
                            (long long)d->about->c->number, TEXT_ARG(sink_url(arena, words)));
 }
@@ -112,7 +113,7 @@ static const ReplyKind *buttons_of(const Delivery *d)
 /* "spoke+TOKEN"; what is about one promise or one act names it, whatever else there is when it is pressed: "kept-5+TOKEN". */
 static Text pressed_text(const Delivery *d, ReplyKind kind, Arena *arena)
 {
-        int32_t event = kind == REPLY_KEPT ? d->occurrence : kind == REPLY_UNDO ? d->about->undoes : 0;
+        int32_t event = kind == REPLY_KEPT ? delivery_follow_up_number(d) : kind == REPLY_UNDO ? d->about->undoes : 0;
         Text number = event > 0 ? arena_textf(arena, "-%d", event) : TEXT("");
         return arena_textf(arena, "%s" TEXT_F TEXT_F, reply_kind_text(kind), TEXT_ARG(number),
                            TEXT_ARG(d->about->reply_to));
@@ -210,7 +211,7 @@ static const Mustache *template_of(const Delivery *d)
 
 static bool is_of_ladder(const Delivery *d)
 {
-        return d->message == MESSAGE_ALERT || (d->message == MESSAGE_HELP_NEEDED && d->rung >= 0);
+        return d->message == MESSAGE_ALERT || (d->message == MESSAGE_HELP_NEEDED && delivery_is_of_step(d));
 }
 
 Cover delivery_cover(const Delivery *d)
@@ -299,11 +300,10 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .held = { is_on_schedule ? 0 : d->about->delay.us - d->late.us },
                 .list_kind = d->about->list ? list_kind(d, NULL) : LIST_OF_ALERTS,
                 .count = d->about->count,
-                .review = d->message == MESSAGE_REVIEW ? d->occurrence : 0,
+                .review = d->message == MESSAGE_REVIEW ? delivery_review_number(d) : 0,
                 .note = is_of_ladder(d) || d->message == MESSAGE_LINK ? TEXT_NONE : d->note, /* what it stands for as well */
                 .follow_up =
-                        is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence)
-                                                    : alert_appointment(d),
+                        is_of_follow_up(d->message) ? delivery_follow_up(d->about->c, d) : alert_appointment(d),
                 .next_steps = d->about->next_steps,
                 .linked = d->about->linked,
                 .credit = d->about->credit,
@@ -357,7 +357,7 @@ static FactTable lines_put(const Delivery *d, Facts *facts, Arena *arena)
                         rows[row_count++] = team_row(d, *list->shown[i], line, arena);
         }
         const FactTable table = layout_table(rows, row_count, facts->language, arena);
-        facts->list_number = d->about->channel->is_team ? 0 : d->occurrence;
+        facts->list_number = d->about->channel->is_team ? 0 : delivery_list_number(d);
         facts->lines = row_count > 0 ? table.text : buffer_text(&b);
         facts->more = list->counts.pending - (int64_t)list->shown_count;
         return table;
@@ -387,7 +387,7 @@ static FactTable summary_put(const Delivery *d, Facts *facts, Arena *arena)
                                           : PHRASE("This is your daily summary. To act on a case, use an earlier notification about it.");
         facts->note = arena_join(arena, summary_wording_title(&list->summary, facts->language, arena), TEXT("\n"), text_from(phrase(facts->language, lead)));
         facts->hold = HOLD_NONE;
-        facts->list_number = d->about->channel->is_team ? 0 : d->occurrence;
+        facts->list_number = d->about->channel->is_team ? 0 : delivery_list_number(d);
         facts->lines = table.text;
         facts->more = list->counts.pending - (int64_t)list->shown_count;
         return table;
@@ -497,7 +497,7 @@ bool delivery_opens_incident(const Delivery *d)
                 return true;
         if (d->why == RECIPIENT_OWNER) /* a new owner, after another person on this channel */
                 return d->message == MESSAGE_ALERT && d->epoch > 1 && channel->person_count > 1;
-        return d->rung > 0 &&
+        return delivery_is_of_later_step(d) &&
                (d->message == MESSAGE_ALERT || d->message == MESSAGE_REMINDER || d->message == MESSAGE_WAITING_LIST);
 }
 

@@ -1,4 +1,5 @@
 /* delivery_link.c - which link a notification carries. */
+#include "case/delivery_key.h"
 #include "deliver/about.h"
 #include "deliver/link.h"
 
@@ -40,7 +41,7 @@ Text delivery_link(const Delivery *d, Arena *arena)
                 return TEXT_NONE;
         const Link link = {
                 .case_number = about->c ? about->c->number : 0,
-                .sequence = about->list      ? d->occurrence
+                .sequence = about->list      ? delivery_list_number(d)
                             : is_review      ? (int32_t)d->row
                             : is_improvement ? 0
                                              : d->sequence,

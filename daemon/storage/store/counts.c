@@ -3,6 +3,7 @@
  * every change, stored by its transaction in one row, gone with it when it is rolled back. Only `overdue` moves with
  * the clock: what has become overdue since the last look is counted in an index. */
 #include "store/counts.h"
+#include "case/delivery_key.h"
 #include "store/cases.h"
 #include "store/internal.h"
 

@@ -1,4 +1,5 @@
 #include "store/digests.h"
+#include "case/delivery_key.h"
 #include "store/internal.h"
 
 _Static_assert(RUNG_OF_DIGESTS == -3, "as the statements have it");

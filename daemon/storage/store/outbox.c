@@ -1,4 +1,5 @@
 #include "store/outbox.h"
+#include "case/delivery_key.h"
 #include "store/grouping.h"
 #include "store/internal.h"
 

@@ -1,5 +1,6 @@
 #include "store/sync.h"
 
+#include "case/delivery_key.h"
 #include "store/internal.h"
 #include "store/outbox.h"
 

@@ -4,6 +4,7 @@
 #include <signal.h>
 
 #include "base/clock.h"
+#include "case/delivery_key.h"
 #include "config/loader.h"
 #include "config/syntax.h"
 #include "deliver/address.h"
@@ -146,7 +147,7 @@ static const char *test_send(Config *config, const InitAnswers *a, Arena *arena)
                        .recipient = rep->id,
                        .why = RECIPIENT_PERSON,
                        .message = MESSAGE_TEST,
-                       .rung = -1,
+                       .key = delivery_key_plain(0),
                        .due_at = now };
         CLEANUP(sd_event_unrefp) sd_event *event = NULL;
         CLEANUP(notifier_freep) Notifier *notifier = NULL;

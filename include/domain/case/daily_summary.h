@@ -33,12 +33,6 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
 bool daily_summary_takes_repeats(const Rung *step);
 SummarySection daily_summary_section(const Delivery *entry);
 
-/* The entry follows from the state of its case, not from a step or an event. */
-static inline bool daily_summary_is_computed(const Delivery *entry)
-{
-        return entry->rung <= RUNG_OF_SUMMARIES && entry->rung > RUNG_OF_CUSTOMERS;
-}
-
 /* In both, work NULL stands for the first contact. */
 Message daily_summary_message(const FollowUp *work);
 bool daily_summary_is_overdue(const Case *c, const FollowUp *work, WallTime now);

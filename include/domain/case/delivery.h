@@ -100,18 +100,6 @@ typedef struct Fate {
                                          * message: for the case and its deliveries, never for a log or a figure */
 } Fate;
 
-/* Of a message that belongs to no ladder, and is not told by another one before: its own number. */
-enum {
-        OCCURRENCE_OWN = -1,
-        RUNG_OF_DIGESTS = -3,
-        RUNG_OF_SYNC = -4, /* in epoch 0, which no other message about a case has */
-        RUNG_OF_SUMMARIES = -(1 << 27), /* minus the day: see daily_summary_is_computed() */
-        RUNG_OF_CUSTOMERS = -(1 << 28), /* minus the Message */
-        RUNG_OF_COVER = -(1 << 29), /* minus the first day of an absence: see daemon/decide/cases/owner/cover.c */
-        RUNG_OF_REPLIES = -(1 << 30),
-        EPOCH_OF_LISTS = 1 /* of MESSAGE_LIST; other messages about no case have 0, until a review is forwarded */
-};
-
 /* Why a message did not reach the customer's address. Stored. */
 typedef enum Obstacle {
         OBSTACLE_NONE,
@@ -123,13 +111,21 @@ typedef enum Obstacle {
 
 typedef struct About About; /* what its words need: see deliver/about.h */
 
-/* The key (promise S4) is (case, epoch, rung or event, occurrence, recipient, channel). */
+/* What caused a message. Only case/delivery_key.h builds and interprets these numbers. */
+typedef struct DeliveryKey {
+        int32_t rung, occurrence;
+} DeliveryKey;
+
 struct Delivery {
         int64_t row;
         int64_t case_number; /* 0: not about one case (operators, lists) */
         int32_t epoch;
-        int32_t rung;       /* index in the ladder; below 0: minus the sequence of the event that it tells of */
-        int32_t occurrence; /* or OCCURRENCE_OWN, to be added */
+        union {
+                DeliveryKey key;
+                struct {
+                        int32_t rung, occurrence; /* The same two numbers, for code that only copies, compares or stores them. */
+                };
+        };
         int32_t sequence;   /* of the event that decided it */
         Text recipient;     /* id of the person, or "channel:NAME" */
         Text channel;
@@ -191,18 +187,6 @@ static inline void delivery_restart(Delivery *d, WallTime now)
         d->detail = TEXT_NONE;
 }
 
-/* The index of the policy's step that chose the recipient; negative if none did. */
-static inline int32_t delivery_step(const Delivery *d)
-{
-        return d->message == MESSAGE_ALERT_FAILED ? d->occurrence : d->rung;
-}
-
-/* The follow-up that the message is about. NULL: it is about none, or that has ended. */
-static inline const FollowUp *delivery_follow_up(const Case *c, const Delivery *d)
-{
-        return is_of_follow_up(d->message) ? follow_up_find(c->follow_ups, d->occurrence) : NULL;
-}
-
 /* Of a message about a follow-up: it is for the person responsible, not for their manager. */
 static inline bool delivery_is_to_keeper(const Delivery *d)
 {
@@ -213,13 +197,6 @@ static inline bool delivery_is_to_keeper(const Delivery *d)
 static inline bool delivery_is_to_assignee(const Delivery *d)
 {
         return is_of_follow_up(d->message) ? delivery_is_to_keeper(d) : d->why == RECIPIENT_OWNER;
-}
-
-/* The same notification on another channel. */
-static inline bool delivery_is_sibling(const Delivery *a, const Delivery *b)
-{
-        return a->case_number == b->case_number && a->epoch == b->epoch && a->rung == b->rung &&
-               a->occurrence == b->occurrence && text_equal(a->recipient, b->recipient);
 }
 
 /* It is back, and still due. A list is withdrawn for one of its entries, and goes with the others. */

@@ -1,5 +1,6 @@
 #include "cases/outcome_check.h"
 
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -132,8 +133,7 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
                 const Step *manager = &managers.items[i];
                 const Delivery row = { .case_number = next->number,
                                        .epoch = next->epoch,
-                                       .rung = -next->sequence,
-                                       .occurrence = OCCURRENCE_OWN,
+                                       .key = delivery_key_of_event(next->sequence, OCCURRENCE_OWN),
                                        .sequence = next->sequence,
                                        .recipient = manager->recipient,
                                        .why = manager->why,

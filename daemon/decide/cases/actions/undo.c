@@ -6,6 +6,7 @@
  * late, but it comes. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "cases/mark.h"
@@ -184,7 +185,7 @@ static StepList steps_stopped(const Messages *m, int32_t epoch, WallTime since, 
                 const Delivery *row = &m->rows[i];
                 bool is_stopped = row->state == DELIVERY_PENDING ||
                                   (row->state == DELIVERY_DROPPED && row->ended_at.us >= since.us);
-                if (!is_stopped || row->rung < 0 || row->epoch != epoch || has_arrived(m, row))
+                if (!is_stopped || !delivery_is_of_step(row) || row->epoch != epoch || has_arrived(m, row))
                         continue;
                 list.items[list.count++] = (Step){ .rung = (uint8_t)row->rung,
                                                    .occurrence = (uint16_t)row->occurrence,
@@ -271,7 +272,7 @@ static bool is_told(const StepList *list, Text recipient, WallTime by)
 static bool has_heard(Txn *tx, const Delivery *row, int32_t sequence)
 {
         bool is_out = row->state == DELIVERY_PENDING && outbox_is_in_flight(tx, row->row);
-        bool is_of_it = row->rung == -sequence || (is_of_commitment(row->message) && row->occurrence == sequence);
+        bool is_of_it = delivery_is_of_event(row, sequence) || (is_of_commitment(row->message) && delivery_follow_up_number(row) == sequence);
         return is_of_it && (row->state == DELIVERY_ACCEPTED || is_out);
 }
 
@@ -280,7 +281,7 @@ static int unsent_drop(Txn *tx, const Messages *m, int32_t sequence)
 {
         int r = 0;
         for (const Delivery *row = m->rows; row < m->rows + m->count && r >= 0; row++)
-                if (row->rung == -sequence && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row) &&
+                if (delivery_is_of_event(row, sequence) && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row) &&
                     row->message != MESSAGE_SYNC && !is_for_customer(row->message))
                         r = store_delivery_drop(tx->store, row->row, tx->now);
         return r;

@@ -1,6 +1,7 @@
 /* conversation.c - what the customer writes becomes open work, and what staff do about it: they answer, dismiss it, cancel an
  * appointment, or change whether the address takes messages. */
 #include "cases/conversation.h"
+#include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "case/overdue.h"
 #include "cases/actions.h"
@@ -223,7 +224,7 @@ static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *mess
         const WallTime latest = wall_is_set(reply->told_at) ? wall_add(reply->told_at, SPAN_MINUTE) : WALL_NEVER;
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
-                if (row->message == MESSAGE_CUSTOMER_MESSAGE && row->occurrence == message->sequence)
+                if (row->message == MESSAGE_CUSTOMER_MESSAGE && delivery_written_event(row) == message->sequence)
                         return row->state == DELIVERY_ACCEPTED && wall_before(row->ended_at, latest);
         }
         return MIN_OF(count, 0);
@@ -299,7 +300,7 @@ static const Delivery *undelivered_find(const CustomerHistory *h)
         for (int i = h->row_count - 1; i >= 0; i--) {
                 const Delivery *row = &h->rows[i];
                 if (row->message == MESSAGE_CUSTOMER_MESSAGE && row->state >= DELIVERY_FAILED &&
-                    !is_reported_undelivered(h->events, h->event_count - row->occurrence))
+                    !is_reported_undelivered(h->events, h->event_count - delivery_written_event(row)))
                         return row;
         }
         return NULL;
@@ -307,12 +308,13 @@ static const Delivery *undelivered_find(const CustomerHistory *h)
 
 static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, const Delivery *row)
 {
-        CaseEvent event = { EVENT_UNDELIVERED, CASE_ENGINE, tx->now, .by = TEXT("clock"), .keeps = row->occurrence };
+        CaseEvent event = { EVENT_UNDELIVERED, CASE_ENGINE, tx->now, .by = TEXT("clock"),
+                            .keeps = delivery_written_event(row) };
         CaseOutcome outcome;
         const EventRow *first;
-        const Text writer = customer_history_event(h, row->occurrence)->by;
+        const Text writer = customer_history_event(h, delivery_written_event(row))->by;
         owner_replace_leaver(tx, s);
-        const bool waits = unanswered_find(h->events, h->event_count, row->occurrence, &first) > 0;
+        const bool waits = unanswered_find(h->events, h->event_count, delivery_written_event(row), &first) > 0;
         if (waits)
                 unanswered_begin(tx, s, first->sequence, first->event.at, &event);
         event.tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);

@@ -1,5 +1,6 @@
 /* cover.c - appointments and commitments move with their case. Those of somebody who is away in a case that does not move
  * stay theirs, and the delegate is notified of them. */
+#include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "cases/events.h"
 #include "cases/owners.h"
@@ -69,8 +70,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
                 Delivery row = {
                         .case_number = number,
                         .epoch = s.c.epoch,
-                        .rung = RUNG_OF_COVER - (int32_t)zone_day(keeper.person->zone, absence->from),
-                        .occurrence = f->number,
+                        .key = delivery_key_of_cover(zone_day(keeper.person->zone, absence->from), f),
                         .sequence = s.c.sequence,
                         .recipient = readers.items[i].recipient,
                         .why = RECIPIENT_PERSON,

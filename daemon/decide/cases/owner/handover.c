@@ -1,5 +1,6 @@
 /* handover.c - a case whose owner is no longer there goes to whom the routes name today (promise S3); that of
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
+#include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "cases/actions.h"
 #include "cases/events.h"
@@ -89,8 +90,7 @@ static int leaver_tell(Txn *tx, Text id)
         if (!p || p->channel_count == 0)
                 return 0;
         Delivery row = {
-                .rung = -MESSAGE_HANDED_ON,
-                .occurrence = (int32_t)zone_day(p->zone, p->until),
+                .key = delivery_key_of_leaver(zone_day(p->zone, p->until)),
                 .recipient = id,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_HANDED_ON,

@@ -1,4 +1,5 @@
 /* thanks.c - a promoter has no case, no window and no ladder: only a place on the weekly list of who would own their case. */
+#include "case/delivery_key.h"
 #include "cases/erasure.h"
 #include "cases/thanks.h"
 #include "outbox/outbox.h"
@@ -45,13 +46,12 @@ int promoter_record(Txn *tx, const KeptResponse *kept)
         if (!reader)
                 return r;
         const Delivery told = {
-                .rung = -1,
-                .occurrence = (int32_t)(last + 1),
+                .key = delivery_key_plain(last + 1),
                 .recipient = reader->id,
                 .why = RECIPIENT_OWNER,
                 .message = MESSAGE_THANKS,
                 .due_at = tx->now,
         };
-        r = promoter_store(tx, s.response, told.occurrence);
+        r = promoter_store(tx, s.response, delivery_promoter_number(&told));
         return r <= 0 ? r : outbox_enqueue(tx, &s, NULL, &told);
 }

@@ -2,6 +2,7 @@
  * worked out here. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "jobs/commands.h"
 #include "jobs/jobs.h"
@@ -30,8 +31,7 @@ static int digest_decide(Txn *tx, Digest *digest)
         if (r <= 0)
                 return r;
         Delivery row = {
-                .rung = RUNG_OF_DIGESTS,
-                .occurrence = (int32_t)digest->row,
+                .key = delivery_key_of_digest(digest->row),
                 .recipient = digest->reader,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_DIGEST,
@@ -105,7 +105,7 @@ int digest_dispatch(Txn *tx, Delivery *row)
         if (!digest_reader(&session_config(tx->session)->digest, row->recipient) ||
             !config_channel(tx->config, row->channel)->driver->takes_digests)
                 return outbox_drop(tx, row, TEXT("not sent: they get no digest this way any more"));
-        int r = store_digest_load(tx->store, row->occurrence, tx->arena, &digest);
+        int r = store_digest_load(tx->store, delivery_digest_number(row), tx->arena, &digest);
         if (r < 0)
                 return r;
         const Person *reader = txn_recipient(tx, row);

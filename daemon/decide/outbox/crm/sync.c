@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -28,7 +29,7 @@ bool sync_takes(const Case *c)
 static int row_add(Txn *tx, const Case *c, Text channel)
 {
         Delivery row = { .case_number = c->number,
-                         .rung = RUNG_OF_SYNC,
+                         .key = delivery_key_of_sync(),
                          .sequence = c->sequence,
                          .recipient = arena_join(tx->arena, TEXT("channel:"), channel),
                          .channel = channel,

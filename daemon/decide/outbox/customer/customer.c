@@ -2,6 +2,7 @@
 #include "outbox/customer.h"
 
 #include "case/deadline.h"
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -10,7 +11,6 @@
 
 enum {
         RESPONSE_HOURS_MAX = 48,
-        RUNGS_PER_EVENT = 64, /* see message_add() */
 };
 
 bool customer_may_be_informed(const Txn *tx, const Response *response)
@@ -79,7 +79,7 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
         if (case_is_forgotten(c) || row->message == MESSAGE_CUSTOMER_MESSAGE)
                 return case_is_forgotten(c);
         if (row->message == MESSAGE_CUSTOMER_APPOINTMENT)
-                return !appointment || appointment->number != row->occurrence;
+                return !appointment || appointment->number != delivery_follow_up_number(row);
         if (row->message == MESSAGE_CUSTOMER_CANCELLED)
                 return appointment != NULL;
         if (row->epoch != round_of(c))
@@ -115,19 +115,13 @@ static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Mess
         return is_urgent && message != MESSAGE_CUSTOMER_RESOLVED ? at : open_at;
 }
 
-/* The outbox's key allows `received` and `tried` once per opening, and a confirmation once per appointment, which is its
- * occurrence. is_repeat gives a row a key of its own. */
 static int message_add(Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
 {
-        _Static_assert((int)MESSAGE_MAX <= (int)RUNGS_PER_EVENT, "a rung for each message");
         const FollowUp *appointment = follow_up_appointment(next->follow_ups, tx->now);
         Delivery row = {
                 .case_number = next->number,
                 .epoch = round_of(next),
-                .rung = RUNG_OF_CUSTOMERS - (int32_t)message - (is_repeat ? RUNGS_PER_EVENT * next->sequence : 0),
-                .occurrence = message == MESSAGE_CUSTOMER_APPOINTMENT ? appointment->number
-                              : message > MESSAGE_CUSTOMER_TRIED      ? next->sequence
-                                                                      : 0,
+                .key = delivery_key_for_customer(message, next->sequence, appointment, is_repeat),
                 .sequence = next->sequence,
                 .recipient = TEXT("customer"),
                 .channel = tx->config->customers.channel->name,

@@ -1,5 +1,6 @@
 #include "outbox/customer_history.h"
 
+#include "case/delivery_key.h"
 #include "store/outbox.h"
 
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret)
@@ -88,7 +89,7 @@ AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *
                     !may_have_arrived(h, row, address_hash))
                         continue;
                 is_certain &= row->state == DELIVERY_ACCEPTED;
-                const CaseEvent *agreed = confirms ? customer_history_event(h, row->occurrence) : NULL;
+                const CaseEvent *agreed = confirms ? customer_history_event(h, delivery_follow_up_number(row)) : NULL;
                 if (agreed && wall_before(tx->now, agreed->due_at))
                         return (AppointmentTold){ agreed->due_at, is_certain };
                 if (row->state == DELIVERY_ACCEPTED)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "calendar/country.h"
+#include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "deliver/about.h"
 #include "outbox/customer.h"
@@ -97,10 +98,12 @@ static const AboutCustomer *customer_describe(const Outgoing *o)
                             .id = s->c.id };
         const Text url = arena_join(s->memory, config->customers.url, TEXT("/customer/"),
                                     link_token(config->web.key.value, &link, tx->arena));
-        const FollowUp *appointment =
-                message == MESSAGE_CUSTOMER_APPOINTMENT ? follow_up_find(s->c.follow_ups, o->row->occurrence) : NULL;
-        const CaseEvent *written =
-                message == MESSAGE_CUSTOMER_MESSAGE ? customer_history_event(&o->history, o->row->occurrence) : NULL;
+        const FollowUp *appointment = message == MESSAGE_CUSTOMER_APPOINTMENT
+                                              ? follow_up_find(s->c.follow_ups, delivery_follow_up_number(o->row))
+                                              : NULL;
+        const CaseEvent *written = message == MESSAGE_CUSTOMER_MESSAGE
+                                           ? customer_history_event(&o->history, delivery_written_event(o->row))
+                                           : NULL;
         const bool has_former =
                 appointment ? appointment->due_at.us != o->told.at.us : message == MESSAGE_CUSTOMER_CANCELLED;
         AboutCustomer *customer = arena_new_of(s->memory, AboutCustomer);

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "case/delivery_key.h"
 #include "config/team_channel.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -48,7 +49,7 @@ static int entry_withhold(Txn *tx, Delivery *row)
 static int entry_is_needed(Txn *tx, const SummaryLine *line, const Case *c)
 {
         const Delivery *entry = &line->entry;
-        if (entry->rung >= 0) /* an attempt or an appointment may have paused the escalation since */
+        if (delivery_is_of_step(entry)) /* an attempt or an appointment may have paused the escalation since */
                 return !wall_before(tx->now, c->paused_until);
         if (entry->message == MESSAGE_WINDOW_MISSED) {
                 const int is_reported = summary_miss_is_reported(tx, c, entry->recipient);
@@ -81,7 +82,7 @@ static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
                                    section == SUMMARY_SETTLED && daily_summary_is_correction(c, row->due_at) };
         if (section < SUMMARY_TOO_OLD && summary_is_silenced(tx, c, row->message))
                 return outbox_drop(tx, row, TEXT("the case is silenced"));
-        if (daily_summary_is_computed(row) && !line.is_overdue)
+        if (delivery_is_computed_line(row) && !line.is_overdue)
                 return outbox_drop(tx, row, TEXT("the due time has changed"));
         if ((section == SUMMARY_REVIEWS ||
              (section == SUMMARY_OUTCOMES && !person_is_team_only(tx->config, txn_recipient(tx, row)))) &&
@@ -98,8 +99,8 @@ static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
 static int entries_read(Txn *tx, SummaryDraft *draft)
 {
         Delivery *rows;
-        const int count = store_entries(tx->store, draft->list->occurrence, true, (Page){ .limit = ENTRIES_MAX },
-                                        tx->arena, &rows);
+        const int count = store_entries(tx->store, delivery_list_number(draft->list), true,
+                                        (Page){ .limit = ENTRIES_MAX }, tx->arena, &rows);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 Subject s = { 0 };
@@ -161,7 +162,7 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
                 Delivery *entry = &line->entry, *first = &merged[MAX_OF(counts->lines, INT64_C(1)) - 1];
                 const SummarySection section = daily_summary_section(entry);
                 const bool has_note =
-                        entry->rung < 0 && message_has(entry->message, KIND_SHOWS_NOTE) && entry->note.data;
+                        !delivery_is_of_step(entry) && message_has(entry->message, KIND_SHOWS_NOTE) && entry->note.data;
                 if (section == SUMMARY_OUTCOMES && entry->case_number != last_outcome) {
                         counts->outcomes++;
                         last_outcome = entry->case_number;
@@ -190,7 +191,7 @@ static int line_store(Txn *tx, const Delivery *list, Delivery *line)
 {
         line->channel = list->channel;
         const int r = store_delivery_add(tx->store, line);
-        line->list = list->occurrence;
+        line->list = delivery_list_number(list);
         line->hold = HOLD_MORNING;
         line->next_at = WALL_NONE;
         return r <= 0 ? r : store_delivery_save(tx->store, line);
@@ -198,7 +199,7 @@ static int line_store(Txn *tx, const Delivery *list, Delivery *line)
 
 static bool is_news(const Delivery *line)
 {
-        return line->row > 0 && line->rung < 0 && daily_summary_section(line) != SUMMARY_SETTLED;
+        return line->row > 0 && !delivery_is_of_step(line) && daily_summary_section(line) != SUMMARY_SETTLED;
 }
 
 /* Stores up to `room` computed lines, and moves those that the message shows to the front. Returns their count.

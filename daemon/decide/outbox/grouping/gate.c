@@ -1,5 +1,6 @@
 /* gate.c - does a message go now, or does it wait on a list? Each reader has a gate on each channel for each kind of list:
  * it knows when the last message went through, and which list gathers behind it. list.c has what becomes of that. */
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "store/grouping.h"
@@ -25,7 +26,7 @@ typedef enum Backlog {
 
 static Backlog backlog_of(const Txn *tx, const Case *c, const Delivery *row)
 {
-        if (!c || row->rung < 0 || c->measure.is_woken || txn_clock_in_doubt(tx) || wall_before(tx->now, c->opened_at))
+        if (!c || !delivery_is_of_step(row) || c->measure.is_woken || txn_clock_in_doubt(tx) || wall_before(tx->now, c->opened_at))
                 return BACKLOG_NONE;
         const Span late = row->message == MESSAGE_ALERT ? row->late : wall_since(c->opened_at, c->submitted_at);
         const Source *source = late.us >= BACKLOG_TOGETHER.us ? config_source(tx->config, c->source) : NULL;
@@ -121,8 +122,7 @@ static int list_begin(Txn *tx, GateRow *gate, const Delivery *first, WallTime du
 {
         Delivery list = {
                 .epoch = EPOCH_OF_LISTS,
-                .rung = -1,
-                .occurrence = OCCURRENCE_OWN,
+                .key = delivery_key_unique(),
                 /* part of its ID: after a clock that ran ahead, the same morning comes twice */
                 .sequence = list_is_of_morning(gate->kind) ? first->sequence : 0,
                 .recipient = gate->recipient,
@@ -135,7 +135,7 @@ static int list_begin(Txn *tx, GateRow *gate, const Delivery *first, WallTime du
         };
         channels_expect(tx->channels, list.channel, next_at);
         int r = store_delivery_add(tx->store, &list);
-        gate->list = list.occurrence;
+        gate->list = delivery_list_number(&list);
         return r < 0 ? r : store_gate_save(tx->store, gate);
 }
 
@@ -155,13 +155,13 @@ static int entry_add(Txn *tx, Subject *s, const Case *c, Delivery *row)
 {
         Delivery *others;
         const bool is_commitment = row->message == MESSAGE_COMMITMENT_DUE;
-        int count = row->rung >= 0 || is_commitment
+        int count = delivery_is_of_step(row) || is_commitment
                             ? store_entries_of_case(tx->store, row->case_number, row->row, tx->arena, &others)
                             : 0;
         int r = count < 0 ? count : subject_answer(tx, s);
         for (int i = 0; i < count && r >= 0; i++)
                 if (others[i].list == row->list &&
-                    (is_commitment ? others[i].message == row->message && others[i].occurrence == row->occurrence : others[i].rung >= 0))
+                    (is_commitment ? others[i].message == row->message && others[i].occurrence == row->occurrence : delivery_is_of_step(&others[i])))
                         r = outbox_drop(tx, &others[i], TEXT("a later message has replaced it on the list"));
         row->next_at = WALL_NONE;
         row->rank = list_rank(c, s->response);

@@ -6,6 +6,7 @@
  * it is not with a transport. What becomes of it is passed on to them by a sweep, some hundreds a turn. */
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
@@ -32,7 +33,7 @@ typedef struct ListHead {
 static int head_entries_read(Txn *tx, const Delivery *list, ListHead *head)
 {
         if (list_kind(list, NULL) != LIST_OF_SUMMARY)
-                return store_entries(tx->store, list->occurrence, true, (Page){ .limit = LIST_SHOWN_MAX }, tx->arena, &head->rows);
+                return store_entries(tx->store, delivery_list_number(list), true, (Page){ .limit = LIST_SHOWN_MAX }, tx->arena, &head->rows);
         return daily_summary_collect(tx, list, &head->rows, &head->summary);
 }
 
@@ -66,9 +67,9 @@ static int list_send(Txn *tx, const Delivery *list, const ListHead *head, Arena 
         const Delivery **shown = arena_array(memory, const Delivery *, (size_t)head->count);
         int64_t *cases = NULL;
         ListCounts counts;
-        int r = store_list_counts(tx->store, list->occurrence, &counts);
+        int r = store_list_counts(tx->store, delivery_list_number(list), &counts);
         if (r >= 0 && config_channel(tx->config, list->channel)->driver->is_system)
-                r = store_list_cases(tx->store, list->occurrence, memory, &cases);
+                r = store_list_cases(tx->store, delivery_list_number(list), memory, &cases);
         if (r < 0)
                 return r;
         for (int i = 0; i < head->count; i++) {
@@ -90,7 +91,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(16 * 1024);
         ListHead head;
-        bool is_untried = list->hold == HOLD_UNASKED && list->row == list->occurrence && !list->fell_over;
+        bool is_untried = list->hold == HOLD_UNASKED && list->row == delivery_list_number(list) && !list->fell_over;
         bool is_growing = tx->effects.has_backlog && list_is_of_morning(list_kind(list, NULL));
         int r = store_sweep_next(tx->store, &(SweepRow){ 0 });
         if (r < 0 && r != -ENOENT)
@@ -112,7 +113,7 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
                 return r;
         if (head.count == 0) { /* entries of a summary may be unread, or wait for the next one */
                 ListCounts left;
-                r = outbox_drop(tx, list, TEXT("nothing to report")) ?: store_list_counts(tx->store, list->occurrence, &left);
+                r = outbox_drop(tx, list, TEXT("nothing to report")) ?: store_list_counts(tx->store, delivery_list_number(list), &left);
                 return r < 0 || left.pending == 0 ? r : outbox_sweep_request(tx, list, DELIVERY_PENDING);
         }
         if (head.has_shrunk || head.there_at.us > tx->now.us)
@@ -146,7 +147,7 @@ int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c)
                 const Delivery told = {
                         .case_number = c->number,
                         .epoch = c->epoch,
-                        .rung = -1,
+                        .key = delivery_key_plain(0),
                         .sequence = c->sequence,
                         .recipient = readers.items[i].recipient,
                         .why = RECIPIENT_CATCH_ALL,

@@ -1,5 +1,6 @@
 /* summary_lines.c - computes from the cases which overdue work a reader's daily summary lists: their own, that of their
  * groups and direct reports, and what a step has escalated to them. A substitute gets the absent person's lines. */
+#include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/recipient.h"
 #include "store/case_scan.h"
@@ -16,8 +17,8 @@ static Delivery line_new(const Txn *tx, const Case *c, const FollowUp *work, Del
 {
         return (Delivery){ .case_number = c->number,
                            .epoch = c->epoch,
-                           .rung = RUNG_OF_SUMMARIES - (int32_t)zone_day(txn_recipient(tx, &address)->zone, tx->now),
-                           .occurrence = work ? work->number : 0,
+                           .key = delivery_key_of_summary_line(zone_day(txn_recipient(tx, &address)->zone, tx->now),
+                                                               work),
                            .sequence = c->sequence,
                            .recipient = address.recipient,
                            .instead_of = address.instead_of,
@@ -182,12 +183,12 @@ int summary_miss_is_reported(Txn *tx, const Case *c, Text reader)
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
                 const bool is_theirs = text_equal(row->recipient, reader) || text_equal(row->instead_of, reader);
-                const bool is_on_its_way = row->state == DELIVERY_PENDING && row->list == 0 && row->rung >= 0 &&
-                                           !wall_before(tx->now, row->due_at);
+                const bool is_on_its_way = row->state == DELIVERY_PENDING && row->list == 0 &&
+                                           delivery_is_of_step(row) && !wall_before(tx->now, row->due_at);
                 const bool has_arrived =
                         row->state == DELIVERY_ACCEPTED && !wall_before(row->ended_at, case_call_by(c));
                 if (is_theirs && row->why != RECIPIENT_OWNER && (is_on_its_way || has_arrived) &&
-                    (row->rung >= 0 || row->message == MESSAGE_WINDOW_MISSED))
+                    (delivery_is_of_step(row) || row->message == MESSAGE_WINDOW_MISSED))
                         return 1;
         }
         return MIN_OF(count, 0);

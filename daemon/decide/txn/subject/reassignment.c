@@ -1,5 +1,6 @@
 #include "txn/reassignment.h"
 
+#include "case/delivery_key.h"
 #include "store/events.h"
 #include "text/outside.h"
 #include "text/phrase.h"
@@ -36,7 +37,7 @@ static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const 
         const int count = store_events(tx->store, c->number, (Page){ .limit = EVENTS_MAX }, tx->arena, &events);
         for (int i = 0; i < count; i++) {
                 *ret = &events[i].event;
-                if (is_to_new_keeper(row) && -row->rung == events[i].sequence)
+                if (is_to_new_keeper(row) && delivery_is_of_event(row, events[i].sequence))
                         return (*ret)->kind == EVENT_DUE && (*ret)->cover.why == COVER_LEFT;
                 if (!is_to_new_keeper(row) && (*ret)->owner.data)
                         return (*ret)->kind == EVENT_ASSIGN;
@@ -50,7 +51,7 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         const CaseEvent *event;
         const Channel *channel = config_channel(tx->config, row->channel);
         const bool is_read_by_person = channel && !channel->driver->is_system;
-        if (is_to_new_keeper(row) && row->rung <= RUNG_OF_COVER)
+        if (is_to_new_keeper(row) && delivery_is_of_cover(row))
                 return is_read_by_person;
         const int r = reassignment_find(tx, c, row, &event);
         return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) ||
@@ -86,7 +87,7 @@ static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Deliver
 {
         for (size_t i = 0, listed = 0; i < c->follow_ups.count && listed < NEXT_STEPS_MAX; i++) {
                 const FollowUp *f = &c->follow_ups.items[i];
-                const bool is_listed = row->message == MESSAGE_APPOINTMENT ? f->number == row->occurrence
+                const bool is_listed = row->message == MESSAGE_APPOINTMENT ? f->number == delivery_follow_up_number(row)
                                                                            : text_equal(f->who, c->owner);
                 Text words;
                 if (!is_listed || !(f->is_appointment || f->kind == FOLLOW_UP_COMMITMENT))

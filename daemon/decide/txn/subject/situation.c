@@ -1,5 +1,6 @@
 #include "txn/situation.h"
 
+#include "case/delivery_key.h"
 #include "message/layout.h"
 #include "text/outside.h"
 #include "txn/contact_details.h"
@@ -44,10 +45,11 @@ static void message_quote(Subject *s, const EventRow *row, size_t characters)
 static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         EventRow *found = NULL;
-        const bool is_of_event = row->rung < 0 && -row->rung <= c->sequence &&
-                                 (message_has(row->message, KIND_SHOWS_NOTE) || row->message == MESSAGE_CLOSED);
+        const int32_t sequence = delivery_causing_event(row, c);
+        const bool is_of_event =
+                sequence > 0 && (message_has(row->message, KIND_SHOWS_NOTE) || row->message == MESSAGE_CLOSED);
         const int count =
-                is_of_event ? store_events_after(tx->store, c->number, -row->rung - 1, 1, tx->arena, &found) : 0;
+                is_of_event ? store_events_after(tx->store, c->number, sequence - 1, 1, tx->arena, &found) : 0;
         if (count <= 0)
                 return count;
         const CaseEvent *e = &found->event;
@@ -73,7 +75,7 @@ static bool asks_about_customer(const Case *c, const Delivery *row)
         const Message m = row->message;
         if (row->why == RECIPIENT_INFORM || row->changes.data)
                 return false;
-        return m == MESSAGE_UNANSWERED || (m == MESSAGE_NOTE && row->occurrence > 0) ||
+        return m == MESSAGE_UNANSWERED || delivery_is_customer_note(row) ||
                (m == MESSAGE_HANDED_OVER && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)) ||
                (c->state == CASE_OPEN && (m <= MESSAGE_JOINED || m == MESSAGE_REOPENED));
 }

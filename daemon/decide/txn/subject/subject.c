@@ -3,6 +3,7 @@
 
 #include <errno.h>
 
+#include "case/delivery_key.h"
 #include "store/case_scan.h"
 #include "store/promoters.h"
 #include "store/reviews.h"
@@ -214,11 +215,11 @@ int subject_of_message(Txn *tx, const Delivery *row, Arena *memory, Subject *ret
 {
         if (row->message == MESSAGE_REVIEW) {
                 int64_t case_number = 0;
-                const int error = subject_of_review(tx, row->occurrence, memory, ret, &case_number);
+                const int error = subject_of_review(tx, delivery_review_number(row), memory, ret, &case_number);
                 return case_number > 0 ? -ENOENT : error;
         }
         if (row->message == MESSAGE_THANKS)
-                return subject_of_promoter(tx, row->occurrence, memory, ret);
+                return subject_of_promoter(tx, delivery_promoter_number(row), memory, ret);
         int r = subject_read(tx, row->case_number, !tx->batch->is_played || is_for_customer(row->message), memory, ret);
         if (r >= 0)
                 r = subject_credit(tx, ret, &ret->c, row);

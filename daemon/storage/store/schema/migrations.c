@@ -6,6 +6,7 @@
  * for. No foreign keys: every row is written in the transaction that writes what it refers to, by one program, and each
  * declared key would cost a look-up for each row. Times are microseconds since 1970, states and kinds the numbers of
  * their enums: those never change their meaning. */
+#include "case/delivery_key.h"
 #include "case/quiet.h"
 #include "case/silence.h"
 #include "store/dead_letters.h"
