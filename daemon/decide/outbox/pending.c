@@ -6,6 +6,15 @@
 #include "store/outbox.h"
 #include "txn/scheduler.h"
 
+int outbox_store_pending(const Txn *tx, Delivery *row, const Channel *channel)
+{
+        row->channel = channel->name;
+        row->next_at = row->due_at;
+        channels_expect(tx->channels, row->channel, row->next_at);
+        const int r = store_delivery_add(tx->store, row);
+        return r < 0 ? r : 0;
+}
+
 int outbox_drop(Txn *tx, Delivery *row, Text why)
 {
         row->detail = why;

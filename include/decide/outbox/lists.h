@@ -45,6 +45,8 @@ typedef struct ListSight { /* of all its channels together */
         DeliveryState state;    /* of the best */
         bool is_out, is_given_up;
 } ListSight;
+/* Stores a new message, to be sent on this channel when it is due. */
+int outbox_store_pending(const Txn *tx, Delivery *row, const Channel *channel) MUST_CHECK;
 int outbox_drop(Txn *tx, Delivery *row, Text why) MUST_CHECK;
 int outbox_postpone(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 int outbox_await_return(Txn *tx, Delivery *row) MUST_CHECK; /* of its absent recipient */

@@ -3,18 +3,22 @@
 
 #include "txn/subject.h"
 
-/* delivery.c */
-/* What the store has dropped of this case until now is not sent from the lanes either. */
-int outbox_cancel(Txn *tx, Withdrawal withdrawal) MUST_CHECK;
-/* What is not about one case: recipient, why, message, due_at and note are given. */
+/* queue.c */
+/* Stores a message for its recipient's first working channel, and hands it to the event loop if it is due. s->c is the case
+ * before the event that caused the message, and c the case after it; c is NULL for a promoter or a review. */
+int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *message) MUST_CHECK;
+/* Stores a message that needs no subject. The caller sets recipient, why, message, due_at and note. */
 int outbox_enqueue_plain(Txn *tx, Delivery *row) MUST_CHECK;
-/* Of a single event. A condition that lasts belongs in problem_log.h. */
-int outbox_notify_operators(Txn *tx, Text text) MUST_CHECK;
-int outbox_notify_operators_daily(Txn *tx, const char *key, Text text) MUST_CHECK; /* the first of a day, per key */
-/* A title, a line feed, and words, for somebody who runs the programme. */
+/* Notifies somebody who runs the programme. The text's first line is its title. */
 int outbox_notify_person(Txn *tx, const Person *reader, WallTime at, Text text) MUST_CHECK;
-/* Decides one message: a row on the reader's first channel that works, and a delivery if it is due. */
-int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told) MUST_CHECK;
+/* Stops the messages of a case that the store has dropped but that already wait in the event loop of any instance. */
+int outbox_cancel(Txn *tx, Withdrawal withdrawal) MUST_CHECK;
+
+/* operators.c */
+/* Reports a single event. A condition that lasts belongs in problem_log.h. */
+int outbox_notify_operators(Txn *tx, Text text) MUST_CHECK;
+/* The same, but only once a day for each key. */
+int outbox_notify_operators_daily(Txn *tx, const char *key, Text text) MUST_CHECK;
 
 /* content.c */
 /* A copy with all that it is about, in the subject's memory; c NULL: it is about no case. */

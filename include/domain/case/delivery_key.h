@@ -63,7 +63,19 @@ DeliveryKey delivery_key_for_customer(Message message, int32_t sequence, const F
 DeliveryKey delivery_key_of_cover(int64_t first_day_away, const FollowUp *follow_up);
 DeliveryKey delivery_key_of_receipt(CaseId reply);
 
+/* For an update that replaces an earlier one: see delivery_response_count(). */
+static inline void delivery_add_responses(Delivery *d, int32_t count)
+{
+        d->occurrence += count;
+}
+
 /* ---- What caused the message? ---- */
+
+/* Returns whether its key is still zeroed. Only a message about a case can belong to the first step. */
+static inline bool delivery_lacks_key(const Delivery *d)
+{
+        return d->rung == 0 && d->case_number == 0;
+}
 
 static inline bool delivery_is_of_step(const Delivery *d)
 {
@@ -160,7 +172,7 @@ static inline int32_t delivery_digest_number(const Delivery *d)
         return d->occurrence;
 }
 
-/* MESSAGE_JOINED, MESSAGE_NO_SECOND_CALL: how many further responses the message reports. */
+/* MESSAGE_JOINED and the kinds of is_postscript(): how many further responses the message reports. */
 static inline int32_t delivery_response_count(const Delivery *d)
 {
         return d->occurrence;

@@ -1,0 +1,84 @@
+/* receipt.c - queues the messages that answer a person: the receipt for their reply, and the sign-in link that they have
+ * asked for. Each has a transaction of its own. */
+#include <errno.h>
+
+#include "case/delivery_key.h"
+#include "cluster/cluster.h"
+#include "outbox/commands.h"
+#include "outbox/lists.h"
+#include "outbox/outbox.h"
+#include "store/cases.h"
+#include "store/id.h"
+
+enum {
+        LINK_PERIOD_MINUTES = 10 /* A person gets one link in this time, however often somebody asks for it. */
+};
+
+/* A mail is answered by mail, and a pressed button in its chat. Returns NULL if none of the person's channels works. */
+static const Channel *receipt_channel(const Txn *tx, const Person *person, ReplyRoute route)
+{
+        for (size_t i = 0; i < person->channel_count; i++) {
+                const Channel *channel = config_channel(tx->config, person->channels[i]);
+                if (!channel || channel->is_team || channel->driver->replies != route)
+                        continue;
+                if (!session_address_is_disabled(tx->session, channel->name, person->id))
+                        return channel;
+        }
+        return outbox_first_channel(tx, &(Delivery){ .recipient = person->id, .message = MESSAGE_ANSWER });
+}
+
+static int receipt_enqueue(const Txn *tx, const Person *person, int64_t case_number, ReplyRoute route, Text reply_id,
+                           Text text)
+{
+        const Channel *channel = receipt_channel(tx, person, route);
+        if (!channel)
+                return 0;
+
+        Case c = { 0 };
+        const int r = case_number > 0 ? store_case_load(tx->store, case_number, tx->arena, &c) : 0;
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+
+        Delivery row = {
+                .case_number = case_number,
+                .epoch = c.epoch,
+                .key = delivery_key_of_receipt(id_of_case(WALL_NONE, reply_id, TEXT("mail"))),
+                .sequence = c.sequence,
+                .recipient = person->id,
+                .why = RECIPIENT_PERSON,
+                .message = case_number > 0 ? MESSAGE_ANSWER : MESSAGE_SIGNAL,
+                .due_at = tx->now,
+                .note = text,
+        };
+        return outbox_store_pending(tx, &row, channel);
+}
+
+int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute route, Text key, Text words,
+                 WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
+        if (r < 0)
+                return cluster_end(&tx, r);
+
+        const Person *recipient = roster_person(&session_config(session)->roster, person, now);
+        r = recipient ? receipt_enqueue(&tx, recipient, case_number, route, key, words) : 0;
+        return cluster_end(&tx, r);
+}
+
+int outbox_send_link(Session *session, Text person, Text expired, WallTime now)
+{
+        Delivery row = {
+                .key = delivery_key_of_link(now, span_times(SPAN_MINUTE, LINK_PERIOD_MINUTES)),
+                .recipient = person,
+                .why = RECIPIENT_PERSON,
+                .message = MESSAGE_LINK,
+                .note = expired,
+                .due_at = now,
+        };
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
+        if (r >= 0)
+                r = outbox_enqueue_plain(&tx, &row);
+        return cluster_end(&tx, r);
+}
