@@ -416,41 +416,95 @@ static bool comes_back(Txn *tx, const Subject *s, const Delivery *row, const Add
         return false;
 }
 
+/* Sends the message if its recipient is one of the readers, and otherwise replaces it with a copy for each of them. */
+static Addressing readers_address(Txn *tx, const Subject *s, const Delivery *row, StepList readers, Text instead_of,
+                                  WallTime at)
+{
+        for (size_t i = 0; i < readers.count; i++)
+                if (text_equal(readers.items[i].recipient, row->recipient))
+                        return (Addressing){ HANDLING_SEND };
+        return forward_to(tx, s, row, readers, instead_of, at);
+}
+
+/* Gives the decision its reason, followed by the recipients of its copies. */
+static void reason_set(const Txn *tx, Text cause, Addressing *decision)
+{
+        decision->reason = cause;
+        for (size_t i = 0; i < decision->copy_count; i++)
+                decision->reason = arena_join(tx->arena, decision->reason, i == 0 ? TEXT(": it goes to ") : TEXT(", "),
+                                              decision->copies[i].recipient);
+}
+
+/* The role has passed from `meant` to the successors. They get the message, unless its kind is not passed on. */
+static Addressing successor_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList successors,
+                                    WallTime at)
+{
+        const bool is_passed_on = RULES[row->message].if_role_moved == HANDLING_FORWARD;
+        const StepList readers = is_passed_on ? successors : (StepList){ 0 };
+        Addressing decision = readers_address(tx, s, row, readers, TEXT_NONE, tx->now);
+        if (decision.handling == HANDLING_SEND || comes_back(tx, s, row, &decision, at))
+                return (Addressing){ HANDLING_SEND };
+
+        decision.has_role_moved = true;
+        reason_set(tx, cover_reason(tx, meant, recipient_message_cover(tx, row, meant, at)), &decision);
+        return decision;
+}
+
+/* The message is still for `meant`. It goes to their delegate on a day off, to a substitute while they cannot get it, and
+ * otherwise to them. */
+static Addressing person_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
+{
+        const DayOffCover day_off = recipient_day_off_cover(tx, s, row, meant, at);
+        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover(tx, row, meant, at);
+        Step reader = { .recipient = meant, .why = row->why };
+        Addressing decision;
+
+        if (day_off.delegate) {
+                reader.recipient = day_off.delegate->id;
+                decision = readers_address(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
+        } else if (cover != COVER_NONE) {
+                decision = substitute_address(tx, s, row, meant, cover, at);
+        } else {
+                decision = readers_address(tx, s, row, (StepList){ &reader, 1 }, TEXT_NONE, tx->now);
+        }
+
+        if (decision.handling != HANDLING_SEND) {
+                const Text cause = cover == COVER_NONE ? arena_join(tx->arena, meant, TEXT(" is back"))
+                                                       : cover_reason(tx, meant, cover);
+                reason_set(tx, cause, &decision);
+        }
+        return decision;
+}
+
+/* Returns whether the message stays with its recipient, whoever has their role and whether or not they are away. */
+static bool has_fixed_recipient(const Txn *tx, const Delivery *row)
+{
+        const bool edits_sent_message = row->changes.data && txn_recipient(tx, row);
+        return is_system(row) || is_for_customer(row->message) || edits_sent_message;
+}
+
+/* A substitute's copy is looked at again only when it leaves. Two people's summaries leave at different times, so looking
+ * ahead could pass it to and fro. */
+static bool is_waiting_copy(const Txn *tx, const Delivery *row, WallTime at)
+{
+        return row->instead_of.data && wall_before(tx->now, at) && txn_recipient(tx, row);
+}
+
 Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, WallTime at)
 {
-        if (is_system(row) || is_for_customer(row->message) || (row->changes.data && txn_recipient(tx, row)))
+        if (has_fixed_recipient(tx, row))
                 return (Addressing){ HANDLING_SEND };
-        const Text meant = row->instead_of.data ? row->instead_of : row->recipient;
-        StepList holders = { &(Step){ .recipient = meant, .why = row->why }, 1 }, successors;
-        const bool has_moved = subject_case(s) && !row->changes.data && role_has_moved(tx, s, row, meant, &successors);
-        /* A substitute's copy is looked at again only when it leaves. Two people's summaries leave at different times, so
-         * looking ahead could pass it to and fro. */
-        if (!has_moved && row->instead_of.data && wall_before(tx->now, at) && txn_recipient(tx, row))
-                return (Addressing){ HANDLING_SEND };
-        if (has_moved)
-                holders = RULES[row->message].if_role_moved == HANDLING_FORWARD ? successors : (StepList){ 0 };
 
-        const DayOffCover day_off = has_moved ? (DayOffCover){ 0 } : recipient_day_off_cover(tx, s, row, meant, at);
-        if (day_off.delegate)
-                holders.items->recipient = day_off.delegate->id;
-        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover(tx, row, meant, at);
-        const bool needs_substitute = !has_moved && !day_off.delegate && cover != COVER_NONE;
-        for (size_t i = 0; i < holders.count && !needs_substitute; i++)
-                if (text_equal(holders.items[i].recipient, row->recipient))
-                        return (Addressing){ HANDLING_SEND };
-        Addressing decision = needs_substitute   ? substitute_address(tx, s, row, meant, cover, at)
-                              : day_off.delegate ? forward_to(tx, s, row, holders, meant, day_off.at)
-                                                 : forward_to(tx, s, row, holders, TEXT_NONE, tx->now);
-        if (has_moved && comes_back(tx, s, row, &decision, at))
+        /* A substitute's copy is still meant for the person whom they replace. */
+        const Text meant = row->instead_of.data ? row->instead_of : row->recipient;
+        const bool has_role = subject_case(s) && !row->changes.data;
+        StepList successors;
+        if (has_role && role_has_moved(tx, s, row, meant, &successors))
+                return successor_address(tx, s, row, meant, successors, at);
+
+        if (is_waiting_copy(tx, row, at))
                 return (Addressing){ HANDLING_SEND };
-        decision.has_role_moved = has_moved;
-        if (decision.handling != HANDLING_SEND)
-                decision.reason = has_moved || cover != COVER_NONE ? cover_reason(tx, meant, cover)
-                                                                   : arena_join(tx->arena, meant, TEXT(" is back"));
-        for (size_t i = 0; i < decision.copy_count; i++)
-                decision.reason = arena_join(tx->arena, decision.reason, i == 0 ? TEXT(": it goes to ") : TEXT(", "),
-                                             decision.copies[i].recipient);
-        return decision;
+        return person_address(tx, s, row, meant, at);
 }
 
 /* ---- 3. May they read what it quotes? ---------------------------------------------------------------------------- */
