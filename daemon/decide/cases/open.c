@@ -39,9 +39,9 @@ static const OriginRules ORIGIN_RULES[ORIGIN_MAX] = {
         [ORIGIN_DRILL] = { .checks_erasure = true, .obeys_shadow = true },
 };
 
-static void opening_init(Opening *o, const CaseRequest *request)
+static void opening_init(CaseOpening *o, const CaseRequest *request)
 {
-        *o = (Opening){
+        *o = (CaseOpening){
                 .request = request,
                 .rules = &ORIGIN_RULES[request->origin],
                 .subject = { .memory = request->memory, .response = request->response },
@@ -75,7 +75,7 @@ static int anonymous_response_count(Txn *tx, const CaseRequest *request)
 }
 
 /* Returns 1 if the response may have a case. Otherwise it returns 0, and *ret says why not. */
-static int opening_admit(Txn *tx, Opening *o, CaseResult *ret)
+static int opening_admit(Txn *tx, CaseOpening *o, CaseResult *ret)
 {
         const CaseRequest *request = o->request;
 
@@ -108,7 +108,7 @@ static Party chosen_owner(const Txn *tx, const CaseRequest *request, Party route
         return id.data ? roster_owner(&tx->config->roster, id, tx->now) : (Party){ 0 };
 }
 
-static void opening_route(Txn *tx, Opening *o)
+static void opening_route(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         Routed *routed = &o->routed;
@@ -146,7 +146,7 @@ static void result_count(const CaseResult *result, BatchCounts *counts)
         counts->too_old += result->is_too_old;
 }
 
-static int opening_apply(Txn *tx, Opening *o, CaseResult *ret)
+static int opening_apply(Txn *tx, CaseOpening *o, CaseResult *ret)
 {
         Subject *s = &o->subject;
         CaseEvent *event = &o->event;
@@ -193,7 +193,7 @@ static int opening_apply(Txn *tx, Opening *o, CaseResult *ret)
 
 int case_on_request(Txn *tx, const CaseRequest *request, CaseResult *ret)
 {
-        Opening o;
+        CaseOpening o;
         opening_init(&o, request);
 
         int r = opening_admit(tx, &o, ret);
@@ -233,7 +233,7 @@ int case_on_request(Txn *tx, const CaseRequest *request, CaseResult *ret)
 
 int case_find_joined(Txn *tx, const CaseRequest *request, Case *ret)
 {
-        Opening o;
+        CaseOpening o;
         opening_init(&o, request);
         o.is_too_old = request->is_too_old;
 

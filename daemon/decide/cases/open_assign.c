@@ -8,7 +8,7 @@
 #include "opening.h"
 #include "outbox/customer.h"
 
-bool opening_may_reroute(const Opening *o)
+bool opening_may_reroute(const CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const Case *c = &o->subject.c;
@@ -20,7 +20,7 @@ bool opening_may_reroute(const Opening *o)
 }
 
 /* Returns whether the case reopens with a higher severity, for which the routes name somebody else. */
-static bool reopens_with_other_owner(const Txn *tx, const Opening *o)
+static bool reopens_with_other_owner(const Txn *tx, const CaseOpening *o)
 {
         const Case *c = &o->subject.c;
         Response *response = o->request->response;
@@ -31,7 +31,7 @@ static bool reopens_with_other_owner(const Txn *tx, const Opening *o)
 }
 
 /* A new case goes to the routed owner. An existing case stays with its owner, unless that person has left. */
-static Party initial_owner(const Txn *tx, const Opening *o)
+static Party initial_owner(const Txn *tx, const CaseOpening *o)
 {
         if (opening_is_new_case(o) || reopens_with_other_owner(tx, o))
                 return o->routed.owner;
@@ -40,14 +40,14 @@ static Party initial_owner(const Txn *tx, const Opening *o)
 }
 
 /* A response may give the case that it joins a stricter policy, unless it is too old, or is a shadow of a live case. */
-static bool may_tighten_policy(const Opening *o)
+static bool may_tighten_policy(const CaseOpening *o)
 {
         if (opening_is_new_case(o) || o->mode == MODE_TOO_OLD)
                 return false;
         return o->mode == MODE_LIVE || o->mode == o->subject.c.mode;
 }
 
-static bool may_inform_customer(const Txn *tx, const Opening *o)
+static bool may_inform_customer(const Txn *tx, const CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         if (!o->rules->informs_customer || request->is_reread || request->is_replayed)
@@ -56,7 +56,7 @@ static bool may_inform_customer(const Txn *tx, const Opening *o)
 }
 
 /* Applies the rules that move a case from the routed owner to the person who should make the call. */
-static int owner_refine(Txn *tx, Opening *o)
+static int owner_refine(Txn *tx, CaseOpening *o)
 {
         const Text named = o->request->named_owner;
         Subject *s = &o->subject;
@@ -77,7 +77,7 @@ static int owner_refine(Txn *tx, Opening *o)
         return 0;
 }
 
-int opening_assign(Txn *tx, Opening *o)
+int opening_assign(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         Subject *s = &o->subject;

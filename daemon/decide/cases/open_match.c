@@ -57,7 +57,7 @@ static int other_source_case_find(Txn *tx, const CaseRequest *request, Case *ret
         return 1;
 }
 
-static int last_case_find(Txn *tx, const Opening *o, Text customer, Case *ret)
+static int last_case_find(Txn *tx, const CaseOpening *o, Text customer, Case *ret)
 {
         const CaseRequest *request = o->request;
         const int has_own = same_source_case_find(tx, request->response->source->name, customer, ret);
@@ -92,7 +92,7 @@ static bool is_partial_loss(const Txn *tx, const Case *c)
         return !is_whole_value;
 }
 
-static bool may_join(const Txn *tx, const Opening *o, const Case *c, const Policy *policy)
+static bool may_join(const Txn *tx, const CaseOpening *o, const Case *c, const Policy *policy)
 {
         if (is_past_reopening(tx, c, policy))
                 return false;
@@ -107,7 +107,7 @@ static bool may_join(const Txn *tx, const Opening *o, const Case *c, const Polic
         return !o->is_too_old && !is_partial_loss(tx, c);
 }
 
-int opening_match(Txn *tx, Opening *o)
+int opening_match(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const Text customer = response_text(request->response, FIELD_CUSTOMER);

@@ -9,7 +9,7 @@
 
 /* ---- the escalation ---------------------------------------------------------------------------------------------- */
 
-static void escalation_start(Txn *tx, Opening *o)
+static void escalation_start(Txn *tx, CaseOpening *o)
 {
         LadderScene *scene = &o->subject.scene;
         CaseEvent *event = &o->event;
@@ -22,7 +22,7 @@ static void escalation_start(Txn *tx, Opening *o)
 }
 
 /* Returns the notifications that tell the owner of a further response, which happens at most once an hour. */
-static StepList further_response_steps(Txn *tx, const Opening *o)
+static StepList further_response_steps(Txn *tx, const CaseOpening *o)
 {
         const Subject *s = &o->subject;
         if (s->c.mode != MODE_LIVE || s->c.state == CASE_CLOSED || case_mode_tells_nobody(o->mode))
@@ -39,7 +39,7 @@ static StepList further_response_steps(Txn *tx, const Opening *o)
 }
 
 /* The response joins a case without restarting it. Only a stricter policy changes the steps. */
-static int escalation_continue(Txn *tx, Opening *o)
+static int escalation_continue(Txn *tx, CaseOpening *o)
 {
         Subject *s = &o->subject;
         CaseEvent *event = &o->event;
@@ -53,7 +53,7 @@ static int escalation_continue(Txn *tx, Opening *o)
 
 /* ---- adjustments ------------------------------------------------------------------------------------------------- */
 
-static void alert_delay_to_next_day(const Txn *tx, Opening *o)
+static void alert_delay_to_next_day(const Txn *tx, CaseOpening *o)
 {
         const Zone *zone = party_zone(o->owner);
         const WallTime tomorrow = zone_day_begins(zone, zone_day(zone, tx->now) + 1);
@@ -61,7 +61,7 @@ static void alert_delay_to_next_day(const Txn *tx, Opening *o)
 }
 
 /* The time that a partial response has waited on purpose does not make its alert late. */
-static void alert_allow_for_wait(const Txn *tx, Opening *o)
+static void alert_allow_for_wait(const Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         Span waited = wall_since(tx->now, request->waited->recorded_at);
@@ -76,7 +76,7 @@ static void alert_allow_for_wait(const Txn *tx, Opening *o)
 
 /* During a cooldown, nobody is asked to call. The step "apply" closes a new or open case, which notifies its owner. A
  * contacted or closed case stays as it is, so its owner is notified here. */
-static int escalation_cancel_for_cooldown(Txn *tx, Opening *o)
+static int escalation_cancel_for_cooldown(Txn *tx, CaseOpening *o)
 {
         const Subject *s = &o->subject;
         CaseEvent *event = &o->event;
@@ -97,7 +97,7 @@ static int escalation_cancel_for_cooldown(Txn *tx, Opening *o)
 
 /* ---- the step ---------------------------------------------------------------------------------------------------- */
 
-int opening_plan(Txn *tx, Opening *o)
+int opening_plan(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         Subject *s = &o->subject;

@@ -9,7 +9,7 @@
 /* ---- store ------------------------------------------------------------------------------------------------------- */
 
 /* A new case takes over details from the customer's last one, unless that would disclose them to a complaint's author. */
-static int last_case_consult(Txn *tx, Opening *o)
+static int last_case_consult(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const StaffComplaint *complaint = request->complaint;
@@ -30,7 +30,7 @@ static int last_case_consult(Txn *tx, Opening *o)
 }
 
 /* Returns the JSON from which `closedloopctl why` explains the case's rule, route and policy. */
-static Text trail_json(const Opening *o, Arena *arena)
+static Text trail_json(const CaseOpening *o, Arena *arena)
 {
         const CaseRequest *request = o->request;
         Buffer b = buffer_in(arena);
@@ -48,7 +48,7 @@ static Text trail_json(const Opening *o, Arena *arena)
         return buffer_text(&b);
 }
 
-int opening_store(Txn *tx, Opening *o)
+int opening_store(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
 
@@ -69,7 +69,7 @@ int opening_store(Txn *tx, Opening *o)
 
 /* ---- describe ---------------------------------------------------------------------------------------------------- */
 
-static void event_begin(Txn *tx, Opening *o)
+static void event_begin(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const Subject *s = &o->subject;
@@ -112,7 +112,7 @@ static void event_begin(Txn *tx, Opening *o)
 }
 
 /* The notifications about a joined case show all its responses as one. A complaint may correct their contact details. */
-static int joined_case_details_load(Txn *tx, Opening *o)
+static int joined_case_details_load(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         Subject *s = &o->subject;
@@ -134,7 +134,7 @@ static int joined_case_details_load(Txn *tx, Opening *o)
 }
 
 /* A number or address that staff replaced in the customer's last case stays replaced in the new one. */
-static int new_case_details_inherit(Txn *tx, Opening *o)
+static int new_case_details_inherit(Txn *tx, CaseOpening *o)
 {
         Subject *s = &o->subject;
         if (!o->inherits_details)
@@ -155,7 +155,7 @@ static int new_case_details_inherit(Txn *tx, Opening *o)
         return 0;
 }
 
-int opening_describe(Txn *tx, Opening *o)
+int opening_describe(Txn *tx, CaseOpening *o)
 {
         CaseEvent *event = &o->event;
         event_begin(tx, o);

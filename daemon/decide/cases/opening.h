@@ -18,7 +18,7 @@ typedef struct OriginRules {
 } OriginRules;
 
 /* One request on its way through the steps. Each member is set by the step that is named above it. */
-typedef struct Opening {
+typedef struct CaseOpening {
         const CaseRequest *request;
         const OriginRules *rules;
 
@@ -43,10 +43,10 @@ typedef struct Opening {
         /* assign */
         Party owner;
         bool is_over_budget; /* Nobody has room for the case, so its alert waits until the next day. */
-} Opening;
+} CaseOpening;
 
 /* Returns whether the request creates a case, rather than joining one. */
-static inline bool opening_is_new_case(const Opening *o)
+static inline bool opening_is_new_case(const CaseOpening *o)
 {
         return o->subject.c.state == CASE_NEW;
 }
@@ -54,25 +54,25 @@ static inline bool opening_is_new_case(const Opening *o)
 /* open_match.c */
 
 /* Finds the customer's case. It writes nothing to the database. */
-int opening_match(Txn *tx, Opening *o) MUST_CHECK;
+int opening_match(Txn *tx, CaseOpening *o) MUST_CHECK;
 
 /* open_store.c */
 
 /* Stores the response with its case's number. Returns 1, or 0 if the response was stored before. */
-int opening_store(Txn *tx, Opening *o) MUST_CHECK;
+int opening_store(Txn *tx, CaseOpening *o) MUST_CHECK;
 
 /* Begins the event: what the response says, and which contact details it corrects. */
-int opening_describe(Txn *tx, Opening *o) MUST_CHECK;
+int opening_describe(Txn *tx, CaseOpening *o) MUST_CHECK;
 
 /* open_assign.c */
 
 /* Chooses the owner and the policy, and decides whether a recent contact replaces the call. */
-int opening_assign(Txn *tx, Opening *o) MUST_CHECK;
+int opening_assign(Txn *tx, CaseOpening *o) MUST_CHECK;
 
 /* Returns whether the request raises the severity of its case in a way that may give the case another owner. */
-bool opening_may_reroute(const Opening *o);
+bool opening_may_reroute(const CaseOpening *o);
 
 /* open_plan.c */
 
 /* Adds the deadline, the alert and the escalation steps to the event. */
-int opening_plan(Txn *tx, Opening *o) MUST_CHECK;
+int opening_plan(Txn *tx, CaseOpening *o) MUST_CHECK;
