@@ -1,0 +1,172 @@
+#include "service/startup.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <systemd/sd-daemon.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/notice.h"
+#include "engine/change.h"
+#include "engine/engine.h"
+#include "engine/erasure_journal.h"
+#include "engine/in_force.h"
+#include "service/exit_code.h"
+#include "service/service.h"
+
+enum {
+        RETRY_PAUSE_US = 500 * 1000,
+        LOAD_AGAIN = -1, /* It is returned in place of an exit code. */
+};
+
+/* ---- one attempt to open the database ---------------------------------------------------------------------------- */
+
+typedef struct Attempt {
+        Config *config;
+        Arena *arena;
+        Engine *engine; /* It is set on success. */
+        int error;      /* -ENOTCONN: the database is unreachable. -ERESTART: the configuration must be loaded again. */
+        Text message;   /* It explains the error. */
+} Attempt;
+
+static int database_open(Attempt *a, Store **ret)
+{
+        const PostgresAccess *postgresql = &a->config->postgresql;
+        if (!postgresql->conninfo.data)
+                return store_open(a->config->sqlite_path.data, a->arena, ret, &a->message);
+
+        const StoreLogin login = { postgresql->conninfo.data, postgresql->password.value.data,
+                                   postgresql->password.path.data };
+        return store_open_postgres(&login, a->arena, ret, &a->message);
+}
+
+/* The database may know more about the people than the configuration's load could. Returns -ERESTART if so. */
+static int people_recall(Engine *engine, Config *config)
+{
+        Session *session = engine_session(engine);
+        int r = in_force_mark_replaced(session, config);
+        if (r < 0)
+                return r;
+        r = in_force_recall_people(session_store(session), config);
+        if (r < 0)
+                return r;
+        return r > 0 || config->is_provisional ? -ERESTART : 0;
+}
+
+static int engine_open(Attempt *a)
+{
+        CLEANUP(store_freep) Store *store = NULL;
+        CLEANUP(engine_freep) Engine *engine = NULL;
+
+        a->message = TEXT("could not open the database");
+        int r = database_open(a, &store);
+        if (r < 0)
+                return r;
+        r = engine_new(store, a->arena, &engine, &a->message);
+        if (r < 0)
+                return r;
+        store = NULL; /* The engine owns it now. */
+
+        r = people_recall(engine, a->config);
+        if (r < 0)
+                return r;
+
+        a->message = TEXT_NONE;
+        if (a->config->postgresql.conninfo.data)
+                r = engine_start_shared(engine, a->config, a->arena, &a->message);
+        else
+                r = engine_start(engine, a->config, clock_wall(), a->arena, &a->message);
+        if (r < 0)
+                return r;
+
+        Session *session = engine_session(engine);
+        r = erasure_journal_apply(session, clock_wall());
+        if (r < 0) {
+                a->message = arena_textf(a->arena, "could not apply the erasure journal: %s",
+                                         store_error(session_store(session)));
+                return r;
+        }
+
+        a->engine = steal(engine);
+        return 0;
+}
+
+/* This runs on a thread of its own, while the service already accepts survey webhooks. */
+static void attempt_run(void *userdata)
+{
+        Attempt *a = userdata;
+        if (a->error < 0)
+                (void)usleep(RETRY_PAUSE_US);
+        arena_reset(a->arena);
+        a->error = engine_open(a);
+}
+
+/* ---- the start --------------------------------------------------------------------------------------------------- */
+
+/* Repeats the attempt while the database is unreachable. No signal is caught yet, so any signal ends the wait. */
+static void database_await(Service *service, Attempt *a)
+{
+        uint64_t logged_hash = 0;
+
+        service_await(service, attempt_run, a);
+        while (a->error == -ENOTCONN) {
+                if (text_hash(a->message) != logged_hash)
+                        notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(a->message));
+                logged_hash = text_hash(a->message);
+                (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(a->message),
+                                 (long long)SPAN_HOUR.us);
+                service_await(service, attempt_run, a);
+        }
+
+        if (a->error >= 0 && logged_hash != 0)
+                notice_log_plain(NOTICE_STORE_AGAIN, ABOUT_NOTHING);
+}
+
+static void on_early_stop(int number UNUSED)
+{
+        _exit(0);
+}
+
+/* Returns the exit code, or LOAD_AGAIN. */
+static int service_start_and_run(const Invocation *invocation)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        CLEANUP(service_freep) Service *service = NULL;
+
+        /* A container's first process ignores the signals for which it has no handler. */
+        if (getpid() == 1) {
+                (void)signal(SIGTERM, on_early_stop);
+                (void)signal(SIGINT, on_early_stop);
+        }
+
+        int r = service_new(invocation->config_path, invocation->config, &service);
+        if (r < 0)
+                return exit_code_log_failure(r, TEXT("could not start"));
+
+        Attempt attempt = { .config = invocation->config, .arena = arena };
+        database_await(service, &attempt);
+        if (attempt.error == -ERESTART)
+                return LOAD_AGAIN;
+        const int code = attempt.error < 0 ? exit_code_log_failure(attempt.error, attempt.message) : 0;
+        notice_warnings(invocation->withheld_warnings);
+        if (code != 0)
+                return code;
+
+        Text message;
+        r = service_start(service, engine_session(attempt.engine), arena, &message);
+        if (r < 0)
+                return exit_code_log_failure(r, message);
+        return service_run(service, invocation->volume_version);
+}
+
+int startup_run_service(Invocation *invocation)
+{
+        int code = service_start_and_run(invocation);
+        while (code == LOAD_AGAIN) {
+                code = invocation_load(invocation, LOAD_TO_START_AGAIN);
+                if (code != 0)
+                        return code;
+                code = service_start_and_run(invocation);
+        }
+        return code;
+}

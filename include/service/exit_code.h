@@ -1,0 +1,17 @@
+/* exit_code.h - the exit codes of closedloopd, which are those of sysexits.h. */
+#pragma once
+
+#include "base/text.h"
+
+/* Returns the exit code for a negative errno from the start-up or from a restore. */
+int exit_code_of_error(int error);
+
+/* Logs why the service could not start, and returns the exit code. */
+int exit_code_log_failure(int error, Text message);
+
+/* Flushes standard output. Returns 0, or EX_IOERR if any part of the output could not be written. */
+int exit_code_of_output(void);
+
+/* Returns the code, after a short pause if it reports a failure to the journal. journald finds a line's unit by looking at
+ * the process that wrote it, so `journalctl -u` would miss the last lines of a process that has exited. */
+int exit_code_await_journal(int code);
