@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import importlib.machinery
 import importlib.util
+import re
 import signal
 import subprocess
 
@@ -20,6 +21,18 @@ def tour_steps(section: str) -> list[tuple[str, str]]:
     module = importlib.util.module_from_spec(spec)
     loader.exec_module(module)
     return module.tour(section)
+
+
+def test_the_path_of_a_response_names_every_stage_and_step():
+    """The debugger follows what the page lists, so the page must not leave out a call of the functions that order the stages."""
+    files = {function: file for file, function in tour_steps("The path of one response")}
+    for function, steps in {"classifier_process": "classify_|observe_|keep_", "survey_process": "version_decide|survey_follow",
+                            "case_on_request": "opening_(?!init)", "outbox_enqueue": "queue_"}.items():
+        source = (ROOT / files[function]).read_text(encoding="utf-8")
+        body = re.search(rf"(?ms)^\w[^\n]* {function}\(.*?^}}", source)[0]
+        called = re.findall(rf"\b((?:{steps})\w*)\(", body)
+        assert len(called) >= 2
+        assert called == [name for name in files if name in called], function
 
 
 def test_a_response_an_escalation_and_a_request_take_the_documented_steps_in_their_order(env: Env):
