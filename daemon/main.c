@@ -20,7 +20,7 @@
 typedef struct Mode {
         char letter;      /* Its short option, or 0. */
         const char *name; /* Its long option, or NULL. */
-        bool takes_file;  /* The long option has an argument. */
+        bool takes_file;  /* The option has an argument. */
         LoadPurpose purpose;
         int (*run)(Invocation *invocation); /* It returns the exit code. */
         const char *usage;                  /* NULL: --help does not list the mode. */
@@ -86,13 +86,15 @@ static const Mode *mode_find(int option)
 /* Returns NULL if the arguments are invalid, or select more than one mode. */
 static const Mode *arguments_parse(int argc, char **argv, Arena *arena, Invocation *invocation)
 {
-        char letters[COUNT_OF(MODES) + sizeof("c:")] = "c:";
+        char letters[2 * COUNT_OF(MODES) + sizeof("c:")] = "c:";
         struct option names[COUNT_OF(MODES) + 1] = { 0 };
         size_t letter_count = sizeof("c:") - 1, name_count = 0;
         for (const Mode *mode = MODES; mode < MODES + COUNT_OF(MODES); mode++) {
                 const int argument = mode->takes_file ? required_argument : no_argument;
                 if (mode->letter)
                         letters[letter_count++] = mode->letter;
+                if (mode->letter && mode->takes_file)
+                        letters[letter_count++] = ':';
                 if (mode->name)
                         names[name_count++] = (struct option){ mode->name, argument, NULL, mode_option(mode) };
         }
