@@ -16,13 +16,14 @@
 #include "store/offsets.h"
 #include "store/scores.h"
 
-/* By an attempt that seemed to fail. What came of its inputs is found in the store, as if another instance had written it. */
+/* Returns whether an earlier attempt has stored the inputs although its COMMIT seemed to fail. Their results are then found in
+ * the store, as if another instance had written them. */
 bool inputs_are_stored(const Txn *tx)
 {
         return tx->batch->result.doubt != 0 && store_was_committed(tx->store, tx->batch->result.doubt);
 }
 
-/* How far Kafka was written and read. */
+/* Stores how far Kafka was read and written, with the scores and tallies of the records that were read. */
 int offsets_store(Txn *tx)
 {
         if (inputs_are_stored(tx)) {
@@ -107,6 +108,17 @@ static int letter_update(Txn *tx, int64_t row, DeadLetterState state)
         return r < 0 ? r : 0;
 }
 
+static int action_dispatch(Txn *tx, Act *act)
+{
+        if (act->complaint)
+                return case_on_complaint(tx, act);
+        if (act->record) /* It was read from Kafka. */
+                return action_record_apply(tx, act);
+        if (act->kind == EVENT_FLAGGED) /* Staff have picked a response from the review list. */
+                return case_on_review(tx, act);
+        return act_follow(tx, act);
+}
+
 static int input_follow(Txn *tx, Input *input)
 {
         switch (input->kind) {
@@ -125,11 +137,7 @@ static int input_follow(Txn *tx, Input *input)
         case INPUT_NOTICE:
                 return outbox_notify_operators(tx, input->notice);
         case INPUT_ACT:
-                if (input->act->complaint)
-                        return case_on_complaint(tx, input->act);
-                if (input->act->kind == EVENT_FLAGGED && !input->act->record)
-                        return case_on_review(tx, input->act);
-                return input->act->record ? action_record_apply(tx, input->act) : act_follow(tx, input->act);
+                return action_dispatch(tx, input->act);
         case INPUT_CALL:
                 return 0; /* after the transaction */
         default:
@@ -162,7 +170,7 @@ static int input_apply(Txn *tx, Input *input)
         return r;
 }
 
-/* Results first: what they say of the alerts is what the ladder goes by. */
+/* Delivery results come first, because an escalation depends on whether its alert has arrived. */
 int inputs_apply(Txn *tx)
 {
         int r = 0;
