@@ -30,7 +30,8 @@ static bool reopens_with_other_owner(const Txn *tx, const CaseOpening *o)
                severity_changes_owner(tx, c, response, c->severity, &o->routed);
 }
 
-/* A new case goes to the routed owner. An existing case stays with its owner, unless that person has left. */
+/* A new case goes to the routed owner. An existing case stays with its owner, unless that person has left, or it
+ * reopens with a severity that routes it elsewhere. */
 static Party initial_owner(const Txn *tx, const CaseOpening *o)
 {
         if (opening_is_new_case(o) || reopens_with_other_owner(tx, o))

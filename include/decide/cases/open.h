@@ -7,9 +7,9 @@
 #include "store/responses.h"
 #include "txn/case_result.h"
 
-/* Where a request comes from. Each origin builds its request in its own file, and has a row in ORIGIN_RULES (open.c). */
+/* Where a request comes from. Each origin has a row in ORIGIN_RULES (open.c), and builds its request in the file named here. */
 typedef enum CaseOrigin {
-        ORIGIN_SURVEY,    /* A rule has flagged a survey response: cases/survey.c. */
+        ORIGIN_SURVEY,    /* A rule has flagged a survey response: cases/survey.c, or cases/update.c if it has waited. */
         ORIGIN_COMPLAINT, /* Staff have entered a complaint: cases/actions/manual_case.c. */
         ORIGIN_REVIEW,    /* Staff have picked a response from the review list: cases/review.c. */
         ORIGIN_DRILL,     /* A synthetic response tests the whole path: jobs/drill.c. */
