@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from functools import cache, partial
 from pathlib import Path
 
+import arrivals
 import features
 import untidy
 from builds import ROOT, CannotCompare
@@ -107,8 +108,8 @@ def from_features(name, seed, folder):
     return scenario_input(name, folder / "history.scn", "\n".join(features.History(company).lines))
 
 
-def from_untidy(name, seed, folder):
-    installation = untidy.Installation(seed)
+def from_installation(module, name, seed, folder):
+    installation = module.Installation(seed)
     files_write(folder, installation.files())
     stdin = "".join(f"{line}\n" for line in installation.lines(folder / "closedloopd.conf"))
     return Input(name, lambda build: [build.program("player"), ":memory:"], folder, stdin)
@@ -122,10 +123,11 @@ def from_script(script, name, seed, folder):
     return Input(name, lambda build: [ROOT / "tests" / script, "--seed", str(seed), "--count", "1", build.program("player")], folder)
 
 
-# Of 200 histories, how many each family has.
+# Of 200 histories, how many each family has. Those of "arrivals" come on top, because the baseline may not be able to play them.
 FAMILIES = {
     "features": (76, from_features),
-    "untidy": (50, from_untidy),
+    "untidy": (50, partial(from_installation, untidy)),
+    "arrivals": (20, partial(from_installation, arrivals)),
     "staffing": (30, from_staffing),
     "invent": (24, partial(from_lines, lambda seed: generator("invent").Story(seed).lines)),
     "clock": (6, partial(from_lines, lambda seed: generator("invent").L5Story(seed).lines)),
@@ -143,19 +145,23 @@ class Inputs:
 
     def __init__(self, older, folder):
         self.folder = folder
+        self.families = dict(FAMILIES)
+        if '"deliver"' not in (older.tree / "tests/year/player.c").read_text(encoding="utf-8"):
+            print(f'compare: the player of {older.name} is too old for the histories "arrivals"', flush=True)
+            del self.families["arrivals"]
         self.scenarios = {f"scenario:{path.stem}": path for path in sorted(older.tree.glob("tests/scenario/*.scn"))}
         base_write(folder / "init/example", older.program("closedloopctl"))
 
     def names(self, histories, every):
         """The slow families come first, so that none is left to run alone at the end."""
-        seeds = [f"{family}:{seed}" for family, (share, _) in reversed(FAMILIES.items())
+        seeds = [f"{family}:{seed}" for family, (share, _) in reversed(self.families.items())
                  for seed in range(1, histories * share // 200 + 1)]
         return [*seeds, *list(self.scenarios)[::every]]
 
     def find(self, name):
         """The full names of the inputs that the user means. A scenario's number is enough."""
         family, _, seed = name.partition(":")
-        if family in FAMILIES and seed.isdigit():
+        if family in self.families and seed.isdigit():
             return [name]
         if found := [each for each in self.scenarios if f"{each}-".startswith(f"{name}-")]:
             return found

@@ -4,9 +4,14 @@
  *
  *     start FILE              with this configuration; since the line before it was down
  *     record SOURCE JSON
+ *     deliver SOURCE HOW PARTITION LOG OFFSET SECONDS-AGO [JSON]     a record at a given place; without JSON, a tombstone. HOW is
+ *                             live, reread, replay (of the first dead letter) or lost (its batch is discarded)
  *     act CUSTOMER MEMBERS    with their newest case, as on the acts topic; it may be refused
  *     customer CUSTOMER confirm|reject [COMMENT]     their answer to "Is it resolved?"
  *     open CUSTOMER BY ACCOUNT    a complaint by phone
+ *     complain BY RIGHTS FIELD=VALUE ...     RIGHTS is person, administrator, or token (of the complaint's territory)
+ *     reply PERSON CASE mail|button ID     queues the receipt for a reply
+ *     link PERSON             queues a sign-in link
  *     forget CUSTOMER
  *     undo CUSTOMER           the administrator takes back the last action in their newest case
  *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text", "html"}
@@ -42,6 +47,7 @@
 #include "deliver/answer.h"
 #include "detect/score_guess.h"
 #include "intake/lookback.h"
+#include "outbox/commands.h"
 #include "outbox/customer_health.h"
 #include "rehearsal/stage.h"
 #include "render/view.h"
@@ -144,6 +150,54 @@ static int record(Text name, Text value)
         observer_sample_mapping(stage.classifier->observer, checks_live ? fits : NULL, checks_live);
         (void)stage_record(&stage, source, &place, value);
         return stage_advance(&stage, stage.now, true);
+}
+
+static int64_t number_of(Text word)
+{
+        int64_t number;
+        if (!text_integer(word, &number))
+                give_up(TEXT("a number is expected"));
+        return number;
+}
+
+/* Adds to a kept response what daemon/ingest/intake would. */
+static void arrival_describe(Text how, WallTime record_time, KeptResponse *kept)
+{
+        kept->arrived_at = text_is(how, "live") ? record_time : WALL_NONE;
+        kept->is_reread = text_is(how, "reread");
+        kept->dead_letter = text_is(how, "replay");
+        keep_traceparent(kept, TEXT("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"));
+}
+
+static int deliver(const Text *words)
+{
+        Observer *observer = stage.classifier->observer;
+        const Source *source = config_source(stage.config, words[0]);
+        const Text how = words[1];
+        must(source != NULL);
+        const Place place = { .topic = source->topic,
+                              .partition = (int32_t)number_of(words[2]),
+                              .log = (int32_t)number_of(words[3]),
+                              .offset = number_of(words[4]),
+                              .record_time = wall_sub(stage.now, span_times(SPAN_SECOND, number_of(words[5]))) };
+        const int r = stage_turn(&stage);
+        if (r < 0)
+                return r;
+        must(!observer_is_full(observer));
+
+        observer_sample_mapping(observer, checks_live ? fits : NULL, checks_live);
+        observer_skip_scores(observer, text_is(how, "reread"));
+        (void)stage_record(&stage, source, &place, words[6]);
+        observer_skip_scores(observer, false);
+
+        Batch *batch = stage_batch(&stage);
+        if (batch->input_count > 0 && batch->inputs[0].kind == INPUT_RESPONSE)
+                arrival_describe(how, place.record_time, &batch->inputs[0].response.kept);
+        if (text_is(how, "lost")) {
+                observer_discard_counts(observer);
+                stage.batch = batch_free(stage.batch);
+        }
+        return stage_turn(&stage);
 }
 
 static void offsets_store(Topic *t)
@@ -315,6 +369,42 @@ static int complaint_open(Text customer, Text by, Text account, Arena *arena)
         return stage_turn(&stage);
 }
 
+static int complain(const Text *words, size_t count, Arena *arena)
+{
+        const Text by = words[0];
+        StaffComplaint complaint = { .author = PRINCIPAL_OF_ADMINISTRATOR };
+        if (text_is(words[1], "person"))
+                complaint.author = principal_of_person(stage.config, by, stage.now);
+        for (size_t i = 2; i < count; i++) {
+                Text value = words[i], name;
+                (void)text_split(&value, '=', &name);
+                for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
+                        if (text_is(name, complaint_field_text(f)))
+                                complaint.values[f] = value;
+        }
+        const ApiToken token = { .scope = API_ACT, .territory = complaint.values[COMPLAINT_TERRITORY] };
+        if (text_is(words[1], "token"))
+                complaint.author = principal_of_token(stage.config, &token, stage.now);
+        must(complaint_check(&complaint, &stage.config->roster, stage.now, arena) == COMPLAINT_FIELD_MAX);
+        Act act = { EVENT_FLAGGED, .complaint = &complaint, .by = by };
+        batch_add(stage_batch(&stage), INPUT_ACT)->act = &act;
+        return stage_turn(&stage);
+}
+
+static int receipt_queue(const Text *words)
+{
+        const ReplyRoute route = text_is(words[2], "mail") ? REPLIES_BY_MAIL : REPLIES_BY_EVENT;
+        stage.wake_at = stage.now;
+        return outbox_reply(stage.session, number_of(words[1]), words[0], route, words[3], TEXT("Noted\nThank you."),
+                            stage.now);
+}
+
+static int link_queue(Text person)
+{
+        stage.wake_at = stage.now;
+        return outbox_send_link(stage.session, person, TEXT_NONE, stage.now);
+}
+
 static int forget(Text customer, Arena *arena)
 {
         const int r = stage_turn(&stage);
@@ -390,6 +480,14 @@ static int line_play(const char *store, Text line, Arena *arena)
                 dump_set_rollbacks(text_is(words[2], "fail"));
                 return 0;
         }
+        if (r >= 0 && text_is(words[1], "deliver"))
+                return deliver(words + 2);
+        if (r >= 0 && text_is(words[1], "complain"))
+                return complain(words + 2, count - 2, arena);
+        if (r >= 0 && text_is(words[1], "reply"))
+                return receipt_queue(words + 2);
+        if (r >= 0 && text_is(words[1], "link"))
+                return link_queue(words[2]);
         return r < 0                         ? r
                : text_is(words[1], "record") ? record(words[2], words[3])
                : text_is(words[1], "audit")  ? audit(words[2], arena)
