@@ -13,7 +13,7 @@ static bool is_unsent(const Txn *tx, const Delivery *row)
         return row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
 }
 
-/* In the place of one that waits (see news_gather()), or an hour after the last. */
+/* In the place of one that waits (see queue_merge()), or an hour after the last. */
 static WallTime next_time(const Txn *tx, const Delivery *newest, int count, Message message)
 {
         for (int i = 0; i < count; i++) {
