@@ -1,5 +1,6 @@
 #include "turn_sample.h"
 
+#include "access/link.h"
 #include "outbox/commands.h"
 #include "store/cases.h"
 #include "store/counts.h"
@@ -191,6 +192,20 @@ static void the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_fail
         assert_int_equal(batch->result.delivery_count, 1);
         assert_true(text_is(batch->result.deliveries->about->response->traceparent,
                             "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"));
+}
+
+/* LeakSanitizer checks that the case's memory is freed. */
+static void a_team_link_is_checked_against_its_case_without_a_leak(void **state)
+{
+        Scene *s = *state;
+        CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
+        batch_answer(s, batch, TUESDAY);
+        engine_run(s->engine, batch);
+        const Delivery *alert = batch->result.deliveries;
+        const Link link = { .case_number = alert->case_number, .person = alert->recipient, .team = alert->channel };
+        Principal p = { .kind = PRINCIPAL_TEAM, .now = TUESDAY, .linked_case = link.case_number };
+        assert_int_equal(access_team_narrow(s->session, &link, s->arena, &p), 0);
+        assert_int_equal(p.linked_case, link.case_number);
 }
 
 /* ---- room ------------------------------------------------------------------------------------------------------- */
@@ -1061,6 +1076,7 @@ int main(void)
                 CLAIM(a_host_that_works_again_gets_what_waited_gently_over_all_its_channels_together),
                 CLAIM(a_try_whose_result_is_not_stored_yet_is_not_handed_out_again),
                 CLAIM(a_place_that_was_taken_in_a_turn_that_failed_is_free_again),
+                CLAIM(a_team_link_is_checked_against_its_case_without_a_leak),
                 CLAIM(only_a_delivery_that_has_failed_is_tried_again_by_hand),
                 CLAIM(a_target_that_is_gone_comes_back_when_it_is_enabled),
                 CLAIM(operators_hear_of_a_channel_once_whatever_it_says),

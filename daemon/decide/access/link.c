@@ -229,25 +229,37 @@ static bool channel_has_owner(const Channel *channel, const Roster *roster, Text
         return channel_has_person(channel, party.person);
 }
 
-int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p)
+static int team_narrow(const Txn *tx, const Link *link, Subject *s, Principal *p)
 {
-        Txn tx = txn_new(session, arena, p->now);
-        const Roster *roster = &tx.config->roster;
-        const Channel *channel = config_channel(tx.config, link->team);
-        Subject s;
-        int r = p->kind == PRINCIPAL_TEAM ? subject_load(&tx, link->case_number, false, &s) : -ENOENT;
-        if (r < 0 || channel_has_owner(channel, roster, s.c.owner, p->now))
-                return r;
-        const Principal recipient = principal_at_work(session, link->person, p->now);
-        const CaseLink own = { &recipient, &s.c, access_role(&s, link->person), link->sequence };
+        const Roster *roster = &tx->config->roster;
+        const Channel *channel = config_channel(tx->config, link->team);
+        if (channel_has_owner(channel, roster, s->c.owner, p->now))
+                return 0;
+        int r = 0;
+        const Principal recipient = principal_at_work(tx->session, link->person, p->now);
+        const CaseLink own = { &recipient, &s->c, access_role(s, link->person), link->sequence };
         bool opens = false;
         int32_t history_end = 0;
         if (channel_has_person(channel, roster_person(roster, link->person, p->now)))
-                r = access_link_opens(tx.store, &own, arena, &opens);
+                r = access_link_opens(tx->store, &own, tx->arena, &opens);
         if (r >= 0 && opens)
-                r = access_history_end(tx.store, &own, arena, &history_end);
+                r = access_history_end(tx->store, &own, tx->arena, &history_end);
         p->is_summary |= own.role == RECIPIENT_INFORM;
         if (history_end != INT32_MAX)
                 p->linked_case = 0;
+        return r;
+}
+
+int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p)
+{
+        if (p->kind != PRINCIPAL_TEAM)
+                return -ENOENT;
+        Txn tx = txn_new(session, arena, p->now);
+        Subject s;
+        int r = subject_load(&tx, link->case_number, false, &s);
+        if (r < 0)
+                return r;
+        r = team_narrow(&tx, link, &s, p);
+        subject_done(&s);
         return r;
 }
