@@ -426,7 +426,8 @@ static int diagnosis_order(const void *left, const void *right)
 
 void diagnoses_write(JsonWriter *w, CallDiagnosis *list, size_t count)
 {
-        qsort(list, count, sizeof(*list), diagnosis_order);
+        if (count > 0) /* An empty list may be NULL, which qsort() does not allow. */
+                qsort(list, count, sizeof(*list), diagnosis_order);
         json_field_open(w, "reasons", '[');
         for (const CallDiagnosis *d = list; d < list + count; d++)
                 json_object(w, J_WORD("code", d->code), J_TEXT("who", d->who), J_INTEGER("case", d->case_number),
