@@ -83,16 +83,12 @@ static int case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
                 return act_reject(act, NULL,
                                   PHRASE("the source of this response no longer exists; enter it as a new case"));
         const Rule *rule = review_rule(tx, r, memory, &verdict);
-        Buffer trail = buffer_in(memory);
-        JsonWriter w = json_writer(&trail);
-        rules_write_trail(&tx->config->rules, &verdict, r, tx->arena, &w);
-
         const CaseRequest request = {
                 .origin = ORIGIN_REVIEW,
                 .memory = memory,
                 .response = r,
                 .rule = rule,
-                .rules_trail = buffer_text(&trail),
+                .rules_trail = rules_trail_json(&tx->config->rules, &verdict, r, tx->arena, memory),
                 .act = act,
                 .claimant = act->by,
         };

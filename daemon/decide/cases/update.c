@@ -109,10 +109,7 @@ static int row_settle(Txn *tx, ResponseRow *row, Arena *memory)
                                             row->place.record_time);
         if (error < 0 || !request.rule)
                 return error;
-        Buffer trail = buffer_in(tx->arena);
-        JsonWriter writer = json_writer(&trail);
-        rules_write_trail(&tx->config->rules, &verdict, r, tx->arena, &writer);
-        request.rules_trail = buffer_text(&trail);
+        request.rules_trail = rules_trail_json(&tx->config->rules, &verdict, r, tx->arena, tx->arena);
         request.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), row->recorded_at) &&
                              !text_is(row->trail, TRAIL_READ_LATE);
         growing_note(tx, r->source, r->id, row->recorded_at, source_grows_for(r->source));

@@ -22,11 +22,6 @@ bool keep_is_always_needed(Classification *c)
                declines_contact(c);
 }
 
-static WallTime record_time(const SurveyRecord *record)
-{
-        return wall_earlier(record->place->record_time, record->read_at);
-}
-
 /* Returns whether the record may edit a stored response. Remembers the response's ID if it is going to be stored. */
 static bool edits_track(Growing *growing, Classification *c)
 {
@@ -43,7 +38,7 @@ static bool edits_track(Growing *growing, Classification *c)
         /* A polled edit may be older than its record, so the filter may have forgotten the response by now. */
         if (record->source->poll)
                 return true;
-        return growing_may_have(growing, record->source, c->response.id, record_time(record));
+        return growing_may_have(growing, record->source, c->response.id, survey_record_time(record));
 }
 
 /* Returns whether the customer may have been flagged lately. Remembers the customer if this response is flagged. */
@@ -59,7 +54,7 @@ static bool second_scores_track(Growing *growing, Classification *c)
         if (!growing)
                 return true;
 
-        const bool was_flagged = growing_may_have(growing, record->source, customer, record_time(record));
+        const bool was_flagged = growing_may_have(growing, record->source, customer, survey_record_time(record));
         if (c->kind == RECORD_FLAGGED)
                 growing_add_until(growing, record->source, customer, wall_add(record->read_at, period));
         return was_flagged;
@@ -78,14 +73,6 @@ static ReviewEffect review_effect(Classification *c)
         if (classification_needs_case(c))
                 return REVIEW_UNAFFECTED; /* Its entry leads to the case from now on. */
         return c->kind == RECORD_SATISFIED ? REVIEW_UNNEEDED : REVIEW_UPDATED;
-}
-
-static Text rules_trail_write(Classification *c, Arena *memory)
-{
-        Buffer b = buffer_in(memory);
-        JsonWriter w = json_writer(&b);
-        rules_write_trail(&c->record->config->rules, &c->verdict, &c->response, c->response.arena, &w);
-        return buffer_text(&b);
 }
 
 /* The copy has all its fields read. */
@@ -122,9 +109,12 @@ bool keep_response(const KeepOptions *options, Classification *c, TallyList tall
         *ret = (KeptResponse){
                 .memory = memory,
                 .rule = c->kind == RECORD_FLAGGED ? c->verdict.rule : NULL,
+                .rules_trail = TEXT(""),
                 .may_be_second = may_be_second,
         };
-        ret->rules_trail = options->omits_trail ? TEXT("") : rules_trail_write(c, memory);
+        if (!options->omits_trail)
+                ret->rules_trail = rules_trail_json(&c->record->config->rules, &c->verdict, &c->response,
+                                                    c->response.arena, memory);
         ret->response = response_copy(&c->response, memory);
         ret->is_too_old =
                 wall_before(wall_add(ret->response->submitted, c->record->source->max_age), c->record->read_at);

@@ -163,7 +163,7 @@ static TallyList tallies_observe(Observer *observer, Classification *c, Arena *s
 
         /* A response counts on the day of its record, not of its submission. Otherwise a survey that is exported once a
          * week would look silent on the other days. */
-        const WallTime at = wall_earlier(record->place->record_time, record->read_at);
+        const WallTime at = survey_record_time(record);
         const Tally of_source = { TALLY_SOURCE, record->source->name, zone_day(record->config->zone, at), 1,
                                   .unhappy = c->kind == RECORD_FLAGGED };
         if (record->config->signals.reader_count > 0)

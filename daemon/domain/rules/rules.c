@@ -204,3 +204,11 @@ void rules_write_trail(const RuleSet *rules, const Verdict *verdict, Response *r
         }
         json_close(w, ']');
 }
+
+Text rules_trail_json(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *scratch, Arena *memory)
+{
+        Buffer b = buffer_in(memory);
+        JsonWriter w = json_writer(&b);
+        rules_write_trail(rules, verdict, r, scratch, &w);
+        return buffer_text(&b);
+}

@@ -14,6 +14,12 @@ typedef struct SurveyRecord {
         WallTime read_at;
 } SurveyRecord;
 
+/* Returns the record's timestamp, but no time in the future: a producer may set any. */
+static inline WallTime survey_record_time(const SurveyRecord *record)
+{
+        return wall_earlier(record->place->record_time, record->read_at);
+}
+
 typedef enum RecordClass {
         RECORD_SATISFIED,    /* No call is needed. This includes promoters, and responses that a rule only notes. */
         RECORD_FLAGGED,      /* A rule asks for a call. */

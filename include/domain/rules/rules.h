@@ -88,3 +88,5 @@ void rules_write_words(TextList words, JsonWriter *w); /* the member "words", if
 
 /* The trail for `why`: one JSON array, an object a rule: rule, result, clause, decided, and its words if it has any. */
 void rules_write_trail(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *scratch, JsonWriter *w);
+/* Returns the same as a text in `memory`. */
+Text rules_trail_json(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *scratch, Arena *memory);

@@ -181,11 +181,7 @@ static void rule_choose(const Txn *tx, Text chosen, CaseRequest *request)
                        .severity = severity,
                        .policy = config_policy_of_severity(tx->config, severity) };
         request->rule = verdict.rule ? verdict.rule : own;
-
-        Buffer trail = buffer_in(request->memory);
-        JsonWriter w = json_writer(&trail);
-        rules_write_trail(rules, &verdict, request->response, tx->arena, &w);
-        request->rules_trail = buffer_text(&trail);
+        request->rules_trail = rules_trail_json(rules, &verdict, request->response, tx->arena, request->memory);
 }
 
 /* Gives a complaint without a customer ID that of the matching case, or else one by which it joins no case. */
