@@ -83,9 +83,9 @@ int db_refuse(Db *db, int error, const char *format, ...)
         return error;
 }
 
-/* After a failed sync the system may have dropped what it could not write, and the next one seems to succeed; in a
- * damaged file every write can destroy more. So nothing is written any more, not even the log at the end: a start reads
- * what the disk really has. */
+/* After a failed fsync the kernel may have dropped the pages that it could not write, and the next fsync seems to
+ * succeed. In a damaged file, every write can destroy more. So nothing more is written, not even the final
+ * checkpoint, and the next start reads what the disk really has. */
 void db_leave(Db *db, int error)
 {
         Failure *f = db->failure;

@@ -1,5 +1,5 @@
-/* What a turn will ask is asked ahead, in one round trip. Nobody else writes during a turn, so an answer stays true until
- * this turn writes what it is about; then it is forgotten, and the database is asked as usual. */
+/* Nobody else writes during a transaction, so a prefetched result stays valid until this transaction writes a row
+ * that it depends on. The query then goes to the database as usual. */
 #include "db/prefetch.h"
 
 enum {
@@ -8,22 +8,24 @@ enum {
 
 typedef struct Known Known;
 struct Known {
-        Known *next;      /* in its bucket */
+        Known *next;      /* the next entry in the same bucket */
         uint64_t subject; /* hash of statement and keys */
-        Text whole;       /* statement and all marks */
-        int64_t era;      /* of its look-up */
-        Cursor *cursor;   /* NULL: a note, or ... */
-        bool is_learnt;   /* ... what it would find is as the one who has said so knows */
-        int64_t written;  /* the one of its rows that was, since; 0: none; -1: who knows */
+        Text whole;       /* the statement's index and all parameters */
+        int64_t era;      /* the statement's entry in Ahead.eras when this was added */
+        Cursor *cursor;   /* NULL for entries of ahead_note() and ahead_learn() */
+        bool is_learnt;   /* added by ahead_learn() */
+        /* The number of the only row of the result that was written since; 0: none was; -1: several or unknown ones
+         * were. */
+        int64_t written;
 };
 
 struct Ahead {
         Arena *memory;
         bool is_asking;
-        const Statement *lookups[STATEMENTS_MAX + 1]; /* those that name a table; ends with NULL */
-        int64_t eras[STATEMENTS_MAX];                 /* incremented to invalidate all results of a statement */
-        int64_t lasts
-                [STATEMENTS_MAX]; /* of a statement that finds the last row number: its present result; 0: unknown */
+        /* The statements whose Lookup names a table. The list ends with NULL. */
+        const Statement *lookups[STATEMENTS_MAX + 1];
+        int64_t eras[STATEMENTS_MAX];  /* incremented to invalidate all results of a statement */
+        int64_t lasts[STATEMENTS_MAX]; /* See ahead_last(). */
         Known *buckets[BUCKETS];
 };
 
@@ -82,7 +84,7 @@ static Cursor *answer_find(Ahead *a, const Statement *q, const BoundValue *marks
         return k ? k->cursor : NULL;
 }
 
-/* ---- asking ------------------------------------------------------------------------------------------------------ */
+/* ---- reading ----------------------------------------------------------------------------------------------------- */
 
 void ahead_set(Db *db, bool is_asking)
 {
@@ -180,7 +182,7 @@ static void row_forget(Ahead *a, const Statement *q, const Table *t, const void 
                         k->written = number > 0 && (k->written == 0 || k->written == number) ? number : -1;
 }
 
-/* Absent: it may write any table. */
+/* Returns the table that the statement writes, or an absent Text if it may write any. */
 static Text table_written(const Statement *statement)
 {
         static const char *const verbs[] = { "INSERT INTO ", "UPDATE ", "DELETE FROM " };

@@ -57,7 +57,7 @@ Text table_statement(Arena *arena, const Table *tables, const char *sql, const T
 
 /* ---- writing ---------------------------------------------------------------------------------------------------- */
 
-/* Nine in ten of them are here for each unhappy answer: no call a column. */
+/* This runs for every stored row, so it avoids a function call per column. */
 int row_bind(Db *db, const Table *t, char how, const void *row, BoundValue marks[static MARKS_MAX])
 {
         int r = 0, count = 0;
@@ -106,12 +106,13 @@ int row_bind(Db *db, const Table *t, char how, const void *row, BoundValue marks
 
 /* ---- reading ---------------------------------------------------------------------------------------------------- */
 
-/* 0: a value that this program cannot have written. */
+/* Returns 1 on success, or 0 if the stored value is one that this program cannot have written. */
 static int column_read(Db *db, Cursor *s, int column, const Column *c, Arena *arena, void *row)
 {
         void *at = (char *)row + c->offset;
         int64_t number =
-                c->kind < COLUMN_TEXT && c->kind != COLUMN_REAL ? db->driver->integer(s, column) : 0; /* of NULL: 0 */
+                /* NULL reads as 0. */
+                c->kind < COLUMN_TEXT && c->kind != COLUMN_REAL ? db->driver->integer(s, column) : 0;
         Text text = c->kind < COLUMN_TEXT || c->kind == COLUMN_CODED ? TEXT_NONE : db->driver->text(s, column);
         switch (c->kind) {
         case COLUMN_OF_VIEW:

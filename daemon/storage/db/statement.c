@@ -118,7 +118,7 @@ int row_add_new(Db *db, const Statement *statement, const Statement *last, void 
 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
 
-/* NULL: it is only asked ahead. */
+/* Returns a cursor over the prefetched or a fresh result, or NULL in the prefetch phase. */
 static Cursor *ask(Db *db, const Statement *statement, const BoundValue *values, bool is_long)
 {
         if (db->ahead && ahead_ask(db, statement, values))
@@ -127,7 +127,7 @@ static Cursor *ask(Db *db, const Statement *statement, const BoundValue *values,
         return known ? db->driver->again(known) : db->driver->ask(db, statement, values, is_long);
 }
 
-/* Not more at once than there is memory for. */
+/* Limits the memory that one list of large rows may take. */
 static bool is_heavy(const Arena *arena)
 {
         return arena_bytes(arena) >= (size_t)memory_share(32, 1 << 20, 64 << 20);

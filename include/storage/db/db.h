@@ -1,4 +1,5 @@
-/* db.h - one connection to SQLite or PostgreSQL, and its transactions. Knows nothing of the tables; only store/ uses it.
+/* db.h - manages one connection to SQLite or PostgreSQL, and its transactions. It knows nothing of the tables, and
+ * only store/ uses it.
  * Errors:  negative errno as listed in store/connection.h, with the message in db->error.
  * Called:  by one thread at a time. */
 #pragma once
@@ -12,10 +13,10 @@ typedef struct Driver Driver;
 typedef struct Statement Statement;
 typedef struct Table Table;
 
-/* What makes the process leave; the files stay as they are from then on. */
+/* A fatal error. Once it is set, nothing more is written, and the process must exit. */
 typedef struct Failure {
-        atomic_bool is_claimed; /* by who writes the rest of it */
-        atomic_int error;       /* -EIO, -EUCLEAN; 0 */
+        atomic_bool is_claimed; /* A thread has begun to fill in the other members. */
+        atomic_int error;       /* -EIO or -EUCLEAN; 0 if there is no fatal error */
         char words[256];
 } Failure;
 
@@ -37,7 +38,7 @@ typedef struct Db {
                 struct Sqlite *sqlite;
                 struct Pgsql *pgsql;
         };
-        const Table *tables;    /* that statements may name in braces; the last one has no name */
+        const Table *tables;    /* The tables that statements may name in braces. The last entry has no name. */
         struct Binding *bindings; /* for each statement, its table and which columns it writes */
         void *userdata;         /* for codecs */
         Arena *scratch;         /* reset whenever a row is bound */
@@ -54,22 +55,27 @@ typedef struct Db {
         const Statement *cache_load; /* db_begin() reloads this row into `cache` if other instances wrote */
         void *cache;
         int64_t sequence;            /* a counter that passes from writer to writer and never goes back */
-        int64_t doubt;               /* the ticket of a commit whose result is unknown; 0: none */
-        Tickets committed_after_all; /* those of such commits that succeeded */
+        int64_t doubt;               /* The ticket of a commit whose result is unknown, or 0. */
+        Tickets committed_after_all; /* The tickets of such commits that turned out to have succeeded. */
 } Db;
 
-/* Not connected yet: see sqlite_connect() and pgsql_attach(). writer: NULL, or the connection that this one reads beside. */
+/* Creates an unconnected Db: see sqlite_connect() and pgsql_attach(). For a read-only connection, `writer` is the
+ * connection whose Failure it shares; otherwise it is NULL. */
 Db *db_new(const Driver *driver, const Table *tables, const Db *writer);
 Db *db_free(Db *db);
 
 int db_begin(Db *db) MUST_CHECK;
 int db_commit(Db *db) MUST_CHECK;
 void db_rollback(Db *db); /* keeps db->error */
+/* Returns whether the commit with this ticket, whose result was unknown, has succeeded. */
 bool db_was_committed(const Db *db, int64_t ticket);
 
 /* Sets db->error and returns error. */
 int db_refuse(Db *db, int error, const char *format, ...) PRINTF_LIKE(3, 4);
-/* Makes this error, with the present message, fatal: db_failure() returns it on every connection, and nothing is written. */
+/* Makes this error and the current message fatal: db_failure() then returns it on every connection, and nothing is
+ * written. */
 void db_leave(Db *db, int error);
-int db_damaged(Db *db, const char *format, ...) PRINTF_LIKE(2, 3); /* both, with -EUCLEAN */
+/* Records a fatal -EUCLEAN with this message, and returns -EUCLEAN. */
+int db_damaged(Db *db, const char *format, ...) PRINTF_LIKE(2, 3);
+/* Returns the fatal error and copies its message to db->error, or returns 0 if there is none. */
 int db_failure(Db *db);

@@ -6,33 +6,45 @@
 
 typedef struct Ahead Ahead;
 
-/* Which writes invalidate a prefetched result. The statement's first parameters are the `keys`: members that never change,
- * of all rows that the result depends on. Without keys it depends only on which rows exist. */
+/* Describes which writes invalidate a prefetched result. The statement's first parameters are its `keys`: members
+ * that never change, and that all rows behind the result share. Without keys, the result depends only on which rows
+ * exist. */
 typedef struct Lookup {
         const char *table; /* NULL: the caller tracks writes itself, with ahead_note() */
         struct {
-                ColumnKind kind; /* 0: none */
+                ColumnKind kind; /* 0 if this key is unused */
                 size_t offset;
         } keys[2];
-        bool recurs; /* not prefetched, but cached: a transaction runs it many times */
+        bool recurs; /* The result is also cached if it was not prefetched, because a transaction runs the statement many times. */
 } Lookup;
 
 #define PREFETCH(...) .prefetch = &(const Lookup){ __VA_ARGS__ }
 #define BY_MEMBER(Type, member) { KIND_OF(Type, member), offsetof(Type, member) }
 
-/* While is_asking, look-ups are only sent, and what they return means nothing. */
+/* Starts or ends the prefetch phase. While is_asking, queries are only sent, and their callers get meaningless
+ * results. */
 void ahead_set(Db *db, bool is_asking);
-bool ahead_ask(Db *db, const Statement *statement, const BoundValue *marks);       /* true: it is only asked ahead now */
-Cursor *ahead_answer(Db *db, const Statement *statement, const BoundValue *marks); /* NULL: none that is still true */
-void ahead_end(Db *db);                                                /* after the transaction */
-/* Is it known to find no other row than that, whatever was written to that one? */
+/* Sends the query in the prefetch phase, or caches its result if it recurs. Returns true in the prefetch phase, when
+ * the caller must not read a result. */
+bool ahead_ask(Db *db, const Statement *statement, const BoundValue *marks);
+/* Returns the prefetched result, or NULL if there is none or a write has invalidated it. */
+Cursor *ahead_answer(Db *db, const Statement *statement, const BoundValue *marks);
+/* Frees all prefetched results, when the transaction has ended. */
+void ahead_end(Db *db);
+/* Returns true if the query is known to find no row other than the one with this number. Writes to that row do not
+ * matter. */
 bool ahead_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number);
-/* What it would find is known from what this turn has written or read: of a delivery that it is pending, else nothing. */
+/* Records, without running the query, that this transaction knows its result: the state "pending" for
+ * SQL_DELIVERY_STATE, and no rows for any other statement. */
 void ahead_learn(Db *db, const Statement *statement, const BoundValue *marks);
-bool ahead_has_learnt(Db *db, const Statement *statement, const BoundValue *marks); /* and it is still so */
-/* The rest only where there is a db->ahead. */
+/* Returns whether such a record exists, and no write has invalidated it. */
+bool ahead_has_learnt(Db *db, const Statement *statement, const BoundValue *marks);
+/* The functions below require db->ahead.
+ *
+ * Invalidates the results that this write may have changed. `row` may be NULL. */
 void ahead_written(Db *db, const Statement *statement, const void *row);
+/* Returns the cached result of a statement that finds a table's highest row number. The value is 0 if it is unknown. */
 int64_t *ahead_last(Db *db, const Statement *statement);
-/* That this statement has written something of that description; how often. */
+/* ahead_note() records that the statement has written a row with this key, and ahead_notes() counts those records. */
 void ahead_note(Db *db, const Statement *statement, const BoundValue *marks);
 int ahead_notes(Db *db, const Statement *statement, const BoundValue *marks);

@@ -17,16 +17,16 @@ typedef enum StatementPlan {
 struct Statement {
         const char *name;
         StatementPlan plan;
-        const char *sql;   /* for "{table}" see table_statement() */
-        const Table *rows; /* what the braces refer to, if that is no stored table */
+        const char *sql;   /* table_statement() explains "{table}". */
+        const Table *rows; /* The row type that the braces refer to, if it is not a stored table. */
         bool is_binary;    /* PostgreSQL returns the rows in binary; all numbers must be 8 bytes wide */
         struct {
-                int first, count; /* counted from the end if negative */
-        } row_key; /* it writes the one row that these parameters identify, so PostgreSQL can batch it */
-        const struct Lookup *prefetch; /* it can be prefetched: see prefetch.h */
-        bool keeps_prefetched;         /* it writes only columns that no prefetched statement reads */
+                int first, count; /* `first` counts from the end if it is negative. */
+        } row_key; /* The parameters that identify the single row that the statement writes, so that PostgreSQL can batch it. */
+        const struct Lookup *prefetch; /* Set if the statement can be prefetched: see prefetch.h. */
+        bool keeps_prefetched;         /* It writes only columns that no prefetched statement reads. */
         bool is_composed;              /* see statement_compose() */
-        size_t index;                  /* in `statements` */
+        size_t index;                  /* its position in `statements` */
 };
 
 /* Statements register themselves before main(), so that startup and tests can check all of them against the schema. */
@@ -47,30 +47,34 @@ void statement_register(Statement *statement);
 
 typedef struct Binding {
         const Table *table; /* NULL: the statement names none */
-        char how;           /* which columns it writes, if any: '?', '=', '~' */
+        char how;           /* The sign in the braces ('?', '=' or '~'), which selects the columns that are written. */
 } Binding;
 
-/* The SQL with its column lists expanded; also fills in db->bindings. */
+/* Returns the SQL with its column lists expanded, and fills in db->bindings. */
 Text statement_expand(Db *db, const Statement *statement, Dialect dialect, Arena *arena);
-/* A SELECT whose text is put together at run time, and planned for its values. A connection runs one of them at a time. */
+/* Builds a SELECT whose text is put together at run time, and which is planned for its values. A connection can run
+ * only one of them at a time. */
 Statement statement_compose(Db *db, const char *sql, const Table *rows, Arena *arena);
 const Table *statement_table(const Db *db, const Statement *statement);
 
-/* row: of its table, or NULL; its columns come before the values, which may be NULL. */
+/* Runs a write, and returns 0. The columns of `row` are bound first, then `values`; either may be NULL. With
+ * PostgreSQL, a later call may return the error. */
 int statement_run(Db *db, const Statement *statement, const void *row, const BoundValue *values) MUST_CHECK;
-/* The same, and gives the number of rows that it has changed. */
+/* Like statement_run(), but waits, and returns the number of changed rows. */
 int statement_change(Db *db, const Statement *statement, const void *row, const BoundValue *values) MUST_CHECK;
-/* The same of one that has to change one row. A turn that asks ahead does not wait for it: 1, and perhaps -ESTALE later. */
+/* Like statement_change(), for a write that must change one row. A transaction that prefetches does not wait: the
+ * result is then 1, and a later call returns -ESTALE if no row changed. */
 int statement_change_one(Db *db, const Statement *statement, const void *row, const BoundValue *values) MUST_CHECK;
-/* Of an INSERT. 1: the row was added, and has its number now; 0: one with its key was there already. */
+/* Runs an INSERT. Returns 1 and sets the row's number if it was added, or 0 if a row with its key already exists. */
 int row_add(Db *db, const Statement *statement, void *row) MUST_CHECK;
-/* The same of one that is known to be new from what was asked ahead. last: finds the highest number of its table. */
+/* Like row_add(), but without waiting, for a row that prefetching has shown to be new. The statement `last` finds
+ * the table's highest row number. */
 int row_add_new(Db *db, const Statement *statement, const Statement *last, void *row) MUST_CHECK;
-/* What it finds: the number of rows, which go to the arena; a pointer to the first of them is put into *ret_rows. */
+/* Runs a query, copies its rows to the arena, and returns their count. *ret_rows points to the first. */
 int rows_find(Db *db, const Statement *statement, const BoundValue *values, Arena *arena, void *ret_rows) MUST_CHECK;
-/* The first of them. -ENOENT: "there is no such case". */
+/* Reads the first row of a query. Returns -ENOENT if there is none. */
 int row_find(Db *db, const Statement *statement, const BoundValue *values, Arena *arena, void *ret) MUST_CHECK;
-/* One number; absent or NULL: otherwise. */
+/* Reads a single integer. *ret is `otherwise` if the query finds no row, or NULL. */
 int number_find(Db *db, const Statement *statement, const BoundValue *values, int64_t otherwise, int64_t *ret) MUST_CHECK;
 /* Streams any number of rows. A row's texts last until visit returns; a negative result stops the walk and is returned. */
 typedef int (*RowVisit)(const void *row, void *userdata);

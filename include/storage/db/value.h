@@ -3,7 +3,7 @@
 
 #include "case/case.h"
 
-/* What is bound to the marks of a statement that no row is bound to: VALUES(V_INTEGER(number), V_TEXT(name)). */
+/* A parameter that does not come from a row's struct. Write a list as VALUES(V_INTEGER(number), V_TEXT(name)). */
 typedef struct BoundValue {
         enum {
                 BOUND_END,
@@ -20,10 +20,10 @@ typedef struct BoundValue {
         };
 } BoundValue;
 #define V_INTEGER(value) { BOUND_INTEGER, { .integer = (int64_t)(value) } }
-#define V_TIME(value) { BOUND_TIME, { .integer = (value).us } } /* unset: NULL */
-#define V_TEXT(value) { BOUND_TEXT, { .text = (value) } }       /* absent: NULL; not copied */
+#define V_TIME(value) { BOUND_TIME, { .integer = (value).us } } /* An unset time is bound as NULL. */
+#define V_TEXT(value) { BOUND_TEXT, { .text = (value) } }       /* An absent text is bound as NULL. It is not copied. */
 #define VALUES(...) ((const BoundValue[]){ __VA_ARGS__, { BOUND_END, { 0 } } })
 
 enum {
-        MARKS_MAX = 96 /* of a statement */
+        MARKS_MAX = 96 /* the most parameters that a statement may have */
 };

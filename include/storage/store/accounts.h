@@ -6,7 +6,8 @@
 #include "case/case.h"
 #include "store/connection.h"
 
-/* As the first of the case's responses with that key spells it. *ret stays as it is if none does. */
+/* Finds the account's name, as the first of the case's responses with that key spells it. Leaves *ret unchanged if
+ * none has it. */
 int store_account_name(Store *store, int64_t case_number, int64_t key, Arena *arena, Text *ret) MUST_CHECK;
 
 /* For a migration: earlier releases stored the key only with quiet.links. Computes it for these cases. */

@@ -11,7 +11,7 @@
 #define FILTER_UNSET "-" /* as a unit, territory or cause: the cases that have none */
 
 enum {
-        FEW_OWNERS_BYTES = 256 /* of their JSON array: about one team, whose cases an index finds */
+        FEW_OWNERS_BYTES = 256 /* A JSON array of owners below this size is about one team, whose cases an index finds. */
 };
 
 typedef enum StateFilter {
@@ -31,13 +31,13 @@ typedef struct CaseFilter {
         StateFilter state;
         WallTime now; /* for STATE_FILTER_OVERDUE and STATE_FILTER_UNRESOLVED */
         Text owner, unit, department, customer, cause;
-        Text source; /* with a leading "!": any other */
+        Text source; /* A leading "!" selects all other sources. */
         Text territory[2];    /* as it was written, and as territories.csv spells it */
         unsigned severities;  /* a bit for each Severity */
-        WallTime from, until; /* of the first response; half-open */
+        WallTime from, until; /* A half-open range for the time of the first response. */
         int64_t before;       /* only lower case numbers */
         int64_t number;
-        int64_t account; /* its key */
+        int64_t account; /* the account's key */
         Text numbers; /* a JSON array */
         struct {
                 Text owners; /* a JSON array */
@@ -45,10 +45,11 @@ typedef struct CaseFilter {
                 bool hides_drills, hides_silent; /* silent: shadow and control cases */
         } visible;
 
-        /* Waiting cases, critical ones first, by deadline and severity; then other open ones by deadline, then closed ones; otherwise the newest first. */
+        /* Sorts by urgency: cases that wait for a call (critical ones first, then by deadline and severity), then
+         * the other unclosed ones by deadline, then closed ones. The default order is newest first. */
         bool is_urgent_first;
-        bool is_by_value;   /* instead: the highest first, then the lowest number */
-        Text valued_owners; /* a JSON array: only their cases' values count in that order; absent: all */
+        bool is_by_value;   /* Sorts by value instead, highest first, and then by number. */
+        Text valued_owners; /* A JSON array of the owners whose cases' values count in that order; absent: all. */
         size_t skip, limit; /* limit 0: all */
 } CaseFilter;
 
@@ -64,8 +65,8 @@ typedef struct AccountRow {
         Fact fact; /* only what revenue_case_of() reads. It must be the first member. */
         CaseState state;
         WallTime call_by;
-        WallTime latest_at; /* of its newest response */
-        Text customer;      /* this and has_tasks: only if the filter names an account */
+        WallTime latest_at; /* the submission time of the case's newest response */
+        Text customer;      /* `customer` and `has_tasks` are set only if the filter names an account. */
         bool has_tasks;
 } AccountRow;
 
@@ -94,42 +95,51 @@ int store_cases_visit(Store *store, CaseFilter filter, ScanVisitor visit_case, v
 
 /* These ignore skip and limit. */
 int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret) MUST_CHECK;
-int store_case_exists(Store *store, const CaseFilter *filter) MUST_CHECK; /* 1 or 0 */
-int store_selects_most(Store *store, const CaseFilter *filter) MUST_CHECK; /* 1: more than about half of all cases */
-int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK; /* by owner */
-int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata) MUST_CHECK; /* unsorted */
+int store_case_exists(Store *store, const CaseFilter *filter) MUST_CHECK; /* Returns 1 or 0. */
+/* Returns 1 if the filter selects more than about half of all cases, else 0. */
+int store_selects_most(Store *store, const CaseFilter *filter) MUST_CHECK;
+/* Counts each owner's cases, sorted by owner. */
+int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK;
+/* Visits a CaseKey for each case, in no order. */
+int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata) MUST_CHECK;
 /* Visits an AccountRow for each case that has an account or is erased, by revenue group and then the oldest first. */
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata) MUST_CHECK;
-/* The distinct values among the 5,000 most urgent open cases and the newest 5,000. */
+/* Lists the distinct owners, units and territories among the 5,000 most urgent open cases and the newest 5,000. */
 int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, CaseFacets **ret_rows) MUST_CHECK;
 
-/* case_number 0: the responses of all cases. since may be unset. */
+/* Visits a ResponseFields for each response of the case, or of all cases if case_number is 0. `since` may be unset. */
 int store_scan_responses(Store *store, int64_t case_number, WallTime since, ScanVisitor visit_key,
                          void *userdata) MUST_CHECK;
-/* A fixed sample of one response in `step`. */
+/* These select the same fixed sample, of about one response in `step`. */
 bool response_is_sampled(int64_t number, int64_t step);
 int store_scan_sample(Store *store, int64_t step, WallTime since, ScanVisitor visit_key, void *userdata) MUST_CHECK;
-int store_scan_listed(Store *store, ScanVisitor visit_key, void *userdata) MUST_CHECK; /* responses to be thanked for or reviewed */
-/* For work queues, without drills, shadow and control cases. These read only the members that a queue needs. */
+/* Visits the responses on the lists of promoters and of reviews. */
+int store_scan_listed(Store *store, ScanVisitor visit_key, void *userdata) MUST_CHECK;
+/* The next two functions serve work queues. They leave out drills, shadow and control cases, and read only the
+ * members that a queue needs.
+ * Lists the owner's critical or other cases: open ones by deadline, then contacted ones. */
 int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena,
-                        Case **ret_rows) MUST_CHECK; /* open ones by deadline, then contacted ones */
-int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows) MUST_CHECK;      /* pending ones; any state */
+                        Case **ret_rows) MUST_CHECK;
+/* Lists the cases, in any state, that have pending follow-ups. */
+int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows) MUST_CHECK;
 int store_response_by_number(Store *store, int64_t number, Arena *arena, ResponseRow *ret) MUST_CHECK;
 
-/* Cases that staff have reopened or amended since then, closed as other than recovered or partly, or in which they have
- * declined a commitment or left a reply to a recent closing unmarked; the latest first.
- * Only the members that a work queue needs are read. */
+/* Lists, latest first, the cases whose outcome deserves a look because of an event since then: staff have reopened
+ * or amended the case, closed it as other than recovered or partly, declined a commitment, or left a reply to its
+ * closing unmarked. Only the members that a work queue needs are read. */
 int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
 
-/* For daily summaries, without drills, shadow and control cases. */
-int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK; /* cases with pending follow-ups */
-int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows) MUST_CHECK; /* or unresolved */
+/* The next two functions serve daily summaries, and leave out drills, shadow and control cases.
+ * Visits the cases with pending follow-ups. */
+int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK;
+/* Lists the owner's cases that are past their response or resolution deadline. */
+int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 typedef struct MissedDeadline {
         WallTime window_ends_at;
         int64_t number;
         Text owner;
-        Text notified_manager; /* one whom a step has reached since the deadline, or is about to; may be absent */
+        Text notified_manager; /* A manager who was notified after the deadline, or is about to be; may be absent. */
 } MissedDeadline;
-/* Open live cases past their deadline, by deadline and number. */
+/* Lists the open live cases past their deadline, by deadline and number, starting behind `after`. */
 int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena, MissedDeadline **ret_rows) MUST_CHECK;

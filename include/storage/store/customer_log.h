@@ -1,4 +1,4 @@
-/* customer_log.h - per customer address: the messages that were sent to it, and whether it takes any.
+/* customer_log.h - records, for each customer address, the messages that were sent to it and whether it is blocked.
  * Errors and conventions: store/connection.h. */
 #pragma once
 
@@ -8,7 +8,7 @@
 typedef enum CustomerLogKind {
         CUSTOMER_LOG_MESSAGE,
         CUSTOMER_LOG_ACKNOWLEDGEMENT,
-        CUSTOMER_LOG_UNSUBSCRIBED, /* by the customer; these three outlast erasure */
+        CUSTOMER_LOG_UNSUBSCRIBED, /* By the customer. This kind and the next two survive erasure. */
         CUSTOMER_LOG_BOUNCED,
         CUSTOMER_LOG_STOPPED, /* by staff */
         CUSTOMER_LOG_KIND_MAX,
@@ -25,8 +25,8 @@ typedef struct CustomerLogRow {
         CustomerLogKind kind;
         WallTime at;
         int64_t case_number; /* 0: erased */
-        int64_t delivery;    /* 0: it is no message */
-        Text text;           /* of a message, without its link; absent: erased, or sent by release 0.4.0 */
+        int64_t delivery;    /* 0 if the row records no message */
+        Text text;           /* The message without its link. It is absent if it was erased, or sent by release 0.4.0. */
 } CustomerLogRow;
 
 int store_customer_log_add(Store *store, const CustomerLogRow *row) MUST_CHECK;
@@ -35,11 +35,11 @@ int store_customer_log_remove(Store *store, Text address, CustomerLogKind kind) 
 int store_customer_log_of_address(Store *store, Text address, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_log_of_case(Store *store, int64_t case_number, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_messages_count(Store *store, WallTime since, int64_t *ret) MUST_CHECK;
-/* 1: a message that left after that time was accepted. */
+/* Returns 1 if a message to any customer that was sent after `since` was accepted, else 0. */
 int store_customer_message_succeeded(Store *store, WallTime since) MUST_CHECK;
-/* An address that wants no messages stays, without the case. */
+/* Deletes the case's messages. Blocked addresses stay, without the link to the case. */
 int store_customer_log_erase(Store *store, int64_t case_number) MUST_CHECK;
 int store_customer_log_erase_texts(Store *store, int64_t case_number, WallTime before) MUST_CHECK;
 
-/* The question whether the case is resolved has reached the customer, unless it has before. */
+/* Records when the customer was first asked whether the case is resolved. Later calls change nothing. */
 int store_customer_asked(Store *store, int64_t case_number, WallTime at) MUST_CHECK;

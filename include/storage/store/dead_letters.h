@@ -9,12 +9,12 @@ typedef enum DeadLetterState {
         DEAD_LETTER_KEPT,    /* no topic is configured */
         DEAD_LETTER_PENDING, /* has to be written to the topic */
         DEAD_LETTER_PUBLISHED,
-        DEAD_LETTER_REPLAYED, /* could be read after all */
-        DEAD_LETTER_LEFT,     /* somebody has decided that it stays as it is */
+        DEAD_LETTER_REPLAYED, /* was processed successfully by a replay */
+        DEAD_LETTER_LEFT,     /* dismissed by an operator */
         DEAD_LETTER_STATE_MAX,
 } DeadLetterState;
 
-/* The reason of a record that the process dies of. */
+/* The reason that is stored for a record that crashes the process. */
 #define DEAD_LETTER_POISON "poison"
 
 const char *dead_letter_state_text(DeadLetterState state);
@@ -24,8 +24,8 @@ typedef struct DeadLetterRow {
         Place place;
         Text reason;         /* "not JSON", "there is no such case", ... */
         Text key, value;     /* the original bytes; absent: null */
-        int64_t value_bytes; /* out, of store_dead_letters_all() */
-        int64_t bytes;       /* out: of key, value and headers, as long as they are kept */
+        int64_t value_bytes; /* The size of the value; set by store_dead_letters_all(). */
+        int64_t bytes;       /* Set by the store: the size of key, value and headers, or 0 once they are discarded. */
         Text headers;        /* JSON array of [name, base64 value] */
         WallTime recorded_at;
         DeadLetterState state;
@@ -33,33 +33,37 @@ typedef struct DeadLetterRow {
 
 /* The key: (topic, partition, offset, log). */
 int store_dead_letter_add(Store *store, DeadLetterRow *row) MUST_CHECK;
-/* Replayed and left are somebody's decision; the others follow on pending. 1: it is in this state now;
- * 0: it is not there, or not pending any more, which is no error. */
+/* Sets the state. REPLAYED and LEFT may follow any state, and the others only PENDING. Returns 1 if it was set, or 0
+ * if the row is missing or no longer pending. */
 int store_dead_letter_save(Store *store, int64_t row, DeadLetterState state) MUST_CHECK;
-/* The newest first, without key, value and headers. */
+/* Lists the dead letters, newest first, without key, value and headers. */
 int store_dead_letters_all(Store *store, size_t limit, Arena *arena, DeadLetterRow **ret_rows) MUST_CHECK;
-/* The oldest of those that have to be written to the topic; those with a larger number that still have their bytes and
- * were not replayed, in order. Both are fewer than `limit`, but at least one, where they are large. */
+/* Lists the oldest dead letters that wait to be written to the topic. If they are large, it returns fewer than
+ * `limit`, but at least one. */
 int store_dead_letters_pending(Store *store, size_t limit, Arena *arena, DeadLetterRow **ret_rows) MUST_CHECK;
+/* Lists, in order and with the same limit, the dead letters after `row` that still have their bytes and were not
+ * replayed. */
 int store_dead_letters_after(Store *store, int64_t row, size_t limit, Arena *arena,
                              DeadLetterRow **ret_rows) MUST_CHECK;
-/* Takes the bytes (not the row) of the oldest until what is kept fits, at most 1,000 a call: of those that are in their
- * topic or were replayed, and then, if takes_all, of those that are nowhere else; *ret_lost is how many of these. */
+/* Discards the bytes of the oldest dead letters, at most 1,000 per call, until the total is within bytes_max. The
+ * rows stay. Published, replayed and dismissed ones go first. If takes_all, the others follow, and *ret_lost counts
+ * those. */
 int store_dead_letters_trim(Store *store, int64_t bytes_max, bool takes_all, int64_t *ret_lost) MUST_CHECK;
 
 typedef struct DeadLetterFilter {
         Text topic;
         int64_t after_number;
         WallTime recorded_since; /* unset: any time */
-        size_t limit;            /* of the rows, not of the count */
+        size_t limit;            /* limits the rows, but not the count */
 } DeadLetterFilter;
 
 typedef struct OpenDeadLetters {
         int64_t count;
         DeadLetterRow *rows; /* the oldest, without key, value and headers */
         int row_count;
-        int64_t last_number; /* in the whole table: where the next search can start */
+        int64_t last_number; /* the highest number in the table, where the next search can start */
 } OpenDeadLetters;
 
-/* Dead letters that were neither replayed nor dismissed. Poison records are left out, because they are a problem of their own. */
+/* Finds the dead letters that were neither replayed nor dismissed. Poison records are left out, because they are
+ * reported as a separate problem. */
 int store_dead_letters_open(Store *store, const DeadLetterFilter *filter, Arena *arena, OpenDeadLetters *ret) MUST_CHECK;

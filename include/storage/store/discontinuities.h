@@ -17,17 +17,17 @@ typedef struct Discontinuity {
         DiscontinuityKind kind;
         WallTime at;    /* when the daemon began to work with the new state */
         WallTime since; /* records from this time on are in doubt; unset: unknown */
-        Text topic;     /* the one that is read now; absent: all topics */
-        bool has_erasures; /* only of the last restore: they were carried over */
+        Text topic;     /* the topic that is read now; absent: all topics */
+        bool has_erasures; /* Set only for the last restore: erasures were carried over from the replaced database. */
 } Discontinuity;
 
 int store_discontinuity_add(Store *store, Discontinuity *row) MUST_CHECK;
-/* Those with a number above `after`, oldest first. Returns their count. Also outside a transaction. */
+/* Lists the discontinuities with a number above `after`, oldest first. It also works outside a transaction. */
 int store_discontinuities(Store *store, int64_t after, Arena *arena, Discontinuity **ret_rows) MUST_CHECK;
-/* The last one until that time; all zeros if there has been none. Also outside a transaction. */
+/* Finds the last restore up to `until`; *ret is all zeros if there was none. It also works outside a transaction. */
 int store_last_restore(Store *store, WallTime until, Discontinuity *ret) MUST_CHECK;
 
 /* In the meta table: the time of the last case event in a lost database that this one replaces. */
 #define STORE_FORMER_EVENT_KEY "former_event_at"
-/* From when responses may be missing because of it. */
+/* Computes the time from which responses may be missing because of this discontinuity. */
 int store_doubt_start(Store *store, const Discontinuity *row, Span max_age, WallTime *ret) MUST_CHECK;

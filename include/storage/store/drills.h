@@ -6,7 +6,7 @@
 
 typedef struct DrillRow {
         int64_t row;
-        WallTime began_at, read_at, told_at; /* as far as it has come; the last: it has passed */
+        WallTime began_at, read_at, told_at; /* Each is unset until the drill gets that far. A drill with told_at has passed. */
         WallTime until;
         int64_t case_number; /* 0: none */
         Text fault;          /* absent: it has not failed */

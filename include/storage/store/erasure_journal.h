@@ -8,9 +8,9 @@
 
 #include "store/connection.h"
 
-/* In the meta table. */
-#define STORE_FORMER_KEYS "former_reply_keys"      /* of hashes from other databases, separated by spaces */
-#define STORE_REPLACED_JOURNAL "replaced_erasures" /* of the database that a restore replaced, until the next start */
+/* Keys in the meta table. */
+#define STORE_FORMER_KEYS "former_reply_keys"      /* the hash keys of earlier databases, separated by spaces */
+#define STORE_REPLACED_JOURNAL "replaced_erasures" /* the journal of the database that a restore replaced, until the next start */
 #define STORE_UNBLOCKED_AT "address_unblocked_at"  /* when staff last unblocked any address */
 
 /* These also run on the schemas of earlier releases that have the table. */
@@ -20,5 +20,5 @@
         "SELECT 'address ' || address || ' ' || at || ' ' || kind AS text FROM customer_log WHERE kind IN (2, 4)"
 
 int store_erasure_journal(Store *store, Arena *arena, Text *ret) MUST_CHECK;
-/* The customer IDs of what is stored apart from cases. Returns their count. */
+/* Lists the customer IDs in rows that belong to no case: promoters, silences, reviews and partial responses. */
 int store_customers_beside(Store *store, Arena *arena, Text **ret_rows) MUST_CHECK;

@@ -4,49 +4,49 @@
 
 #include "store/connection.h"
 
-/* So many bytes of the disk are kept for the hour in which it is full; 0: none. -ENOSPC: there is too little room for
- * them and as much again; other errors: they cannot be kept, which changes nothing else. Outside transactions. */
+/* Reserves this much disk space for use when the disk fills up; 0 reserves none. Returns -ENOSPC unless twice as
+ * much is free. Any error leaves the store usable. Call it outside a transaction. */
 int store_room_keep(Store *store, int64_t bytes) MUST_CHECK;
-/* Gives them up. False: there are none. */
+/* Releases the reserved space. Returns false if there was none. */
 bool store_room_release(Store *store);
 
-/* How far the store has been looked through; all zeros at the beginning. */
+/* The progress of an integrity check. Start with all zeros. */
 typedef struct StoreCheck {
         int tables, checked;
-        bool is_done, is_too_large; /* to be looked through while it is in use */
+        bool is_done, is_too_large; /* is_too_large: the store is too large to check while it is in use */
 } StoreCheck;
-/* The next table with its indexes. -EUCLEAN: damaged. */
+/* Checks the next table and its indexes. Returns -EUCLEAN if they are damaged. */
 int store_check_step(Store *store, StoreCheck *check) MUST_CHECK;
 
 #define SERVICE_USER "closedloop"
 const char *folder_of(const char *path, Arena *arena);
 
-/* A look from outside, before a start or beside a daemon that has it: whose it is (user: whom the service runs as),
- * what it lies on, what it says that it is. 1: it can be used, 0: it is not there yet. Writes nothing, needs no Store.
- */
+/* Checks the file's owner, file system and header without opening a Store or writing, so a daemon may be running.
+ * `user` is the service's UID. Returns 1 if the file is usable, or 0 if it does not exist yet. */
 int store_look(const char *path, unsigned user, Arena *arena, Text *ret_message) MUST_CHECK;
 
 /* In the meta table of a backup, until a daemon runs on it: when it was made, in microseconds; 0: unknown. */
 #define STORE_BACKUP_KEY "backup_of"
 
-/* A copy of the store as it is when it begins, in steps, from a reader; one at a time. Nothing is at `file` before
- * store_copy_publish(): until then it is FILE.part. -EEXIST: there is something; -EAGAIN: too much is written meanwhile.
- * An error's words are in store_error(); free the copy before the store. */
+/* A backup in progress, which copies a reader's snapshot in steps. Only one can run at a time. It is written to
+ * FILE.part, and store_copy_publish() renames it. Errors: -EEXIST if the file exists, and -EAGAIN if too much is
+ * written meanwhile; store_error() has the message. Free the copy before the store. */
 typedef struct StoreCopy StoreCopy;
 int store_copy_begin(Store *reader, const char *file, StoreCopy **ret) MUST_CHECK;
-int store_copy_step(StoreCopy *copy, int *ret_percent) MUST_CHECK; /* 100: it is all there, synced and closed */
+int store_copy_step(StoreCopy *copy, int *ret_percent) MUST_CHECK; /* At 100 percent the copy is complete, synced and closed. */
 const char *store_copy_part(const StoreCopy *copy);
 int store_copy_publish(StoreCopy *copy, const char *file, int64_t *ret_bytes) MUST_CHECK;
-StoreCopy *store_copy_free(StoreCopy *copy); /* what was not published goes */
+StoreCopy *store_copy_free(StoreCopy *copy); /* Deletes a copy that was not published. */
 DEFINE_CLEANUP(StoreCopy, store_copy_free)
 
-/* Reads a whole backup: 0 if it is one, of a version that this program knows, and undamaged. *ret_message says what is
- * wrong with it. Needs no Store. */
+/* Checks a whole backup, without a Store. Returns 0 if it is undamaged and has a known schema version; otherwise
+ * *ret_message says what is wrong. */
 int store_verify(const char *file, Arena *arena, Text *ret_message) MUST_CHECK;
-/* Puts a copy of a good backup in the place of the store at path, which is kept beside it under a name with the time.
- * The copy gets its erasure journal; `journal` is the one in the file beside it, if any.
- * -EBUSY while a daemon has the store. *ret_message says what was done, or why nothing was. */
+/* Replaces the store at `path` with a copy of a verified backup. The old store is kept beside it, with the time in
+ * its name. The copy inherits its erasure journal; `journal` is the content of the journal file, if there is one.
+ * Returns -EBUSY while a daemon has the store open. *ret_message says what was done, or why nothing was. */
 int store_restore(const char *path, const char *backup, Text journal, WallTime now, Arena *arena,
                   Text *ret_message) MUST_CHECK;
-/* The copies that restores and upgrades have left beside the store; with PostgreSQL, also the file itself. Returns their count. */
+/* Lists the copies that restores and upgrades have left beside the store and, with PostgreSQL, the SQLite file
+ * itself. Returns their count. */
 size_t store_copies_beside(const char *path, bool is_shared, Arena *arena, Text **ret_files);

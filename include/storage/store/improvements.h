@@ -5,7 +5,7 @@
 
 #include "store/connection.h"
 
-/* Stored. */
+/* The numbers are stored. */
 typedef enum ImprovementState {
         IMPROVEMENT_OPEN,
         IMPROVEMENT_DONE,
@@ -20,8 +20,8 @@ typedef struct Improvement {
         int64_t version; /* grows with each edit */
         ImprovementState state;
         Text title, owner, notes;
-        Text department;   /* that does the work; it selects no cases */
-        Text cause, topic; /* exactly one of them */
+        Text department;   /* The department that does the work. It does not filter the cases. */
+        Text cause, topic; /* Exactly one of them is set. */
         Text unit;         /* absent: the whole company */
         int64_t due_day;
         int64_t done_day; /* 0 unless it is done */
@@ -31,10 +31,10 @@ typedef struct Improvement {
         WallTime remind_at; /* unset: no reminder is pending */
 } Improvement;
 
-/* Number 0 adds it and sets its number. */
+/* Saves the improvement. If its number is 0, adds it and sets the number. */
 int store_improvement_save(Store *store, Improvement *m) MUST_CHECK;
 int store_improvement_load(Store *store, int64_t number, Arena *arena, Improvement *ret) MUST_CHECK; /* -ENOENT */
-/* The open ones by due date, then the completed and the dropped ones, each latest first. */
+/* Lists the open improvements by due date, then the completed and the dropped ones, each latest first. */
 int store_improvements(Store *store, Arena *arena, Improvement **ret_rows) MUST_CHECK;
 int store_improvement_next_reminder(Store *store, Arena *arena, Improvement *ret) MUST_CHECK; /* -ENOENT */
 int store_improvements_owned(Store *store, Text owner, int64_t *ret_count) MUST_CHECK;

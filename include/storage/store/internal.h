@@ -9,14 +9,15 @@
 typedef struct Counters Counters;   /* counts.c */
 typedef struct NameCache NameCache; /* numbered.c */
 
-/* Only handles, which store_new() sets. */
+/* store_new() sets all members, and they never change. */
 struct Store {
         Db *db;
         Counters *counters;
         NameCache *numbered;
 };
 
-/* writer: of whom it is a reader; NULL: it writes itself. */
+/* Creates a store that is not yet connected. For a reader, `writer` is the store that it belongs to; otherwise it is
+ * NULL. */
 Store *store_new(const Driver *driver, const Store *writer);
 
 extern const Table store_tables[]; /* cases first; the last one has no name */
@@ -27,13 +28,14 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 
 /* ---- SQL ---- */
 
-/* For "LIMIT ?" of a list that somebody looks at, and for "LIMIT ? OFFSET ?". */
+/* V_LIMIT() binds the "LIMIT ?" of a list for display, capped at STORE_LIST_MAX. V_PAGE() binds PAGED. */
 #define LIMIT_OF(limit) ((limit) > 0 ? MIN_OF((size_t)(limit), (size_t)STORE_LIST_MAX) : (size_t)STORE_LIST_MAX)
 #define V_LIMIT(limit) V_INTEGER(LIMIT_OF(limit))
 #define V_PAGE(page) V_INTEGER((page).limit > 0 ? (int64_t)(page).limit : -1), V_INTEGER((page).skip)
 
 #define NEWEST_FIRST " ORDER BY " NOT_BY("number") " DESC"
-/* As customer_key() in values/customer_id.h. Indexes are built on this text, so changing it takes a migration. */
+/* The SQL form of customer_key() in values/customer_id.h. Indexes are built on this text, so changing it takes a
+ * migration. */
 #define CUSTOMER_KEY(id) "(CASE WHEN " id " LIKE '%_@_%' THEN lower(" id IN_PGSQL(" COLLATE \"C\"") ") ELSE " id " END)"
 #define CUSTOMER_INDEXED(id) IN_PGSQL("left(") CUSTOMER_KEY(id) IN_PGSQL(", 512)") /* see INDEXED() */
 #define SAME_CUSTOMER(a, b) CUSTOMER_KEY(a) " = " CUSTOMER_KEY(b)
@@ -51,14 +53,15 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define LIVE_IN(states) IN_CASE_LIST " AND mode = 0 AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
 #define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
 #define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
-/* Of a case: NULL if an erasure by a release up to 0.6.0 has left it no part of the value. See ValueMark. */
+/* A case's value, or NULL if an erasure by a release up to 0.6.0 has left the case no part of it. See ValueMark. */
 #define UNLESS_REPEATED(value)                                                                                      \
         "CASE WHEN (erased_loss_at IS NULL OR outcome = 'lost') AND (coalesce(value_repeats, 0) IN (0, 3) OR erasure_value > 0) " \
         "THEN " value " END"
-/* Of an event: a closing or an amendment with that outcome. The first is the condition of the index case_event_loss. */
+/* IS_LOSS_EVENT matches a closing or an amendment with the outcome "lost". It is the condition of the index
+ * case_event_loss. */
 #define IS_LOSS_EVENT "(kind = 6 OR kind = 21) AND " HAS_OUTCOME("lost")
 #define HAS_OUTCOME(outcome) "detail LIKE '%\"outcome\":\"" outcome "\"%'"
-/* Of a case: its events that record a loss, since it was last recovered. Undone events do not count. */
+/* SINCE_RECOVERY selects a case's events that record a loss since its last recovery. Undone events do not count. */
 #define IS_NOT_UNDONE \
         "NOT EXISTS (SELECT 1 FROM case_event AS u WHERE u.case_number = cases.number AND u.sequence > case_event.sequence AND " \
         NOT_BY("u.kind") " = 7 AND CAST(" MEMBER("u.detail", "undoes") " AS bigint) = case_event.sequence)"
@@ -84,16 +87,19 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
         { AS("CASE WHEN epoch > 1 THEN contacted_at END", Fact, contacted_at) },                                 \
         { CODED(resolutions_codec, "CASE WHEN epoch > 1 THEN resolutions END", Fact, resolutions) }
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
-/* Of the questions "Is it resolved?" that the events `which` decided in case `number`: one that was accepted, else the last. */
+/* Reads `what` from the delivery that asked the customer "Is it resolved?". Among those of the case `number` whose
+ * event's sequence satisfies `which`, it takes an accepted one, or else the last. */
 #define OF_QUESTION(what, number, which)                                                                            \
         "(SELECT " what " FROM delivery AS q WHERE q.case_number = " number " AND q.message = 40 AND q.sequence " which \
         " ORDER BY q.state = 1 DESC, q.number DESC LIMIT 1)"
-/* A QuestionState. In a closed case, tasks are commitments, or the doubt about the outcome that a declined one has left. */
+/* Computes a QuestionState. In a closed case, tasks are commitments, or the doubt about the outcome that a declined
+ * one has left. */
 #define QUESTION(number, which, has_tasks)                                                                               \
         "coalesce(" OF_QUESTION("CASE WHEN q.state = 1 THEN 7 WHEN " has_tasks " THEN 5 WHEN q.state = 0 THEN 6 "        \
                                 "WHEN q.obstacle > 0 THEN q.obstacle ELSE 4 END", number, which)                         \
         ", CASE WHEN " has_tasks " THEN 5 ELSE 0 END)"
-/* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
+/* The channels with pending deliveries. It skips from name to name in the index, so it costs one look-up per
+ * channel, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \
         "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \
         "(SELECT min(channel) FROM delivery WHERE state = 0 AND channel > text) FROM pending WHERE text IS NOT NULL) "
@@ -106,13 +112,14 @@ extern Statement SQL_CASE_ADD, SQL_CASE_LAST, SQL_CASE_NEXT, SQL_DEAD_LETTER_TRI
 NameCache *name_cache_new(void);
 NameCache *name_cache_free(NameCache *cache);
 
-/* 0 stands for an absent name, and back. -ENOENT: unknown. */
+/* Finds the number of a name in the table `name`; an absent name has the number 0. Returns -ENOENT if it is unknown. */
 int number_of_name(Store *store, Text name, int64_t *ret) MUST_CHECK;
-int number_for_name(Store *store, Text name, int64_t *ret) MUST_CHECK; /* adds it */
+int number_for_name(Store *store, Text name, int64_t *ret) MUST_CHECK; /* Like number_of_name(), but adds an unknown name. */
 int policy_add(Store *store, const Policy *policy, WallTime now) MUST_CHECK;
 
+/* Empties the cache of names and policies. */
 void numbered_forget(Store *store);
-void numbered_doubt(Store *store); /* others have written */
+void numbered_doubt(Store *store); /* Marks the cache as possibly incomplete, because another instance has written. */
 
 /* ---- counts.c ---- */
 
@@ -121,7 +128,7 @@ int counters_load(Store *store) MUST_CHECK;
 int counters_probe(Store *store, WallTime now) MUST_CHECK; /* updates the overdue count; if shared, in the next transaction */
 const StoreCounts *counters_get(const Store *store);
 
-/* They are committed and rolled back with the transaction. */
+/* The counters are committed and rolled back with the transaction. */
 int counters_begin_shared(Store *store) MUST_CHECK;
 int counters_save(Store *store) MUST_CHECK;
 void counters_committed(Store *store);
@@ -133,12 +140,12 @@ void counters_add_dead_letters(Store *store, int64_t count, int64_t bytes);
 
 /* ---- retention.c ---- */
 
-/* Rows about a customer that belong to no case. A table with a PERSONAL column has a line in retention.c, from which
- * export, forget and retention follow; tests/unit/test_schema.c sees to it. */
+/* A kind of row that is about a customer, but belongs to no case. Each table with a PERSONAL column needs an entry
+ * in retention.c, which drives export, erasure and retention; tests/unit/test_schema.c checks this. */
 typedef struct Beside {
         const char *what;
-        const Statement *find, *forget; /* ?1: the customer; no forget: only their case says whose they are */
-        const Statement *age;          /* ?1: a source, ?2: what is from before then is too old, ?3: at most so many */
-        Erasure erasure;          /* which period that is; none: they never grow old */
+        const Statement *find, *forget; /* ?1 is the customer. `forget` is NULL if only the case links the rows to the customer. */
+        const Statement *age;          /* Erases old rows. ?1 is the source, ?2 the cut-off time, and ?3 the limit. */
+        Erasure erasure;          /* The retention period that applies; ERASURE_NONE if the rows never expire. */
 } Beside;
 extern const Beside store_besides[]; /* the last one has no `what` */

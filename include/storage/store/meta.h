@@ -4,7 +4,9 @@
 
 #include "store/connection.h"
 
-int store_meta_get(Store *store, const char *key, Arena *arena, Text *ret) MUST_CHECK; /* absent: TEXT_NONE */
+/* *ret is TEXT_NONE if the key is not set. */
+int store_meta_get(Store *store, const char *key, Arena *arena, Text *ret) MUST_CHECK;
+/* An absent value deletes the key. */
 int store_meta_set(Store *store, const char *key, Text value) MUST_CHECK;
-/* 1: it has a number. Otherwise *ret stays as it is. */
+/* Returns 1 if the key holds an integer. Otherwise it returns 0, and leaves *ret unchanged. */
 int store_meta_integer(Store *store, const char *key, Arena *arena, int64_t *ret) MUST_CHECK;

@@ -5,7 +5,7 @@
 #include "case/case.h"
 #include "store/reporting.h"
 
-/* A row of v_followed, which says what each is. */
+/* A customer whom a pilot follows. The view v_followed documents the members. */
 typedef struct Followed {
         Text unit, source;
         int64_t day, case_number;
@@ -15,7 +15,7 @@ typedef struct Followed {
         int64_t minutes, untimed;
 } Followed;
 
-/* What is found out of each. */
+/* The measures that a pilot takes of each customer. */
 typedef enum Gauge {
         GAUGE_IN_TIME,
         GAUGE_WAIT, /* seconds, a week at most */
@@ -24,25 +24,28 @@ typedef enum Gauge {
         GAUGE_MAX,
 } Gauge;
 
-/* Those of one unit and day. In a gauge they count once its time has run out: else the quick ones would count first. */
+/* The totals for the customers of one unit and day. A customer counts in a gauge only once its observation period
+ * has ended; otherwise quick results would be overrepresented. */
 typedef struct FollowedDay {
         int64_t day, customers, live, control;
         struct {
                 int64_t n;
                 Real sum, squares;
         } of[GAUGE_MAX];
-        int64_t ended; /* were followed to the end; the rest is of these */
+        int64_t ended; /* Customers who were followed to the end. The members below count only these. */
         int64_t minutes, untimed;
         Real value, value_kept;
-        int64_t buyers; /* stayed, and their case was recovered with an amount above their value ... */
-        Real won;       /* ... by so much */
+        int64_t buyers; /* Customers who stayed, and whose case was recovered with an amount above their value. */
+        Real won;       /* the sum of those excess amounts */
 } FollowedDay;
 
-/* Their last one that began then or before. -ENOENT: there is none. */
+/* Loads the customer's last row that began no later than `at`. Returns -ENOENT if there is none. */
 int store_followed(Store *store, Text customer, WallTime at, Arena *arena, Followed *ret) MUST_CHECK;
 int store_followed_put(Store *store, const Followed *row) MUST_CHECK;
-int store_followed_lose(Store *store, int64_t case_number, WallTime now) MUST_CHECK; /* sight of them */
-int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret) MUST_CHECK; /* -ENOENT: it was the last */
+/* Stops following the case's customer, unless the period has already ended. */
+int store_followed_lose(Store *store, int64_t case_number, WallTime now) MUST_CHECK;
+/* Finds the next unit after `after` that has rows. Returns -ENOENT if there is none. */
+int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret) MUST_CHECK;
 /* A customer who was followed to the end, as stats/group_revenue.h reads a case: recovered if they stayed, else lost. */
 typedef struct FollowedValue {
         int64_t day;
@@ -50,6 +53,6 @@ typedef struct FollowedValue {
 } FollowedValue;
 int store_followed_values(Store *store, Text unit, int64_t from, int64_t until, WallTime now,
                           int (*visit)(const void *followed_value, void *userdata), void *userdata) MUST_CHECK;
-/* Half-open, the oldest first. */
+/* Lists the unit's totals for the days from `from` up to but excluding `until`, oldest first. */
 int store_followed_days(Store *store, Text unit, int64_t from, int64_t until, WallTime now, Arena *arena,
                         FollowedDay **ret_rows) MUST_CHECK;

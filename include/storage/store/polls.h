@@ -10,7 +10,7 @@ typedef struct PollRow {
         WallTime cursor;    /* Kafka has all that the platform listed before this time */
         WallTime created_at;
         WallTime polled_at; /* the start of the last complete poll; unset: none yet */
-        WallTime retry_at;  /* from Retry-After */
+        WallTime retry_at;  /* the earliest next request, from a Retry-After header */
         WallTime failing_since;
         Text error;       /* absent once a poll is complete */
         int64_t restore;  /* the number of the last Discontinuity that the cursor allows for */
@@ -19,7 +19,7 @@ typedef struct PollRow {
 
 typedef struct PollItemRow {
         int64_t item;   /* hash of the topic, and the response's ID and time */
-        int64_t digest; /* of its content; inverted if it was left out as too old */
+        int64_t digest; /* A hash of the item's content. Its bits are inverted if the item was skipped as too old. */
         WallTime seen_at;
 } PollItemRow;
 
@@ -27,7 +27,7 @@ int store_poll_load(Store *store, Text topic, Arena *arena, PollRow *ret) MUST_C
 int store_poll_save(Store *store, const PollRow *row) MUST_CHECK;
 int store_polls(Store *store, Arena *arena, PollRow **ret_rows) MUST_CHECK;
 
-/* How many requests the day's recheck may still make; 0: none is due. */
+/* These load and save how many requests the daily recheck may still make; 0 means that none is due. */
 int store_poll_recheck_load(Store *store, Text topic, int64_t *ret_requests) MUST_CHECK;
 int store_poll_recheck_save(Store *store, Text topic, int64_t requests) MUST_CHECK;
 

@@ -5,10 +5,10 @@
 #include "store/connection.h"
 
 typedef struct ProblemRow {
-        Text name, subject, item; /* the key. The item, such as a channel's recipient, and the subject may be empty */
-        Text kind;                /* of the subject: "source", "channel", "host" or "person" */
+        Text name, subject, item; /* These are the key. The subject and the item, such as a channel's recipient, may be empty. */
+        Text kind;                /* the subject's kind: "source", "channel", "host" or "person" */
         Text detail;
-        int32_t level; /* of a hint: its records per week when the operators were notified */
+        int32_t level; /* For a hint: the affected records per week when the operators were notified. */
         WallTime since, notified_at;
         WallTime ended_at; /* unset: it is open */
 } ProblemRow;

@@ -7,13 +7,14 @@
 
 /* A customer who is to be thanked. */
 typedef struct PromoterRow {
-        ResponseRow answer; /* row: that of the delivery that asks for the thanks */
+        ResponseRow answer; /* Its `row` is the number of the delivery that asks for the thanks. */
         Text customer;
         WallTime thanked_at;
 } PromoterRow;
 
-/* The key: the customer. Some of those who answered before kept_from go, this customer first. */
+/* Adds the promoter, unless the customer is already listed. It first deletes a batch of promoters who responded
+ * before kept_from, beginning with this customer. */
 int store_promoter_add(Store *store, const PromoterRow *row, WallTime kept_from) MUST_CHECK;
 int store_promoter_load(Store *store, int64_t number, Arena *arena, PromoterRow *ret) MUST_CHECK; /* -ENOENT */
-/* Once, and only by who was asked to; anything else changes nothing. */
+/* Records the thanks. It does nothing if they are already recorded, or if `by` is not the person who was asked. */
 int store_promoter_thank(Store *store, int64_t number, Text by, WallTime now) MUST_CHECK;

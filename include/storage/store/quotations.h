@@ -7,7 +7,7 @@
 typedef struct Quotation {
         int64_t case_number;
         Text channel;
-        int32_t sequence; /* of the event */
+        int32_t sequence; /* the sequence of the quoted event */
 } Quotation;
 
 int store_quotation_add(Store *store, const Quotation *row) MUST_CHECK; /* a repeat is no error */

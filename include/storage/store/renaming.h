@@ -7,7 +7,7 @@ typedef struct Rename {
         Text from, to;
 } Rename;
 
-/* All at once, so two people may swap IDs. Inside a transaction; sorts the array. */
+/* Applies all renames at once, so two people may swap IDs. It sorts the array. Call it inside a transaction. */
 int store_people_rename(Store *store, Rename *renames, size_t count, WallTime now) MUST_CHECK;
 
 /* Copies the author of each complaint in these cases from its event, which is renamed, to the fields of its response. */

@@ -6,7 +6,7 @@
 #include "store/events.h"
 #include "store/resolutions.h"
 
-/* "Did we get in touch?" Stored. */
+/* The customer's reply to the question "Did we get in touch?". The numbers are stored. */
 typedef enum Confirmation {
         CONFIRMATION_NONE,
         CONFIRMATION_ASKED,
@@ -14,22 +14,23 @@ typedef enum Confirmation {
         CONFIRMATION_YES,
 } Confirmation;
 
-/* The case's customer is asked now; what they have said before no longer counts. */
+/* Records that the case's customer is being asked now. An earlier reply no longer counts. */
 int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
-/* For the case about which they were asked last by then, unless it has its answer. */
+/* Records the reply on the case about which the customer was last asked before said_at, unless that case already has
+ * one. */
 int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
-int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* gives that of the case */
+int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* Returns the case's Confirmation. */
 
 /* What an erasure by a release up to 0.6.0 has left on a case. Stored as value_repeats. */
 typedef enum ValueMark {
         MARK_NONE,
-        MARK_RELEASED,  /* it is erased, and other cases count its account's value */
-        MARK_OVERRULED, /* it is an erased loss; or, up to 0.5.0, an erased case decided what became of its account */
-        MARK_AT_RISK,   /* it was recovered, but stands for an erased case that put the account at risk */
+        MARK_RELEASED,  /* The case is erased, and other cases count its account's value. */
+        MARK_OVERRULED, /* The case is an erased loss or, up to 0.5.0, an erased case decided the status of its account. */
+        MARK_AT_RISK,   /* The case was recovered, but stands for an erased case that put the account at risk. */
         MARK_MAX,
 } ValueMark;
 
-/* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
+/* A case as reports count it. The view v_fact documents the members. Drills and cases about units are not facts. */
 typedef struct Fact {
         int64_t number;
         CaseMode mode;
@@ -37,37 +38,38 @@ typedef struct Fact {
         WallTime waits_until; /* when it becomes overdue; unset: it waits for no call */
         WallTime contacted_since; /* unset: it is not in the state contacted */
         WallTime resolve_by, customer_asked_at;
-        WallTime contacted_at; /* since the last opening */
+        WallTime contacted_at; /* the contact since the case was last opened or reopened */
         CustomerView customer_view;
         ResolutionList resolutions;
-        QuestionState question; /* about the last one, if the case is closed */
-        size_t attempt;    /* only in stats/: the one that this copy stands for */
-        bool spares_rep;   /* likewise: it stands for a miss that is in no rep's figures */
-        Deadline deadline;      /* the first one */
-        DeadlineList deadlines; /* all of them; empty: that one is implied */
+        QuestionState question; /* whether the customer was asked about the last attempt, if the case is closed */
+        size_t attempt;    /* Set only in stats/: the index in `resolutions` that this copy stands for. */
+        bool spares_rep;   /* Set only in stats/: this copy stands for a missed deadline that counts against no rep. */
+        Deadline deadline;      /* the first response deadline */
+        DeadlineList deadlines; /* all response deadlines; empty if the case has only the implied first one */
         bool is_reopening;      /* only in stats/: this copy stands for a later deadline */
         Text owner, rep, unit, department, territory, rule, source, cause;
         Outcome outcome; /* OUTCOME_MAX: it is not closed */
         Span our_delay;
         Real worked, score, second_score;
-        Real value, amount;    /* the latter was entered at closing */
-        int64_t account;       /* its key; 0: none */
+        Real value, amount;    /* `amount` was entered at closing. */
+        int64_t account;       /* the account's key; 0: none */
         int64_t revenue_group; /* see store/revenue_groups.h */
         WallTime forgotten_at;
         WallTime lost_at; /* when a loss was recorded; use fact_lost_at() */
-        Real lost_amount; /* of a loss that was reopened */
+        Real lost_amount; /* the amount of a loss, if the case was reopened afterwards */
         ValueMark mark;
-        Real erasure_value; /* like the mark: the value that the case may count, or has inherited */
+        Real erasure_value; /* Set with `mark`: the value that the case may count, or has inherited. */
         bool has_own_value; /* set by the reader: reports.value_per is "case" */
         Confirmation confirmation;
-        Text fields; /* only on request: those of its first response, as a JSON object */
+        Text fields; /* The fields of the first response, as a JSON object. They are read only on request. */
 } Fact;
 
-/* The customer has said no, and has neither said yes since nor been contacted and recovered. */
+/* Returns whether the customer has said "not resolved", and has neither confirmed since nor been contacted again. */
 bool fact_is_disputed(const Fact *f);
-/* It was closed as lost. An account's loss outlasts a reopening, until the case is closed as recovered or partly. */
+/* Returns whether the case counts as lost. An account's loss outlasts a reopening, until the case is closed as
+ * recovered or partly. */
 bool fact_is_lost(const Fact *f);
-/* Of such a case: its first closing as lost, or lost_at if that is later, as after an amendment. */
+/* Returns when a lost case was first closed as lost, or lost_at if that is later, as after an amendment. */
 WallTime fact_lost_at(const Fact *f);
 
 typedef enum ValueClass {
@@ -83,7 +85,7 @@ enum {
         LOSS_DAYS = 365
 };
 
-/* Until then, the loss reduces what the account's new cases can count. */
+/* Returns the time until which a loss reduces what the account's new cases can count. */
 static inline WallTime loss_expires_at(WallTime lost_at)
 {
         return wall_add(lost_at, span_times(SPAN_DAY, LOSS_DAYS));
@@ -93,33 +95,35 @@ typedef struct SecondScore {
         Real score;
         WallTime at;
 } SecondScore;
-/* For the customer's newest cases that were asked since then, where it is the earliest after the contact or, without one,
- * after the window. It stands in their rows, but is no part of a Case. */
+/* Stores a later score on those of the customer's newest 16 cases in this source that began after `since`. A case
+ * keeps the earliest score after its contact or, without a contact, after its deadline. The score is in the case's
+ * row, but not in the struct Case. */
 int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second) MUST_CHECK;
 int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) MUST_CHECK;
 
-/* Its texts last until it returns. Below 0: the walk ends with that. */
+/* The fact's texts are valid until the visitor returns. A negative result stops the scan and is returned. */
 typedef int (*FactVisit)(const Fact *fact, void *userdata);
-/* Those that were asked in this time, half-open; unset: no bound. In no order. */
+/* Visits, in no order, the cases whose first response is in this half-open period. An unset time means no bound. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
 
 int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* The live and too-old cases that were asked before `until`, and may have been lost since `since`. In no order. */
+/* Visits, in no order, the live and too-old cases that began before `until`, and may have been lost since `since`. */
 int store_losses(Store *store, WallTime since, WallTime until, bool with_fields, FactVisit visit, void *userdata) MUST_CHECK;
-/* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only
- * those with `may_quote`. */
+/* store_fact_acts() finds candidate cases: it visits each action of one kind, undone or not, in the cases from about
+ * this period. For EVENT_CLOSE it visits only closings with `may_quote`. */
 typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);
 int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata) MUST_CHECK;
-/* All actions in those cases of about this time in which the person has acted or was given a task: by case, the newest first. */
+/* Lists all actions in the cases from about this period in which the person has acted or was given a task: by case,
+ * newest first. */
 int store_acts_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows) MUST_CHECK;
-/* Those of any time about which somebody is still to be asked: see FollowUp. */
+/* Visits the cases of any period that have a pending FollowUp. */
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
-/* Those asked earlier that may have a later deadline from then on. */
+/* Visits the cases that began before `from`, and may have been reopened with a new deadline since. */
 int store_facts_reopened(Store *store, WallTime from, bool with_fields, FactVisit visit, void *userdata) MUST_CHECK;
-/* Those from any other time that wait for a call, or are contacted. */
+/* Visits the unclosed cases that began outside this period. */
 int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit,
                         void *userdata) MUST_CHECK;
 
-/* The responses that were submitted in this time, half-open, in no order. Of the fact only number, mode, rep, unit and
- * department are set; asked_at and fields are those of the response. */
+/* Visits a Fact for each response that was submitted in this half-open period, in no order. Only number, mode,
+ * owner, rep, unit and department come from the case; asked_at, source and fields are those of the response. */
 int store_fact_responses(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;

@@ -12,7 +12,7 @@ typedef enum QuestionState {
         QUESTION_NO_ADDRESS = OBSTACLE_NO_ADDRESS,
         QUESTION_STOPPED = OBSTACLE_STOPPED,
         QUESTION_BOUNCED = OBSTACLE_BOUNCED,
-        QUESTION_NOT_SENT, /* for any other reason, which its delivery gives */
+        QUESTION_NOT_SENT, /* not sent for another reason, which its delivery records */
         QUESTION_COMMITMENT,
         QUESTION_PENDING,
         QUESTION_ASKED,

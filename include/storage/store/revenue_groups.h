@@ -5,10 +5,12 @@
 
 #include "store/case_scan.h"
 
-/* For a case that is new, or is about to get this account or customer. Reads its number, sequence, account and customer. */
+/* Chooses the group for a case that is new, or is about to get this account or customer. It reads the case's number,
+ * sequence, account and customer. */
 int store_group_choose(Store *store, const Case *c, int64_t *ret) MUST_CHECK;
-int store_group_move(Store *store, const Case *c) MUST_CHECK; /* stores its new account or customer, with their group */
-/* For a case as it was before its erasure. Without an account, it leaves its group if that would still lead to the customer. */
+int store_group_move(Store *store, const Case *c) MUST_CHECK; /* Stores the case's new account or customer, and their group. */
+/* Moves an erased case without an account to a new group, if its old group still identifies the customer. `c` is the
+ * case before its erasure. */
 int store_group_leave(Store *store, const Case *c) MUST_CHECK;
 /* For a migration: gives these cases their groups. */
 int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
@@ -16,10 +18,11 @@ int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch)
  * groups, in a transaction of its own. Each instance calls it at its start, so the last one to be upgraded finds them all. */
 int store_groups_complete(Store *store) MUST_CHECK;
 
-/* These give a Fact for live and too-old cases, in no order and with only what revenue_case_of() and access_decide() read. */
-/* The cases with a value that were asked before `until`, in these groups: a JSON array. */
+/* The functions below read live and too-old cases, in no order. Each Fact has only the members that
+ * revenue_case_of() and access_decide() read. */
+/* Visits the cases with a value that began before `until`. `groups` is a JSON array of group numbers. */
 int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata) MUST_CHECK;
-/* The latest 200 cases of this case's group. */
+/* Lists the latest 200 cases of this case's group. */
 int store_group_latest(Store *store, int64_t case_number, Arena *arena, Fact **ret_rows) MUST_CHECK;
 /* Release 0.6.0 noted an erased loss on the account's other cases, without a link to the erased case, which still counts it.
  * Visits each such note as a lost case without a number. */

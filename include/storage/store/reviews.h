@@ -6,7 +6,7 @@
 #include "store/responses.h"
 
 typedef struct ReviewRow {
-        ResponseRow response; /* row: that of the first delivery that asks for the review */
+        ResponseRow response; /* Its `row` is the number of the first delivery that asks for the review. */
         Text customer;
 } ReviewRow;
 
@@ -15,14 +15,15 @@ int store_review_add(Store *store, const ReviewRow *row) MUST_CHECK;
 int store_review_update(Store *store, int64_t number, Text fields) MUST_CHECK;
 int store_review_remove(Store *store, Text source, Text id) MUST_CHECK;
 
-/* These two set response.case_number if the response is in a case by now. -ENOENT */
+/* These three set response.case_number if the response is in a case by now. The first two return -ENOENT if there is
+ * no such review. */
 int store_review_load(Store *store, int64_t number, Arena *arena, ReviewRow *ret) MUST_CHECK;
 int store_review_find(Store *store, Text source, Text id, Arena *arena, ReviewRow *ret) MUST_CHECK;
-int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK; /* likewise; newest first */
+int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK; /* newest first */
 
-/* The responses submitted after `since` that are in no case, newest first. */
+/* Lists the reviews that were submitted after `since` and are in no case, newest first. */
 int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK;
 
 int store_review_requests(Store *store, int64_t number, int32_t epoch, Arena *arena, Delivery **ret_rows) MUST_CHECK;
-/* The newest request to review it. -ENOENT */
+/* Loads the newest delivery that asks for this review. Returns -ENOENT if there is none. */
 int store_review_delivery(Store *store, int64_t number, Arena *arena, Delivery *ret) MUST_CHECK;

@@ -11,13 +11,13 @@ extern const int schema_version;
  * it at once. */
 int store_backfill(Store *store) MUST_CHECK;
 
-/* The statement that makes the view of a table that has one. */
+/* Returns the CREATE VIEW statement for a table that has a view. */
 Text view_sql(const Table *t, Arena *arena);
 
-/* schema_migrations[version - 1] for PostgreSQL: several statements. There are no sequences: turns take turns, so the next
- * row's number is max(number) + 1, as in SQLite. */
+/* Translates schema_migrations[version - 1] to PostgreSQL statements. They use no sequences: write transactions
+ * never overlap, so the next row's number is max(number) + 1, as in SQLite. */
 Text pgsql_migration(int version, Arena *arena);
-/* Drops the views, which has to come before migrations; makes them. */
+/* These return the SQL that drops the views before migrations, and that creates them afterwards. */
 Text pgsql_views_drop(Arena *arena);
 Text pgsql_views(Arena *arena);
 
@@ -26,21 +26,21 @@ enum {
         STORE_APPLICATION_ID = 0x434c7570
 };
 
-/* A store that is being opened, or looked at; what an administrator should know of it goes to *message. */
+/* The context for opening or inspecting a store. An explanation for the administrator goes to *message. */
 typedef struct Opening {
         const char *path;
         Arena *arena;
         Text *message;
-        Store *store; /* NULL: only looked at */
+        Store *store; /* NULL if the store is only inspected */
 } Opening;
 
-/* Its schema is not one that this program knows. */
+/* Sets the message for a schema that is newer than this program, and returns the error. */
 int store_refuse_newer(const Opening *o, long long version);
-/* Makes the file, or refuses one that is not as it has to be. */
+/* Creates the file, or checks the owner, permissions and file system of an existing one. */
 int store_file_prepare(const Opening *o) MUST_CHECK;
 int store_file_refuse(const Opening *o, int error, const char *why);
-/* A new name must still be in its folder after a power cut. */
+/* Syncs the folder that contains `path`, so that a new name survives a power cut. */
 int store_folder_sync(const char *path) MUST_CHECK;
-/* statfs(2); tests put their own here. */
+/* Points to statfs(2), unless a test replaces it. */
 struct statfs;
 extern int (*store_statfs)(const char *path, struct statfs *ret);

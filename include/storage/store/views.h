@@ -4,7 +4,7 @@
 
 #include "store/connection.h"
 
-/* The columns of the views, for the documentation. False at the end. */
+/* A column of a view. store_view_column() gives the one at `index`, or returns false after the last. */
 typedef struct StoreViewColumn {
         const char *view, *view_meaning;
         const char *column, *meaning;

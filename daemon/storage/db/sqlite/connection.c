@@ -5,10 +5,10 @@
 
 #include "base/beside.h"
 
-/* Before the first access: a page size is for ever. Nobody ever trusts what the file says about itself. EXTRA is FULL
- * (an alert may leave only after its case is on the disk) and syncs the folder when the journal of a new file is
- * removed: one that came back after a power cut would undo all that was written since. An erased answer leaves no bytes
- * behind (secure_delete, and wipe.c). */
+/* These apply before the first access, because the page size cannot be changed later. The file's schema is never
+ * trusted. synchronous = EXTRA syncs like FULL, since an alert may be sent only after its case is on disk. It also
+ * syncs the folder when the journal of a new file is removed: a journal that reappeared after a power cut would undo
+ * all later writes. secure_delete and wipe.c make sure that an erased response leaves no bytes behind. */
 static const char SETTINGS[] = "PRAGMA page_size = 8192;"
                                "PRAGMA cache_size = -8192;"
                                "PRAGMA synchronous = EXTRA;"
@@ -27,17 +27,18 @@ static const char READER_SETTINGS[] = "PRAGMA query_only = ON;"
                                       "PRAGMA temp_store = MEMORY;"
                                       "PRAGMA busy_timeout = 1000;";
 
-/* For the whole process, before the first connection. One thread at a time uses a connection, nobody asks for memory
- * statistics, and a path is a path, also if it begins with "file:".
- * With "unix-excl" the process takes the file for itself, once and until it ends: that keeps a second daemon, and a
- * stray sqlite3, out. Its own connections find each other in memory, without a call to the system. */
+/* These options apply to the whole process: only one thread at a time uses a connection, memory statistics are off,
+ * and a path that begins with "file:" is not read as a URI.
+ * With the "unix-excl" VFS the process locks the file exclusively until it exits, which keeps out a second daemon
+ * and a stray sqlite3. Its own connections coordinate in memory, without system calls. */
 void sqlite_library_configure(void)
 {
         static bool is_configured;
         if (is_configured)
                 return;
         is_configured = true;
-        (void)sqlite3_shutdown(); /* nothing can be set while it runs: a test may have used it before */
+        /* SQLite can be configured only while it is shut down, and a test may have used it. */
+        (void)sqlite3_shutdown();
         must(sqlite3_config(SQLITE_CONFIG_MULTITHREAD) == SQLITE_OK);
         must(sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0) == SQLITE_OK);
         must(sqlite3_config(SQLITE_CONFIG_URI, 0) == SQLITE_OK);
@@ -58,7 +59,7 @@ int sql_ask(sqlite3 *handle, const char *sql, Arena *arena, Text *ret)
 static int log_note(void *userdata, sqlite3 *handle UNUSED, const char *name UNUSED, int frames)
 {
         Db *db = userdata;
-        if (frames <= db->sqlite->log_copied) /* it has begun anew */
+        if (frames <= db->sqlite->log_copied) /* SQLite has restarted the WAL. */
                 db->sqlite->log_copied = 0;
         db->sqlite->log_frames = frames - db->sqlite->log_copied;
         return SQLITE_OK;
@@ -96,14 +97,15 @@ static int reader_pause(void *userdata UNUSED)
         return 0;
 }
 
-/* Not opened as read-only: SQLite would lock the file apart then, and let go of what the process holds. What it must
- * not do is bring the log into the file: in versions before 3.51.3 two who do so can lose what was committed. */
+/* A reader is not opened with SQLITE_OPEN_READONLY, because SQLite would then lock the file separately and release
+ * the process's lock. A reader must never checkpoint: before SQLite 3.51.3, two connections that checkpoint can lose
+ * committed data. */
 static int reader_open(const Db *db, sqlite3 **handle)
 {
         int code = connection_open(sqlite_path(db), handle);
         (void)sqlite3_db_config(*handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
         if (code == SQLITE_OK)
-                sqlite3_progress_handler(*handle, 2000, reader_pause, NULL); /* steps of its machine: some 50 cases */
+                sqlite3_progress_handler(*handle, 2000, reader_pause, NULL); /* 2,000 VM steps read about 50 cases. */
         return code == SQLITE_OK ? sqlite3_exec(*handle, READER_SETTINGS, NULL, NULL, NULL) : code;
 }
 

@@ -1,5 +1,4 @@
-/* Statements and transactions, as SQLite has them. A cursor is the prepared statement itself; of one that could not be
- * compiled, the store. */
+/* The SQLite driver. A Cursor is the prepared statement itself, or the Db if the statement could not be compiled. */
 #include "db/sqlite.h"
 
 #include <errno.h>
@@ -22,7 +21,7 @@ static int code_errno(int extended)
                 return -ENOSPC;
         case SQLITE_CORRUPT:
         case SQLITE_NOTADB:
-        case SQLITE_ERROR: /* a statement that does not fit: the tables are not as this program has made them */
+        case SQLITE_ERROR: /* A statement does not match the schema, so somebody has altered the tables. */
                 return -EUCLEAN;
         case SQLITE_BUSY:
         case SQLITE_LOCKED:
@@ -42,7 +41,7 @@ static int code_errno(int extended)
         }
 }
 
-/* A user's share of a disk: nothing was written, as on a full disk. */
+/* Returns whether the last write hit a disk quota. As on a full disk, nothing was written. */
 static bool share_is_full(Db *db)
 {
         static const int files[] = { SQLITE_FCNTL_FILE_POINTER, SQLITE_FCNTL_JOURNAL_POINTER };
@@ -93,8 +92,8 @@ int sqlite_compile(Db *db, const Statement *statement)
         return code == SQLITE_OK ? 0 : sqlite_failed(db, code);
 }
 
-/* Tables that are not as this program has made them are to show at the start, so all statements are compiled then; unless
- * this process has seen them fit the same tables before. Else each is compiled when it is first needed. */
+/* Compiles all statements, so that an altered schema is detected at startup. If this process has already checked the
+ * same schema, each statement is compiled on first use instead. */
 int sqlite_prepare(Db *db)
 {
         static _Atomic uint64_t known_to_fit;
@@ -133,7 +132,7 @@ static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
         return SQLITE_MISUSE;
 }
 
-/* Only a mark too many, a text of over 1 GB or no memory can fail here. */
+/* Binding can fail only for a surplus parameter, a text of over 1 GB, or lack of memory. */
 Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
 {
         for (int i = 0; marks && marks[i].kind != BOUND_END; i++)
@@ -141,7 +140,7 @@ Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
         return (Cursor *)s;
 }
 
-/* A text may have changed at the same address. */
+/* Texts are always bound again, because their content may have changed at the same address. */
 static bool is_bound_already(const BoundValue *bound, const BoundValue *v)
 {
         if (bound->kind != v->kind)
@@ -196,7 +195,8 @@ static int step(Db *db, Cursor *cursor)
 static void done(Db *db, Cursor *cursor)
 {
         if (cursor != (Cursor *)db)
-                (void)sqlite3_reset((sqlite3_stmt *)cursor); /* repeats the error of the step, which has been seen */
+                /* Its result only repeats the error that step() has returned. */
+                (void)sqlite3_reset((sqlite3_stmt *)cursor);
 }
 
 static int run(Db *db, const Statement *statement, const BoundValue *marks)
@@ -235,8 +235,8 @@ static Text text_from_value(sqlite3_value *v)
                 return (Text){ data, (size_t)sqlite3_value_bytes(v) };
         if (sqlite3_value_type(v) == SQLITE_NULL)
                 return TEXT_NONE;
-        must(sqlite3_value_bytes(v) == 0); /* else there was no memory */
-        return TEXT("");                   /* which has no address */
+        must(sqlite3_value_bytes(v) == 0); /* Otherwise SQLite has run out of memory. */
+        return TEXT("");                   /* SQLite returns NULL for an empty value. */
 }
 
 static Real real_of(Cursor *cursor, int column)
@@ -251,7 +251,8 @@ static Text text_of(Cursor *cursor, int column)
 
 /* ---- transactions ------------------------------------------------------------------------------------------------ */
 
-/* What is written to a file that has lost its name is gone when the process ends. */
+/* Returns -ENXIO if the file was removed, moved or replaced. Data written to an unlinked file is lost when the
+ * process exits. */
 static int file_is_in_place(Db *db)
 {
         int has_moved = 0;
@@ -270,9 +271,8 @@ static int begin(Db *db)
         return r < 0 ? r : run(db, db->is_reader ? &SQL_BEGIN : &SQL_BEGIN_WRITE, NULL);
 }
 
-/* The write-ahead log goes into the file when nothing else is to be done (from 8 MB on), at the latest at four times
- * that: what a start has to read back after a crash stays small. As long as somebody reads what was before, the rest of
- * it stays in the log, which grows meanwhile. */
+/* The WAL is checkpointed from 8 MB on when the daemon is idle, and at 32 MB at the latest, which keeps crash
+ * recovery short. While a reader holds an older snapshot, the newer frames stay in the WAL, and it keeps growing. */
 enum {
         LOG_FRAMES_IDLE = 1000,
         LOG_FRAMES_MAX = 4 * LOG_FRAMES_IDLE,
@@ -325,8 +325,8 @@ int sqlite_checkpoint(Db *db)
         return checkpoint_if_due(db, LOG_FRAMES_IDLE);
 }
 
-/* The commit stands, so a full disk is the next one's matter; but after a failed sync the process must go, before
- * another sync seems to succeed: the log still has everything. */
+/* The commit has succeeded, so a full disk is left for the next transaction to report. A failed fsync is returned:
+ * the process must exit before another fsync seems to succeed. The WAL still has all the data. */
 int sqlite_log_limit(Db *db)
 {
         int r = checkpoint_if_due(db, LOG_FRAMES_MAX);
@@ -370,7 +370,7 @@ static void disconnect(Db *db)
         if (db->sqlite->handle && atomic_load(&db->failure->error) != 0)
                 (void)sqlite3_db_config(db->sqlite->handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
         (void)sqlite3_close(
-                db->sqlite->handle); /* the writer's is the last: it brings the log into the file and removes it */
+                db->sqlite->handle); /* The writer's connection closes last, which checkpoints and removes the WAL. */
         free(db->sqlite->blanking);
         free(db->sqlite);
 }
