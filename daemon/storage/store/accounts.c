@@ -11,7 +11,7 @@ int store_account_name(Store *store, int64_t case_number, int64_t key, Arena *ar
                 SEARCHED_MAX = 64
         };
         ResponseRow *row = &(ResponseRow){ 0 };
-        for (int i = 0; i < SEARCHED_MAX; i++) { /* it is nearly always the first */
+        for (int i = 0; i < SEARCHED_MAX; i++) { /* The first response nearly always has it. */
                 const int r = store_responses_after(store, case_number, row->row, 1, arena, &row);
                 if (r <= 0)
                         return r;

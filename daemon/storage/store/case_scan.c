@@ -4,9 +4,10 @@
 #include "store/internal.h"
 
 enum {
-        RECENT_CASES = 2000, /* tried first for a page of the newest */
+        RECENT_CASES = 2000, /* A page of the newest cases is first looked for among this many. */
         FACET_CASES = 5000,
-        FEW_NUMBERS_BYTES = 64 << 10, /* of their JSON array: so many cases are looked up one by one */
+        /* With a JSON array of numbers below this size, the cases are looked up one by one. */
+        FEW_NUMBERS_BYTES = 64 << 10,
         WHOLE_TABLE = -1,
         ALL_ACCOUNTS = -2
 };
@@ -34,7 +35,7 @@ typedef struct Select {
         size_t value_count;
 } Select;
 
-/* Each "?" in it stands for the value. */
+/* Appends `sql`, and binds `value` to every "?" in it. */
 static void sql_put(Select *s, const char *sql, BoundValue value)
 {
         must(s->value_count + 1 < MARKS_MAX);
@@ -85,7 +86,8 @@ static bool has_few_numbers(const CaseFilter *f)
         return f->numbers.data && f->numbers.len < FEW_NUMBERS_BYTES;
 }
 
-/* The open cases, and those of one team, may be fewer than a territory's. */
+/* Returns whether the territory's index is the best. The open cases, or those of one team, may be fewer than a
+ * territory's. */
 static bool is_by_territory(const CaseFilter *f)
 {
         return f->territory[0].data && !text_is(f->territory[0], FILTER_UNSET) && !has_few_owners(f) &&
@@ -138,8 +140,9 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
                  f->numbers);
 }
 
-/* SQLite keeps no statistics here, so it is told the index. recent: only so many of the newest cases count; 0: all;
- * WHOLE_TABLE: all, for columns that are not in the index; ALL_ACCOUNTS: likewise, by revenue group. */
+/* Appends `head` and the FROM and WHERE clauses. SQLite has no statistics here, so the query names the index.
+ * `recent` limits the search to that many of the newest cases; 0 searches all. WHOLE_TABLE also searches all, for
+ * columns that are not in the index, and ALL_ACCOUNTS does so by revenue group. */
 static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t recent)
 {
         const bool is_by_number = recent != 0 || f->number != 0 || has_few_numbers(f);
@@ -157,7 +160,8 @@ static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t
                 number_put(s, " AND number > (SELECT max(number) FROM cases) - ?", recent);
 }
 
-/* For a query that needs columns outside case_list: one pass over the table beats a look-up for most of its rows. */
+/* Returns `recent` for a query that needs columns outside case_list. If the filter selects most cases, one pass over
+ * the table is faster than a look-up for each. */
 static int64_t reach_of(const CaseFilter *f)
 {
         return has_few_owners(f) || (f->state != STATE_FILTER_ANY && f->state != STATE_FILTER_CLOSED) ? 0 : WHOLE_TABLE;
@@ -193,7 +197,8 @@ static void order_put(Select *s, const CaseFilter *f, int64_t recent)
                                                                : "-number");
 }
 
-/* The page is chosen in the index, and only its own rows are read. columns NULL: only their numbers, in order. */
+/* Chooses the page in the index, so that only its own rows are read. With `columns` NULL, it selects only the case
+ * numbers, in order. */
 static void page_put(Select *s, const char *columns, const CaseFilter *f, int64_t recent)
 {
         if (columns)
@@ -400,7 +405,8 @@ bool response_is_sampled(int64_t number, int64_t step)
         return ((uint64_t)number & INT32_MAX) * UINT64_C(0x9e3779b97f4a7c15) >> 32 <= UINT32_MAX / (uint64_t)step;
 }
 
-/* The same, with the factor in two halves, because products must not overflow in SQL. */
+/* The SQL form of response_is_sampled(). The factor is split in two halves, because products must not overflow in
+ * SQL. */
 #define NUMBER_TIMES(factor) "(number & 2147483647) * " factor
 #define IS_SAMPLED "((" NUMBER_TIMES("2654435769") " + (" NUMBER_TIMES("2135587861") " >> 32)) & 4294967295) <= ?2"
 STATEMENT(SQL_SCAN_SAMPLE, SCAN,

@@ -1,4 +1,3 @@
-/* Cases and what happened to them. */
 #include "store/cases.h"
 #include "store/internal.h"
 #include "store/resolutions.h"
@@ -67,7 +66,7 @@ int store_case_save(Store *store, const Case *before, const Case *c)
                                  (long long)c->number);
         if (r > 0 && case_is_forgotten(c) && !case_is_forgotten(before))
                 r = store_group_leave(store, before);
-        if (r >= 0 && case_is_forgotten(c)) /* columns that are otherwise fixed */
+        if (r >= 0 && case_is_forgotten(c)) /* An ordinary save never writes these columns. */
                 r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
                                   VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
         else if (r >= 0 && (c->account != before->account || !text_equal(c->customer, before->customer)))
@@ -138,7 +137,7 @@ static int in_touch(Store *store, const Statement *id, BoundValue whose, InTouch
 }
 
 /* clang-format off */
-/* Of the newest of some cases, those that wait for a call or have had one since ?2. */
+/* Selects, among the newest 256 cases that match `which`, those that wait for a call or have had one since ?2. */
 #define IN_TOUCH(which)                                                                                      \
         "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " which " LIMIT 256") \
         " AND ((state = 1 AND mode = 0) OR coalesce(contacted_at, first_contact_at) > ?2) "                  \
@@ -178,7 +177,8 @@ int store_count_due(Store *store, WallTime now, int64_t *ret)
 /* ---- lists ------------------------------------------------------------------------------------------------------ */
 
 ROW_TYPE(CASE_DUE, "case_due", CasePlace, { AS("due_at", CasePlace, at) }, { OF(CasePlace, number) });
-/* two halves: SQLite's comparison of pairs would walk through all that are due at the same moment */
+/* SQLite gets a union of two ranges, because its row-value comparison would scan all cases that are due at the same
+ * time. */
 STATEMENT(SQL_CASES_DUE, KEYED,
           "SELECT {case_due} FROM cases WHERE "
           EITHER("due_at = ?1 AND number > ?2 UNION ALL SELECT {case_due} FROM cases WHERE due_at > ?1 "

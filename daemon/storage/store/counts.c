@@ -1,7 +1,7 @@
-/* Figures are asked for every second and must cost the same at ten and at ten million cases. Counting walks through an
- * index (about 5 ms at 100,000 open cases, at every start and every second), so they are kept instead: added up by
- * every change, stored by its transaction in one row, gone with it when it is rolled back. Only `overdue` moves with
- * the clock: what has become overdue since the last look is counted in an index. */
+/* The totals are read every second, and must cost the same with ten cases as with ten million. Counting in an index
+ * takes about 5 ms per 100,000 open cases, so each change updates counters instead. They are stored in one row, and
+ * are committed or rolled back with the transaction. Only `overdue` also changes with the clock: the cases that have
+ * become overdue since the last update are counted in an index. */
 #include "store/counts.h"
 #include "case/delivery_key.h"
 #include "store/cases.h"
@@ -101,7 +101,8 @@ void counters_add_delivery(Store *store, int64_t by, DeliveryState state)
         f->deliveries_failed += state == DELIVERY_FAILED ? by : 0;
 }
 
-/* Counted in an index, which does not know drills; of these only the last one can be open. */
+/* This count uses an index that cannot tell drills from other cases. Only the last drill can be open, so it is
+ * subtracted. */
 #define OVERDUE_BETWEEN                                                                                    \
         "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2 AND " \
         "agreed_until IS NULL"
@@ -110,8 +111,8 @@ STATEMENT(SQL_CASES_OVERDUE_BETWEEN, KEYED,
           "AND " OVERDUE_BETWEEN ") + (SELECT count(*) FROM cases WHERE agreed_until >= ?1 AND agreed_until < ?2 "
           "AND " NOT_BY("mode") " IN (0, 2) AND is_drill = 0) FROM cases WHERE " OVERDUE_BETWEEN);
 
-/* The clock may have been set back. That it goes on is no change that has to be stored: whoever loads the row finds out
- * what is overdue since. */
+/* Brings the overdue count forward to now, or back if the clock was set back. This need not be stored: whoever loads
+ * the row repeats the update. */
 static int overdue_update(Store *store, WallTime now)
 {
         WallTime before = store->counters->current.overdue_at;
@@ -154,7 +155,7 @@ STATEMENT(SQL_KAFKA_EVENTS_SINCE, KEYED,
           "SELECT (SELECT at FROM case_event WHERE case_number = kafka_event.case_number "
           "AND sequence = kafka_event.sequence) FROM kafka_event WHERE number = (SELECT min(number) "
           "FROM kafka_event)");
-/* where the channels are many, it is quicker to pass by all that waits */
+/* With more than 64 channels, one scan of all pending deliveries is faster than a look-up for each channel. */
 STATEMENT(SQL_DELIVERY_OLDEST, KEYED,
           PENDING_CHANNELS "SELECT CASE WHEN count(*) > 64 THEN (SELECT min(next_at) FROM delivery WHERE state = 0) "
           "ELSE min((SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text)) END "

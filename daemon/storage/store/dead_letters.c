@@ -80,7 +80,7 @@ STATEMENT(SQL_DEAD_LETTER_TRIM, KEYED,
           "UPDATE dead_letter SET key = NULL, value = NULL, headers = NULL, bytes = 0, reason = ?, "
           "state = CASE state WHEN 1 THEN 0 ELSE state END WHERE number = ?");
 
-/* 1: the oldest in this state has lost its bytes; 0: none is left that has any. */
+/* Discards the bytes of the oldest dead letter in this state that still has any. Returns 1, or 0 if there is none. */
 static int trim_one(Store *store, DeadLetterState state)
 {
         DeadLetterRow oldest;
@@ -88,12 +88,13 @@ static int trim_one(Store *store, DeadLetterState state)
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         counters_add_dead_letters(store, 0, -oldest.bytes);
-        dead_letter_erase(&oldest, store->db->scratch); /* nobody could tell later whom its reason quotes */
+        /* Without the bytes, a later erasure could not tell whom the reason quotes. */
+        dead_letter_erase(&oldest, store->db->scratch);
         return statement_change(store->db, &SQL_DEAD_LETTER_TRIM, NULL,
                                 VALUES(V_TEXT(oldest.reason), V_INTEGER(oldest.row)));
 }
 
-/* A smaller limit after a reload is reached over several turns. */
+/* If a reload lowers the limit, trimming is spread over several transactions. */
 enum {
         TRIMMED_AT_ONCE_MAX = 1000
 };
@@ -103,7 +104,7 @@ int store_dead_letters_trim(Store *store, int64_t bytes_max, bool takes_all, int
         static const DeadLetterState order[] = { DEAD_LETTER_PUBLISHED, DEAD_LETTER_REPLAYED, DEAD_LETTER_LEFT,
                                                  DEAD_LETTER_KEPT, DEAD_LETTER_PENDING };
         enum {
-                DECIDED = 3 /* of them */
+                DECIDED = 3 /* The first three states need no further handling. */
         };
         size_t at = 0, count = takes_all ? COUNT_OF(order) : DECIDED;
         int64_t lost = 0;

@@ -13,7 +13,7 @@ int store_event_add(Store *store, const EventRow *row)
         return statement_run(store->db, &SQL_EVENT_ADD, row, NULL);
 }
 
-/* the same case first: in an old store another one may have the key, too */
+/* Prefers an event of the same case: in a store from an earlier release, another case may have the same key. */
 STATEMENT(SQL_EVENT_OF_KEY, KEYED,
           "SELECT {case_event} FROM case_event WHERE act_key = ?1 AND case_number = ?2 "
           "UNION ALL SELECT {case_event} FROM case_event WHERE act_key = ?1 LIMIT 1");
@@ -68,7 +68,7 @@ STATEMENT(SQL_EVENTS_UP_TO, KEYED,
           "SELECT {case_event} FROM case_event WHERE case_number = ? AND sequence <= ? ORDER BY sequence DESC LIMIT "
           "?");
 
-/* Of most cases the last event is asked for; else they are worked out from their events, as far as that is no work. */
+/* Usually the case's last event is wanted. Otherwise the case is rebuilt from its events, unless there are too many. */
 int store_case_then(Store *store, int64_t number, int32_t sequence, Arena *arena, CaseEvent *ret_event, Case *ret)
 {
         enum {
@@ -98,8 +98,8 @@ int store_case_then(Store *store, int64_t number, int32_t sequence, Arena *arena
 
 STATEMENT(SQL_KAFKA_EVENT_LAST, KEYED, "SELECT max(number) FROM kafka_event");
 
-/* No number is used again, though its transaction was rolled back or nothing is left in the table: who publishes goes by
- * them. */
+/* Loads the last queue number on first use. The publisher tracks its progress by these numbers, so none is reused,
+ * even after a rollback or when the table is empty. */
 static int event_out_last_load(Store *store)
 {
         int64_t *last = &store->db->sequence;

@@ -9,7 +9,7 @@ bool fact_is_disputed(const Fact *f)
         return f->customer_view == CUSTOMER_REJECTS || (has_no && f->customer_view != CUSTOMER_CONFIRMS);
 }
 
-/* The first of the attempts that were lost and reopened, since the last recovery; NULL: there is none. */
+/* Returns the first attempt since the last recovery that was closed as lost and then reopened, or NULL. */
 static const Resolution *reopened_loss(const Fact *f)
 {
         const Resolution *first = NULL;

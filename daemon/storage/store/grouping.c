@@ -69,7 +69,7 @@ int store_lists_requeue(Store *store, const Delivery *list, WallTime now)
 
 ROW_TYPE(LIST_COUNTS, "list_counts", ListCounts, { AS("count(*)", ListCounts, entries) },
          { AS("count(*) FILTER (WHERE state = 0)", ListCounts, pending) },
-         /* a plain 0 would let PostgreSQL go through all that is pending */
+         /* With a plain constant, PostgreSQL would scan all pending deliveries. */
          { AS("(SELECT due_at FROM delivery WHERE list > 0 AND list = ?1 AND state = " EITHER(
                       "0", "(SELECT 0)") " ORDER BY number LIMIT 1)",
               ListCounts, since) });

@@ -1,4 +1,3 @@
-/* How far Kafka was read, what of it was not, and what the process died of. */
 #include "store/offsets.h"
 #include "store/internal.h"
 #include "store/meta.h"
@@ -81,7 +80,8 @@ int store_gaps_count(Store *store, int64_t *ret_gaps, int64_t *ret_records)
         return r < 0 ? r : number_find(store->db, &SQL_GAP_RECORDS, NULL, 0, ret_records);
 }
 
-/* A partition that is read again from an earlier place is spared the same deaths; not for ever. */
+/* Crash records outlive the offset, so that a rewound partition does not crash the process again, but only up to
+ * this count. */
 enum {
         ATTEMPTS_MAX = 1000
 };

@@ -5,10 +5,10 @@
 
 #include <errno.h>
 
-/* ---- known ahead ------------------------------------------------------------------------------------------------- */
+/* ---- prefetching ------------------------------------------------------------------------------------------------- */
 
 enum {
-        KEYS_MAX = 256 /* of a case */
+        KEYS_MAX = 256 /* the most delivery keys that are prefetched for one case */
 };
 #define KEYS_OF(case_number) VALUES(V_INTEGER(case_number), V_INTEGER(KEYS_MAX))
 #define MESSAGE_OF(d)                                                                                                \
@@ -38,7 +38,8 @@ STATEMENT(SQL_DELIVERY_ADD, KEYED,
           "INSERT INTO delivery ({delivery}) VALUES ({delivery?}) "
           "ON CONFLICT (case_number, epoch, rung, occurrence, recipient, channel) DO NOTHING", .row_key = { 0, 1 });
 
-/* On how many channels at most this message has a row; -1: not known. No row is ever deleted. */
+/* Returns an upper bound on the channels on which this message has a delivery, or -1 if prefetching does not show
+ * it. Deliveries are never deleted, so prefetched keys stay valid. */
 static int ways_ahead(Store *store, const Delivery *row)
 {
         if (!store->db->ahead)
@@ -97,7 +98,7 @@ int store_delivery_add(Store *store, Delivery *row)
 STATEMENT(SQL_DELIVERY_SAVE, KEYED, "UPDATE delivery SET {delivery=} WHERE number = ? AND state = ?",
           .row_key = { -2, 1 });
 
-/* 0: it is not in the state `from` (or not there). */
+/* Returns 1, or 0 if the delivery is missing or not in the state `from`. */
 static int delivery_save_from(Store *store, const Delivery *row, DeliveryState from)
 {
         const BoundValue *which = VALUES(V_INTEGER(row->row), V_INTEGER(from));
@@ -110,8 +111,8 @@ static int delivery_save_from(Store *store, const Delivery *row, DeliveryState f
         return r;
 }
 
-/* Nearly always it is pending: one statement. Else it was dropped while it was with a transport, or an administrator
- * retries it. What has been accepted stays so (promise S4). */
+/* The delivery is nearly always pending, which takes one statement. Otherwise it was dropped while in flight, or an
+ * administrator retries it. An accepted delivery stays accepted (guarantee S4). */
 int store_delivery_save(Store *store, const Delivery *row)
 {
         must(row->state == DELIVERY_PENDING ? wall_is_set(row->next_at) == (row->list == 0)
@@ -209,18 +210,19 @@ int store_delivery_tried(Store *store, Text channel, Arena *arena, Delivery *ret
         return row_find(store->db, &SQL_DELIVERY_TRIED, VALUES(V_TEXT(channel)), arena, ret);
 }
 
-/* Of a pending one: until each channel has failed or was given up on. Then the next one has been asked (fell_over),
- * though this one is still being tried. */
+/* A pending delivery that has fallen over to the next channel counts as given up, although it is still being
+ * retried. */
 static AlertState alert_of(const Delivery *d)
 {
         if (d->state == DELIVERY_ACCEPTED)
                 return ALERT_ACCEPTED;
-        if (d->state == DELIVERY_DROPPED) /* a list, whose entries are about to go by themselves */
+        if (d->state == DELIVERY_DROPPED) /* The entries of a dropped list are about to be sent individually. */
                 return ALERT_PENDING;
         return d->state == DELIVERY_PENDING && !d->fell_over ? ALERT_PENDING : ALERT_GIVEN_UP;
 }
 
-/* Accepted if by anybody, else on its way if on any; the first of these. */
+/* Merges one delivery into the alert's state: accepted beats pending, which beats given up. Among equals, the
+ * earliest time wins. */
 static void alert_add(const Delivery *d, AlertState *best, WallTime *told_at)
 {
         static const int says[ALERT_STATE_MAX] = { [ALERT_GIVEN_UP] = 1, [ALERT_PENDING] = 2, [ALERT_ACCEPTED] = 3 };
@@ -238,7 +240,7 @@ STATEMENT(SQL_ALERT, KEYED,
           "SELECT {alert} FROM delivery WHERE case_number = ? AND epoch = ? AND message IN (0, 7) AND why = 0 "
           "AND state <> 3", .rows = &ALERT, PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));
 
-/* One that waits on a list fares as the list does. */
+/* An alert that waits on a list has the state of that list. */
 int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret, WallTime *ret_told_at)
 {
         Delivery *rows;

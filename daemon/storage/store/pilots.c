@@ -1,4 +1,3 @@
-/* The customers whom a pilot follows. */
 #include "store/pilots.h"
 #include "store/internal.h"
 
@@ -36,7 +35,7 @@ int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret)
         return row_find(store->db, &SQL_FOLLOWED_UNIT, VALUES(V_TEXT(after)), arena, ret);
 }
 
-/* ?1: now. */
+/* Restricts an aggregate to the rows whose time `at` has passed. ?1 is now. */
 #define ONCE(at) " FILTER (WHERE " at " <= ?1)"
 #define WEEK_LATER "asked_at + 604800000000"
 #define WAITED                                \

@@ -22,7 +22,7 @@ typedef struct Renaming {
         const Rename *renames;
         size_t count;
         WallTime now;
-        bool has_changed; /* the row in hand */
+        bool has_changed; /* An ID in the current row was replaced. */
 } Renaming;
 
 static void id_rename(Renaming *x, Text *id)
@@ -149,7 +149,8 @@ STATEMENT(SQL_CASES_MENTIONING, SCAN,
           "SELECT {number} FROM (SELECT DISTINCT case_number AS number FROM case_event WHERE case_number > ? AND " EITHER(
                   "instr", "strpos") "(detail, ?) > 0 ORDER BY 1 LIMIT ?) AS found");
 
-/* done: so that a case with two of them is renamed once. */
+/* Renames the IDs in each case that has an event containing `mention`. `done` keeps a case that mentions two people
+ * from being renamed twice. */
 static int cases_rename(Renaming *x, Text mention, NumberSet *done)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
@@ -196,7 +197,7 @@ static int absences_rename(Renaming *x, Arena *arena)
 /* clang-format off */
 _Static_assert(TALLY_OWNER == 5, "in the conditions below");
 
-/* Table, column, which rows, and the rest of a unique key that the column is part of. */
+/* Each entry gives a table, its column with an ID, a condition on the rows, and the other columns of the unique key. */
 #define KEYED_COLUMNS(X) \
         X(delivery,     recipient, "true",     "case_number, epoch, rung, occurrence, channel") \
         X(gate,         recipient, "true",     "channel, kind") \

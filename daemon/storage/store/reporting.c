@@ -40,7 +40,7 @@ static int outcome_read(Db *db, Cursor *cursor, int column, Arena *arena UNUSED,
 
 const Codec outcome_codec = { .read = outcome_read };
 
-/* ?3: whether they are wanted. */
+/* FIRST_FIELDS reads the first response's fields only if ?3 is true. */
 #define LAST_ATTEMPT EITHER("json_extract(resolutions, '$[#-1][0]')", "(resolutions::json -> -1 ->> 0)::bigint")
 #define LAST_QUESTION                                                                                    \
         TYPED("CASE WHEN informs_customer = 1 AND state = 3 AND resolutions IS NOT NULL THEN " QUESTION( \

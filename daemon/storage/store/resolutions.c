@@ -5,7 +5,7 @@
 
 /* ---- the stored form ---------------------------------------------------------------------------------------------- */
 
-/* An array for each attempt, which v_resolution reads too:
+/* Each attempt is stored as a JSON array, which the view v_resolution also reads:
  * [sequence, outcome, answer, spares_rep, is_corrected, 7 times, rep, unit, missed_by, missed_unit] */
 #define TIMES_OF(r)                                                                                                    \
         {                                                                                                              \

@@ -28,7 +28,8 @@ void store_response_foresee(Store *store, Text source, Text id, const Place *pla
         (void)ahead_ask(store->db, &SQL_DELIVERY_LAST, NULL);
 }
 
-/* The number of the row that it has found ahead; 0: none; -1: not known. */
+/* Returns the number of the row that the prefetched query has found, 0 if it has found none, or -1 if it was not
+ * prefetched. */
 static int64_t found_ahead(Store *store, const Statement *id, const BoundValue *marks)
 {
         int64_t number;
@@ -135,7 +136,7 @@ int store_responses_of_id(Store *store, Text id, Arena *arena, ResponseRow **ret
 }
 
 enum {
-        MANUAL_SEARCHED_MAX = 10000 /* of the newest complaints */
+        MANUAL_SEARCHED_MAX = 10000 /* Searches cover only this many of the newest manual complaints. */
 };
 
 #define IS_MANUAL "topic = ?1 AND partition = 0"

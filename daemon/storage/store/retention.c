@@ -1,4 +1,3 @@
-/* What waits to be erased, the erasing, and whom it was done for. */
 #include "store/retention.h"
 #include "db/sqlite.h"
 #include "store/dead_letters.h"
@@ -9,7 +8,7 @@
 
 #include <errno.h>
 
-/* Not null: that would be a silence for every customer. */
+/* The customer is not set to NULL, which would make the silence apply to every customer. */
 #define SILENCE_ERASED "customer = '" WORDS_ERASED "', reason = '" WORDS_ERASED "'"
 STATEMENT(SQL_THEIR_FOLLOWED, KEYED,
           "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS("?1")));
@@ -85,7 +84,7 @@ int store_forgotten_add(Store *store, Text mark, WallTime at)
         return statement_run(store->db, &SQL_FORGOTTEN_ADD, NULL, VALUES(V_TEXT(mark), V_TIME(at)));
 }
 
-/* the newest first: it is the one that another answer would join */
+/* Queues cases for erasure. The newest comes first, because a new response would join that one. */
 #define AGEING_ASKED_OF(which) \
         "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE " which " ON CONFLICT DO NOTHING"
 STATEMENT(SQL_AGEING_OF_CUSTOMER, KEYED, AGEING_ASKED_OF(THEIRS("?1")));
@@ -198,9 +197,9 @@ int store_sources(Store *store, Arena *arena, Text **ret_rows)
         return rows_find(store->db, &SQL_SOURCES, NULL, arena, ret_rows);
 }
 
-/* ---- what waits ------------------------------------------------------------------------------------------------- */
+/* ---- the erasure queue ------------------------------------------------------------------------------------------ */
 
-/* 1: there are more. */
+/* Queues up to `limit` rows after *up_to, and advances it. Returns 1 if there are more. */
 static int ageing_fill(Store *store, const Statement *last, const Statement *add, int64_t limit, int64_t *up_to)
 {
         int64_t all, after = *up_to;
@@ -213,7 +212,7 @@ static int ageing_fill(Store *store, const Statement *last, const Statement *add
 }
 
 /* clang-format off */
-/* Rows of `ageing` for the cases behind ?1, up to ?2. */
+/* Builds rows of `ageing` for the cases with a number in (?1, ?2]. */
 #define AGES_OF_CASES(kind, which)                                                             \
         "SELECT number, " #kind ", (SELECT text FROM name WHERE name.number = cases.source), " \
         "(SELECT " which "(submitted_at) FROM response WHERE case_number = cases.number) "     \

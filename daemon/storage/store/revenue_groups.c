@@ -4,7 +4,8 @@
 
 /* ---- membership -------------------------------------------------------------------------------------------------- */
 
-/* A case's number may already name the group that it leaves. Its sequence is 1 only when it is new. */
+/* Returns an unused group number. A new case, whose sequence is 1, uses its own number. An older case adds its
+ * sequence, because its number may already name the group that it leaves. */
 static int64_t group_new(const Case *c)
 {
         return c->number + ((int64_t)MAX_OF(c->sequence - 1, 0) << 40);
@@ -38,7 +39,8 @@ int store_group_move(Store *store, const Case *c)
                                             V_INTEGER(c->number)));
 }
 
-/* An erasure request queues all of the customer's cases (kind 0), so they stay together. */
+/* Finds another case of the customer that is not about to be erased. An erasure request queues all of them, so they
+ * stay in one group. */
 STATEMENT(SQL_GROUP_STAYS_IDENTIFIED, KEYED,
           "SELECT number FROM cases WHERE " OF_CUSTOMER("?1") " AND number <> ?2 AND "
           "(SELECT kind FROM ageing WHERE ageing.number = cases.number AND " NOT_BY("kind") " = 0) IS NULL LIMIT 1");
@@ -106,8 +108,8 @@ int store_group_latest(Store *store, int64_t case_number, Arena *arena, Fact **r
         return rows_find(store->db, &SQL_GROUP_LATEST, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }
 
-/* The note has only the day of the loss, and the part of the value that the erased case counts. That stands for the whole
- * value if it left nothing, unless another case has a loss of its own to count. */
+/* The note has only the day of the loss, and the part of the value that the erased case counts. If that part left
+ * nothing over, it is read as a loss of the whole value, unless another case has a loss of its own. */
 ROW_TYPE(UNLINKED_LOSS, "unlinked_loss", Fact, { OF(Fact, revenue_group) }, { AS("erased_loss_from", Fact, asked_at) },
          { AS("erased_loss_at + 86399999999", Fact, lost_at) },
          { CODED(outcome_codec, TYPED("'lost'", "text"), Fact, outcome) },

@@ -1,4 +1,3 @@
-/* The counts of each day, and the signals that were found in them. */
 #include "store/tallies.h"
 #include "store/internal.h"
 #include "text/mask.h"

@@ -52,7 +52,8 @@ int store_backfill(Store *store)
         CLEANUP(arena_freep) Arena *scratch = arena_new(256);
         int r = 0;
         for (size_t i = 0; i < COUNT_OF(BACKFILLS) && r >= 0; i++) {
-                /* Asked outside a transaction, which on PostgreSQL would wait for the other instances. */
+                /* This is read outside a transaction, because on PostgreSQL a transaction would wait for the other
+                 * instances. */
                 Text stored = TEXT_NONE;
                 r = store_meta_get(store, BACKFILLS[i].key, scratch, &stored);
                 for (int is_left = stored.data != NULL; r >= 0 && is_left > 0;) {
