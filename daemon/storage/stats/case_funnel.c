@@ -109,7 +109,7 @@ static void item_write(JsonWriter *w, const char *key, const char *title, int64_
                      J_INTEGER("count", count));
 }
 
-/* A list of those that count any case. */
+/* Writes an array of the items in [from, until) whose count is not zero. */
 static void items_write(JsonWriter *w, const char *key, const CaseFunnel *funnel, int from, int until,
                         const Notation *notation)
 {

@@ -1,12 +1,14 @@
-/* A group's cases fall into rounds. A round ends when the first of its losses is recorded, so every round but the last has a
- * loss. Each round's losses take their part of what earlier rounds have left. The other cases get their closing amounts, and
- * share the rest. Only a round that leaves nothing takes the shares of the cases up to its end. */
+/* A group's cases are divided into rounds. A round ends when the first of its losses is recorded, so every round but
+ * the last has a loss. Each round's losses take their part of the value that earlier rounds have left. The other
+ * cases get their closing amounts, and share the rest. If a round leaves nothing, the cases up to its end get no
+ * share. */
 #include "stats/group_revenue.h"
 
 #include <math.h>
 
 enum {
-        ERASED_RISK_DAYS = 90 /* how long a case that was erased unclosed outweighs its colleagues' recoveries */
+        /* For this long, a case that was erased while unclosed outweighs recoveries in its group. */
+        ERASED_RISK_DAYS = 90
 };
 
 typedef struct CaseRange {
@@ -37,7 +39,8 @@ RevenueCase revenue_case_of(const Fact *f, RevenueRole role)
                 .was_erased_unclosed = f->outcome == OUTCOME_FORGOTTEN,
                 .is_erased = wall_is_set(f->forgotten_at),
         };
-        /* Erasures by releases up to 0.6.0 fixed the value that a case may count, or passed it on to a colleague. */
+        /* Erasures by releases up to 0.6.0 fixed the value that a case may count, or passed it on to another case of
+         * the group. */
         const bool is_fixed = f->mark == MARK_RELEASED || f->mark == MARK_OVERRULED;
         if (!f->has_own_value && (is_fixed || (f->erasure_value.is_known && !(c.value > 0)))) {
                 c.value = f->erasure_value.number;
@@ -51,13 +54,14 @@ static bool is_loss(const RevenueCase *c)
         return c->class == VALUE_LOST && c->role != REVENUE_VALUE_ONLY;
 }
 
-/* Whether the case is kept or at risk, and began no earlier than `since`. */
+/* Returns whether the case is in the period, is kept or at risk, and began no earlier than `since`. */
 static bool is_claimant(const RevenueCase *c, WallTime since)
 {
         return c->class < VALUE_LOST && c->role == REVENUE_IN_PERIOD && !wall_before(c->asked_at, since);
 }
 
-/* The latest positive value. That of a duplicate or the like counts only if `with_all`. */
+/* Returns the latest positive value, or `otherwise`. Cases that say nothing about revenue, such as duplicates, count
+ * only if `with_all`. */
 static double value_latest(CaseRange cases, bool with_all, double otherwise)
 {
         EACH_CASE (c, cases)
@@ -66,8 +70,9 @@ static double value_latest(CaseRange cases, bool with_all, double otherwise)
         return otherwise;
 }
 
-/* What the losses among these cases leave of the value, for a case that began at `at`. Infinite: the value is unknown.
- * A value that has fallen since a loss may already reflect it, so the loss is then taken from the former value. */
+/* Returns what the losses among these cases leave of the value, for a case that began at `at`; infinity if the value
+ * is unknown. A value that has fallen since a loss may already reflect it, so the loss is then taken from the former
+ * value. */
 static double value_left(CaseRange cases, double value, WallTime at)
 {
         double left = value > 0 ? value : INFINITY, taken = 0;
@@ -88,7 +93,8 @@ static double amount_capped(double amount, double sum, double left)
         return !(left > 0) ? 0 : sum > left ? amount * left / sum : amount;
 }
 
-/* Losses without an amount divide what those with one leave. Returns the rest. */
+/* Sets the worth of the round's losses with this role, and returns what is left. Losses without an amount share what
+ * those with one leave. */
 static double losses_settle(CaseRange round, RevenueRole role, double left)
 {
         double sum = 0, wholes = 0;
@@ -106,7 +112,7 @@ static double losses_settle(CaseRange round, RevenueRole role, double left)
         return wholes > 0 ? 0 : rest;
 }
 
-/* At risk while a case is unclosed or disputed; otherwise the latest case decides. */
+/* The group is at risk while a case is unclosed or disputed. Otherwise its latest case decides. */
 static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
 {
         const RevenueCase *latest = NULL;
@@ -161,7 +167,7 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
         return status == VALUE_CLASS_MAX && has_loss ? VALUE_LOST : status;
 }
 
-/* The round that begins with the first of these cases. *ret_last_loss: NULL if it has none. */
+/* Returns the round that begins with the first of these cases. *ret_last_loss is NULL if it has no loss. */
 static CaseRange round_first(CaseRange cases, const RevenueCase **ret_last_loss)
 {
         CaseRange round = { cases.first, cases.first };
@@ -183,7 +189,8 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
                         c->worth = isnan(c->amount) ? c->value : c->amount;
                 return (GroupRevenue){ 0, status_of(all, WALL_NONE, true) };
         }
-        /* A loss counts the value that the account had then. A later one, or a duplicate's, serves only if there is no other. */
+        /* A loss counts the value that the account had at that time. A later value, or a duplicate's, is used only
+         * if there is no other. */
         double value = value_latest(all, false, value_latest(all, true, 0));
         CaseRange tail = all;
         for (CaseRange round = { cases, cases }; round.end < all.end;) {

@@ -18,7 +18,7 @@ static bool is_in_unit(const Improvement *m, Text unit)
         return !m->unit.data || text_equal(m->unit, unit);
 }
 
-/* Unknown: the case has no cause yet, its comment is erased, or the topic is no longer configured. */
+/* Returns TRUTH_UNKNOWN if the case has no cause yet, its comment is erased, or the topic is no longer configured. */
 static Truth fact_matches(const MatchScan *scan, const Fact *f)
 {
         const Improvement *m = scan->improvement;
@@ -38,13 +38,14 @@ static Truth fact_matches(const MatchScan *scan, const Fact *f)
         return expr_eval(topic->when, &r, scan->scratch) == TRUTH_TRUE ? TRUTH_TRUE : TRUTH_FALSE;
 }
 
-/* A topic counts each response on its own day. By case, complaints that join an older case would look like a decline. */
+/* A topic counts each response on its own day. If it counted cases, complaints that join an older case would look
+ * like a decline. */
 static int facts_scan(Store *store, MatchScan *scan, WallTime from, WallTime until, FactVisit visit)
 {
         return (scan->improvement->topic.data ? store_fact_responses : store_facts)(store, from, until, visit, scan);
 }
 
-/* NULL: the day is in neither period. */
+/* Returns NULL if the day is in neither period. */
 static RateCounts *counts_find(MatchScan *scan, Text unit, int64_t day)
 {
         RateSeries *series = is_in_unit(scan->improvement, unit) ? &scan->own : &scan->others;

@@ -44,7 +44,7 @@ int ledger_add_unlinked_losses(Ledger *ledger, Store *store)
         return ledger->config->reports.is_value_per_case ? 0 : store_unlinked_losses(store, unlinked_loss_add, ledger);
 }
 
-/* A million cases take a while, and alerts go first. */
+/* Sorting a million cases takes a while, so this regularly yields the CPU to the threads that send alerts. */
 static int case_order(const void *a, const void *b, void *userdata)
 {
         const RevenueCase *x = a, *y = b;
@@ -72,7 +72,7 @@ size_t ledger_group_size(const Ledger *ledger, size_t first)
         return end - first;
 }
 
-/* As a JSON array: the groups in which a case has no value. Absent: there are none. */
+/* Returns a JSON array of the groups in which a case has no value, or an absent Text if there are none. */
 static Text groups_unvalued(const Ledger *ledger, Arena *arena)
 {
         Buffer b = buffer_in(arena);

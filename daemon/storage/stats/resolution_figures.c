@@ -27,7 +27,8 @@ const Resolution *fact_first_no(const Fact *f, WallTime now)
         return NULL;
 }
 
-/* The last attempt that was closed by its deadline; NULL if any was missed. Erasure resolves nothing. */
+/* Returns the last attempt that was closed by its deadline, or NULL if any attempt missed it. An erasure is not a
+ * resolution. */
 static const Resolution *closed_in_time(const Fact *f, WallTime now)
 {
         const Resolution *found = NULL;

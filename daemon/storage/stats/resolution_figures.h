@@ -5,9 +5,11 @@
 
 #include "stats/figures.h"
 
-CustomerView resolution_answer(const Resolution *r, WallTime now); /* a yes only if a resolution is claimed */
+/* Returns the customer's reply about this attempt. A yes counts only if the outcome claims a resolution. */
+CustomerView resolution_answer(const Resolution *r, WallTime now);
 bool resolution_is_missed(const Resolution *r, WallTime now);
-const Resolution *fact_first_no(const Fact *f, WallTime now); /* NULL: the customer has not said no */
+/* Returns the first attempt that the customer called unresolved, or NULL. */
+const Resolution *fact_first_no(const Fact *f, WallTime now);
 
-/* Sets the values of the attempt f->attempt, other than its miss. */
+/* Sets what the attempt f->attempt adds to each figure. A missed deadline is counted elsewhere. */
 void resolution_values(const Fact *f, WallTime now, double v[static FIGURE_MAX]);

@@ -48,7 +48,7 @@ static Text cell_name(const ScoreScan *scan, const ScoreCell *cell, ScoreGroupin
         return by == SCORES_BY_UNIT ? cell->unit : by == SCORES_BY_SOURCE ? cell->source : cell->department;
 }
 
-/* Where the group with this name is, or belongs. */
+/* Returns the index at which the group with this name is, or would be inserted. */
 static size_t group_position(const ScoreTable *t, Text name)
 {
         size_t low = 0;

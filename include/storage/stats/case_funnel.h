@@ -6,7 +6,8 @@
 #include "stats/quantity.h"
 #include "store/reporting.h"
 
-/* In order of progress. Each group is what remains beside the step that follows it. */
+/* The stages, in order of progress. Each block lists where the cases are that have not reached the funnel's next
+ * step. */
 typedef enum CaseStage {
         STAGE_WAITING,
         STAGE_UNREACHABLE,
@@ -27,15 +28,15 @@ typedef enum CaseStage {
         STAGE_MAX,
 } CaseStage;
 
-/* A number of the funnel, and so a list of cases. Below STAGE_MAX it is a CaseStage. */
+/* One count of the funnel, which also selects a list of cases. Values below STAGE_MAX are a CaseStage. */
 typedef enum FunnelItem {
         FUNNEL_CONTACTED = STAGE_MAX,
         FUNNEL_RESOLVED,
         FUNNEL_ASKED,
-        FUNNEL_SAID_NO,   /* at least once */
+        FUNNEL_SAID_NO,   /* The customer has replied "not resolved" at least once. */
         FUNNEL_CORRECTED, /* confirmed, after staff had changed the address */
-        FUNNEL_REDIRECTED, /* asked there, without an answer */
-        FUNNEL_HANDLED,   /* of those who count as contacted: closed as already handled, without a contact */
+        FUNNEL_REDIRECTED, /* asked at an address that staff had changed, without a reply */
+        FUNNEL_HANDLED,   /* closed as already handled without a contact, which counts as contacted */
         FUNNEL_ITEM_MAX,
 } FunnelItem;
 
@@ -44,18 +45,19 @@ typedef struct CaseFunnel {
 } CaseFunnel;
 
 CaseStage case_stage(const Fact *f, WallTime now);
-uint32_t funnel_items(const Fact *f, WallTime now); /* a bit for each item that counts the case */
+uint32_t funnel_items(const Fact *f, WallTime now); /* Returns a bit for each FunnelItem that counts the case. */
 void funnel_add(CaseFunnel *funnel, const Fact *f, WallTime now);
 
 const char *funnel_item_key(FunnelItem item);   /* in JSON, and for the list filter "figure" */
-const char *funnel_item_title(FunnelItem item); /* a phrase */
+const char *funnel_item_title(FunnelItem item); /* a translatable phrase */
 
-/* The member "funnel": {"steps": [{"key", "title", "count", "percent", "is_hidden", "remainders": [{"key", "title",
- * "count"}]}], "remarks": [like remainders], "cases", "asked", "confirmed", "first_time"}; null with fewer than at_least cases.
- * The customer's steps are hidden if nobody was to be asked. */
+/* Writes the JSON member "funnel": {"steps": [{"key", "title", "count", "percent", "is_hidden", "remainders":
+ * [{"key", "title", "count"}]}], "remarks": [like remainders], "cases", "asked", "confirmed", "first_time"}. It is
+ * null with fewer than at_least cases. The steps that need the customer's reply are hidden if messages to customers
+ * were off. */
 void funnel_write(JsonWriter *w, const CaseFunnel *funnel, int64_t at_least, Text first_time, const Notation *notation);
 
-/* The same as a view for plain text. */
+/* The template that renders that member as plain text. */
 #define FUNNEL_TEXT                                                                                         \
         "{*funnel}\n{*steps}{?is_hidden}{;}{title}: {count}\n{*remainders}  ({title}: {count})\n{/}{/}{/}" \
         "{*remarks}{title}: {count}\n{/}{?first_time}{first_time}\n{/}{/}"

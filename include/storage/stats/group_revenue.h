@@ -5,7 +5,7 @@
 
 #include "store/reporting.h"
 
-/* What a case is to the period in question. Concurrent losses take their part of the value in this order. */
+/* A case's role in the reported period. Concurrent losses take their part of the value in this order. */
 typedef enum RevenueRole {
         REVENUE_PRIOR_LOSS,   /* lost before the period; it reduces what the other cases can count */
         REVENUE_IN_PERIOD,    /* it began in the period */
@@ -16,7 +16,7 @@ typedef enum RevenueRole {
 /* A report keeps one for each of its cases, so the members are narrow. */
 typedef struct RevenueCase {
         int64_t group;
-        WallTime asked_at, lost_at; /* the latter only if its class is VALUE_LOST */
+        WallTime asked_at, lost_at; /* lost_at is set only for VALUE_LOST. */
         double amount;              /* entered at closing; NAN: none */
         double value;               /* NAN: unknown. group_revenue() replaces it with the account's value for this case. */
         double worth;               /* the result: what the case adds to the sum of its class; NAN: unknown */
@@ -25,17 +25,18 @@ typedef struct RevenueCase {
         bool is_unclosed : 1, is_disputed : 1, was_erased_unclosed : 1;
 
         /* For reports; group_revenue() ignores these. */
-        bool is_counted : 1, is_erased : 1;           /* the former: it is in the report's scope */
-        bool has_answer_figure : 1, is_confirmed : 1; /* it is among the n of kept_confirmed; the customer has said yes */
+        bool is_counted : 1, is_erased : 1;           /* is_counted: the case is in the report's scope. */
+        bool has_answer_figure : 1, is_confirmed : 1; /* The case is in the sample of kept_confirmed; its customer has confirmed. */
         uint16_t labels[4];                           /* its row in each of the report's groupings */
 } RevenueCase;
 
 typedef struct GroupRevenue {
-        double value;      /* the latest or, if it is lost, the highest at a loss; 0: unknown */
+        double value;      /* The account's latest value or, if it is lost, its highest value at a loss; 0: unknown. */
         ValueClass status; /* VALUE_CLASS_MAX: no case says anything about revenue */
 } GroupRevenue;
 
 /* The fact needs the columns REVENUE_COLUMNS of store/internal.h. */
 RevenueCase revenue_case_of(const Fact *f, RevenueRole role);
-/* The cases must be sorted by asked_at and number. With reports.value_per = "case", each is worth its own amount or value. */
+/* Sets each case's worth, and returns the group's value and status. The cases must be sorted by asked_at and number.
+ * With reports.value_per = "case", each is worth its own amount or value. */
 GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_case);

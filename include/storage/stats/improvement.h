@@ -11,12 +11,12 @@ typedef struct ImprovementEffect {
         int64_t days;        /* in each of the two periods; the day of completion is in neither */
         bool is_preliminary; /* the period after completion is still running */
         RateChange own;
-        RateChange others; /* of the other units, over the same days */
+        RateChange others; /* the change in the other units, over the same days */
 } ImprovementEffect;
 
-/* Of a completed improvement, from the days before today. */
+/* Compares the rates before and after a completed improvement, using the days before today. */
 int improvement_effect(Store *store, const Config *config, const Improvement *m, WallTime now,
                        ImprovementEffect *ret) MUST_CHECK;
-/* The figures of the query's cases that match. */
+/* Computes the figures for those of the query's cases that match the improvement. */
 int improvement_figures(Store *store, const Config *config, const Improvement *m, FigureQuery query,
                         Figures *ret) MUST_CHECK;

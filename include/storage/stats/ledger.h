@@ -11,19 +11,19 @@ typedef bool (*FactTest)(const Fact *f, const void *userdata);
 typedef struct Ledger {
         const Config *config;
         WallTime from, until; /* the period, half-open; unset: no bound */
-        FactTest is_visible;  /* of the earlier cases that supply a value; NULL: all */
-        const void *viewer;   /* its userdata */
+        FactTest is_visible;  /* Filters the earlier cases that supply a value; NULL accepts all. */
+        const void *viewer;   /* the userdata of is_visible */
         RevenueCase *cases;
         size_t count, capacity;
 } Ledger;
 
 void ledger_done(Ledger *ledger);
 int ledger_add(Ledger *ledger, RevenueCase c) MUST_CHECK;
-/* Adds what store_unlinked_losses() has for the period. */
+/* Adds the losses from store_unlinked_losses() that affect the period. */
 int ledger_add_unlinked_losses(Ledger *ledger, Store *store) MUST_CHECK;
-/* By group, and within each as group_revenue() needs them. */
+/* Sorts by group, and within each group as group_revenue() requires. */
 void ledger_sort(Ledger *ledger);
-/* In a sorted ledger: the number of cases in the group that begins at this index. */
+/* Returns the number of cases in the group that begins at this index of a sorted ledger. */
 size_t ledger_group_size(const Ledger *ledger, size_t first);
 /* Call it once the period's cases and the earlier losses are added. It looks up missing values, sorts, and sets each worth. */
 int ledger_settle(Ledger *ledger, Store *store) MUST_CHECK;

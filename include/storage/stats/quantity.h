@@ -9,12 +9,12 @@ typedef enum Quantity {
         QUANTITY_SHARE, /* 0 to 1 */
         QUANTITY_SECONDS,
         QUANTITY_SCORE,  /* any number with one decimal */
-        QUANTITY_CHANGE, /* the same with its sign */
+        QUANTITY_CHANGE, /* one decimal, always with a sign */
         QUANTITY_MONEY,
         QUANTITY_PERCENT, /* 0 to 100 */
         QUANTITY_POINTS,  /* a whole number with its sign */
 } Quantity;
 
-/* Absent for NAN. */
+/* These format a value or a range. The result is absent for NAN. */
 Text quantity_text(Quantity quantity, double value, const Notation *notation, Arena *arena);
 Text quantity_range(Quantity quantity, double low, double high, const Notation *notation, Arena *arena);

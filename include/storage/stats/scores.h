@@ -21,13 +21,13 @@ typedef enum ScoreGrouping {
 
 const char *score_grouping_text(ScoreGrouping by);
 bool score_grouping_parse(Text text, ScoreGrouping *ret);
-/* For the groupings by time: "2026-11-20", a week's Monday, "2026-11", "2026-Q4" or "2026". */
+/* Returns the name of the day's group: "2026-11-20", a week's Monday, "2026-11", "2026-Q4" or "2026". */
 Text score_time_name(ScoreGrouping by, int64_t day, Arena *arena);
 
 typedef struct ScoreSelection {
         ScoreGrouping by;
-        ScoreGrouping scope; /* only the group of this grouping ... */
-        Text name;           /* ... with this name; absent: all */
+        ScoreGrouping scope; /* With `name`, it restricts the query to one group of this grouping. */
+        Text name;           /* absent: no restriction */
 } ScoreSelection;
 
 typedef struct ScoreQuery {
@@ -38,7 +38,7 @@ typedef struct ScoreQuery {
 } ScoreQuery;
 
 typedef struct ScoreGroup {
-        Text name; /* empty: those without one */
+        Text name; /* empty for the responses that have no such name */
         ScoreCounts current, previous;
 } ScoreGroup;
 
@@ -50,7 +50,7 @@ typedef struct ScoreDay {
 typedef struct ScoreTable {
         ScoreGroup total;
         ScoreGroup **groups; /* by name, the nameless last */
-        ScoreDay *days;      /* those of the period that have responses, oldest first */
+        ScoreDay *days;      /* the days of the period that have responses, oldest first */
         size_t group_count, day_count;
 } ScoreTable;
 

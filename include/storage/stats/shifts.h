@@ -1,4 +1,5 @@
-/* shifts.h - a unit's control charts from what is stored, and what is known of a point that went beyond its limit.
+/* shifts.h - builds a unit's control charts from the stored daily counts, and describes a point that has exceeded
+ * its limit.
  * Owns:    nothing; results are in the arena.
  * Units:   days since 1970, in the company's zone.
  * Errors:  those of the store. */
@@ -8,29 +9,33 @@
 #include "stats/figures.h"
 #include "store/tallies.h"
 
-/* What a chart is of. */
+/* The daily counts behind one chart. */
 typedef struct ChartSeries {
-        Text unit, cause; /* no cause: the unit's unhappy answers */
-        TallyList days;   /* of a cause, `unhappy` are its cases */
+        Text unit, cause; /* Without a cause, it counts all of the unit's flagged responses. */
+        TallyList days;   /* With a cause, `unhappy` counts the cases with that cause. */
 } ChartSeries;
 
-Text series_name(Text unit, Text cause, Arena *arena); /* of a TALLY_CAUSE; with the cause "": of all together */
-bool series_of_name(const Config *config, Text name, ChartSeries *ret); /* false: no cause of a unit that there is */
+/* Returns the name of a TALLY_CAUSE. The cause "" stands for all causes together. */
+Text series_name(Text unit, Text cause, Arena *arena);
+/* Parses such a name. Returns false unless it names a configured cause and unit. */
+bool series_of_name(const Config *config, Text name, ChartSeries *ret);
 int series_load(Store *store, ChartSeries *s, Arena *arena) MUST_CHECK;
-int64_t series_last_day(const ChartSeries *s, int64_t today); /* that can be judged */
+/* Returns the last day whose counts are complete enough to evaluate. */
+int64_t series_last_day(const ChartSeries *s, int64_t today);
 void series_chart(const ChartSeries *s, const Config *config, int64_t today, Chart *ret);
 
-/* In rising order of what it asks of a leader. */
+/* The kinds of variation, from the least to the most in need of attention. */
 typedef enum Variation {
-        VARIATION_UNKNOWN, /* it has no limit yet, or has never occurred */
+        VARIATION_UNKNOWN, /* The chart has no limit yet, or the cause has never occurred. */
         VARIATION_COMMON,
         VARIATION_SPECIAL,
 } Variation;
 
-/* Of the days that were judged after the day `from` began, up to when `until` did. */
+/* Classifies the variation of the days that were evaluated between the start of day `from` and the start of day
+ * `until`. */
 int series_variation(Store *store, const Config *config, ChartSeries s, int64_t from, int64_t until, Variation *ret) MUST_CHECK;
 
-/* Those that this person leads or has people in; absent: all. */
+/* Lists the units that these managers lead or have people in, or all units if there are no managers. */
 Text *units_under(const Config *config, const Leaders *under, WallTime now, Arena *arena, size_t *ret_count);
 
 typedef struct ShiftReader {
@@ -38,10 +43,12 @@ typedef struct ShiftReader {
         const Config *config;
         WallTime now;
         const Language *language;
-        Text (*token)(const void *userdata, int64_t case_number); /* of their link to it; may be NULL */
+        /* Returns the token for the reader's link to a case. It may be NULL. */
+        Text (*token)(const void *userdata, int64_t case_number);
         const void *userdata;
 } ShiftReader;
 
-/* An object: before, during and after, and the customers' cases. */
+/* Writes a JSON object with the rates before, during and after the shift, and the customers' cases. */
 int shift_write(JsonWriter *w, const Shift *shift, const ShiftReader *reader) MUST_CHECK;
-int case_shift_write(JsonWriter *w, const Case *c, const ShiftReader *reader) MUST_CHECK; /* as "shift", if it has one */
+/* Writes the member "shift", if the case has one. */
+int case_shift_write(JsonWriter *w, const Case *c, const ShiftReader *reader) MUST_CHECK;
