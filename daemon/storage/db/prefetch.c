@@ -12,8 +12,8 @@ struct Known {
         uint64_t subject; /* hash of statement and keys */
         Text whole;       /* the statement's index and all parameters */
         int64_t era;      /* the statement's entry in Ahead.eras when this was added */
-        Cursor *cursor;   /* NULL for entries of ahead_note() and ahead_learn() */
-        bool is_learnt;   /* added by ahead_learn() */
+        Cursor *cursor;   /* NULL for entries of prefetch_write_record() and prefetch_assume() */
+        bool is_learnt;   /* added by prefetch_assume() */
         /* The number of the only row of the result that was written since; 0: none was; -1: several or unknown ones
          * were. */
         int64_t written;
@@ -25,7 +25,7 @@ struct Ahead {
         /* The statements whose Lookup names a table. The list ends with NULL. */
         const Statement *lookups[STATEMENTS_MAX + 1];
         int64_t eras[STATEMENTS_MAX];  /* incremented to invalidate all results of a statement */
-        int64_t lasts[STATEMENTS_MAX]; /* See ahead_last(). */
+        int64_t lasts[STATEMENTS_MAX]; /* See prefetch_highest_number(). */
         Known *buckets[BUCKETS];
 };
 
@@ -38,7 +38,7 @@ static uint64_t key_hash(Text text)
         return hash;
 }
 
-static uint64_t subject_of(const Statement *q, const BoundValue *marks)
+static uint64_t lookup_hash(const Statement *q, const BoundValue *marks)
 {
         uint64_t parts[1 + COUNT_OF(q->prefetch->keys)] = { q->index };
         for (size_t i = 0; marks && i < COUNT_OF(q->prefetch->keys) && q->prefetch->keys[i].kind; i++)
@@ -46,7 +46,7 @@ static uint64_t subject_of(const Statement *q, const BoundValue *marks)
         return text_hash((Text){ (const char *)parts, sizeof(parts) });
 }
 
-static Text whole_of(Ahead *a, const Statement *statement, const BoundValue *marks)
+static Text query_key(Ahead *a, const Statement *statement, const BoundValue *marks)
 {
         Buffer b = buffer_in(a->memory);
         buffer_put_integer(&b, (int64_t)statement->index);
@@ -69,8 +69,8 @@ static void known_add(Ahead *a, Known known)
 static const Known *known_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
 {
         ArenaMark start = arena_mark(a->memory);
-        Text whole = whole_of(a, q, marks);
-        const Known *k = a->buckets[subject_of(q, marks) % BUCKETS];
+        Text whole = query_key(a, q, marks);
+        const Known *k = a->buckets[lookup_hash(q, marks) % BUCKETS];
         while (k && (k->era != a->eras[q->index] || (k->written != 0 && k->written != but_for) ||
                      !text_equal(k->whole, whole)))
                 k = k->next;
@@ -78,7 +78,7 @@ static const Known *known_find(Ahead *a, const Statement *q, const BoundValue *m
         return k;
 }
 
-static Cursor *answer_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
+static Cursor *result_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
 {
         const Known *k = known_find(a, q, marks, but_for);
         return k ? k->cursor : NULL;
@@ -86,7 +86,7 @@ static Cursor *answer_find(Ahead *a, const Statement *q, const BoundValue *marks
 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
 
-void ahead_set(Db *db, bool is_asking)
+void prefetch_phase_set(Db *db, bool is_asking)
 {
         must(db->is_shared && (db->has_begun || db->asks_first));
         if (!db->ahead) {
@@ -100,23 +100,23 @@ void ahead_set(Db *db, bool is_asking)
         db->ahead->is_asking = is_asking;
 }
 
-bool ahead_ask(Db *db, const Statement *statement, const BoundValue *marks)
+bool prefetch_send(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
         const Statement *q = a && statement->prefetch ? statement : NULL;
-        if (q && (a->is_asking || q->prefetch->recurs) && !answer_find(a, q, marks, 0))
-                known_add(a, (Known){ NULL, subject_of(q, marks), whole_of(a, statement, marks), a->eras[q->index],
+        if (q && (a->is_asking || q->prefetch->recurs) && !result_find(a, q, marks, 0))
+                known_add(a, (Known){ NULL, lookup_hash(q, marks), query_key(a, statement, marks), a->eras[q->index],
                                       a->is_asking ? db->driver->ask_ahead(db, statement, marks)
                                                    : db->driver->ask(db, statement, marks, false) });
         return q && a->is_asking;
 }
 
-Cursor *ahead_answer(Db *db, const Statement *statement, const BoundValue *marks)
+Cursor *prefetch_result(Db *db, const Statement *statement, const BoundValue *marks)
 {
-        return db->ahead && statement->prefetch ? answer_find(db->ahead, statement, marks, 0) : NULL;
+        return db->ahead && statement->prefetch ? result_find(db->ahead, statement, marks, 0) : NULL;
 }
 
-bool ahead_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number)
+bool prefetch_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number)
 {
         const Driver *d = db->driver;
         Ahead *a = db->ahead;
@@ -131,21 +131,21 @@ bool ahead_finds_only(Db *db, const Statement *statement, const BoundValue *mark
         return r == 0;
 }
 
-void ahead_learn(Db *db, const Statement *statement, const BoundValue *marks)
+void prefetch_assume(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
         if (a)
-                known_add(a, (Known){ NULL, subject_of(statement, marks), whole_of(a, statement, marks),
+                known_add(a, (Known){ NULL, lookup_hash(statement, marks), query_key(a, statement, marks),
                                       a->eras[statement->index], .is_learnt = true });
 }
 
-bool ahead_has_learnt(Db *db, const Statement *statement, const BoundValue *marks)
+bool prefetch_is_assumed(Db *db, const Statement *statement, const BoundValue *marks)
 {
         const Known *k = db->ahead ? known_find(db->ahead, statement, marks, 0) : NULL;
         return k && k->is_learnt;
 }
 
-int64_t *ahead_last(Db *db, const Statement *statement)
+int64_t *prefetch_highest_number(Db *db, const Statement *statement)
 {
         return &db->ahead->lasts[statement->index];
 }
@@ -164,7 +164,7 @@ void ahead_end(Db *db)
 
 /* ---- writing ----------------------------------------------------------------------------------------------------- */
 
-static void row_forget(Ahead *a, const Statement *q, const Table *t, const void *row)
+static void row_invalidate(Ahead *a, const Statement *q, const Table *t, const void *row)
 {
         const int64_t number = *(const int64_t *)((const char *)row + t->columns->offset);
         BoundValue marks[COUNT_OF(q->prefetch->keys)] = { 0 };
@@ -176,14 +176,14 @@ static void row_forget(Ahead *a, const Statement *q, const Table *t, const void 
                         marks[i].integer =
                                 q->prefetch->keys[i].kind == COLUMN_INT32 ? *(const int32_t *)at : *(const int64_t *)at;
         }
-        const uint64_t subject = subject_of(q, marks);
+        const uint64_t subject = lookup_hash(q, marks);
         for (Known *k = a->buckets[subject % BUCKETS]; k; k = k->next)
                 if (k->subject == subject && (k->cursor || k->is_learnt))
                         k->written = number > 0 && (k->written == 0 || k->written == number) ? number : -1;
 }
 
 /* Returns the table that the statement writes, or an absent Text if it may write any. */
-static Text table_written(const Statement *statement)
+static Text written_table_name(const Statement *statement)
 {
         static const char *const verbs[] = { "INSERT INTO ", "UPDATE ", "DELETE FROM " };
         for (size_t i = 0; i < COUNT_OF(verbs); i++) {
@@ -194,20 +194,20 @@ static Text table_written(const Statement *statement)
         return TEXT_NONE;
 }
 
-void ahead_written(Db *db, const Statement *statement, const void *row)
+void prefetch_invalidate(Db *db, const Statement *statement, const void *row)
 {
         Ahead *a = db->ahead;
         must(!a->is_asking);
         if (statement->keeps_prefetched)
                 return;
-        const Text table = table_written(statement);
+        const Text table = written_table_name(statement);
         const bool is_of_row = row && statement->row_key.count > 0;
         for (const Statement **each = a->lookups; *each; each++) {
                 const Statement *q = *each;
                 if (table.data && !text_is(table, q->prefetch->table))
                         continue;
                 if (is_of_row && q->prefetch->keys[0].kind) {
-                        row_forget(a, q, statement_table(db, statement), row);
+                        row_invalidate(a, q, statement_table(db, statement), row);
                 } else if (!is_of_row || db->bindings[statement->index].how == '?') {
                         a->eras[q->index]++;
                         a->lasts[q->index] = 0;
@@ -215,17 +215,17 @@ void ahead_written(Db *db, const Statement *statement, const void *row)
         }
 }
 
-void ahead_note(Db *db, const Statement *statement, const BoundValue *marks)
+void prefetch_write_record(Db *db, const Statement *statement, const BoundValue *marks)
 {
-        Text whole = whole_of(db->ahead, statement, marks);
+        Text whole = query_key(db->ahead, statement, marks);
         known_add(db->ahead, (Known){ .subject = text_hash(whole), .whole = whole });
 }
 
-int ahead_notes(Db *db, const Statement *statement, const BoundValue *marks)
+int prefetch_write_count(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
         ArenaMark start = arena_mark(a->memory);
-        Text whole = whole_of(a, statement, marks);
+        Text whole = query_key(a, statement, marks);
         int count = 0;
         for (const Known *k = a->buckets[text_hash(whole) % BUCKETS]; k; k = k->next)
                 count += text_equal(k->whole, whole);

@@ -12,26 +12,27 @@ static const Table *table_named(const Table *t, Text name)
         return t;
 }
 
-static bool is_change(char how)
+static bool is_assignment_list(char how)
 {
         return how == '=' || how == '~' || how == '+';
 }
 
-static bool is_named(const Column *c, char how)
+static bool column_is_listed(const Column *c, char how)
 {
-        return c->kind != COLUMN_OF_VIEW && !(c->is_fixed && is_change(how)) && !(c->is_seldom && how == '~');
+        return c->kind != COLUMN_OF_VIEW && !(c->is_fixed && is_assignment_list(how)) && !(c->is_seldom && how == '~');
 }
 
 static void put_columns(Buffer *b, const Table *t, char how)
 {
         const char *comma = "";
         for (const Column *c = t->columns; c < t->columns + t->count; c++) {
-                if (!is_named(c, how))
+                if (!column_is_listed(c, how))
                         continue;
                 if (how == '+')
                         buffer_putf(b, "%s%s = %s.%s + excluded.%s", comma, c->name, t->name, c->name, c->name);
                 else
-                        buffer_putf(b, "%s%s%s", comma, how == '?' ? "?" : c->name, is_change(how) ? " = ?" : "");
+                        buffer_putf(b, "%s%s%s", comma, how == '?' ? "?" : c->name,
+                                    is_assignment_list(how) ? " = ?" : "");
                 comma = ", ";
         }
 }
@@ -65,7 +66,7 @@ int row_bind(Db *db, const Table *t, char how, const void *row, BoundValue marks
         arena_reset(db->scratch);
         for (const Column *c = t->columns, *end = c + t->count; c < end && r >= 0; c++) {
                 const void *at = (const char *)row + c->offset;
-                if (!is_named(c, how))
+                if (!column_is_listed(c, how))
                         continue;
                 BoundValue *mark = &marks[count++];
                 switch (c->kind) {

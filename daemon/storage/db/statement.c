@@ -38,7 +38,8 @@ const Table *statement_table(const Db *db, const Statement *statement)
 
 /* ---- writing ----------------------------------------------------------------------------------------------------- */
 
-static int marks_make(Db *db, const Statement *statement, const void *row, const BoundValue *values, BoundValue *marks)
+static int parameters_bind(Db *db, const Statement *statement, const void *row, const BoundValue *values,
+                           BoundValue *marks)
 {
         int count =
                 row ? row_bind(db, statement_table(db, statement), db->bindings[statement->index].how, row, marks) : 0;
@@ -52,45 +53,49 @@ static int marks_make(Db *db, const Statement *statement, const void *row, const
         return 0;
 }
 
-static int change(Db *db, const Statement *statement, const void *row, const BoundValue *values, int64_t *ret_number)
+static int write_and_wait(Db *db, const Statement *statement, const void *row, const BoundValue *values,
+                          int64_t *ret_number)
 {
         BoundValue marks[MARKS_MAX];
-        int r = marks_make(db, statement, row, values, marks);
+        int r = parameters_bind(db, statement, row, values, marks);
         if (r >= 0)
                 r = db->driver->change(db, statement, marks, ret_number);
         if (r > 0 && db->ahead)
-                ahead_written(db, statement, row);
+                prefetch_invalidate(db, statement, row);
         return r;
 }
 
-static int defer(Db *db, const Statement *statement, const void *row, const BoundValue *values, bool changes_one)
+static int write_deferred(Db *db, const Statement *statement, const void *row, const BoundValue *values,
+                          bool changes_one)
 {
         BoundValue marks[MARKS_MAX];
-        int r = marks_make(db, statement, row, values, marks);
+        int r = parameters_bind(db, statement, row, values, marks);
         if (r >= 0)
                 r = db->driver->defer(db, statement, marks, changes_one);
         if (db->ahead)
-                ahead_written(db, statement, row);
+                prefetch_invalidate(db, statement, row);
         return r < 0 ? r : 1;
 }
 
 int statement_change(Db *db, const Statement *statement, const void *row, const BoundValue *values)
 {
-        return change(db, statement, row, values, NULL);
+        return write_and_wait(db, statement, row, values, NULL);
 }
 
 int statement_change_one(Db *db, const Statement *statement, const void *row, const BoundValue *values)
 {
-        return db->ahead ? defer(db, statement, row, values, true) : change(db, statement, row, values, NULL);
+        return db->ahead ? write_deferred(db, statement, row, values, true)
+                         : write_and_wait(db, statement, row, values, NULL);
 }
 
 int statement_run(Db *db, const Statement *statement, const void *row, const BoundValue *values)
 {
-        int r = db->driver->defer ? defer(db, statement, row, values, false) : change(db, statement, row, values, NULL);
+        int r = db->driver->defer ? write_deferred(db, statement, row, values, false)
+                                  : write_and_wait(db, statement, row, values, NULL);
         return MIN_OF(r, 0);
 }
 
-static int64_t *number_in(const Db *db, const Statement *statement, void *row)
+static int64_t *row_number_member(const Db *db, const Statement *statement, void *row)
 {
         const Column *number = statement_table(db, statement)->columns;
         must(number->kind == COLUMN_NUMBER);
@@ -99,19 +104,19 @@ static int64_t *number_in(const Db *db, const Statement *statement, void *row)
 
 int row_add(Db *db, const Statement *statement, void *row)
 {
-        return change(db, statement, row, NULL, number_in(db, statement, row));
+        return write_and_wait(db, statement, row, NULL, row_number_member(db, statement, row));
 }
 
 int row_add_new(Db *db, const Statement *statement, const Statement *last, void *row)
 {
-        int64_t *number = number_in(db, statement, row), *highest = ahead_last(db, last);
+        int64_t *number = row_number_member(db, statement, row), *highest = prefetch_highest_number(db, last);
         if (*number != 0)
                 return row_add(db, statement, row);
         int r = *highest != 0 ? 0 : number_find(db, last, NULL, 0, highest);
         if (r < 0)
                 return r;
         *number = *highest + 1;
-        r = defer(db, statement, row, NULL, true);
+        r = write_deferred(db, statement, row, NULL, true);
         *highest = *number;
         return r;
 }
@@ -119,16 +124,16 @@ int row_add_new(Db *db, const Statement *statement, const Statement *last, void 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
 
 /* Returns a cursor over the prefetched or a fresh result, or NULL in the prefetch phase. */
-static Cursor *ask(Db *db, const Statement *statement, const BoundValue *values, bool is_long)
+static Cursor *cursor_open(Db *db, const Statement *statement, const BoundValue *values, bool is_long)
 {
-        if (db->ahead && ahead_ask(db, statement, values))
+        if (db->ahead && prefetch_send(db, statement, values))
                 return NULL;
-        Cursor *known = db->ahead ? ahead_answer(db, statement, values) : NULL;
+        Cursor *known = db->ahead ? prefetch_result(db, statement, values) : NULL;
         return known ? db->driver->again(known) : db->driver->ask(db, statement, values, is_long);
 }
 
 /* Limits the memory that one list of large rows may take. */
-static bool is_heavy(const Arena *arena)
+static bool arena_is_at_limit(const Arena *arena)
 {
         return arena_bytes(arena) >= (size_t)memory_share(32, 1 << 20, 64 << 20);
 }
@@ -138,7 +143,7 @@ int rows_find(Db *db, const Statement *statement, const BoundValue *values, Aren
         const Driver *d = db->driver;
         const Table *t = statement_table(db, statement);
         int r;
-        Cursor *s = ask(db, statement, values, t->is_large);
+        Cursor *s = cursor_open(db, statement, values, t->is_large);
         if (!s)
                 return 0;
         char *rows = NULL;
@@ -146,7 +151,7 @@ int rows_find(Db *db, const Statement *statement, const BoundValue *values, Aren
         while ((r = d->step(db, s)) > 0) {
                 rows = arena_grow(arena, rows, count, &capacity, t->row_bytes);
                 r = row_read(db, s, t, arena, rows + count++ * t->row_bytes);
-                if (r < 0 || (t->is_large && is_heavy(arena)))
+                if (r < 0 || (t->is_large && arena_is_at_limit(arena)))
                         break;
         }
         d->done(db, s);
@@ -160,7 +165,7 @@ int row_find(Db *db, const Statement *statement, const BoundValue *values, Arena
 {
         const Driver *d = db->driver;
         const Table *t = statement_table(db, statement);
-        Cursor *s = ask(db, statement, values, false);
+        Cursor *s = cursor_open(db, statement, values, false);
         if (!s)
                 return -EAGAIN;
         int r = d->step(db, s);
@@ -175,7 +180,7 @@ int row_find(Db *db, const Statement *statement, const BoundValue *values, Arena
 int number_find(Db *db, const Statement *statement, const BoundValue *values, int64_t otherwise, int64_t *ret)
 {
         const Driver *d = db->driver;
-        Cursor *s = ask(db, statement, values, false);
+        Cursor *s = cursor_open(db, statement, values, false);
         if (!s) {
                 *ret = otherwise;
                 return 0;

@@ -57,7 +57,7 @@ const char *funnel_item_title(FunnelItem item)
         return ITEMS[item].title;
 }
 
-static CaseStage claim_stage(const Fact *f, WallTime now)
+static CaseStage resolved_case_stage(const Fact *f, WallTime now)
 {
         const Resolution *last = resolution_last(f->resolutions);
         const CustomerView answer = last ? resolution_answer(last, now) : CUSTOMER_SILENT;
@@ -69,7 +69,7 @@ static CaseStage claim_stage(const Fact *f, WallTime now)
 CaseStage case_stage(const Fact *f, WallTime now)
 {
         if (outcome_claims_resolution(f->outcome))
-                return claim_stage(f, now);
+                return resolved_case_stage(f, now);
         if (!wall_is_set(f->reached_at))
                 return f->outcome == OUTCOME_MAX           ? STAGE_WAITING
                        : f->outcome == OUTCOME_UNREACHABLE ? STAGE_UNREACHABLE

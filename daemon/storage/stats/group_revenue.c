@@ -55,7 +55,7 @@ static bool is_loss(const RevenueCase *c)
 }
 
 /* Returns whether the case is in the period, is kept or at risk, and began no earlier than `since`. */
-static bool is_claimant(const RevenueCase *c, WallTime since)
+static bool may_share_value(const RevenueCase *c, WallTime since)
 {
         return c->class < VALUE_LOST && c->role == REVENUE_IN_PERIOD && !wall_before(c->asked_at, since);
 }
@@ -119,7 +119,7 @@ static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
         WallTime risk_until = WALL_NONE;
         bool has_unclosed = false;
         EACH_CASE (c, cases) {
-                if (!is_claimant(c, since) && !(with_losses && is_loss(c)))
+                if (!may_share_value(c, since) && !(with_losses && is_loss(c)))
                         continue;
                 latest = c;
                 has_unclosed |= c->is_unclosed;
@@ -146,23 +146,23 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
                 has_loss |= is_loss(c);
                 if (is_loss(c) && isnan(c->amount))
                         since = wall_later(since, loss_expires_at(c->lost_at));
-                if (is_loss(c) || is_claimant(c, WALL_NONE))
+                if (is_loss(c) || may_share_value(c, WALL_NONE))
                         latest_at = c->asked_at;
         }
         const double left = value_left(all, value, latest_at);
         const ValueClass status = left > 0 ? status_of(tail, since, false) : VALUE_CLASS_MAX;
         double sum = 0, deciding = 0, sharing = 0;
         EACH_CASE (c, all)
-                if (is_claimant(c, since)) {
+                if (may_share_value(c, since)) {
                         const bool decides = c >= tail.first && c->class == status;
                         sum += fmax(c->amount, 0);
                         deciding += decides;
                         sharing += decides && isnan(c->amount);
                 }
         EACH_CASE (c, all)
-                if (is_claimant(c, since) && !isnan(c->amount))
+                if (may_share_value(c, since) && !isnan(c->amount))
                         c->worth = amount_capped(c->amount, sum, left);
-                else if (is_claimant(c, since) && c >= tail.first && c->class == status && !isinf(left))
+                else if (may_share_value(c, since) && c >= tail.first && c->class == status && !isinf(left))
                         c->worth = fmin(left / deciding, fmax(left - sum, 0) / sharing);
         return status == VALUE_CLASS_MAX && has_loss ? VALUE_LOST : status;
 }

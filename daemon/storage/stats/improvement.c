@@ -55,7 +55,7 @@ static RateCounts *counts_find(MatchScan *scan, Text unit, int64_t day)
         return distance < 0 ? &series->before[-distance - 1] : &series->after[distance - 1];
 }
 
-static int responses_count(const void *row, void *userdata)
+static int cell_add_to_rates(const void *row, void *userdata)
 {
         const ScoreCell *cell = row;
         RateCounts *counts = counts_find(userdata, cell->unit, cell->day);
@@ -65,7 +65,7 @@ static int responses_count(const void *row, void *userdata)
 }
 
 /* Shadow and control cases count too, because their responses do. Manual complaints are not among the responses. */
-static int case_count(const Fact *f, void *userdata)
+static int case_add_to_rates(const Fact *f, void *userdata)
 {
         MatchScan *scan = userdata;
         RateCounts *counts = counts_find(scan, f->unit, zone_day(scan->config->zone, f->asked_at));
@@ -88,11 +88,11 @@ int improvement_effect(Store *store, const Config *config, const Improvement *m,
                 *ret = (ImprovementEffect){ 0, true, { RATE_TOO_EARLY }, { RATE_TOO_EARLY } };
                 return 0;
         }
-        int r = store_scores(store, done - RATE_DAYS_MAX, done + 1 + RATE_DAYS_MAX, responses_count, &scan);
+        int r = store_scores(store, done - RATE_DAYS_MAX, done + 1 + RATE_DAYS_MAX, cell_add_to_rates, &scan);
         const int64_t days = rate_series_days(&scan.own, elapsed);
         if (r >= 0)
                 r = facts_scan(store, &scan, zone_day_begins(zone, done - days), zone_day_begins(zone, done + 1 + days),
-                               case_count);
+                               case_add_to_rates);
         if (r >= 0)
                 *ret = (ImprovementEffect){ days, elapsed < RATE_DAYS_MAX, rate_series_compare(&scan.own, days),
                                             rate_series_compare(&scan.others, days) };

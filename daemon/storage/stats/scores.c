@@ -63,14 +63,14 @@ static size_t group_position(const ScoreTable *t, Text name)
         return low;
 }
 
-static ScoreGroup *group_find(ScoreScan *scan, Text name)
+static ScoreGroup *group_find_or_add(ScoreScan *scan, Text name)
 {
         ScoreTable *t = &scan->table;
         const size_t at = group_position(t, name);
         if (at < t->group_count && text_equal(t->groups[at]->name, name))
                 return t->groups[at];
         if (t->group_count >= GROUPS_MAX && name.len > 0)
-                return group_find(scan, TEXT(""));
+                return group_find_or_add(scan, TEXT(""));
         t->groups = arena_grow(scan->arena, t->groups, t->group_count, &scan->group_capacity, sizeof(ScoreGroup *));
         memmove(&t->groups[at + 1], &t->groups[at], (t->group_count++ - at) * sizeof(ScoreGroup *));
         t->groups[at] = arena_new_of(scan->arena, ScoreGroup);
@@ -98,11 +98,11 @@ static int cell_add(const void *row, void *userdata)
         if (cell->day < scan->query->from) {
                 score_counts_join(&t->total.previous, &cell->counts);
                 if (by < SCORES_BY_DAY)
-                        score_counts_join(&group_find(scan, cell_name(scan, cell, by))->previous, &cell->counts);
+                        score_counts_join(&group_find_or_add(scan, cell_name(scan, cell, by))->previous, &cell->counts);
                 return 0;
         }
         score_counts_join(&t->total.current, &cell->counts);
-        score_counts_join(&group_find(scan, cell_name(scan, cell, by))->current, &cell->counts);
+        score_counts_join(&group_find_or_add(scan, cell_name(scan, cell, by))->current, &cell->counts);
         if (t->day_count == 0 || t->days[t->day_count - 1].day != cell->day) {
                 t->days = arena_grow(scan->arena, t->days, t->day_count, &scan->day_capacity, sizeof(ScoreDay));
                 t->days[t->day_count++] = (ScoreDay){ cell->day };

@@ -47,33 +47,34 @@ static void sql_put(Select *s, const char *sql, BoundValue value)
         }
 }
 
-static void number_put(Select *s, const char *sql, int64_t number)
+static void put_if_nonzero(Select *s, const char *sql, int64_t number)
 {
         if (number != 0)
                 sql_put(s, sql, (BoundValue)V_INTEGER(number));
 }
 
-static void text_put(Select *s, const char *sql, Text text)
+static void put_if_present(Select *s, const char *sql, Text text)
 {
         if (text.data)
                 sql_put(s, sql, (BoundValue)V_TEXT(text));
 }
 
-static void spellings_put(Select *s, const char *column, Text name, Text other)
+static void either_spelling_put(Select *s, const char *column, Text name, Text other)
 {
         const Text is_value =
                 arena_textf(s->sql.arena, "%s = ?" IN_PGSQL(" AND " INDEXED("%s") " = " INDEXED("?")), column, column);
-        text_put(s, arena_join(s->sql.arena, TEXT(" AND ("), is_value).data, name);
-        text_put(s, arena_join(s->sql.arena, TEXT(" OR "), is_value).data, text_equal(name, other) ? TEXT_NONE : other);
+        put_if_present(s, arena_join(s->sql.arena, TEXT(" AND ("), is_value).data, name);
+        put_if_present(s, arena_join(s->sql.arena, TEXT(" OR "), is_value).data,
+                       text_equal(name, other) ? TEXT_NONE : other);
         buffer_put(&s->sql, name.data ? TEXT(")") : TEXT(""));
 }
 
-static void name_put(Select *s, const char *column, Text name, Text other_spelling)
+static void name_condition_put(Select *s, const char *column, Text name, Text other_spelling)
 {
         if (text_is(name, FILTER_UNSET))
                 buffer_putf(&s->sql, " AND coalesce(%s, '') IN ('', '" FILTER_UNSET "')", column);
         else
-                spellings_put(s, column, name, other_spelling);
+                either_spelling_put(s, column, name, other_spelling);
 }
 
 static bool has_few_owners(const CaseFilter *f)
@@ -88,7 +89,7 @@ static bool has_few_numbers(const CaseFilter *f)
 
 /* Returns whether the territory's index is the best. The open cases, or those of one team, may be fewer than a
  * territory's. */
-static bool is_by_territory(const CaseFilter *f)
+static bool uses_territory_index(const CaseFilter *f)
 {
         return f->territory[0].data && !text_is(f->territory[0], FILTER_UNSET) && !has_few_owners(f) &&
                (f->state == STATE_FILTER_ANY || f->state == STATE_FILTER_CLOSED);
@@ -110,34 +111,35 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
                 buffer_putf(&s->sql, " %s AND mode IN (0, 2, 3%s)", STATES[f->state],
                             f->visible.hides_silent ? "" : ", 1, 4");
         buffer_put(&s->sql, f->visible.hides_drills ? TEXT(" AND is_drill = 0") : TEXT_NONE);
-        text_put(s,
-                 is_by_number && !has_few_owners(f) ? " AND " IS_LISTED("owner", "text")
-                                                    : " AND owner" AMONG(ITEMS("text")),
-                 f->visible.owners);
-        spellings_put(s, "territory", f->visible.territory[0], f->visible.territory[1]);
+        put_if_present(s,
+                       is_by_number && !has_few_owners(f) ? " AND " IS_LISTED("owner", "text")
+                                                          : " AND owner" AMONG(ITEMS("text")),
+                       f->visible.owners);
+        either_spelling_put(s, "territory", f->visible.territory[0], f->visible.territory[1]);
         if (f->state == STATE_FILTER_OVERDUE)
                 sql_put(s, " AND window_ends_at < ? AND " CALL_BY " < ?", (BoundValue)V_INTEGER(f->now.us));
         if (f->state == STATE_FILTER_UNRESOLVED)
                 sql_put(s, " AND resolve_by < ?", (BoundValue)V_INTEGER(f->now.us));
-        text_put(s, " AND owner = ?", f->owner);
-        name_put(s, UNIT, f->unit, TEXT_NONE);
-        name_put(s, "territory", f->territory[0], f->territory[1]);
-        text_put(s, " AND department = ?", f->department);
+        put_if_present(s, " AND owner = ?", f->owner);
+        name_condition_put(s, UNIT, f->unit, TEXT_NONE);
+        name_condition_put(s, "territory", f->territory[0], f->territory[1]);
+        put_if_present(s, " AND department = ?", f->department);
         if (text_starts(f->source, TEXT("!")))
-                text_put(s, " AND source NOT IN (SELECT number FROM name WHERE text = ?)",
-                         text_from_offset(f->source, 1));
+                put_if_present(s, " AND source NOT IN (SELECT number FROM name WHERE text = ?)",
+                               text_from_offset(f->source, 1));
         else
-                text_put(s, " AND source IN (SELECT number FROM name WHERE text = ?)", f->source);
-        name_put(s, "cause", f->cause, TEXT_NONE);
-        text_put(s, " AND " THEIRS("?"), f->customer);
-        number_put(s, " AND (? >> " TYPED("severity", "int") ") & 1 = 1", f->severities);
-        number_put(s, " AND asked_at >= ?", f->from.us);
-        number_put(s, " AND coalesce(asked_at, 0) < ?", f->until.us);
-        number_put(s, " AND number < ?", f->before);
-        number_put(s, " AND number = ?", f->number);
-        number_put(s, " AND account = ? AND account <> 0", f->account);
-        text_put(s, has_few_numbers(f) ? " AND number IN (" ITEMS("bigint") ")" : " AND " IS_LISTED("number", "bigint"),
-                 f->numbers);
+                put_if_present(s, " AND source IN (SELECT number FROM name WHERE text = ?)", f->source);
+        name_condition_put(s, "cause", f->cause, TEXT_NONE);
+        put_if_present(s, " AND " THEIRS("?"), f->customer);
+        put_if_nonzero(s, " AND (? >> " TYPED("severity", "int") ") & 1 = 1", f->severities);
+        put_if_nonzero(s, " AND asked_at >= ?", f->from.us);
+        put_if_nonzero(s, " AND coalesce(asked_at, 0) < ?", f->until.us);
+        put_if_nonzero(s, " AND number < ?", f->before);
+        put_if_nonzero(s, " AND number = ?", f->number);
+        put_if_nonzero(s, " AND account = ? AND account <> 0", f->account);
+        put_if_present(
+                s, has_few_numbers(f) ? " AND number IN (" ITEMS("bigint") ")" : " AND " IS_LISTED("number", "bigint"),
+                f->numbers);
 }
 
 /* Appends `head` and the FROM and WHERE clauses. SQLite has no statistics here, so the query names the index.
@@ -147,27 +149,27 @@ static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t
 {
         const bool is_by_number = recent != 0 || f->number != 0 || has_few_numbers(f);
         buffer_putf(&s->sql, "%s FROM cases %s", head,
-                    f->customer.data         ? EITHER("INDEXED BY case_customer", "") " WHERE"
-                    : f->account != 0        ? EITHER("INDEXED BY case_account", "") " WHERE"
-                    : recent == ALL_ACCOUNTS ? EITHER("INDEXED BY case_group", "") " WHERE"
-                    : is_by_number           ? EITHER("NOT INDEXED", "") " WHERE"
-                    : is_by_territory(f)     ? EITHER("INDEXED BY case_territory", "") " WHERE"
-                                             : EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND");
+                    f->customer.data          ? EITHER("INDEXED BY case_customer", "") " WHERE"
+                    : f->account != 0         ? EITHER("INDEXED BY case_account", "") " WHERE"
+                    : recent == ALL_ACCOUNTS  ? EITHER("INDEXED BY case_group", "") " WHERE"
+                    : is_by_number            ? EITHER("NOT INDEXED", "") " WHERE"
+                    : uses_territory_index(f) ? EITHER("INDEXED BY case_territory", "") " WHERE"
+                                              : EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND");
         conditions_put(s, f, is_by_number);
         if (recent > 0 && f->before > 0)
-                number_put(s, " AND number >= ?", MAX_OF(f->before - recent, INT64_C(1)));
+                put_if_nonzero(s, " AND number >= ?", MAX_OF(f->before - recent, INT64_C(1)));
         else if (recent > 0)
-                number_put(s, " AND number > (SELECT max(number) FROM cases) - ?", recent);
+                put_if_nonzero(s, " AND number > (SELECT max(number) FROM cases) - ?", recent);
 }
 
 /* Returns `recent` for a query that needs columns outside case_list. If the filter selects most cases, one pass over
  * the table is faster than a look-up for each. */
-static int64_t reach_of(const CaseFilter *f)
+static int64_t scan_scope(const CaseFilter *f)
 {
         return has_few_owners(f) || (f->state != STATE_FILTER_ANY && f->state != STATE_FILTER_CLOSED) ? 0 : WHOLE_TABLE;
 }
 
-static Statement select_end(Store *store, Select *s, const char *tail, const Table *rows)
+static Statement select_compose(Store *store, Select *s, const char *tail, const Table *rows)
 {
         buffer_put(&s->sql, text_from(tail));
         return statement_compose(store->db, buffer_text(&s->sql).data, rows, s->sql.arena);
@@ -175,7 +177,7 @@ static Statement select_end(Store *store, Select *s, const char *tail, const Tab
 
 static int select_visit(Store *store, Select *s, const Table *rows, ScanVisitor visit, void *userdata)
 {
-        Statement statement = select_end(store, s, "", rows);
+        Statement statement = select_compose(store, s, "", rows);
         statement.is_binary = true;
         return rows_visit(store->db, &statement, s->values, visit, userdata);
 }
@@ -185,16 +187,16 @@ static int select_visit(Store *store, Select *s, const Table *rows, ScanVisitor 
 static void order_put(Select *s, const CaseFilter *f, int64_t recent)
 {
         if (f->is_by_value && f->valued_owners.data)
-                text_put(s,
-                         " ORDER BY CASE WHEN " IS_LISTED("owner",
-                                                          "text") " THEN cases.value END DESC NULLS LAST, number",
-                         f->valued_owners);
+                put_if_present(s,
+                               " ORDER BY CASE WHEN " IS_LISTED("owner",
+                                                                "text") " THEN cases.value END DESC NULLS LAST, number",
+                               f->valued_owners);
         else
                 buffer_putf(&s->sql, " ORDER BY %s",
-                            f->is_by_value                     ? "value DESC NULLS LAST, number"
-                            : f->is_urgent_first               ? URGENCY ", number"
-                            : recent > 0 || is_by_territory(f) ? "number DESC"
-                                                               : "-number");
+                            f->is_by_value                          ? "value DESC NULLS LAST, number"
+                            : f->is_urgent_first                    ? URGENCY ", number"
+                            : recent > 0 || uses_territory_index(f) ? "number DESC"
+                                                                    : "-number");
 }
 
 /* Chooses the page in the index, so that only its own rows are read. With `columns` NULL, it selects only the case
@@ -205,8 +207,8 @@ static void page_put(Select *s, const char *columns, const CaseFilter *f, int64_
                 buffer_putf(&s->sql, "SELECT %s FROM cases WHERE number" EITHER(" IN (", " = ANY (ARRAY("), columns);
         select_put(s, columns ? "SELECT number" : "SELECT {number}", f, recent);
         order_put(s, f, recent);
-        number_put(s, " LIMIT ?", f->limit > 0 ? (int64_t)f->limit : INT32_MAX);
-        number_put(s, " OFFSET ?", (int64_t)f->skip);
+        put_if_nonzero(s, " LIMIT ?", f->limit > 0 ? (int64_t)f->limit : INT32_MAX);
+        put_if_nonzero(s, " OFFSET ?", (int64_t)f->skip);
         if (columns)
                 buffer_put_literal(&s->sql, EITHER(")", "))"));
 }
@@ -218,7 +220,7 @@ static int page_select(Store *store, const CaseFilter *f, int64_t recent, bool i
         page_put(&s, is_whole ? "{cases}" : NULL, f, recent);
         if (is_whole)
                 order_put(&s, f, recent);
-        const Statement statement = select_end(store, &s, "", NULL);
+        const Statement statement = select_compose(store, &s, "", NULL);
         return rows_find(store->db, &statement, s.values, arena, ret_rows);
 }
 
@@ -230,7 +232,7 @@ static int page_find(Store *store, const CaseFilter *f, bool is_whole, Arena *ar
         int count = 0;
         open.state = STATE_FILTER_OPEN;
         if (f->limit == 0 || f->customer.data || f->account != 0 || f->is_by_value)
-                return page_select(store, f, f->is_by_value ? reach_of(f) : 0, is_whole, arena, ret_rows);
+                return page_select(store, f, f->is_by_value ? scan_scope(f) : 0, is_whole, arena, ret_rows);
         if (!f->is_urgent_first)
                 count = page_select(store, f, RECENT_CASES + (int64_t)f->limit, is_whole, arena, ret_rows);
         else if (f->state == STATE_FILTER_ANY)
@@ -270,29 +272,29 @@ int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret)
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
         select_put(&s, "SELECT count(*)", filter, 0);
-        const Statement statement = select_end(store, &s, "", NULL);
+        const Statement statement = select_compose(store, &s, "", NULL);
         return number_find(store->db, &statement, s.values, 0, ret);
 }
 
-static int case_exists_at(Store *store, const CaseFilter *filter, const char *limit)
+static int limited_row_exists(Store *store, const CaseFilter *filter, const char *limit)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
         int64_t found;
         select_put(&s, "SELECT 1", filter, 0);
-        const Statement statement = select_end(store, &s, limit, NULL);
+        const Statement statement = select_compose(store, &s, limit, NULL);
         const int r = number_find(store->db, &statement, s.values, 0, &found);
         return r < 0 ? r : (int)found;
 }
 
 int store_case_exists(Store *store, const CaseFilter *filter)
 {
-        return case_exists_at(store, filter, " LIMIT 1");
+        return limited_row_exists(store, filter, " LIMIT 1");
 }
 
 int store_selects_most(Store *store, const CaseFilter *filter)
 {
-        return case_exists_at(store, filter, " LIMIT 1 OFFSET (SELECT coalesce(max(number), 0) / 2 FROM cases)");
+        return limited_row_exists(store, filter, " LIMIT 1 OFFSET (SELECT coalesce(max(number), 0) / 2 FROM cases)");
 }
 
 ROW_TYPE(OWNER_LOAD, "owner_load", OwnerLoad, { OF(OwnerLoad, owner) }, { AS("sum(n)", OwnerLoad, cases) },
@@ -310,8 +312,8 @@ int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, Owne
                 (long long)filter->now.us, (long long)filter->now.us);
         Select s = { .sql = buffer_in(arena) };
         select_put(&s, head.data, filter, 0);
-        const Statement statement =
-                select_end(store, &s, " GROUP BY state, mode, owner) AS g GROUP BY owner ORDER BY owner", &OWNER_LOAD);
+        const Statement statement = select_compose(
+                store, &s, " GROUP BY state, mode, owner) AS g GROUP BY owner ORDER BY owner", &OWNER_LOAD);
         return rows_find(store->db, &statement, s.values, arena, ret_rows);
 }
 
@@ -325,7 +327,7 @@ int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, Case
                                   .limit = FACET_CASES };
         page_put(&s, "{case_facets}", &open, 0);
         select_put(&s, " UNION SELECT {case_facets}", filter, FACET_CASES);
-        const Statement statement = select_end(store, &s, "", &CASE_FACETS);
+        const Statement statement = select_compose(store, &s, "", &CASE_FACETS);
         return rows_find(store->db, &statement, s.values, arena, ret_rows);
 }
 
@@ -363,10 +365,10 @@ int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor
         CaseFilter with_erased = *filter;
         with_erased.account = 0;
         select_put(&s, "SELECT {account_row}", &with_erased,
-                   filter->account != 0 || reach_of(filter) == WHOLE_TABLE ? ALL_ACCOUNTS : 0);
-        number_put(&s,
-                   " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
-                   filter->account);
+                   filter->account != 0 || scan_scope(filter) == WHOLE_TABLE ? ALL_ACCOUNTS : 0);
+        put_if_nonzero(
+                &s, " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
+                filter->account);
         buffer_put_literal(&s.sql, " AND (account <> 0 OR forgotten_at IS NOT NULL) ORDER BY " NOT_BY(
                                            "revenue_group") ", asked_at, number");
         return select_visit(store, &s, filter->account != 0 ? &ONE_ACCOUNT_ROW : &ACCOUNT_ROW, visit_case, userdata);

@@ -18,8 +18,8 @@ int store_case_add(Store *store, const Case *c)
         if (r < 0)
                 return r;
         if (store->db->ahead) {
-                ahead_note(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(c->number)));
-                ahead_learn(store->db, &SQL_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
+                prefetch_write_record(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(c->number)));
+                prefetch_assume(store->db, &SQL_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
         }
         counters_add_case(store, 1, c);
         return 0;
@@ -29,7 +29,7 @@ STATEMENT(SQL_CASE_SAVE, KEYED, "UPDATE cases SET {cases=} WHERE number = ? AND 
 STATEMENT(SQL_CASE_SAVE_IN_PLACE, KEYED, "UPDATE cases SET {cases~} WHERE number = ? AND sequence = ?",
           .row_key = { -2, 1 });
 
-static bool is_stored_alike(Text a, Text b)
+static bool is_same_text_or_null(Text a, Text b)
 {
         return !a.data == !b.data && text_equal(a, b);
 }
@@ -39,19 +39,20 @@ static bool is_same_real(Real a, Real b)
         return a.is_known == b.is_known && a.number == b.number;
 }
 
-static int case_change(Store *store, const Case *before, const Case *c)
+static int case_row_update(Store *store, const Case *before, const Case *c)
 {
-        bool is_in_place =
-                before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
-                before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
-                text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
-                before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
-                before->resolve_by.us == c->resolve_by.us && is_same_real(before->measure.value, c->measure.value) &&
-                before->measure.asked_at.us == c->measure.asked_at.us &&
-                is_stored_alike(before->measure.unit, c->measure.unit) && is_stored_alike(before->cause, c->cause) &&
-                before->epoch == c->epoch && before->responses == c->responses &&
-                before->customer_view == c->customer_view && is_stored_alike(before->outcome, c->outcome) &&
-                is_same_real(before->measure.amount, c->measure.amount);
+        bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
+                           before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
+                           text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
+                           before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
+                           before->resolve_by.us == c->resolve_by.us &&
+                           is_same_real(before->measure.value, c->measure.value) &&
+                           before->measure.asked_at.us == c->measure.asked_at.us &&
+                           is_same_text_or_null(before->measure.unit, c->measure.unit) &&
+                           is_same_text_or_null(before->cause, c->cause) && before->epoch == c->epoch &&
+                           before->responses == c->responses && before->customer_view == c->customer_view &&
+                           is_same_text_or_null(before->outcome, c->outcome) &&
+                           is_same_real(before->measure.amount, c->measure.amount);
         return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
                                     VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
 }
@@ -60,7 +61,7 @@ STATEMENT(SQL_CASE_FORGET, KEYED, "UPDATE cases SET customer = NULL, account = 0
 
 int store_case_save(Store *store, const Case *before, const Case *c)
 {
-        int r = case_change(store, before, c);
+        int r = case_row_update(store, before, c);
         if (r == 0)
                 return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
                                  (long long)c->number);
@@ -88,7 +89,7 @@ int store_case_load(Store *store, int64_t number, Arena *arena, Case *ret)
         return row_find(store->db, &SQL_CASE_LOAD, VALUES(V_INTEGER(number)), arena, ret);
 }
 
-static int case_of_customer(Store *store, const Statement *id, Text source, Text customer, Arena *arena, Case *ret)
+static int customer_case_find(Store *store, const Statement *id, Text source, Text customer, Arena *arena, Case *ret)
 {
         int64_t number;
         int r = number_of_name(store, source, &number);
@@ -100,7 +101,7 @@ STATEMENT(SQL_CASE_OF_CUSTOMER, KEYED, "SELECT {cases}" THEIR_NEWEST("?1", "?2")
 
 int store_case_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
 {
-        return case_of_customer(store, &SQL_CASE_OF_CUSTOMER, source, customer, arena, ret);
+        return customer_case_find(store, &SQL_CASE_OF_CUSTOMER, source, customer, arena, ret);
 }
 
 STATEMENT(SQL_CASE_NOT_CLOSED_OF_CUSTOMER, KEYED,
@@ -109,7 +110,7 @@ STATEMENT(SQL_CASE_NOT_CLOSED_OF_CUSTOMER, KEYED,
 
 int store_case_not_closed_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
 {
-        return case_of_customer(store, &SQL_CASE_NOT_CLOSED_OF_CUSTOMER, source, customer, arena, ret);
+        return customer_case_find(store, &SQL_CASE_NOT_CLOSED_OF_CUSTOMER, source, customer, arena, ret);
 }
 
 STATEMENT(SQL_CASES_OF_CUSTOMER, KEYED,
@@ -128,10 +129,11 @@ int store_cases_newest(Store *store, Arena *arena, Case **ret_rows)
         return rows_find(store->db, &SQL_CASES_NEWEST, NULL, arena, ret_rows);
 }
 
-static int in_touch(Store *store, const Statement *id, BoundValue whose, InTouch which, Arena *arena, Case **ret_rows)
+static int in_touch_cases_find(Store *store, const Statement *id, BoundValue whose, InTouch which, Arena *arena,
+                               Case **ret_rows)
 {
         const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));
-        return ahead_finds_only(store->db, id, values, which.beside)
+        return prefetch_finds_only(store->db, id, values, which.beside)
                        ? 0
                        : rows_find(store->db, id, values, arena, ret_rows);
 }
@@ -148,7 +150,7 @@ STATEMENT(SQL_CUSTOMER_IN_TOUCH, KEYED, IN_TOUCH(THEIRS("?1") NEWEST_FIRST),
 
 int store_customer_in_touch(Store *store, Text customer, InTouch which, Arena *arena, Case **ret_rows)
 {
-        return in_touch(store, &SQL_CUSTOMER_IN_TOUCH, (BoundValue)V_TEXT(customer), which, arena, ret_rows);
+        return in_touch_cases_find(store, &SQL_CUSTOMER_IN_TOUCH, (BoundValue)V_TEXT(customer), which, arena, ret_rows);
 }
 
 STATEMENT(SQL_ACCOUNT_IN_TOUCH, KEYED, IN_TOUCH("account = ?1 AND account <> 0 ORDER BY number DESC"),
@@ -156,7 +158,8 @@ STATEMENT(SQL_ACCOUNT_IN_TOUCH, KEYED, IN_TOUCH("account = ?1 AND account <> 0 O
 
 int store_account_in_touch(Store *store, int64_t account, InTouch which, Arena *arena, Case **ret_rows)
 {
-        return in_touch(store, &SQL_ACCOUNT_IN_TOUCH, (BoundValue)V_INTEGER(account), which, arena, ret_rows);
+        return in_touch_cases_find(store, &SQL_ACCOUNT_IN_TOUCH, (BoundValue)V_INTEGER(account), which, arena,
+                                   ret_rows);
 }
 
 STATEMENT(SQL_CASE_NEXT_DUE, KEYED, "SELECT due_at FROM cases WHERE due_at > ? ORDER BY due_at LIMIT 1");

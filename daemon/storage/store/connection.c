@@ -157,7 +157,7 @@ int store_checkpoint(Store *store)
 
 void store_ask_ahead(Store *store, bool is_asking)
 {
-        ahead_set(store->db, is_asking);
+        prefetch_phase_set(store->db, is_asking);
 }
 
 void store_ask_first(Store *store, void (*ask)(void *userdata), void *userdata)

@@ -81,7 +81,7 @@ STATEMENT(SQL_DEAD_LETTER_TRIM, KEYED,
           "state = CASE state WHEN 1 THEN 0 ELSE state END WHERE number = ?");
 
 /* Discards the bytes of the oldest dead letter in this state that still has any. Returns 1, or 0 if there is none. */
-static int trim_one(Store *store, DeadLetterState state)
+static int oldest_bytes_discard(Store *store, DeadLetterState state)
 {
         DeadLetterRow oldest;
         int r = row_find(store->db, &SQL_DEAD_LETTER_OLDEST, VALUES(V_INTEGER(state)), store->db->scratch, &oldest);
@@ -110,7 +110,7 @@ int store_dead_letters_trim(Store *store, int64_t bytes_max, bool takes_all, int
         int64_t lost = 0;
         for (int i = 0; i < TRIMMED_AT_ONCE_MAX && at < count && counters_get(store)->dead_letter_bytes > bytes_max;
              i++) {
-                int r = trim_one(store, order[at]);
+                int r = oldest_bytes_discard(store, order[at]);
                 if (r < 0)
                         return r;
                 lost += r == 1 && at >= DECIDED;

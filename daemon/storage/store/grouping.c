@@ -110,7 +110,7 @@ STATEMENT(SQL_ENTRIES_OF_CASE, KEYED,
 int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows)
 {
         const BoundValue *marks = VALUES(V_INTEGER(case_number));
-        return ahead_finds_only(store->db, &SQL_ENTRIES_OF_CASE, marks, beside)
+        return prefetch_finds_only(store->db, &SQL_ENTRIES_OF_CASE, marks, beside)
                        ? 0
                        : rows_find(store->db, &SQL_ENTRIES_OF_CASE, marks, arena, ret_rows);
 }
@@ -142,7 +142,7 @@ int store_sweep_entries(Store *store, const SweepRow *sweep, size_t limit, Arena
                 VALUES(V_INTEGER(sweep->list), V_INTEGER(sweep->state), V_INTEGER(sweep->after), V_INTEGER(limit)),
                 arena, ret_rows);
         for (int i = 0; i < count && sweep->state == DELIVERY_PENDING; i++)
-                ahead_learn(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER((*ret_rows)[i].row)));
+                prefetch_assume(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER((*ret_rows)[i].row)));
         return count;
 }
 

@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-static int moved(Store *store, int r, const OffsetRow *row, int64_t from)
+static int stale_if_unchanged(Store *store, int r, const OffsetRow *row, int64_t from)
 {
         if (r != 0)
                 return MIN_OF(r, 0);
@@ -22,7 +22,7 @@ int store_offset_move(Store *store, const OffsetRow *row, int64_t from)
         const BoundValue *values = VALUES(V_INTEGER(row->next_offset), V_INTEGER(row->anchor_offset),
                                           V_TIME(row->anchor_time), V_INTEGER(row->anchor_hash), V_TEXT(row->topic),
                                           V_INTEGER(row->partition), V_INTEGER(from), V_INTEGER(row->generation));
-        return moved(store, statement_change_one(store->db, &SQL_OFFSET_MOVE, NULL, values), row, from);
+        return stale_if_unchanged(store, statement_change_one(store->db, &SQL_OFFSET_MOVE, NULL, values), row, from);
 }
 
 STATEMENT(SQL_OFFSET_PLACE, KEYED,
@@ -39,7 +39,8 @@ int store_offset_place(Store *store, const OffsetRow *row, int64_t next_offset, 
         const BoundValue *values =
                 VALUES(V_INTEGER(next_offset), V_INTEGER(log), V_TEXT(row->topic), V_INTEGER(row->partition),
                        V_INTEGER(row->next_offset), V_INTEGER(row->generation));
-        return moved(store, statement_change(store->db, &SQL_OFFSET_PLACE, NULL, values), row, row->next_offset);
+        return stale_if_unchanged(store, statement_change(store->db, &SQL_OFFSET_PLACE, NULL, values), row,
+                                  row->next_offset);
 }
 
 STATEMENT(SQL_OFFSET_ADD, KEYED,

@@ -22,8 +22,8 @@ STATEMENT(SQL_DELIVERY_KEYS, KEYED,
 
 void store_deliveries_foresee(Store *store, int64_t case_number)
 {
-        (void)ahead_ask(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(case_number));
-        (void)ahead_ask(store->db, &SQL_DELIVERY_LAST, NULL);
+        (void)prefetch_send(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(case_number));
+        (void)prefetch_send(store->db, &SQL_DELIVERY_LAST, NULL);
 }
 
 STATEMENT(SQL_DELIVERY_STATE, KEYED, "SELECT state FROM delivery WHERE number = ?",
@@ -31,7 +31,7 @@ STATEMENT(SQL_DELIVERY_STATE, KEYED, "SELECT state FROM delivery WHERE number = 
 
 void store_delivery_foresee(Store *store, int64_t row)
 {
-        (void)ahead_ask(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row)));
+        (void)prefetch_send(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row)));
 }
 
 STATEMENT(SQL_DELIVERY_ADD, KEYED,
@@ -40,15 +40,15 @@ STATEMENT(SQL_DELIVERY_ADD, KEYED,
 
 /* Returns an upper bound on the channels on which this message has a delivery, or -1 if prefetching does not show
  * it. Deliveries are never deleted, so prefetched keys stay valid. */
-static int ways_ahead(Store *store, const Delivery *row)
+static int prefetched_channel_count(Store *store, const Delivery *row)
 {
         if (!store->db->ahead)
                 return -1;
-        int ways = ahead_notes(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row)), count = 0, r;
-        if (ahead_notes(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(row->case_number))) > 0)
+        int ways = prefetch_write_count(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row)), count = 0, r;
+        if (prefetch_write_count(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(row->case_number))) > 0)
                 return ways;
         const Driver *d = store->db->driver;
-        Cursor *s = ahead_answer(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(row->case_number));
+        Cursor *s = prefetch_result(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(row->case_number));
         if (!s)
                 return -1;
         for (s = d->again(s); (r = d->step(store->db, s)) > 0; count++)
@@ -58,13 +58,13 @@ static int ways_ahead(Store *store, const Delivery *row)
         return r < 0 || count == KEYS_MAX ? -1 : ways;
 }
 
-static bool has_state_ahead(Store *store, int64_t row, DeliveryState wanted)
+static bool prefetched_state_is(Store *store, int64_t row, DeliveryState wanted)
 {
         const BoundValue *marks = VALUES(V_INTEGER(row));
         int64_t state;
-        if (ahead_has_learnt(store->db, &SQL_DELIVERY_STATE, marks))
+        if (prefetch_is_assumed(store->db, &SQL_DELIVERY_STATE, marks))
                 return wanted == DELIVERY_PENDING;
-        return ahead_answer(store->db, &SQL_DELIVERY_STATE, marks) &&
+        return prefetch_result(store->db, &SQL_DELIVERY_STATE, marks) &&
                number_find(store->db, &SQL_DELIVERY_STATE, marks, -1, &state) >= 0 && state == wanted;
 }
 
@@ -84,12 +84,13 @@ int store_delivery_add(Store *store, Delivery *row)
                 return r;
         if (row->occurrence == OCCURRENCE_OWN)
                 row->occurrence = (int32_t)(last + 1);
-        r = ways_ahead(store, row) == 0 ? row_add_new(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row)
-                                        : row_add(store->db, &SQL_DELIVERY_ADD, row);
+        r = prefetched_channel_count(store, row) == 0
+                    ? row_add_new(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row)
+                    : row_add(store->db, &SQL_DELIVERY_ADD, row);
         if (r > 0 && store->db->ahead)
-                ahead_note(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row));
+                prefetch_write_record(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row));
         if (r > 0 && store->db->ahead && row->state == DELIVERY_PENDING)
-                ahead_learn(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
+                prefetch_assume(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
         if (r > 0)
                 counters_add_delivery(store, 1, row->state);
         return r;
@@ -102,8 +103,9 @@ STATEMENT(SQL_DELIVERY_SAVE, KEYED, "UPDATE delivery SET {delivery=} WHERE numbe
 static int delivery_save_from(Store *store, const Delivery *row, DeliveryState from)
 {
         const BoundValue *which = VALUES(V_INTEGER(row->row), V_INTEGER(from));
-        int r = has_state_ahead(store, row->row, from) ? statement_change_one(store->db, &SQL_DELIVERY_SAVE, row, which)
-                                                       : statement_change(store->db, &SQL_DELIVERY_SAVE, row, which);
+        int r = prefetched_state_is(store, row->row, from)
+                        ? statement_change_one(store->db, &SQL_DELIVERY_SAVE, row, which)
+                        : statement_change(store->db, &SQL_DELIVERY_SAVE, row, which);
         if (r > 0) {
                 counters_add_delivery(store, -1, from);
                 counters_add_delivery(store, 1, row->state);
@@ -136,7 +138,7 @@ int store_delivery_come_back(Store *store, const Delivery *row)
         return MIN_OF(delivery_save_from(store, row, DELIVERY_ACCEPTED), 0);
 }
 
-static int dropped(Store *store, int r)
+static int drops_count(Store *store, int r)
 {
         counters_add_delivery(store, -MAX_OF(r, 0), DELIVERY_PENDING);
         return MIN_OF(r, 0);
@@ -147,8 +149,8 @@ STATEMENT(SQL_DELIVERY_DROP, KEYED,
 
 int store_delivery_drop(Store *store, int64_t row, WallTime now)
 {
-        return dropped(store,
-                       statement_change(store->db, &SQL_DELIVERY_DROP, NULL, VALUES(V_TIME(now), V_INTEGER(row))));
+        return drops_count(store,
+                           statement_change(store->db, &SQL_DELIVERY_DROP, NULL, VALUES(V_TIME(now), V_INTEGER(row))));
 }
 
 STATEMENT(SQL_DELIVERY_DROP_OTHERS, KEYED,
@@ -157,13 +159,13 @@ STATEMENT(SQL_DELIVERY_DROP_OTHERS, KEYED,
 
 int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime now)
 {
-        if (ways_ahead(store, accepted) == 1)
+        if (prefetched_channel_count(store, accepted) == 1)
                 return 0;
-        return dropped(store, statement_change(store->db, &SQL_DELIVERY_DROP_OTHERS, NULL,
-                                               VALUES(V_TIME(now), V_INTEGER(accepted->case_number),
-                                                      V_INTEGER(accepted->epoch), V_INTEGER(accepted->rung),
-                                                      V_INTEGER(accepted->occurrence), V_TEXT(accepted->recipient),
-                                                      V_TEXT(accepted->channel))));
+        return drops_count(store, statement_change(store->db, &SQL_DELIVERY_DROP_OTHERS, NULL,
+                                                   VALUES(V_TIME(now), V_INTEGER(accepted->case_number),
+                                                          V_INTEGER(accepted->epoch), V_INTEGER(accepted->rung),
+                                                          V_INTEGER(accepted->occurrence), V_TEXT(accepted->recipient),
+                                                          V_TEXT(accepted->channel))));
 }
 
 STATEMENT(SQL_DELIVERIES_SHIFT, SCAN,
@@ -212,7 +214,7 @@ int store_delivery_tried(Store *store, Text channel, Arena *arena, Delivery *ret
 
 /* A pending delivery that has fallen over to the next channel counts as given up, although it is still being
  * retried. */
-static AlertState alert_of(const Delivery *d)
+static AlertState alert_state_of(const Delivery *d)
 {
         if (d->state == DELIVERY_ACCEPTED)
                 return ALERT_ACCEPTED;
@@ -223,10 +225,10 @@ static AlertState alert_of(const Delivery *d)
 
 /* Merges one delivery into the alert's state: accepted beats pending, which beats given up. Among equals, the
  * earliest time wins. */
-static void alert_add(const Delivery *d, AlertState *best, WallTime *told_at)
+static void alert_state_merge(const Delivery *d, AlertState *best, WallTime *told_at)
 {
         static const int says[ALERT_STATE_MAX] = { [ALERT_GIVEN_UP] = 1, [ALERT_PENDING] = 2, [ALERT_ACCEPTED] = 3 };
-        AlertState state = alert_of(d);
+        AlertState state = alert_state_of(d);
         WallTime at = state == ALERT_GIVEN_UP ? WALL_NONE : state == ALERT_PENDING ? d->next_at : d->ended_at;
         if (says[state] < says[*best] || (state == *best && at.us >= told_at->us))
                 return;
@@ -257,7 +259,7 @@ int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertSta
                 if (way_count < 0)
                         return way_count;
                 for (int j = 0; j < way_count; j++)
-                        alert_add(&ways[j], ret, ret_told_at);
+                        alert_state_merge(&ways[j], ret, ret_told_at);
         }
         return MIN_OF(count, 0);
 }

@@ -81,7 +81,7 @@ static void event_rename(Renaming *x, CaseEvent *e, Arena *arena)
         e->back = back;
 }
 
-static Text author_member(Text id, Arena *arena)
+static Text author_json_member(Text id, Arena *arena)
 {
         return arena_join(arena, TEXT("\"" ENTERED_BY_KEY "\":\""), json_inside(arena, id), TEXT("\""));
 }
@@ -102,9 +102,9 @@ static int author_refresh(Store *store, const CaseEvent *e, Arena *arena)
         const Text stored = json_text(json_get(fields, TEXT(ENTERED_BY_KEY)));
         if (!stored.data || text_equal(stored, e->by))
                 return 0;
-        return statement_run(
-                store->db, &SQL_AUTHOR_REPLACE, NULL,
-                VALUES(V_TEXT(author_member(stored, arena)), V_TEXT(author_member(e->by, arena)), V_INTEGER(row.row)));
+        return statement_run(store->db, &SQL_AUTHOR_REPLACE, NULL,
+                             VALUES(V_TEXT(author_json_member(stored, arena)), V_TEXT(author_json_member(e->by, arena)),
+                                    V_INTEGER(row.row)));
 }
 
 STATEMENT(SQL_COMPLAINT_EVENTS, SCAN,

@@ -15,7 +15,7 @@ ROW_TYPE(RANGE, "range", NumberRange, { AS("min(" NOT_BY("number") ")", NumberRa
          { AS("max(" NOT_BY("number") ")", NumberRange, last) });
 STATEMENT(SQL_FACT_NUMBERS, SCAN, "SELECT {range} FROM cases WHERE id >= ? AND id < ?", .rows = &RANGE);
 
-static int range_find(Store *store, WallTime from, WallTime until, NumberRange *ret)
+static int case_number_range_find(Store *store, WallTime from, WallTime until, NumberRange *ret)
 {
         *ret = (NumberRange){ 0, INT64_MAX };
         if (from.us <= 0)
@@ -69,7 +69,7 @@ typedef struct FactWalk {
         void *userdata;
 } FactWalk;
 
-static Deadline fact_deadline(const Fact *f)
+static Deadline fact_first_deadline(const Fact *f)
 {
         if (f->deadlines.count > 0)
                 return f->deadlines.items[0];
@@ -94,7 +94,7 @@ static int fact_visit(const void *row, void *userdata)
                 if (names[i]->len == 0)
                         *names[i] = TEXT_NONE;
         f.rep = f.rep.data ? f.rep : f.owner;
-        f.deadline = fact_deadline(&f);
+        f.deadline = fact_first_deadline(&f);
         return walk->visit(&f, walk->userdata);
 }
 
@@ -107,7 +107,7 @@ static int facts_visit(Store *store, WallTime from, WallTime until, bool with_fi
 {
         FactWalk walk = { visit, userdata };
         NumberRange range;
-        int r = range_find(store, from, until, &range);
+        int r = case_number_range_find(store, from, until, &range);
         if (r < 0)
                 return r;
         const BoundValue *values =
@@ -190,7 +190,7 @@ int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind,
 {
         const Driver *d = store->db->driver;
         NumberRange range;
-        int r = range_find(store, from, until, &range);
+        int r = case_number_range_find(store, from, until, &range);
         if (r < 0)
                 return r;
         Cursor *s = d->ask(store->db, &SQL_FACT_ACTS,
@@ -211,7 +211,7 @@ STATEMENT(SQL_ACTS_INVOLVING, SCAN,
 int store_acts_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows)
 {
         NumberRange range;
-        const int r = range_find(store, from, until, &range);
+        const int r = case_number_range_find(store, from, until, &range);
         return r < 0 ? r
                      : rows_find(store->db, &SQL_ACTS_INVOLVING,
                                  VALUES(V_INTEGER(range.first), V_INTEGER(range.last), V_TEXT(person)), arena,

@@ -20,20 +20,21 @@ void store_response_foresee(Store *store, Text source, Text id, const Place *pla
 {
         int64_t number;
         if (number_of_name(store, source, &number) >= 0)
-                (void)ahead_ask(store->db, &SQL_RESPONSE_FIND, BY_ID(id, number));
+                (void)prefetch_send(store->db, &SQL_RESPONSE_FIND, BY_ID(id, number));
         if (number_of_name(store, place->topic, &number) >= 0)
-                (void)ahead_ask(store->db, &SQL_RESPONSE_AT, BY_PLACE(*place, number));
-        (void)ahead_ask(store->db, &SQL_CASE_NEXT, NULL);
-        (void)ahead_ask(store->db, &SQL_RESPONSE_LAST, NULL);
-        (void)ahead_ask(store->db, &SQL_DELIVERY_LAST, NULL);
+                (void)prefetch_send(store->db, &SQL_RESPONSE_AT, BY_PLACE(*place, number));
+        (void)prefetch_send(store->db, &SQL_CASE_NEXT, NULL);
+        (void)prefetch_send(store->db, &SQL_RESPONSE_LAST, NULL);
+        (void)prefetch_send(store->db, &SQL_DELIVERY_LAST, NULL);
 }
 
 /* Returns the number of the row that the prefetched query has found, 0 if it has found none, or -1 if it was not
  * prefetched. */
-static int64_t found_ahead(Store *store, const Statement *id, const BoundValue *marks)
+static int64_t prefetched_row_number(Store *store, const Statement *id, const BoundValue *marks)
 {
         int64_t number;
-        return ahead_answer(store->db, id, marks) && number_find(store->db, id, marks, 0, &number) >= 0 ? number : -1;
+        return prefetch_result(store->db, id, marks) && number_find(store->db, id, marks, 0, &number) >= 0 ? number
+                                                                                                           : -1;
 }
 
 STATEMENT(SQL_RESPONSE_ADD, KEYED,
@@ -47,8 +48,8 @@ int store_response_add(Store *store, ResponseRow *row)
         if (!store->db->ahead || number_of_name(store, row->source, &source) < 0 ||
             number_of_name(store, row->place.topic, &topic) < 0)
                 return row_add(store->db, &SQL_RESPONSE_ADD, row);
-        const int64_t by_id = found_ahead(store, &SQL_RESPONSE_FIND, BY_ID(row->id, source));
-        const int64_t by_place = found_ahead(store, &SQL_RESPONSE_AT, BY_PLACE(row->place, topic));
+        const int64_t by_id = prefetched_row_number(store, &SQL_RESPONSE_FIND, BY_ID(row->id, source));
+        const int64_t by_place = prefetched_row_number(store, &SQL_RESPONSE_AT, BY_PLACE(row->place, topic));
         if (by_id == 0 && by_place == 0)
                 return row_add_new(store->db, &SQL_RESPONSE_ADD, &SQL_RESPONSE_LAST, row);
         return by_id > 0 || by_place > 0 ? 0 : row_add(store->db, &SQL_RESPONSE_ADD, row);

@@ -6,7 +6,7 @@
 
 /* Returns an unused group number. A new case, whose sequence is 1, uses its own number. An older case adds its
  * sequence, because its number may already name the group that it leaves. */
-static int64_t group_new(const Case *c)
+static int64_t unused_group_number(const Case *c)
 {
         return c->number + ((int64_t)MAX_OF(c->sequence - 1, 0) << 40);
 }
@@ -20,7 +20,7 @@ STATEMENT(SQL_GROUP_OF_CUSTOMER, KEYED, "SELECT revenue_group FROM cases WHERE "
 
 int store_group_choose(Store *store, const Case *c, int64_t *ret)
 {
-        *ret = group_new(c);
+        *ret = unused_group_number(c);
         if (c->account != 0)
                 return number_find(store->db, &SQL_GROUP_OF_ACCOUNT, VALUES(V_INTEGER(c->account)), *ret, ret);
         return c->customer.data ? number_find(store->db, &SQL_GROUP_OF_CUSTOMER, VALUES(V_TEXT(c->customer)), *ret, ret)

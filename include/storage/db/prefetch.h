@@ -10,7 +10,7 @@ typedef struct Ahead Ahead;
  * that never change, and that all rows behind the result share. Without keys, the result depends only on which rows
  * exist. */
 typedef struct Lookup {
-        const char *table; /* NULL: the caller tracks writes itself, with ahead_note() */
+        const char *table; /* NULL: the caller tracks writes itself, with prefetch_write_record() */
         struct {
                 ColumnKind kind; /* 0 if this key is unused */
                 size_t offset;
@@ -23,28 +23,28 @@ typedef struct Lookup {
 
 /* Starts or ends the prefetch phase. While is_asking, queries are only sent, and their callers get meaningless
  * results. */
-void ahead_set(Db *db, bool is_asking);
+void prefetch_phase_set(Db *db, bool is_asking);
 /* Sends the query in the prefetch phase, or caches its result if it recurs. Returns true in the prefetch phase, when
  * the caller must not read a result. */
-bool ahead_ask(Db *db, const Statement *statement, const BoundValue *marks);
+bool prefetch_send(Db *db, const Statement *statement, const BoundValue *marks);
 /* Returns the prefetched result, or NULL if there is none or a write has invalidated it. */
-Cursor *ahead_answer(Db *db, const Statement *statement, const BoundValue *marks);
+Cursor *prefetch_result(Db *db, const Statement *statement, const BoundValue *marks);
 /* Frees all prefetched results, when the transaction has ended. */
 void ahead_end(Db *db);
 /* Returns true if the query is known to find no row other than the one with this number. Writes to that row do not
  * matter. */
-bool ahead_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number);
+bool prefetch_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number);
 /* Records, without running the query, that this transaction knows its result: the state "pending" for
  * SQL_DELIVERY_STATE, and no rows for any other statement. */
-void ahead_learn(Db *db, const Statement *statement, const BoundValue *marks);
+void prefetch_assume(Db *db, const Statement *statement, const BoundValue *marks);
 /* Returns whether such a record exists, and no write has invalidated it. */
-bool ahead_has_learnt(Db *db, const Statement *statement, const BoundValue *marks);
+bool prefetch_is_assumed(Db *db, const Statement *statement, const BoundValue *marks);
 /* The functions below require db->ahead.
  *
  * Invalidates the results that this write may have changed. `row` may be NULL. */
-void ahead_written(Db *db, const Statement *statement, const void *row);
+void prefetch_invalidate(Db *db, const Statement *statement, const void *row);
 /* Returns the cached result of a statement that finds a table's highest row number. The value is 0 if it is unknown. */
-int64_t *ahead_last(Db *db, const Statement *statement);
-/* ahead_note() records that the statement has written a row with this key, and ahead_notes() counts those records. */
-void ahead_note(Db *db, const Statement *statement, const BoundValue *marks);
-int ahead_notes(Db *db, const Statement *statement, const BoundValue *marks);
+int64_t *prefetch_highest_number(Db *db, const Statement *statement);
+/* prefetch_write_record() records that the statement has written a row with this key, and prefetch_write_count() counts those records. */
+void prefetch_write_record(Db *db, const Statement *statement, const BoundValue *marks);
+int prefetch_write_count(Db *db, const Statement *statement, const BoundValue *marks);

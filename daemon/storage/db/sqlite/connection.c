@@ -56,7 +56,7 @@ int sql_ask(sqlite3 *handle, const char *sql, Arena *arena, Text *ret)
         return code == SQLITE_ROW || code == SQLITE_DONE ? SQLITE_OK : code;
 }
 
-static int log_note(void *userdata, sqlite3 *handle UNUSED, const char *name UNUSED, int frames)
+static int on_wal_commit(void *userdata, sqlite3 *handle UNUSED, const char *name UNUSED, int frames)
 {
         Db *db = userdata;
         if (frames <= db->sqlite->log_copied) /* SQLite has restarted the WAL. */
@@ -87,11 +87,11 @@ int sqlite_connect(Db *db, const char *path)
                 code = sqlite3_exec(db->sqlite->handle, "PRAGMA journal_mode = WAL", NULL, NULL, NULL);
         if (code != SQLITE_OK)
                 return code;
-        (void)sqlite3_wal_hook(db->sqlite->handle, log_note, db);
+        (void)sqlite3_wal_hook(db->sqlite->handle, on_wal_commit, db);
         return blanking_start(db);
 }
 
-static int reader_pause(void *userdata UNUSED)
+static int reader_yield(void *userdata UNUSED)
 {
         give_way();
         return 0;
@@ -105,7 +105,7 @@ static int reader_open(const Db *db, sqlite3 **handle)
         int code = connection_open(sqlite_path(db), handle);
         (void)sqlite3_db_config(*handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
         if (code == SQLITE_OK)
-                sqlite3_progress_handler(*handle, 2000, reader_pause, NULL); /* 2,000 VM steps read about 50 cases. */
+                sqlite3_progress_handler(*handle, 2000, reader_yield, NULL); /* 2,000 VM steps read about 50 cases. */
         return code == SQLITE_OK ? sqlite3_exec(*handle, READER_SETTINGS, NULL, NULL, NULL) : code;
 }
 

@@ -42,7 +42,7 @@ static int code_errno(int extended)
 }
 
 /* Returns whether the last write hit a disk quota. As on a full disk, nothing was written. */
-static bool share_is_full(Db *db)
+static bool quota_is_exceeded(Db *db)
 {
         static const int files[] = { SQLITE_FCNTL_FILE_POINTER, SQLITE_FCNTL_JOURNAL_POINTER };
         bool is_full = false;
@@ -61,7 +61,7 @@ int sqlite_failed(Db *db, int code)
         int error = code_errno(code);
         (void)snprintf(db->error, sizeof(db->error), "%s",
                        db->sqlite->handle ? sqlite3_errmsg(db->sqlite->handle) : sqlite3_errstr(code));
-        if (code == SQLITE_IOERR_WRITE && share_is_full(db))
+        if (code == SQLITE_IOERR_WRITE && quota_is_exceeded(db))
                 error = -ENOSPC;
         if (error == -EIO || error == -EUCLEAN)
                 db_leave(db, error);
@@ -113,7 +113,7 @@ int sqlite_prepare(Db *db)
         return r;
 }
 
-static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
+static int parameter_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
 {
         switch (v->kind) {
         case BOUND_INTEGER:
@@ -136,7 +136,7 @@ static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
 Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
 {
         for (int i = 0; marks && marks[i].kind != BOUND_END; i++)
-                must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
+                must(parameter_bind(s, i + 1, &marks[i]) == SQLITE_OK);
         return (Cursor *)s;
 }
 
@@ -151,7 +151,7 @@ static bool is_bound_already(const BoundValue *bound, const BoundValue *v)
 }
 
 /* A statement keeps its parameters between runs, and most columns of a new row are zero or NULL, as in the last one. */
-static Cursor *changes_bind(Sqlite *sqlite, size_t index, const BoundValue *marks)
+static Cursor *changed_parameters_bind(Sqlite *sqlite, size_t index, const BoundValue *marks)
 {
         sqlite3_stmt *s = sqlite->statements[index];
         if (!sqlite->bound[index])
@@ -161,7 +161,7 @@ static Cursor *changes_bind(Sqlite *sqlite, size_t index, const BoundValue *mark
         for (int i = 0; marks && marks[i].kind != BOUND_END; i++) {
                 if (is_bound_already(&bound[i], &marks[i]))
                         continue;
-                must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
+                must(parameter_bind(s, i + 1, &marks[i]) == SQLITE_OK);
                 bound[i] = marks[i];
         }
         return (Cursor *)s;
@@ -173,16 +173,16 @@ static void statement_finalize(Sqlite *sqlite, size_t index)
         free(steal(sqlite->bound[index]));
 }
 
-static Cursor *ask(Db *db, const Statement *statement, const BoundValue *marks, bool is_long UNUSED)
+static Cursor *cursor_open(Db *db, const Statement *statement, const BoundValue *marks, bool is_long UNUSED)
 {
         if (statement->is_composed)
                 statement_finalize(db->sqlite, statement->index);
         if (!db->sqlite->statements[statement->index] && (db->sqlite->uncompiled = sqlite_compile(db, statement)) < 0)
                 return (Cursor *)db;
-        return changes_bind(db->sqlite, statement->index, marks);
+        return changed_parameters_bind(db->sqlite, statement->index, marks);
 }
 
-static int step(Db *db, Cursor *cursor)
+static int cursor_step(Db *db, Cursor *cursor)
 {
         if (cursor == (Cursor *)db)
                 return db->sqlite->uncompiled;
@@ -192,25 +192,25 @@ static int step(Db *db, Cursor *cursor)
         return code == SQLITE_ROW ? 1 : code == SQLITE_DONE ? 0 : sqlite_failed(db, code);
 }
 
-static void done(Db *db, Cursor *cursor)
+static void cursor_close(Db *db, Cursor *cursor)
 {
         if (cursor != (Cursor *)db)
-                /* Its result only repeats the error that step() has returned. */
+                /* Its result only repeats the error that cursor_step() has returned. */
                 (void)sqlite3_reset((sqlite3_stmt *)cursor);
 }
 
-static int run(Db *db, const Statement *statement, const BoundValue *marks)
+static int write_run(Db *db, const Statement *statement, const BoundValue *marks)
 {
-        Cursor *cursor = ask(db, statement, marks, false);
-        int r = step(db, cursor);
-        done(db, cursor);
+        Cursor *cursor = cursor_open(db, statement, marks, false);
+        int r = cursor_step(db, cursor);
+        cursor_close(db, cursor);
         must(r <= 0);
         return r;
 }
 
-static int change(Db *db, const Statement *statement, const BoundValue *marks, int64_t *ret_number)
+static int write_and_count(Db *db, const Statement *statement, const BoundValue *marks, int64_t *ret_number)
 {
-        int r = run(db, statement, marks);
+        int r = write_run(db, statement, marks);
         if (r >= 0)
                 r = sqlite3_changes(db->sqlite->handle);
         if (r > 0 && ret_number)
@@ -218,12 +218,12 @@ static int change(Db *db, const Statement *statement, const BoundValue *marks, i
         return r;
 }
 
-static int64_t integer_of(Cursor *cursor, int column)
+static int64_t column_integer(Cursor *cursor, int column)
 {
         return sqlite3_column_int64((sqlite3_stmt *)cursor, column);
 }
 
-static Real real_from(sqlite3_value *v)
+static Real real_from_value(sqlite3_value *v)
 {
         return sqlite3_value_type(v) == SQLITE_NULL ? (Real){ 0 } : (Real){ sqlite3_value_double(v), true };
 }
@@ -239,12 +239,12 @@ static Text text_from_value(sqlite3_value *v)
         return TEXT("");                   /* SQLite returns NULL for an empty value. */
 }
 
-static Real real_of(Cursor *cursor, int column)
+static Real column_real(Cursor *cursor, int column)
 {
-        return real_from(sqlite3_column_value((sqlite3_stmt *)cursor, column));
+        return real_from_value(sqlite3_column_value((sqlite3_stmt *)cursor, column));
 }
 
-static Text text_of(Cursor *cursor, int column)
+static Text column_text(Cursor *cursor, int column)
 {
         return text_from_value(sqlite3_column_value((sqlite3_stmt *)cursor, column));
 }
@@ -253,7 +253,7 @@ static Text text_of(Cursor *cursor, int column)
 
 /* Returns -ENXIO if the file was removed, moved or replaced. Data written to an unlinked file is lost when the
  * process exits. */
-static int file_is_in_place(Db *db)
+static int file_check_not_moved(Db *db)
 {
         int has_moved = 0;
         (void)sqlite3_file_control(db->sqlite->handle, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
@@ -266,9 +266,9 @@ static int file_is_in_place(Db *db)
 
 static int begin(Db *db)
 {
-        int r = db->is_reader ? 0 : file_is_in_place(db);
+        int r = db->is_reader ? 0 : file_check_not_moved(db);
         db->sqlite->is_interrupted = false;
-        return r < 0 ? r : run(db, db->is_reader ? &SQL_BEGIN : &SQL_BEGIN_WRITE, NULL);
+        return r < 0 ? r : write_run(db, db->is_reader ? &SQL_BEGIN : &SQL_BEGIN_WRITE, NULL);
 }
 
 /* The WAL is checkpointed from 8 MB on when the daemon is idle, and at 32 MB at the latest, which keeps crash
@@ -335,7 +335,7 @@ int sqlite_log_limit(Db *db)
 
 static int commit(Db *db)
 {
-        return run(db, &SQL_COMMIT, NULL);
+        return write_run(db, &SQL_COMMIT, NULL);
 }
 
 /* Some errors (disk full, no memory) have ended the transaction already. */
@@ -343,7 +343,7 @@ static void rollback(Db *db)
 {
         do /* an interrupt may hit the rollback too */
                 db->sqlite->is_interrupted = false;
-        while (!sqlite3_get_autocommit(db->sqlite->handle) && run(db, &SQL_ROLLBACK, NULL) == -ECANCELED);
+        while (!sqlite3_get_autocommit(db->sqlite->handle) && write_run(db, &SQL_ROLLBACK, NULL) == -ECANCELED);
 }
 
 /* ---- the connection ---------------------------------------------------------------------------------------------- */
@@ -351,7 +351,7 @@ static void rollback(Db *db)
 static int peek(Db *db, DbSnapshot *ret)
 {
         *ret = (DbSnapshot){ 0 };
-        return file_is_in_place(db);
+        return file_check_not_moved(db);
 }
 
 static void interrupt(Db *reader)
@@ -379,13 +379,13 @@ const Driver sqlite_driver = {
         .begin = begin,
         .commit = commit,
         .rollback = rollback,
-        .change = change,
-        .ask = ask,
-        .step = step,
-        .done = done,
-        .integer = integer_of,
-        .real = real_of,
-        .text = text_of,
+        .change = write_and_count,
+        .ask = cursor_open,
+        .step = cursor_step,
+        .done = cursor_close,
+        .integer = column_integer,
+        .real = column_real,
+        .text = column_text,
         .peek = peek,
         .open_reader = sqlite_open_reader,
         .interrupt = interrupt,
