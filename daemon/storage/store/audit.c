@@ -195,10 +195,10 @@ int store_findings_advance(Store *store, Text source, FindingState state)
         return statement_change(store->db, &SQL_FINDINGS_ADVANCE, NULL, VALUES(V_TEXT(source), V_INTEGER(state)));
 }
 
-_Static_assert(FINDING_DISMISSED == 2, "stored");
 ROW_TYPE(OPEN_FINDINGS, "open_findings", OpenFindings, { AS("count(*)", OpenFindings, count) },
          { AS("min(record_at)", OpenFindings, oldest) });
-STATEMENT(SQL_FINDINGS_OPEN, SCAN, "SELECT {open_findings} FROM audit_finding WHERE source = ? AND state < 2",
+STATEMENT(SQL_FINDINGS_OPEN, SCAN, "SELECT {open_findings} FROM audit_finding WHERE source = ? "
+          "AND state < " N_FINDING_DISMISSED,
           .rows = &OPEN_FINDINGS);
 
 int store_findings_open(Store *store, Text source, Arena *arena, OpenFindings *ret)
@@ -245,7 +245,7 @@ ROW_TYPE(RECORD_TRACE, "record_trace", RecordTrace,
          { AS(COUNT_WHERE("kafka_gap WHERE topic = ?1 AND partition = ?2 AND from_offset <= ?3 AND to_offset > ?3"),
               RecordTrace, gaps) },
          { AS(COUNT_WHERE(LETTER_AT), RecordTrace, letters) },
-         { AS(COUNT_WHERE(LETTER_AT " AND state = 4"), RecordTrace, dismissed_letters) });
+         { AS(COUNT_WHERE(LETTER_AT " AND state = " N_DEAD_LETTER_LEFT), RecordTrace, dismissed_letters) });
 STATEMENT(SQL_RECORD_TRACE, SCAN, "SELECT {record_trace}", .rows = &RECORD_TRACE);
 
 int store_record_trace(Store *store, const Place *place, Arena *arena, RecordTrace *ret)
@@ -273,7 +273,7 @@ int store_response_at(Store *store, const Place *place, Arena *arena, ResponseRo
 
 STATEMENT(SQL_EXPIRED_COUNT, SCAN,
           "SELECT " TYPED("sum(to_offset - from_offset)", "bigint") " FROM kafka_gap "
-          "WHERE topic = ? AND why = 0 AND found_at >= ?");
+          "WHERE topic = ? AND why = " N_GAP_EXPIRED " AND found_at >= ?");
 
 int store_expired_count(Store *store, Text topic, WallTime since, int64_t *ret)
 {

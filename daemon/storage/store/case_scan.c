@@ -18,15 +18,14 @@ enum {
 #define ITEMS(type) EITHER("SELECT value FROM json_each(?)", "SELECT json_array_elements_text(?::json)::" type)
 /* A test of each row, which uses no index. PostgreSQL hashes this list, whereas it would search that of AMONG() linearly. */
 #define IS_LISTED(column, type) EITHER("+", "(") column " IN (" ITEMS(type) EITHER(")", ")) IS TRUE")
-#define IS_WAITING "state = 1 AND mode IN (0, 2) AND is_drill = 0"
+#define IS_WAITING "state = " N_CASE_OPEN " AND " NEEDS_CALL " AND is_drill = 0"
 /* clang-format off */
-#define URGENCY                                                                                 \
-        "CASE WHEN state = 3 THEN 2000000000000000000 - number "                                \
-        "ELSE coalesce(agreed_until, window_ends_at, 0) / 1000000 * 4 - severity - "            \
-        "CASE WHEN severity = 3 THEN 100000000000000000 ELSE 0 END + "                          \
+#define URGENCY                                                                                       \
+        "CASE WHEN state = " N_CASE_CLOSED " THEN 2000000000000000000 - number "                      \
+        "ELSE coalesce(agreed_until, window_ends_at, 0) / 1000000 * " N_SEVERITY_MAX " - severity - " \
+        "CASE WHEN severity = " N_SEVERITY_CRITICAL " THEN 100000000000000000 ELSE 0 END + "          \
         "CASE WHEN " IS_WAITING " THEN 0 ELSE 1000000000000000000 END END"
 /* clang-format on */
-_Static_assert(SEVERITY_MAX == 4, "in URGENCY");
 
 /* Only literals go into the text; whatever comes from a user is bound. */
 typedef struct Select {
@@ -99,17 +98,21 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
 {
         /* All states and modes are spelt out, so that the index case_list can be entered at an owner. */
         static const char *const STATES[STATE_FILTER_MAX] = {
-                [STATE_FILTER_ANY] = "state IN (1, 2, 3)", [STATE_FILTER_OPEN] = "state IN (1, 2)",
-                [STATE_FILTER_WAITING] = IS_WAITING,       [STATE_FILTER_OVERDUE] = IS_WAITING,
-                [STATE_FILTER_CONTACTED] = "state = 2",    [STATE_FILTER_CLOSED] = "state = 3",
-                [STATE_FILTER_UNRESOLVED] = "state = 2",
+                [STATE_FILTER_ANY] = "state IN (" N_CASE_OPEN ", " N_CASE_CONTACTED ", " N_CASE_CLOSED ")",
+                [STATE_FILTER_OPEN] = IS_OPEN_OR_CONTACTED,
+                [STATE_FILTER_WAITING] = IS_WAITING,
+                [STATE_FILTER_OVERDUE] = IS_WAITING,
+                [STATE_FILTER_CONTACTED] = "state = " N_CASE_CONTACTED,
+                [STATE_FILTER_CLOSED] = "state = " N_CASE_CLOSED,
+                [STATE_FILTER_UNRESOLVED] = "state = " N_CASE_CONTACTED,
         };
         if (is_by_number) /* comparisons cost less than lists */
-                buffer_putf(&s->sql, " %s%s", f->state == STATE_FILTER_ANY ? "state > 0" : STATES[f->state],
-                            f->visible.hides_silent ? " AND mode <> 1 AND mode <> 4" : "");
+                buffer_putf(&s->sql, " %s%s", f->state == STATE_FILTER_ANY ? "state > " N_CASE_NEW : STATES[f->state],
+                            f->visible.hides_silent ? " AND mode <> " N_MODE_SHADOW " AND mode <> " N_MODE_CONTROL
+                                                    : "");
         else
-                buffer_putf(&s->sql, " %s AND mode IN (0, 2, 3%s)", STATES[f->state],
-                            f->visible.hides_silent ? "" : ", 1, 4");
+                buffer_putf(&s->sql, " %s AND mode IN (" VISIBLE_MODES "%s)", STATES[f->state],
+                            f->visible.hides_silent ? "" : ", " N_MODE_SHADOW ", " N_MODE_CONTROL);
         buffer_put(&s->sql, f->visible.hides_drills ? TEXT(" AND is_drill = 0") : TEXT_NONE);
         put_if_present(s,
                        is_by_number && !has_few_owners(f) ? " AND " IS_LISTED("owner", "text")
@@ -298,8 +301,9 @@ int store_selects_most(Store *store, const CaseFilter *filter)
 }
 
 ROW_TYPE(OWNER_LOAD, "owner_load", OwnerLoad, { OF(OwnerLoad, owner) }, { AS("sum(n)", OwnerLoad, cases) },
-         { AS("sum(n) FILTER (WHERE mode = 0)", OwnerLoad, live) }, { AS("sum(waiting)", OwnerLoad, waiting) },
-         { AS("sum(overdue)", OwnerLoad, overdue) }, { AS("sum(unresolved)", OwnerLoad, unresolved) });
+         { AS("sum(n) FILTER (WHERE mode = " N_MODE_LIVE ")", OwnerLoad, live) },
+         { AS("sum(waiting)", OwnerLoad, waiting) }, { AS("sum(overdue)", OwnerLoad, overdue) },
+         { AS("sum(unresolved)", OwnerLoad, unresolved) });
 
 /* The inner groups are in the order of the index, which saves sorting the cases. */
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows)
@@ -308,7 +312,7 @@ int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, Owne
                 arena,
                 "SELECT {owner_load} FROM (SELECT owner, mode, count(*) AS n, count(*) FILTER (WHERE " IS_WAITING
                 ") AS waiting, count(*) FILTER (WHERE " IS_WAITING " AND " CALL_BY " < %lld) AS overdue, "
-                "count(*) FILTER (WHERE state = 2 AND resolve_by < %lld) AS unresolved",
+                "count(*) FILTER (WHERE state = " N_CASE_CONTACTED " AND resolve_by < %lld) AS unresolved",
                 (long long)filter->now.us, (long long)filter->now.us);
         Select s = { .sql = buffer_in(arena) };
         select_put(&s, head.data, filter, 0);
@@ -430,10 +434,10 @@ ROW_TYPE(CASE_WORK, "case_work", Case, { KEPT(COLUMN_NUMBER, "number", Case, num
          { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
 STATEMENT(SQL_WORK_OF_OWNER, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
-          " AND state IN (1, 2) AND mode IN (0, 2, 3) AND owner = ? AND is_drill = 0 AND severity / 3 = ?"
-          " AND (mode <> 2 OR state = 2 OR attempts > 0 OR follow_ups IS NOT NULL)"
+          " AND " IS_OPEN_OR_CONTACTED " AND mode IN (" VISIBLE_MODES ") AND owner = ? AND is_drill = 0 "
+          "AND severity / " N_SEVERITY_CRITICAL " = ?"
+          " AND (mode <> " N_MODE_TOO_OLD " OR state = " N_CASE_CONTACTED " OR attempts > 0 OR follow_ups IS NOT NULL)"
           " ORDER BY state, mode, window_ends_at LIMIT ?", .rows = &CASE_WORK);
-_Static_assert(SEVERITY_CRITICAL == 3, "in SQL_WORK_OF_OWNER and URGENCY");
 
 int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena, Case **ret_rows)
 {
@@ -443,7 +447,7 @@ int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t lim
 
 STATEMENT(SQL_WORK_WITH_FOLLOW_UPS, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_follow_up", "")
-          " WHERE has_tasks = 1 AND mode IN (0, 2, 3) AND is_drill = 0", .rows = &CASE_WORK);
+          " WHERE has_tasks = 1 AND mode IN (" VISIBLE_MODES ") AND is_drill = 0", .rows = &CASE_WORK);
 
 int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows)
 {
@@ -451,7 +455,8 @@ int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows)
 }
 
 STATEMENT(SQL_SCAN_TASKS, SCAN,
-          "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_follow_up", "") " WHERE has_tasks = 1 AND mode IN (0, 2) AND is_drill = 0");
+          "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_follow_up", "") " WHERE has_tasks = 1 "
+          "AND " NEEDS_CALL " AND is_drill = 0");
 
 int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata)
 {
@@ -460,8 +465,8 @@ int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata)
 
 STATEMENT(SQL_OVERDUE_OF_OWNER, SCAN,
           "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
-          " AND state IN (1, 2) AND mode = 0 AND owner = ? AND is_drill = 0"
-          " AND CASE state WHEN 1 THEN coalesce(agreed_until, window_ends_at) ELSE resolve_by END < ?");
+          " AND " IS_OPEN_OR_CONTACTED " AND mode = " N_MODE_LIVE " AND owner = ? AND is_drill = 0"
+          " AND CASE state WHEN " N_CASE_OPEN " THEN coalesce(agreed_until, window_ends_at) ELSE resolve_by END < ?");
 
 int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows)
 {
@@ -471,12 +476,12 @@ int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena,
 ROW_TYPE(MISSED_DEADLINE, "missed_deadline", MissedDeadline, { OF(MissedDeadline, window_ends_at) },
          { OF(MissedDeadline, number) }, { OF(MissedDeadline, owner) },
          { AS("(SELECT min(recipient) FROM delivery AS d WHERE d.case_number = cases.number AND d.epoch = cases.epoch "
-              "AND d.rung >= 0 AND d.why = 1 AND ((+d.state = 0 AND d.list = 0) "
-              "OR (+d.state = 1 AND d.ended_at >= coalesce(agreed_until, window_ends_at))))",
+              "AND d.rung >= 0 AND d.why = " N_RECIPIENT_MANAGER " AND ((+d." IS_PENDING " AND d.list = 0) "
+              "OR (+d.state = " N_DELIVERY_ACCEPTED " AND d.ended_at >= coalesce(agreed_until, window_ends_at))))",
               MissedDeadline, notified_manager) });
 STATEMENT(SQL_MISSED_DEADLINES, SCAN,
           "SELECT {missed_deadline} FROM cases" EITHER(" INDEXED BY case_not_closed", "")
-          " WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at BETWEEN ?1 AND ?3"
+          " WHERE " IS_OPEN_AND_LIVE " AND window_ends_at BETWEEN ?1 AND ?3"
           " AND (window_ends_at > ?1 OR number > ?2) ORDER BY window_ends_at, number LIMIT ?4", .rows = &MISSED_DEADLINE);
 
 int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena,
@@ -488,13 +493,13 @@ int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, siz
                 arena, ret_rows);
 }
 
-_Static_assert(EVENT_CLOSE == 6 && EVENT_REOPEN == 8 && EVENT_DECLINE == 20 && EVENT_AMEND == 21,
-               "in the index case_event_outcome");
 STATEMENT(SQL_CASES_WITH_OUTCOME_EVENTS, SCAN,
           "SELECT {case_work} FROM (SELECT case_number, max(at) AS last_at, max(kind) AS top_kind FROM case_event" EITHER(" INDEXED BY case_event_outcome", "")
-          " WHERE (kind = 6 OR kind = 8 OR kind = 20 OR kind = 21) AND at >= ? GROUP BY case_number) AS recent "
-          "CROSS JOIN cases WHERE number = case_number AND mode IN (0, 2) AND is_drill = 0 AND forgotten_at IS NULL "
-          "AND (top_kind > 6 OR epoch > 1 OR outcome NOT IN ('recovered', 'partly') OR (customer_view = 0 AND informs_customer = 1 AND EXISTS "
+          " WHERE (kind = " N_EVENT_CLOSE " OR kind = " N_EVENT_REOPEN " OR kind = " N_EVENT_DECLINE
+          " OR kind = " N_EVENT_AMEND ") AND at >= ? GROUP BY case_number) AS recent "
+          "CROSS JOIN cases WHERE number = case_number AND " NEEDS_CALL " AND is_drill = 0 AND forgotten_at IS NULL "
+          "AND (top_kind > " N_EVENT_CLOSE " OR epoch > 1 OR outcome NOT IN ('recovered', 'partly') "
+          "OR (customer_view = " N_CUSTOMER_SILENT " AND informs_customer = 1 AND EXISTS "
           "(SELECT 1 FROM case_event AS e WHERE e.case_number = number AND detail LIKE '%\"unmarked\":1%'))) ORDER BY last_at DESC, number", .rows = &CASE_WORK);
 
 int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows)

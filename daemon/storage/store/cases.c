@@ -105,7 +105,8 @@ int store_case_of_customer(Store *store, Text source, Text customer, Arena *aren
 }
 
 STATEMENT(SQL_CASE_NOT_CLOSED_OF_CUSTOMER, KEYED,
-          "SELECT {cases} FROM cases WHERE number" THEIR_NUMBERS("?1", "?2", "64") " AND " NOT_BY("state") " < 3 "
+          "SELECT {cases} FROM cases WHERE number" THEIR_NUMBERS("?1", "?2", "64")
+          " AND " NOT_BY("state") " < " N_CASE_CLOSED " "
           "ORDER BY state, number DESC LIMIT 1");
 
 int store_case_not_closed_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
@@ -142,7 +143,8 @@ static int in_touch_cases_find(Store *store, const Statement *id, BoundValue who
 /* Selects, among the newest 256 cases that match `which`, those that wait for a call or have had one since ?2. */
 #define IN_TOUCH(which)                                                                                      \
         "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " which " LIMIT 256") \
-        " AND ((state = 1 AND mode = 0) OR coalesce(contacted_at, first_contact_at) > ?2) "                  \
+        " AND ((state = " N_CASE_OPEN " AND mode = " N_MODE_LIVE ") "                                        \
+        "OR coalesce(contacted_at, first_contact_at) > ?2) "                                                 \
         "ORDER BY number DESC LIMIT ?3"
 /* clang-format on */
 STATEMENT(SQL_CUSTOMER_IN_TOUCH, KEYED, IN_TOUCH(THEIRS("?1") NEWEST_FIRST),
@@ -197,11 +199,11 @@ int store_cases_due(Store *store, CasePlace after, WallTime now, size_t limit, A
 
 ROW_TYPE(CASE_OWNER, "case_owner", CaseOwner, { AS("window_ends_at", CaseOwner, place.at) },
          { AS("number", CaseOwner, place.number) }, { OF(CaseOwner, owner) },
-         { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) });
+         { AS("CASE cover WHEN " N_COVER_AWAY " THEN cover_of END", CaseOwner, away) });
 STATEMENT(SQL_CASE_OWNERS, KEYED,
-          "SELECT {case_owner} FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND "
-          EITHER("window_ends_at = ?1 AND number > ?2 UNION ALL SELECT {case_owner} FROM cases WHERE state < 3 "
-                "AND state = 1 AND mode = 0 AND window_ends_at > ?1", "(window_ends_at, number) > (?1, ?2)")
+          "SELECT {case_owner} FROM cases WHERE " IS_OPEN_AND_LIVE " AND "
+          EITHER("window_ends_at = ?1 AND number > ?2 UNION ALL SELECT {case_owner} FROM cases WHERE " IS_OPEN_AND_LIVE
+                " AND window_ends_at > ?1", "(window_ends_at, number) > (?1, ?2)")
           " ORDER BY window_ends_at, number LIMIT ?3", .rows = &CASE_OWNER);
 
 int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena, CaseOwner **ret_rows)
@@ -211,7 +213,7 @@ int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena,
 }
 
 STATEMENT(SQL_CASES_OF_OWNER, KEYED,
-          "SELECT {cases} FROM cases WHERE " LIVE_IN("1, 2") " AND owner = ? "
+          "SELECT {cases} FROM cases WHERE " LIVE_IN(N_CASE_OPEN ", " N_CASE_CONTACTED) " AND owner = ? "
           "ORDER BY state, window_ends_at, number LIMIT ?");
 
 int store_cases_of_owner(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)
@@ -220,7 +222,8 @@ int store_cases_of_owner(Store *store, Text owner, size_t limit, Arena *arena, C
 }
 
 STATEMENT(SQL_CASES_OF_UNITS, KEYED,
-          "SELECT {cases} FROM cases WHERE state < 3 AND state = 1 AND mode = 3 AND " ANY_OR("owner", "?1")
+          "SELECT {cases} FROM cases WHERE " IS_UNCLOSED " AND state = " N_CASE_OPEN " AND mode = " N_MODE_UNIT
+          " AND " ANY_OR("owner", "?1")
           " LIMIT ?2");
 
 int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)

@@ -103,13 +103,13 @@ void counters_add_delivery(Store *store, int64_t by, DeliveryState state)
 
 /* This count uses an index that cannot tell drills from other cases. Only the last drill can be open, so it is
  * subtracted. */
-#define OVERDUE_BETWEEN                                                                                    \
-        "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2 AND " \
-        "agreed_until IS NULL"
+#define OVERDUE_BETWEEN                                            \
+        IS_UNCLOSED " AND state = " N_CASE_OPEN " AND " NEEDS_CALL \
+                    " AND window_ends_at >= ?1 AND window_ends_at < ?2 AND agreed_until IS NULL"
 STATEMENT(SQL_CASES_OVERDUE_BETWEEN, KEYED,
           "SELECT count(*) - (SELECT count(*) FROM cases WHERE number = (SELECT max(case_number) FROM drill) "
           "AND " OVERDUE_BETWEEN ") + (SELECT count(*) FROM cases WHERE agreed_until >= ?1 AND agreed_until < ?2 "
-          "AND " NOT_BY("mode") " IN (0, 2) AND is_drill = 0) FROM cases WHERE " OVERDUE_BETWEEN);
+          "AND " NOT_BY("mode") " IN (" CALL_MODES ") AND is_drill = 0) FROM cases WHERE " OVERDUE_BETWEEN);
 
 /* Brings the overdue count forward to now, or back if the clock was set back. This need not be stored: whoever loads
  * the row repeats the update. */
@@ -157,15 +157,17 @@ STATEMENT(SQL_KAFKA_EVENTS_SINCE, KEYED,
           "FROM kafka_event)");
 /* With more than 64 channels, one scan of all pending deliveries is faster than a look-up for each channel. */
 STATEMENT(SQL_DELIVERY_OLDEST, KEYED,
-          PENDING_CHANNELS "SELECT CASE WHEN count(*) > 64 THEN (SELECT min(next_at) FROM delivery WHERE state = 0) "
-          "ELSE min((SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text)) END "
+          PENDING_CHANNELS "SELECT CASE WHEN count(*) > 64 THEN (SELECT min(next_at) FROM delivery "
+          "WHERE " IS_PENDING ") "
+          "ELSE min((SELECT min(next_at) FROM delivery WHERE " IS_PENDING " AND channel = text)) END "
           "FROM (SELECT text FROM pending LIMIT 65) AS pending");
-_Static_assert(RUNG_OF_SYNC == -4, "in the SQL");
 STATEMENT(SQL_DELIVERY_LATE, KEYED,
-          PENDING_CHANNELS "SELECT min((SELECT CASE WHEN rung <> -4 OR next_at < ?2 THEN next_at END FROM delivery "
-          "WHERE state = 0 AND channel = text AND next_at < ?1 ORDER BY next_at LIMIT 1)) FROM pending");
-STATEMENT(SQL_POISON, KEYED, "SELECT count(*) FROM dead_letter WHERE reason = 'poison' AND state < 3");
-STATEMENT(SQL_POISON_SINCE, KEYED, "SELECT min(recorded_at) FROM dead_letter WHERE reason = 'poison' AND state < 3");
+          PENDING_CHANNELS "SELECT min((SELECT CASE WHEN rung <> " N_RUNG_OF_SYNC " OR next_at < ?2 THEN next_at END "
+          "FROM delivery "
+          "WHERE " IS_PENDING " AND channel = text AND next_at < ?1 ORDER BY next_at LIMIT 1)) FROM pending");
+STATEMENT(SQL_POISON, KEYED, "SELECT count(*) FROM dead_letter WHERE reason = 'poison' AND " IS_UNHANDLED_LETTER);
+STATEMENT(SQL_POISON_SINCE, KEYED, "SELECT min(recorded_at) FROM dead_letter WHERE reason = 'poison' "
+          "AND " IS_UNHANDLED_LETTER);
 
 int store_counts(Store *store, WallTime now, StoreCounts *ret)
 {

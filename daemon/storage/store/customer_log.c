@@ -39,7 +39,8 @@ int store_customer_messages_count(Store *store, WallTime since, int64_t *ret)
 
 STATEMENT(SQL_SUCCEEDED, KEYED,
           "SELECT 1 FROM customer_log WHERE delivery > 0 AND at > ? "
-          "AND (SELECT state FROM delivery WHERE delivery.number = customer_log.delivery) = 1 LIMIT 1");
+          "AND (SELECT state FROM delivery WHERE delivery.number = customer_log.delivery) = " N_DELIVERY_ACCEPTED
+          " LIMIT 1");
 
 int store_customer_message_succeeded(Store *store, WallTime since)
 {
@@ -48,7 +49,8 @@ int store_customer_message_succeeded(Store *store, WallTime since)
         return r < 0 ? r : found > 0;
 }
 
-STATEMENT(SQL_ERASE_MESSAGES, KEYED, "DELETE FROM customer_log WHERE case_number = ? AND kind < 2");
+STATEMENT(SQL_ERASE_MESSAGES, KEYED, "DELETE FROM customer_log WHERE case_number = ? "
+          "AND kind < " N_CUSTOMER_LOG_UNSUBSCRIBED);
 STATEMENT(SQL_ERASE, KEYED, "UPDATE customer_log SET case_number = 0 WHERE case_number = ?");
 
 int store_customer_log_erase(Store *store, int64_t case_number)

@@ -19,7 +19,8 @@ int store_dead_letter_add(Store *store, DeadLetterRow *row)
 }
 
 STATEMENT(SQL_DEAD_LETTER_SAVE, KEYED,
-          "UPDATE dead_letter SET state = ?1 WHERE number = ?2 AND (state = 1 OR " TYPED("?1", "bigint") " >= 3)");
+          "UPDATE dead_letter SET state = ?1 WHERE number = ?2 AND (state = " N_DEAD_LETTER_PENDING
+          " OR " TYPED("?1", "bigint") " >= " N_DEAD_LETTER_REPLAYED ")");
 
 int store_dead_letter_save(Store *store, int64_t row, DeadLetterState state)
 {
@@ -34,9 +35,9 @@ int store_dead_letters_all(Store *store, size_t limit, Arena *arena, DeadLetterR
 }
 
 /* The concatenation keeps the planner from reading all of the topic's rows through their index. */
-#define OPEN_LETTERS                                                                                              \
-        "FROM dead_letter WHERE topic || '' = ? AND number > ? AND recorded_at >= ? AND state < 3 AND reason <> " \
-        "'poison'"
+#define OPEN_LETTERS                                                                                          \
+        "FROM dead_letter WHERE topic || '' = ? AND number > ? AND recorded_at >= ? AND " IS_UNHANDLED_LETTER \
+        " AND reason <> 'poison'"
 STATEMENT(SQL_DEAD_LETTERS_OPEN, SCAN, "SELECT {dead_letter_line} " OPEN_LETTERS " ORDER BY number LIMIT ?");
 STATEMENT(SQL_DEAD_LETTERS_OPEN_COUNT, SCAN, "SELECT count(*) " OPEN_LETTERS);
 STATEMENT(SQL_DEAD_LETTER_NEWEST, KEYED, "SELECT max(number) FROM dead_letter");
@@ -58,7 +59,8 @@ int store_dead_letters_open(Store *store, const DeadLetterFilter *filter, Arena 
 #define OLDEST_IN(state) \
         EITHER("state = " state " ORDER BY number", "state BETWEEN " state " AND " state " ORDER BY state, number")
 /* clang-format on */
-STATEMENT(SQL_DEAD_LETTERS_PENDING, KEYED, "SELECT {dead_letter} FROM dead_letter WHERE " OLDEST_IN("1") " LIMIT ?");
+STATEMENT(SQL_DEAD_LETTERS_PENDING, KEYED, "SELECT {dead_letter} FROM dead_letter "
+          "WHERE " OLDEST_IN(N_DEAD_LETTER_PENDING) " LIMIT ?");
 
 int store_dead_letters_pending(Store *store, size_t limit, Arena *arena, DeadLetterRow **ret_rows)
 {
@@ -66,8 +68,8 @@ int store_dead_letters_pending(Store *store, size_t limit, Arena *arena, DeadLet
 }
 
 STATEMENT(SQL_DEAD_LETTERS_AFTER, KEYED,
-          "SELECT {dead_letter} FROM dead_letter WHERE number > ? AND bytes > 0 AND state <> 3 ORDER BY number LIMIT "
-          "?");
+          "SELECT {dead_letter} FROM dead_letter WHERE number > ? AND bytes > 0 "
+          "AND state <> " N_DEAD_LETTER_REPLAYED " ORDER BY number LIMIT ?");
 
 int store_dead_letters_after(Store *store, int64_t row, size_t limit, Arena *arena, DeadLetterRow **ret_rows)
 {
@@ -78,7 +80,8 @@ STATEMENT(SQL_DEAD_LETTER_OLDEST, KEYED,
           "SELECT {dead_letter_line} FROM dead_letter WHERE bytes > 0 AND " OLDEST_IN("?1") " LIMIT 1");
 STATEMENT(SQL_DEAD_LETTER_TRIM, KEYED,
           "UPDATE dead_letter SET key = NULL, value = NULL, headers = NULL, bytes = 0, reason = ?, "
-          "state = CASE state WHEN 1 THEN 0 ELSE state END WHERE number = ?");
+          "state = CASE state WHEN " N_DEAD_LETTER_PENDING " THEN " N_DEAD_LETTER_KEPT " ELSE state END "
+          "WHERE number = ?");
 
 /* Discards the bytes of the oldest dead letter in this state that still has any. Returns 1, or 0 if there is none. */
 static int oldest_bytes_discard(Store *store, DeadLetterState state)

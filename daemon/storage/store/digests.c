@@ -2,8 +2,6 @@
 #include "case/delivery_key.h"
 #include "store/internal.h"
 
-_Static_assert(RUNG_OF_DIGESTS == -3, "as the statements have it");
-
 STATEMENT(SQL_DIGEST_ADD, KEYED, "INSERT INTO digest ({digest}) VALUES ({digest?}) ON CONFLICT DO NOTHING");
 
 int store_digest_add(Store *store, Digest *row)
@@ -30,7 +28,8 @@ int store_digest_rate(Store *store, int64_t row, Text reader, Rating rating)
 
 STATEMENT(SQL_DIGESTS_GOT, SCAN,
           "SELECT {digest} FROM digest WHERE reader = ? AND EXISTS (SELECT 1 FROM delivery WHERE case_number = 0 "
-          "AND epoch = 0 AND rung = -3 AND occurrence = digest.number AND state = 1) "
+          "AND epoch = 0 AND rung = " N_RUNG_OF_DIGESTS " AND occurrence = digest.number "
+          "AND state = " N_DELIVERY_ACCEPTED ") "
           "ORDER BY number DESC LIMIT ?");
 
 int store_digests_got(Store *store, Text reader, size_t limit, Arena *arena, Digest **ret_rows)

@@ -26,7 +26,8 @@ int store_discontinuities(Store *store, int64_t after, Arena *arena, Discontinui
 }
 
 STATEMENT(SQL_LAST_RESTORE, SCAN,
-          "SELECT {discontinuity} FROM discontinuity WHERE kind = 0 AND at <= ? ORDER BY number DESC LIMIT 1");
+          "SELECT {discontinuity} FROM discontinuity WHERE kind = " N_DISCONTINUITY_RESTORE " AND at <= ? "
+          "ORDER BY number DESC LIMIT 1");
 
 int store_last_restore(Store *store, WallTime until, Discontinuity *ret)
 {

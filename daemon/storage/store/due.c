@@ -45,9 +45,10 @@ int store_cases_in_future(Store *store, int64_t after, int64_t up_to, WallTime n
 }
 
 STATEMENT(SQL_CASES_DUE_LATE, SCAN,
-          "SELECT {number} FROM (SELECT number FROM cases WHERE due_at > ?1 AND +mode = 0 "
-          "UNION SELECT number FROM cases WHERE has_tasks = 1 AND +due_at IS NULL AND +mode = 0 "
-          "UNION SELECT number FROM cases WHERE state < 3 AND state = 2 AND mode = 0 AND resolve_by IS NOT NULL "
+          "SELECT {number} FROM (SELECT number FROM cases WHERE due_at > ?1 AND +mode = " N_MODE_LIVE " "
+          "UNION SELECT number FROM cases WHERE has_tasks = 1 AND +due_at IS NULL AND +mode = " N_MODE_LIVE " "
+          "UNION SELECT number FROM cases WHERE " IS_UNCLOSED " AND state = " N_CASE_CONTACTED
+          " AND mode = " N_MODE_LIVE " AND resolve_by IS NOT NULL "
           " AND +due_at IS NULL) AS late ORDER BY number");
 
 int store_cases_due_late(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers)
@@ -58,7 +59,8 @@ int store_cases_due_late(Store *store, WallTime horizon, Arena *arena, int64_t *
 ROW_TYPE(CHANNEL_DUE, "channel_due", ChannelDue, { AS("text", ChannelDue, channel) }, { OF(ChannelDue, next_at) });
 STATEMENT(SQL_CHANNELS_DUE, KEYED,
           PENDING_CHANNELS "SELECT {channel_due} FROM (SELECT text, "
-          "(SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text) AS next_at FROM pending) AS pending "
+          "(SELECT min(next_at) FROM delivery WHERE " IS_PENDING " AND channel = text) AS next_at "
+          "FROM pending) AS pending "
           "WHERE next_at IS NOT NULL", .rows = &CHANNEL_DUE);
 
 int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows)
@@ -70,9 +72,9 @@ ROW_TYPE(INCONSISTENCIES, "counts", Inconsistencies, { OF(Inconsistencies, cases
          { OF(Inconsistencies, steps_overdue) }, { OF(Inconsistencies, deliveries_without_attempt) });
 /* A held case waits for its pending alert; an entry of a list waits for that list, or for the sweep that follows it. */
 #define WITHOUT_STEP(catch_all)                                                              \
-        "cases AS c WHERE state < 3 AND state = 1 AND mode = 0 AND due_at IS NULL "          \
+        "cases AS c WHERE " IS_OPEN_AND_LIVE " AND due_at IS NULL "                          \
         "AND (steps IS NOT NULL OR owner <> " catch_all ") AND NOT (is_held = 1 AND EXISTS " \
-        "(SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND +d.state = 0))"
+        "(SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND +d." IS_PENDING "))"
 #define LOWEST " ORDER BY " NOT_BY("number") " LIMIT 10"
 _Static_assert(CASE_NUMBERS_MAX == 10, "in the SQL");
 STATEMENT(SQL_CASES_STRANDED, SCAN,
@@ -81,9 +83,10 @@ STATEMENT(SQL_CASES_STRANDED, SCAN,
 STATEMENT(SQL_INCONSISTENCIES, SCAN,
           "SELECT {counts} FROM (SELECT (SELECT count(*) FROM " WITHOUT_STEP("?2") ") AS cases_without_step, "
           "(SELECT count(*) FROM cases WHERE due_at < ?1) AS steps_overdue, "
-          "(SELECT count(*) FROM delivery AS d WHERE state = 0 AND next_at IS NULL AND NOT (list > 0 AND (EXISTS "
-          " (SELECT 1 FROM delivery AS l WHERE l.case_number = 0 AND l.epoch = 1 AND l.rung = -1 "
-          "  AND l.occurrence = d.list AND +l.state = 0) "
+          "(SELECT count(*) FROM delivery AS d WHERE " IS_PENDING " AND next_at IS NULL AND NOT (list > 0 AND (EXISTS "
+          " (SELECT 1 FROM delivery AS l WHERE l.case_number = 0 AND l.epoch = " N_EPOCH_OF_LISTS
+          " AND l.rung = " N_RUNG_PLAIN " "
+          "  AND l.occurrence = d.list AND +l." IS_PENDING ") "
           " OR EXISTS (SELECT 1 FROM sweep WHERE sweep.list = d.list)))) AS deliveries_without_attempt) AS found",
           .rows = &INCONSISTENCIES);
 
@@ -108,22 +111,19 @@ int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all,
                                     &ret->cases);
 }
 
-_Static_assert(RECIPIENT_CUSTOMER == 10, "in the SQL");
-#define TO_PERSON \
-        "FROM delivery AS d WHERE d.case_number = c.number AND d.recipient NOT LIKE 'channel:%' AND d.why <> 10"
+#define TO_PERSON                                                                                 \
+        "FROM delivery AS d WHERE d.case_number = c.number AND d.recipient NOT LIKE 'channel:%' " \
+        "AND d.why <> " N_RECIPIENT_CUSTOMER
+/* clang-format off */
 #define UNNOTIFIED                                                                                                   \
-        " FROM (SELECT number, " EITHER(                                                                             \
-                "max", "greatest") "(opened_at, submitted_at) AS since, coalesce("                                   \
-                                   "(SELECT min(coalesce(d.next_at, d.due_at)) " TO_PERSON                           \
-                                   " AND +d.state = 0), due_at, 0) AS first_at "                                     \
-                                   "FROM cases AS c WHERE state < 3 AND state = 1 AND mode = 0 AND source = ?1 AND " \
-                                   "is_drill = 0 "                                                                   \
-                                   "AND told_at IS NULL AND attempts = 0 "                                           \
-                                   "AND NOT EXISTS (SELECT 1 " TO_PERSON                                             \
-                                   " AND +d.state = 1 AND (+d.epoch = c.epoch OR d.ended_at >= c.submitted_at))) "   \
-                                   "AS waiting "                                                                     \
-                                   "WHERE (first_at - since > ?3 OR " TYPED(                                         \
-                                           "?2", "bigint") " - since > ?3) AND (number > ?4 OR first_at > ?5)"
+        " FROM (SELECT number, " EITHER("max", "greatest") "(opened_at, submitted_at) AS since, "                    \
+        "coalesce((SELECT min(coalesce(d.next_at, d.due_at)) " TO_PERSON " AND +d." IS_PENDING "), due_at, 0) "      \
+        "AS first_at FROM cases AS c WHERE " IS_OPEN_AND_LIVE " AND source = ?1 AND is_drill = 0 "                   \
+        "AND told_at IS NULL AND attempts = 0 "                                                                      \
+        "AND NOT EXISTS (SELECT 1 " TO_PERSON " AND +d.state = " N_DELIVERY_ACCEPTED                                 \
+        " AND (+d.epoch = c.epoch OR d.ended_at >= c.submitted_at))) AS waiting "                                    \
+        "WHERE (first_at - since > ?3 OR " TYPED("?2", "bigint") " - since > ?3) AND (number > ?4 OR first_at > ?5)"
+/* clang-format on */
 ROW_TYPE(UNNOTIFIED_CASES, "unnotified", UnnotifiedCases, { AS("count(*)", UnnotifiedCases, count) },
          { AS("max(number)", UnnotifiedCases, last_number) }, { AS("max(first_at)", UnnotifiedCases, last_at) });
 STATEMENT(SQL_UNNOTIFIED, SCAN, "SELECT {unnotified}" UNNOTIFIED, .rows = &UNNOTIFIED_CASES);

@@ -3,8 +3,6 @@
 #include "store/customer_log.h"
 #include "store/internal.h"
 
-_Static_assert(CUSTOMER_LOG_UNSUBSCRIBED == 2 && CUSTOMER_LOG_STOPPED == 4, "in JOURNAL_ADDRESSES");
-
 STATEMENT(SQL_JOURNAL, SCAN,
           "SELECT {text} FROM (" JOURNAL_KEYS " UNION ALL " JOURNAL_ERASURES " UNION ALL " JOURNAL_ADDRESSES
           ") AS journal ORDER BY 1 DESC");

@@ -4,8 +4,6 @@
 
 #include <errno.h>
 
-_Static_assert(EVENT_FLAGGED == 0 && EVENT_DUE == 1 && EVENT_CHANGED == 16, "all others are what people did");
-
 STATEMENT(SQL_EVENT_ADD, KEYED, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})", .row_key = { 0, 2 });
 
 int store_event_add(Store *store, const EventRow *row)
@@ -39,7 +37,7 @@ int store_events(Store *store, int64_t case_number, Page page, Arena *arena, Eve
 }
 
 STATEMENT(SQL_ACTS, KEYED,
-          "SELECT {case_event} FROM case_event WHERE case_number = ? AND kind NOT IN (0, 1, 16) "
+          "SELECT {case_event} FROM case_event WHERE case_number = ? AND " IS_ACTION " "
           "ORDER BY sequence DESC" PAGED);
 
 int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows)
@@ -47,10 +45,10 @@ int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, Event
         return rows_find(store->db, &SQL_ACTS, VALUES(V_INTEGER(case_number), V_PAGE(page)), arena, ret_rows);
 }
 
-_Static_assert(EVENT_UNDO == 7 && EVENT_CORRECT == 18, "in SQL_CORRECTIONS");
 STATEMENT(SQL_CORRECTIONS, SCAN,
           "SELECT {case_event} FROM case_event WHERE case_number" AMONG("SELECT number FROM cases WHERE is_corrected = 1")
-          " AND kind IN (0, 7, 18) ORDER BY case_number, sequence DESC");
+          " AND kind IN (" N_EVENT_FLAGGED ", " N_EVENT_UNDO ", " N_EVENT_CORRECT ") "
+          "ORDER BY case_number, sequence DESC");
 
 int store_corrections(Store *store, Arena *arena, EventRow **ret_rows)
 {

@@ -49,7 +49,8 @@ int store_passed_at(Store *store, Text recipient, WallTime now, int back, WallTi
 /* ---- lists and their entries ------------------------------------------------------------------------------------ */
 
 STATEMENT(SQL_LIST, KEYED,
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 1 AND rung = -1 AND occurrence = ? "
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = " N_EPOCH_OF_LISTS
+          " AND rung = " N_RUNG_PLAIN " AND occurrence = ? "
           "ORDER BY " NOT_BY("number"), PREFETCH("delivery", { BY_MEMBER(Delivery, occurrence) }, .recurs = true));
 
 int store_list(Store *store, int64_t list, Arena *arena, Delivery **ret_rows)
@@ -58,7 +59,8 @@ int store_list(Store *store, int64_t list, Arena *arena, Delivery **ret_rows)
 }
 
 STATEMENT(SQL_LISTS_REQUEUE, KEYED,
-          "UPDATE delivery SET next_at = ?1 WHERE number" AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ?2 AND next_at < ?1 "
+          "UPDATE delivery SET next_at = ?1 WHERE number" AMONG("SELECT number FROM delivery WHERE " IS_PENDING
+          " AND channel = ?2 AND next_at < ?1 "
           "AND first_tried_at IS NULL AND note = ?3 ORDER BY next_at LIMIT 2000"));
 
 int store_lists_requeue(Store *store, const Delivery *list, WallTime now)
@@ -68,10 +70,10 @@ int store_lists_requeue(Store *store, const Delivery *list, WallTime now)
 }
 
 ROW_TYPE(LIST_COUNTS, "list_counts", ListCounts, { AS("count(*)", ListCounts, entries) },
-         { AS("count(*) FILTER (WHERE state = 0)", ListCounts, pending) },
+         { AS("count(*) FILTER (WHERE " IS_PENDING ")", ListCounts, pending) },
          /* With a plain constant, PostgreSQL would scan all pending deliveries. */
          { AS("(SELECT due_at FROM delivery WHERE list > 0 AND list = ?1 AND state = " EITHER(
-                      "0", "(SELECT 0)") " ORDER BY number LIMIT 1)",
+                      N_DELIVERY_PENDING, "(SELECT " N_DELIVERY_PENDING ")") " ORDER BY number LIMIT 1)",
               ListCounts, since) });
 STATEMENT(SQL_LIST_COUNTS, KEYED, "SELECT {list_counts} FROM delivery WHERE list > 0 AND list = ?1",
           .rows = &LIST_COUNTS);
@@ -83,7 +85,7 @@ int store_list_counts(Store *store, int64_t list, ListCounts *ret)
 
 ROW_TYPE(ENTRY_CASE, "entry_case", int64_t, { .name = "case_number", .kind = COLUMN_INTEGER });
 STATEMENT(SQL_LIST_CASES, KEYED,
-          "SELECT {entry_case} FROM delivery WHERE list > 0 AND list = ? AND +state = 0 AND case_number <> 0 "
+          "SELECT {entry_case} FROM delivery WHERE list > 0 AND list = ? AND +" IS_PENDING " AND case_number <> 0 "
           "GROUP BY +case_number, case_number ORDER BY min(rank), min(number) LIMIT ?", .rows = &ENTRY_CASE);
 
 int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_rows)
@@ -94,7 +96,7 @@ int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_row
 
 STATEMENT(SQL_ENTRIES, KEYED,
           "SELECT {delivery} FROM delivery WHERE list > 0 AND list = ? "
-          "AND (state = 0 OR (" IS_OFF("?") " AND state <> 3)) ORDER BY rank, number" PAGED);
+          "AND (" IS_PENDING " OR (" IS_OFF("?") " AND state <> " N_DELIVERY_DROPPED ")) ORDER BY rank, number" PAGED);
 
 int store_entries(Store *store, int64_t list, bool only_pending, Page page, Arena *arena, Delivery **ret_rows)
 {
@@ -104,7 +106,7 @@ int store_entries(Store *store, int64_t list, bool only_pending, Page page, Aren
 }
 
 STATEMENT(SQL_ENTRIES_OF_CASE, KEYED,
-          "SELECT {delivery} FROM delivery WHERE case_number = ? AND +state = 0 AND list <> 0",
+          "SELECT {delivery} FROM delivery WHERE case_number = ? AND +" IS_PENDING " AND list <> 0",
           PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));
 
 int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows)
@@ -153,12 +155,9 @@ int store_sweep_end(Store *store, const SweepRow *sweep)
         return statement_run(store->db, &SQL_SWEEP_END, NULL, VALUES(V_INTEGER(sweep->list), V_INTEGER(sweep->state)));
 }
 
-_Static_assert(MESSAGE_WINDOW_MISSED == 4 && MESSAGE_WAITING_LIST == 5 && MESSAGE_COMMITMENT_DUE == 17 &&
-                       MESSAGE_UNRESOLVED == 33 && MESSAGE_UNANSWERED == 44,
-               "in the index delivery_overdue");
 STATEMENT(SQL_ESCALATIONS, KEYED,
-          "SELECT {delivery} FROM delivery WHERE recipient = ? AND due_at >= ? AND +state = 1 "
-          "AND (message = 4 OR message = 5 OR message = 17 OR message = 33 OR message = 44) AND rung >= 0 AND why > 1 "
+          "SELECT {delivery} FROM delivery WHERE recipient = ? AND due_at >= ? AND +state = " N_DELIVERY_ACCEPTED " "
+          "AND " IS_ABOUT_MISSED_DEADLINE " AND rung >= 0 AND why > " N_RECIPIENT_MANAGER " "
           "ORDER BY due_at DESC LIMIT ?");
 
 int store_escalations(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows)

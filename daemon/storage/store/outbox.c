@@ -145,7 +145,7 @@ static int drops_count(Store *store, int r)
 }
 
 STATEMENT(SQL_DELIVERY_DROP, KEYED,
-          "UPDATE delivery SET state = 3, next_at = NULL, ended_at = ? WHERE number = ? AND +state = 0");
+          "UPDATE delivery " SET_DROPPED " WHERE number = ? AND +" IS_PENDING);
 
 int store_delivery_drop(Store *store, int64_t row, WallTime now)
 {
@@ -154,8 +154,8 @@ int store_delivery_drop(Store *store, int64_t row, WallTime now)
 }
 
 STATEMENT(SQL_DELIVERY_DROP_OTHERS, KEYED,
-          "UPDATE delivery SET state = 3, next_at = NULL, ended_at = ? WHERE case_number = ? AND epoch = ? "
-          "AND rung = ? AND occurrence = ? AND recipient = ? AND channel <> ? AND +state = 0");
+          "UPDATE delivery " SET_DROPPED " WHERE case_number = ? AND epoch = ? "
+          "AND rung = ? AND occurrence = ? AND recipient = ? AND channel <> ? AND +" IS_PENDING);
 
 int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime now)
 {
@@ -170,7 +170,7 @@ int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime 
 
 STATEMENT(SQL_DELIVERIES_SHIFT, SCAN,
           "UPDATE delivery SET next_at = next_at + " EITHER("min(?1, 0)", "least(?1::bigint, 0)") ", "
-          "first_tried_at = first_tried_at + ?1 WHERE state = 0");
+          "first_tried_at = first_tried_at + ?1 WHERE " IS_PENDING);
 
 int store_deliveries_shift(Store *store, Span by)
 {
@@ -179,7 +179,7 @@ int store_deliveries_shift(Store *store, Span by)
 
 STATEMENT(SQL_DELIVERIES_WAKE, KEYED,
           "UPDATE delivery SET next_at = ?1 WHERE number"
-          AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ?2 AND next_at > ?1 AND "
+          AMONG("SELECT number FROM delivery WHERE " IS_PENDING " AND channel = ?2 AND next_at > ?1 AND "
                 "first_tried_at IS NOT NULL ORDER BY next_at LIMIT ?3"));
 
 int store_deliveries_wake(Store *store, Text channel, WallTime now, size_t max, size_t *ret_count)
@@ -204,7 +204,7 @@ int store_delivery_load(Store *store, int64_t number, Arena *arena, Delivery *re
 
 STATEMENT(SQL_DELIVERY_TRIED, KEYED,
           "SELECT {delivery} FROM delivery WHERE number"
-          AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ? AND next_at IS NOT NULL "
+          AMONG("SELECT number FROM delivery WHERE " IS_PENDING " AND channel = ? AND next_at IS NOT NULL "
                 "ORDER BY next_at LIMIT 512") " AND first_tried_at IS NOT NULL ORDER BY next_at, number LIMIT 1");
 
 int store_delivery_tried(Store *store, Text channel, Arena *arena, Delivery *ret)
@@ -239,8 +239,9 @@ static void alert_state_merge(const Delivery *d, AlertState *best, WallTime *tol
 ROW_TYPE(ALERT, "alert", Delivery, { OF(Delivery, state) }, { OF(Delivery, next_at) }, { OF(Delivery, ended_at) },
          { OF(Delivery, fell_over) }, { OF(Delivery, list) });
 STATEMENT(SQL_ALERT, KEYED,
-          "SELECT {alert} FROM delivery WHERE case_number = ? AND epoch = ? AND message IN (0, 7) AND why = 0 "
-          "AND state <> 3", .rows = &ALERT, PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));
+          "SELECT {alert} FROM delivery WHERE case_number = ? AND epoch = ? AND " IS_OWNER_ALERT " "
+          "AND state <> " N_DELIVERY_DROPPED, .rows = &ALERT,
+          PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));
 
 /* An alert that waits on a list has the state of that list. */
 int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret, WallTime *ret_told_at)
@@ -265,7 +266,7 @@ int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertSta
 }
 
 STATEMENT(SQL_DELIVERY_NEXT, KEYED,
-          "SELECT next_at FROM delivery WHERE state = 0 AND channel = ? AND next_at > ? ORDER BY next_at LIMIT 1",
+          "SELECT next_at FROM delivery WHERE " IS_PENDING " AND channel = ? AND next_at > ? ORDER BY next_at LIMIT 1",
           PREFETCH("delivery", { BY_MEMBER(Delivery, channel) }));
 
 int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *ret)
@@ -277,7 +278,7 @@ int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *re
 /* ---- lists ------------------------------------------------------------------------------------------------------ */
 
 STATEMENT(SQL_DELIVERIES_PENDING, KEYED,
-          "SELECT {delivery} FROM delivery WHERE case_number = ? AND +state = 0");
+          "SELECT {delivery} FROM delivery WHERE case_number = ? AND +" IS_PENDING);
 
 int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows)
 {
@@ -285,7 +286,7 @@ int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, De
 }
 
 STATEMENT(SQL_DELIVERIES_DUE, KEYED,
-          "SELECT {number} FROM delivery WHERE state = 0 AND channel = ? AND next_at <= ? "
+          "SELECT {number} FROM delivery WHERE " IS_PENDING " AND channel = ? AND next_at <= ? "
           "ORDER BY next_at, number" PAGED, PREFETCH("delivery", { BY_MEMBER(Delivery, channel) }));
 
 int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Arena *arena, int64_t **ret_rows)
@@ -297,10 +298,12 @@ int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Ar
 STATEMENT(SQL_DELIVERIES_ALL, SCAN, "SELECT {delivery} FROM delivery ORDER BY number DESC LIMIT ?");
 STATEMENT(SQL_DELIVERIES_FAILED, SCAN,
           "SELECT {delivery} FROM delivery WHERE number"
-          AMONG("SELECT number FROM delivery WHERE state = 2 ORDER BY number DESC LIMIT ?") " ORDER BY number DESC");
+          AMONG("SELECT number FROM delivery WHERE state = " N_DELIVERY_FAILED " ORDER BY number DESC LIMIT ?")
+          " ORDER BY number DESC");
 STATEMENT(SQL_DELIVERIES_OF_CASE, SCAN,
           "SELECT {delivery} FROM delivery WHERE case_number = ?2 AND (" IS_OFF("?3")
-          " OR state = 2) AND (" IS_OFF("?4") " OR list = ?4) AND message <> ?5" NEWEST_FIRST " LIMIT ?1");
+          " OR state = " N_DELIVERY_FAILED ") AND (" IS_OFF("?4") " OR list = ?4) AND message <> ?5" NEWEST_FIRST
+          " LIMIT ?1");
 
 int store_deliveries(Store *store, const DeliveryFilter *filter, Arena *arena, Delivery **ret_rows)
 {
@@ -318,7 +321,7 @@ int store_deliveries(Store *store, const DeliveryFilter *filter, Arena *arena, D
 
 STATEMENT(SQL_DELIVERY_FIRST_TRIED, SCAN,
           "SELECT {delivery} FROM delivery WHERE number = (SELECT min(+number) FROM delivery "
-          "WHERE state = 0 AND channel = ? AND next_at IS NOT NULL AND first_tried_at IS NOT NULL)");
+          "WHERE " IS_PENDING " AND channel = ? AND next_at IS NOT NULL AND first_tried_at IS NOT NULL)");
 
 int store_delivery_first_tried(Store *store, Text channel, Arena *arena, Delivery *ret)
 {
@@ -326,9 +329,10 @@ int store_delivery_first_tried(Store *store, Text channel, Arena *arena, Deliver
 }
 
 #define FAILED_ON_ALL_CHANNELS                                                                                   \
-        "SELECT {delivery} FROM delivery AS d WHERE state = 2 "                                                  \
+        "SELECT {delivery} FROM delivery AS d WHERE state = " N_DELIVERY_FAILED " "                              \
         "AND NOT EXISTS (SELECT 1 FROM delivery AS o WHERE o.case_number = d.case_number AND o.epoch = d.epoch " \
-        "AND o.rung = d.rung AND o.occurrence = d.occurrence AND o.recipient = d.recipient AND +o.state < 2) "
+        "AND o.rung = d.rung AND o.occurrence = d.occurrence AND o.recipient = d.recipient "                     \
+        "AND +o.state < " N_DELIVERY_FAILED ") "
 
 STATEMENT(SQL_DELIVERIES_GIVEN_UP, SCAN,
           FAILED_ON_ALL_CHANNELS "AND message <> ? AND ended_at > ? ORDER BY ended_at DESC LIMIT ?");

@@ -42,8 +42,9 @@ int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret)
         "(CASE WHEN reached_at < " WEEK_LATER \
         " THEN (reached_at - asked_at) / " TYPED("1e6", "float8") " ELSE 604800.0 END)"
 ROW_TYPE(FOLLOWED_DAY, "followed_day", FollowedDay, { OF(FollowedDay, day) },
-         { AS("count(*)", FollowedDay, customers) }, { AS("count(*) FILTER (WHERE mode = 0)", FollowedDay, live) },
-         { AS("count(*) FILTER (WHERE mode = 4)", FollowedDay, control) },
+         { AS("count(*)", FollowedDay, customers) },
+         { AS("count(*) FILTER (WHERE mode = " N_MODE_LIVE ")", FollowedDay, live) },
+         { AS("count(*) FILTER (WHERE mode = " N_MODE_CONTROL ")", FollowedDay, control) },
          { AS("count(*)" ONCE("promised_at"), FollowedDay, of[GAUGE_IN_TIME].n) },
          { AS("count(*)" ONCE("reached_at <= promised_at AND promised_at"), FollowedDay, of[GAUGE_IN_TIME].sum) },
          { AS("count(*)" ONCE("reached_at <= promised_at AND promised_at"), FollowedDay, of[GAUGE_IN_TIME].squares) },
@@ -66,7 +67,7 @@ ROW_TYPE(FOLLOWED_DAY, "followed_day", FollowedDay, { OF(FollowedDay, day) },
 STATEMENT(SQL_FOLLOWED_DAYS, SCAN,
           "SELECT {followed_day} FROM (SELECT f.*, c.amount - f.value AS more FROM followed AS f LEFT JOIN cases AS "
           "c "
-          "ON f.mode = 0 AND f.kept = 1 AND c.number = f.case_number AND c.outcome = 'recovered' "
+          "ON f.mode = " N_MODE_LIVE " AND f.kept = 1 AND c.number = f.case_number AND c.outcome = 'recovered' "
           "AND c.amount > f.value AND c.closed_at BETWEEN f.asked_at AND f.ends_at) AS followed "
           "WHERE unit = ?2 AND day >= ?3 AND day < ?4 GROUP BY day ORDER BY day", .rows = &FOLLOWED_DAY);
 

@@ -195,18 +195,17 @@ static int absences_rename(Renaming *x, Arena *arena)
 /* ---- plain columns ---------------------------------------------------------------------------------------------- */
 
 /* clang-format off */
-_Static_assert(TALLY_OWNER == 5, "in the conditions below");
 
 /* Each entry gives a table, its column with an ID, a condition on the rows, and the other columns of the unique key. */
-#define KEYED_COLUMNS(X) \
+#define KEYED_COLUMNS(X)                                                                        \
         X(delivery,     recipient, "true",     "case_number, epoch, rung, occurrence, channel") \
-        X(gate,         recipient, "true",     "channel, kind") \
-        X(address_lost, recipient, "true",     "channel") \
-        X(problem_log,  item,      "true",     "name, subject") \
-        X(digest,       reader,    "true",     "kind, end_day") \
-        X(score,        owner,     "true",     "day, source, unit, territory, department") \
-        X(tally,        name,      "kind = 5", "kind, day") \
-        X(signal,       name,      "kind = 5", "kind")
+        X(gate,         recipient, "true",     "channel, kind")                                 \
+        X(address_lost, recipient, "true",     "channel")                                       \
+        X(problem_log,  item,      "true",     "name, subject")                                 \
+        X(digest,       reader,    "true",     "kind, end_day")                                 \
+        X(score,        owner,     "true",     "day, source, unit, territory, department")      \
+        X(tally,        name,      "kind = " N_TALLY_OWNER, "kind, day")                        \
+        X(signal,       name,      "kind = " N_TALLY_OWNER, "kind")
 #define OTHER_COLUMNS(X) \
         X(delivery, instead_of) X(passed, recipient) X(score_version, owner) X(silence, author) X(silence, changed_by) \
         X(improvement, owner) X(improvement, created_by)

@@ -42,16 +42,18 @@ const Codec outcome_codec = { .read = outcome_read };
 
 /* FIRST_FIELDS reads the first response's fields only if ?3 is true. */
 #define LAST_ATTEMPT EITHER("json_extract(resolutions, '$[#-1][0]')", "(resolutions::json -> -1 ->> 0)::bigint")
-#define LAST_QUESTION                                                                                    \
-        TYPED("CASE WHEN informs_customer = 1 AND state = 3 AND resolutions IS NOT NULL THEN " QUESTION( \
-                      "cases.number", ">= " LAST_ATTEMPT, "has_tasks = 1") " ELSE 0 END",                \
+#define LAST_QUESTION                                                                                        \
+        TYPED("CASE WHEN informs_customer = 1 AND state = " N_CASE_CLOSED                                    \
+              " AND resolutions IS NOT NULL THEN " QUESTION("cases.number", ">= " LAST_ATTEMPT,              \
+                                                            "has_tasks = 1") " ELSE " N_QUESTION_OFF " END", \
               "bigint")
 #define FIRST_FIELDS "CASE WHEN NOT " IS_OFF("?3") " THEN " FIRST_RESPONSE " END"
 /* clang-format off */
 ROW_TYPE(FACT, "case", Fact, VALUE_COLUMNS, { AS("first_mode", Fact, mode), .end = MODE_MAX }, { OF(Fact, promised_at) },
          { AS("first_contact_at", Fact, reached_at) }, { OF(Fact, closed_at) },
-         { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN " CALL_BY " END", Fact, waits_until) },
-         { AS("CASE WHEN state = 2 AND mode IN (0, 2) THEN contacted_at END", Fact, contacted_since) },
+         { AS("CASE WHEN state = " N_CASE_OPEN " AND " NEEDS_CALL " THEN " CALL_BY " END", Fact, waits_until) },
+         { AS("CASE WHEN state = " N_CASE_CONTACTED " AND " NEEDS_CALL " THEN contacted_at END",
+              Fact, contacted_since) },
          { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) }, { AS("lacks_time", Fact, deadline.lacks_time) },
          { CODED(deadlines_codec, "deadlines", Fact, deadlines) }, { OF(Fact, rep) }, { AS("rep_unit", Fact, unit) },
          { OF(Fact, department) }, { OF(Fact, territory) }, { OF(Fact, rule) }, { CODED(name_codec, "source", Fact, source) },
@@ -126,9 +128,9 @@ int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVis
         return facts_visit(store, from, until, true, visit, userdata);
 }
 
-_Static_assert(EVENT_CLOSE == 6 && EVENT_AMEND == 21, "in the index case_event_loss");
 STATEMENT(SQL_LOSSES, SCAN,
-          "SELECT {case} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " NOT_BY("asked_at") " <= ?2 AND number" AMONG(
+          "SELECT {case} FROM cases WHERE is_drill = 0 AND first_mode IN (" CALL_MODES ") "
+          "AND " NOT_BY("asked_at") " <= ?2 AND number" AMONG(
                   "SELECT case_number FROM case_event" EITHER(" INDEXED BY case_event_loss", "") " WHERE " IS_LOSS_EVENT " AND at >= ?1"),
           .rows = &FACT);
 
@@ -138,7 +140,8 @@ int store_losses(Store *store, WallTime since, WallTime until, bool with_fields,
                           &(FactWalk){ visit, userdata });
 }
 
-STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE "state < 3 AND state IN (1, 2) AND mode IN (0, 2) AND NOT " IS_ASKED,
+STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE IS_UNCLOSED " AND " IS_OPEN_OR_CONTACTED " AND " NEEDS_CALL
+          " AND NOT " IS_ASKED,
           .rows = &FACT);
 
 int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit, void *userdata)
@@ -184,7 +187,7 @@ int store_fact_responses(Store *store, WallTime from, WallTime until, FactVisit 
 
 STATEMENT(SQL_FACT_ACTS, SCAN,
           "SELECT case_number, " MEMBER("detail", "by") " FROM case_event WHERE case_number BETWEEN ?1 AND ?2 "
-          "AND kind = ?3 AND (kind <> 6 OR " MEMBER("detail", "may_quote") " IS NOT NULL)");
+          "AND kind = ?3 AND (kind <> " N_EVENT_CLOSE " OR " MEMBER("detail", "may_quote") " IS NOT NULL)");
 
 int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata)
 {
@@ -201,10 +204,9 @@ int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind,
         return r;
 }
 
-#define IS_ACT "kind NOT IN (0, 1, 16)"
 STATEMENT(SQL_ACTS_INVOLVING, SCAN,
-          "SELECT {case_event} FROM case_event WHERE " IS_ACT " AND case_number" AMONG(
-                  "SELECT DISTINCT case_number FROM case_event WHERE case_number BETWEEN ?1 AND ?2 AND " IS_ACT
+          "SELECT {case_event} FROM case_event WHERE " IS_ACTION " AND case_number" AMONG(
+                  "SELECT DISTINCT case_number FROM case_event WHERE case_number BETWEEN ?1 AND ?2 AND " IS_ACTION
                   " AND (" MEMBER("detail", "by") " = ?3 OR " MEMBER("detail", "keeper") " = ?3)")
           " ORDER BY case_number, sequence DESC");
 
@@ -218,7 +220,8 @@ int store_acts_involving(Store *store, Text person, WallTime from, WallTime unti
                                  ret_rows);
 }
 
-STATEMENT(SQL_CONTACT_SAMPLE, KEYED, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?");
+STATEMENT(SQL_CONTACT_SAMPLE, KEYED, "UPDATE cases SET sampled_at = ?, confirmation = " N_CONFIRMATION_ASKED
+          " WHERE number = ?");
 
 int store_contact_sample(Store *store, int64_t number, WallTime now)
 {
@@ -226,7 +229,8 @@ int store_contact_sample(Store *store, int64_t number, WallTime now)
 }
 
 STATEMENT(SQL_CONTACT_CONFIRM, KEYED,
-          "UPDATE cases SET confirmation = ?1 WHERE confirmation = 1 AND number = (SELECT max(number) FROM cases "
+          "UPDATE cases SET confirmation = ?1 WHERE confirmation = " N_CONFIRMATION_ASKED
+          " AND number = (SELECT max(number) FROM cases "
           "WHERE " THEIRS("?2") " AND sampled_at = (SELECT max(sampled_at) FROM cases WHERE " THEIRS("?2")
           " AND sampled_at <= ?3))", .keeps_prefetched = true);
 

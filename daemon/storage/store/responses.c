@@ -218,7 +218,8 @@ int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret
 }
 
 STATEMENT(SQL_CASES_MOST_JOINED, SCAN,
-          "SELECT {number} FROM cases WHERE state < 3 AND responses >= ? ORDER BY responses DESC, number LIMIT ?");
+          "SELECT {number} FROM cases WHERE " IS_UNCLOSED " AND responses >= ? ORDER BY responses DESC, number "
+          "LIMIT ?");
 
 int store_cases_most_joined(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows)
 {
@@ -230,11 +231,11 @@ ROW_TYPE(CURRENT_RESPONSE, "current", CurrentResponse, { OF(CurrentResponse, cas
          { OF(CurrentResponse, is_corrected) }, { OF(CurrentResponse, customer) },
          { AS(MEMBER("fields", "email"), CurrentResponse, email) },
          { AS(MEMBER("fields", "phone"), CurrentResponse, phone) });
-#define SELECT_CURRENT(index, which)                                                                                 \
-        "SELECT {current} FROM cases" EITHER(index, "") " CROSS JOIN response WHERE case_number = cases.number AND " \
-                                                        "mode IN (0, 2) AND is_drill = 0 AND " which                 \
-                                                        " ORDER BY cases.number DESC"
-STATEMENT(SQL_SCAN_UNCLOSED, SCAN, SELECT_CURRENT(" INDEXED BY case_list", IN_CASE_LIST " AND state IN (1, 2)"),
+#define SELECT_CURRENT(index, which)                                                               \
+        "SELECT {current} FROM cases" EITHER(                                                      \
+                index, "") " CROSS JOIN response WHERE case_number = cases.number AND " NEEDS_CALL \
+                           " AND is_drill = 0 AND " which " ORDER BY cases.number DESC"
+STATEMENT(SQL_SCAN_UNCLOSED, SCAN, SELECT_CURRENT(" INDEXED BY case_list", IN_CASE_LIST " AND " IS_OPEN_OR_CONTACTED),
           .rows = &CURRENT_RESPONSE);
 STATEMENT(SQL_SCAN_CLOSED, SCAN,
           SELECT_CURRENT(" NOT INDEXED", "cases.number > (SELECT max(number) FROM cases) - 20000 AND closed_at >= ? AND "
@@ -251,7 +252,8 @@ int store_scan_current(Store *store, WallTime closed_since, RowVisit visit, void
 STATEMENT(SQL_UNCLOSED_COMPLAINTS, KEYED,
           "SELECT {current} FROM response CROSS JOIN " /* OFFSET and the subquery make PostgreSQL look up row by row */
           EITHER("cases", "LATERAL (SELECT * FROM cases WHERE number = response.case_number OFFSET 0) AS cases")
-          " WHERE " IS_MANUAL " AND record_offset > ?2 AND " NOT_BY("cases.number") " = " NOT_BY("case_number") " AND " NOT_BY("state") " < 3 AND "
+          " WHERE " IS_MANUAL " AND record_offset > ?2 AND " NOT_BY("cases.number") " = " NOT_BY("case_number")
+          " AND " NOT_BY("state") " < " N_CASE_CLOSED " AND "
           "(SELECT 1 FROM response AS other WHERE other.case_number = response.case_number AND " NOT_BY("other.topic") " <> ?1 LIMIT 1) IS NULL "
           "ORDER BY " NOT_BY("cases.number") " DESC", .rows = &CURRENT_RESPONSE);
 /* clang-format on */

@@ -19,12 +19,12 @@ STATEMENT(SQL_FORGET_WAITING, KEYED,
 STATEMENT(SQL_THEIR_SILENCES, SCAN,
           "SELECT {silence} FROM silence WHERE " SAME_CUSTOMER("customer", "?1") " ORDER BY number");
 STATEMENT(SQL_FORGET_SILENCES, SCAN,
-          "UPDATE silence SET " SILENCE_ERASED ", state = 3, "
-          "ends_at = CASE WHEN state < 2 THEN (SELECT asked_at FROM forgetting) ELSE ends_at END "
+          "UPDATE silence SET " SILENCE_ERASED ", state = " N_SILENCE_OVER ", "
+          "ends_at = CASE WHEN state < " N_SILENCE_ENDING " THEN (SELECT asked_at FROM forgetting) ELSE ends_at END "
           "WHERE " SAME_CUSTOMER("customer", "?1"));
 STATEMENT(SQL_AGE_SILENCES, SCAN,
           "UPDATE silence SET " SILENCE_ERASED " WHERE number"
-          AMONG("SELECT number FROM silence WHERE state = 3 AND customer <> '" WORDS_ERASED "' "
+          AMONG("SELECT number FROM silence WHERE state = " N_SILENCE_OVER " AND customer <> '" WORDS_ERASED "' "
                 "AND coalesce(source, ?1) = ?1 AND ends_at < ?2 LIMIT ?3"));
 STATEMENT(SQL_THEIR_PROMOTERS, KEYED, "SELECT {promoter} FROM promoter WHERE " THEIRS("?1"));
 STATEMENT(SQL_FORGET_PROMOTERS, KEYED, "DELETE FROM promoter WHERE " THEIRS("?1"));
@@ -85,8 +85,9 @@ int store_forgotten_add(Store *store, Text mark, WallTime at)
 }
 
 /* Queues cases for erasure. The newest comes first, because a new response would join that one. */
-#define AGEING_ASKED_OF(which) \
-        "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE " which " ON CONFLICT DO NOTHING"
+#define AGEING_ASKED_OF(which)                                                           \
+        "INSERT INTO ageing SELECT number, " N_AGEING_ASKED ", '*', -number FROM cases " \
+        "WHERE " which " ON CONFLICT DO NOTHING"
 STATEMENT(SQL_AGEING_OF_CUSTOMER, KEYED, AGEING_ASKED_OF(THEIRS("?1")));
 STATEMENT(SQL_AGEING_OF_CASE, KEYED, AGEING_ASKED_OF("number = ?1"));
 
@@ -156,7 +157,7 @@ int store_beside_write(Store *store, Text customer, bool with_personal, Arena *a
 }
 
 STATEMENT(SQL_THEIR_THANKS, KEYED,
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 0 AND rung = -1 "
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 0 AND rung = " N_RUNG_PLAIN " "
           "AND occurrence = (SELECT number FROM promoter WHERE " THEIRS("?1") ")");
 
 int store_thanks_of_customer(Store *store, Text customer, Arena *arena, Delivery **ret_rows)
@@ -165,7 +166,7 @@ int store_thanks_of_customer(Store *store, Text customer, Arena *arena, Delivery
 }
 
 STATEMENT(SQL_THEIR_REVIEW_REQUESTS, SCAN,
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND rung = -1 AND message = ?2 "
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND rung = " N_RUNG_PLAIN " AND message = ?2 "
           "AND occurrence" AMONG("SELECT number FROM review WHERE " THEIRS("?1")));
 
 int store_review_requests_of_customer(Store *store, Text customer, Arena *arena, Delivery **ret_rows)
@@ -213,17 +214,19 @@ static int ageing_fill(Store *store, const Statement *last, const Statement *add
 
 /* clang-format off */
 /* Builds rows of `ageing` for the cases with a number in (?1, ?2]. */
-#define AGES_OF_CASES(kind, which)                                                             \
-        "SELECT number, " #kind ", (SELECT text FROM name WHERE name.number = cases.source), " \
-        "(SELECT " which "(submitted_at) FROM response WHERE case_number = cases.number) "     \
+#define AGES_OF_CASES(kind, which)                                                            \
+        "SELECT number, " kind ", (SELECT text FROM name WHERE name.number = cases.source), " \
+        "(SELECT " which "(submitted_at) FROM response WHERE case_number = cases.number) "    \
         "FROM cases WHERE number > ?1 AND number <= ?2 AND source > 0"
 /* clang-format on */
 STATEMENT(SQL_CASE_LAST, KEYED, "SELECT max(number) FROM cases");
 STATEMENT(SQL_AGEING_OF_CASES, KEYED,
-          "INSERT INTO ageing " AGES_OF_CASES(1, "max") " UNION ALL " AGES_OF_CASES(2, "min"));
+          "INSERT INTO ageing " AGES_OF_CASES(N_AGEING_PERSON, "max")
+          " UNION ALL " AGES_OF_CASES(N_AGEING_COMMENTS, "min"));
 STATEMENT(SQL_DEAD_LETTER_LAST, KEYED, "SELECT max(number) FROM dead_letter");
 STATEMENT(SQL_AGEING_OF_LETTERS, KEYED,
-          "INSERT INTO ageing SELECT number, 3, topic, CASE WHEN record_at < recorded_at THEN record_at ELSE "
+          "INSERT INTO ageing SELECT number, " N_AGEING_LETTER ", topic, CASE "
+          "WHEN record_at < recorded_at THEN record_at ELSE "
           "recorded_at END FROM dead_letter WHERE number > ? AND number <= ?");
 
 int store_ageing_fill(Store *store, int64_t limit, ForgettingRow *so_far)
@@ -258,9 +261,10 @@ int store_ageing_oldest(Store *store, AgeingKind kind, Text after, Arena *arena,
         return row_find(store->db, &SQL_AGEING_OLDEST, VALUES(V_INTEGER(kind), V_TEXT(after)), arena, ret);
 }
 
-#define COUNT_NOT_IN_USE                                                                       \
-        "SELECT count(*) FROM cases WHERE source = (SELECT number FROM name WHERE text = ?1) " \
-        "AND forgotten_at IS NULL AND due_at IS NULL AND (state <> 1 OR mode <> 0) AND is_drill = 0 AND "
+#define COUNT_NOT_IN_USE                                                                                         \
+        "SELECT count(*) FROM cases WHERE source = (SELECT number FROM name WHERE text = ?1) "                   \
+        "AND forgotten_at IS NULL AND due_at IS NULL AND (state <> " N_CASE_OPEN " OR mode <> " N_MODE_LIVE ") " \
+        "AND is_drill = 0 AND "
 STATEMENT(SQL_AGEING_COMMENTS_COUNT, SCAN,
           COUNT_NOT_IN_USE "EXISTS (SELECT 1 FROM response WHERE case_number = cases.number "
                            "AND submitted_at < ?2 AND submitted_at >= ?3)");
@@ -323,7 +327,7 @@ int store_event_rewrite(Store *store, const EventRow *row)
 }
 
 STATEMENT(SQL_DELIVERIES_DROP, KEYED,
-          "UPDATE delivery SET state = 3, next_at = NULL, ended_at = ? WHERE case_number = ? AND +state = 0");
+          "UPDATE delivery " SET_DROPPED " WHERE case_number = ? AND +" IS_PENDING);
 
 int store_deliveries_drop(Store *store, int64_t case_number, WallTime now)
 {
@@ -334,7 +338,7 @@ int store_deliveries_drop(Store *store, int64_t case_number, WallTime now)
 }
 
 STATEMENT(SQL_DELIVERIES_ERASE, KEYED,
-          "UPDATE delivery SET note = NULL, detail = NULL WHERE case_number = ? AND state <> 0");
+          "UPDATE delivery SET note = NULL, detail = NULL WHERE case_number = ? AND state <> " N_DELIVERY_PENDING);
 
 int store_deliveries_erase(Store *store, int64_t case_number)
 {

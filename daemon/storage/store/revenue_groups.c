@@ -43,7 +43,8 @@ int store_group_move(Store *store, const Case *c)
  * stay in one group. */
 STATEMENT(SQL_GROUP_STAYS_IDENTIFIED, KEYED,
           "SELECT number FROM cases WHERE " OF_CUSTOMER("?1") " AND number <> ?2 AND "
-          "(SELECT kind FROM ageing WHERE ageing.number = cases.number AND " NOT_BY("kind") " = 0) IS NULL LIMIT 1");
+          "(SELECT kind FROM ageing WHERE ageing.number = cases.number "
+          "AND " NOT_BY("kind") " = " N_AGEING_ASKED ") IS NULL LIMIT 1");
 
 int store_group_leave(Store *store, const Case *c)
 {
@@ -90,7 +91,9 @@ int store_groups_complete(Store *store)
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
 
 ROW_TYPE(GROUP_CASE, "group_case", Fact, REVENUE_COLUMNS, { OF(Fact, territory) });
-#define GROUP_CASES "SELECT {group_case} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND revenue_group"
+#define GROUP_CASES                                                                             \
+        "SELECT {group_case} FROM cases WHERE is_drill = 0 AND first_mode IN (" CALL_MODES ") " \
+        "AND revenue_group"
 STATEMENT(SQL_GROUP_VALUES, SCAN,
           GROUP_CASES AMONG(EITHER("SELECT j.value FROM json_each(?1) AS j", "SELECT json_array_elements_text(?1::json)::bigint"))
           " AND asked_at < ?2 AND (value > 0 OR erasure_value > 0)", .rows = &GROUP_CASE);

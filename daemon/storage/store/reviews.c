@@ -79,7 +79,8 @@ int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *a
 }
 
 STATEMENT(SQL_REVIEW_REQUESTS, KEYED,
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = ? AND rung = -1 AND occurrence = ? "
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = ? AND rung = " N_RUNG_PLAIN
+          " AND occurrence = ? "
           "AND " NOT_BY("message") " = ?");
 
 int store_review_requests(Store *store, int64_t number, int32_t epoch, Arena *arena, Delivery **ret_rows)
@@ -89,7 +90,8 @@ int store_review_requests(Store *store, int64_t number, int32_t epoch, Arena *ar
 }
 
 STATEMENT(SQL_REVIEW_DELIVERY, SCAN,
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND rung = -1 AND occurrence = ? AND message = ? "
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND rung = " N_RUNG_PLAIN " AND occurrence = ? "
+          "AND message = ? "
           "ORDER BY epoch DESC, number DESC LIMIT 1");
 
 int store_review_delivery(Store *store, int64_t number, Arena *arena, Delivery *ret)

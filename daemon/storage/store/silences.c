@@ -15,7 +15,8 @@ int store_silence_save(Store *store, const Silence *s)
         return statement_run(store->db, &SQL_SILENCE_SAVE, s, VALUES(V_INTEGER(s->number)));
 }
 
-STATEMENT(SQL_SILENCES, SCAN, "SELECT {silence} FROM silence WHERE state < 3 ORDER BY number DESC LIMIT ?");
+STATEMENT(SQL_SILENCES, SCAN, "SELECT {silence} FROM silence WHERE state < " N_SILENCE_OVER " ORDER BY number DESC "
+          "LIMIT ?");
 STATEMENT(SQL_SILENCES_ALL, SCAN, "SELECT {silence} FROM silence ORDER BY number DESC LIMIT ?");
 
 int store_silences(Store *store, bool with_over, Arena *arena, Silence **ret_rows)

@@ -4,9 +4,8 @@
 #include "store/internal.h"
 #include "store/outbox.h"
 
-_Static_assert(RUNG_OF_SYNC == -4 && DELIVERY_ACCEPTED == 1 && DELIVERY_FAILED == 2 && CASE_CLOSED == 3, "in the SQL");
-
-STATEMENT(SQL_SYNCS, KEYED, "SELECT {delivery} FROM delivery WHERE case_number = ? AND epoch = 0 AND rung = -4");
+STATEMENT(SQL_SYNCS, KEYED, "SELECT {delivery} FROM delivery WHERE case_number = ? AND epoch = 0 "
+          "AND rung = " N_RUNG_OF_SYNC);
 
 int store_syncs(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows)
 {
@@ -14,8 +13,8 @@ int store_syncs(Store *store, int64_t case_number, Arena *arena, Delivery **ret_
 }
 
 STATEMENT(SQL_SYNC_RENEW, KEYED,
-          "UPDATE delivery SET occurrence = ?, sequence = ?, due_at = ?, state = 0, next_at = ?, detail = NULL "
-          "WHERE number = ?");
+          "UPDATE delivery SET occurrence = ?, sequence = ?, due_at = ?, state = " N_DELIVERY_PENDING ", "
+          "next_at = ?, detail = NULL WHERE number = ?");
 
 int store_sync_renew(Store *store, Delivery *row, int32_t sequence, WallTime now)
 {
@@ -46,7 +45,8 @@ int store_syncs_renew(Store *store, int64_t case_number, WallTime now, Arena *ar
 }
 
 STATEMENT(SQL_SYNCS_FAILED, SCAN,
-          "SELECT {delivery} FROM delivery WHERE state = 2 AND +rung = -4 AND +epoch = 0 AND +case_number > 0 "
+          "SELECT {delivery} FROM delivery WHERE state = " N_DELIVERY_FAILED " AND +rung = " N_RUNG_OF_SYNC
+          " AND +epoch = 0 AND +case_number > 0 "
           "AND " ANY_OR("channel", "?1") " AND ended_at > ?2 ORDER BY ended_at DESC LIMIT ?3");
 
 int store_syncs_failed(Store *store, Text channel, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows)
@@ -57,8 +57,8 @@ int store_syncs_failed(Store *store, Text channel, WallTime since, size_t limit,
 
 STATEMENT(SQL_CASES_TO_SYNC, SCAN,
           "SELECT {number} FROM cases AS c WHERE number > ?1 AND number <= ?2 AND (+state < ?3 OR EXISTS "
-          "(SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND d.epoch = 0 AND d.rung = -4 "
-          "AND (d.sequence <> c.sequence OR +d.state <> 1))) ORDER BY number");
+          "(SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND d.epoch = 0 AND d.rung = " N_RUNG_OF_SYNC " "
+          "AND (d.sequence <> c.sequence OR +d.state <> " N_DELIVERY_ACCEPTED "))) ORDER BY number");
 
 int store_cases_to_sync(Store *store, int64_t after, int64_t up_to, bool wants_all, Arena *arena, int64_t **ret_numbers)
 {

@@ -72,7 +72,7 @@ int store_signals_take(Store *store, TallyKind kind, Arena *arena, SignalRow **r
 STATEMENT(SQL_TALLIES_REMOVE, KEYED, "DELETE FROM tally WHERE kind = ? AND name = ?");
 STATEMENT(SQL_SIGNAL_NOTES_ERASE, KEYED,
           "UPDATE delivery SET note = replace(note, ?1, '" WORDS_ERASED "') WHERE case_number = 0 AND epoch = 0 "
-          "AND rung = -1 AND message = ?2 AND replace(note, ?1, '') <> note");
+          "AND rung = " N_RUNG_PLAIN " AND message = ?2 AND replace(note, ?1, '') <> note");
 
 int store_account_erase(Store *store, Text name, Text shown)
 {

@@ -6,7 +6,7 @@
  * Errors and conventions: store/connection.h. */
 #pragma once
 
-#include "store/connection.h"
+#include "store/stored_values.h"
 
 /* Keys in the meta table. */
 #define STORE_FORMER_KEYS "former_reply_keys"      /* the hash keys of earlier databases, separated by spaces */
@@ -16,8 +16,9 @@
 /* These also run on the schemas of earlier releases that have the table. */
 #define JOURNAL_KEYS "SELECT 'key ' || value AS text FROM meta WHERE key IN ('reply_key', '" STORE_FORMER_KEYS "')"
 #define JOURNAL_ERASURES "SELECT 'erased ' || mark || ' ' || at AS text FROM forgotten"
-#define JOURNAL_ADDRESSES \
-        "SELECT 'address ' || address || ' ' || at || ' ' || kind AS text FROM customer_log WHERE kind IN (2, 4)"
+#define JOURNAL_ADDRESSES                                                                     \
+        "SELECT 'address ' || address || ' ' || at || ' ' || kind AS text FROM customer_log " \
+        "WHERE kind IN (" N_CUSTOMER_LOG_UNSUBSCRIBED ", " N_CUSTOMER_LOG_STOPPED ")"
 
 int store_erasure_journal(Store *store, Arena *arena, Text *ret) MUST_CHECK;
 /* Lists the customer IDs in rows that belong to no case: promoters, silences, reviews and partial responses. */

@@ -1,10 +1,10 @@
-/* internal.h - private to daemon/storage/store and its tests: the parts of a store, and the SQL that several entities share.
- * Numbers of states and kinds in SQL are those of the enums; schema/migrations.c pins them. */
+/* internal.h - private to daemon/storage/store and its tests: the parts of a store, and the SQL that several entities share. */
 #pragma once
 
 #include "case/delivery.h"
 #include "db/prefetch.h"
 #include "store/counts.h"
+#include "store/stored_values.h"
 
 typedef struct Counters Counters;   /* counts.c */
 typedef struct NameCache NameCache; /* numbered.c */
@@ -50,29 +50,33 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 /* Always true. Only a statement that says so can use the index case_list, which would otherwise attract worse plans. */
 #define IN_CASE_LIST "severity >= 0"
 /* Live cases in these states, through case_list. PostgreSQL must not see the states, or it might take case_not_closed. */
-#define LIVE_IN(states) IN_CASE_LIST " AND mode = 0 AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
+#define LIVE_IN(states) IN_CASE_LIST " AND mode = " N_MODE_LIVE \
+        " AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
 #define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
 #define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
 /* A case's value, or NULL if an erasure by a release up to 0.6.0 has left the case no part of it. See ValueMark. */
-#define UNLESS_REPEATED(value)                                                                                      \
-        "CASE WHEN (erased_loss_at IS NULL OR outcome = 'lost') AND (coalesce(value_repeats, 0) IN (0, 3) OR erasure_value > 0) " \
+#define UNLESS_REPEATED(value)                                                                            \
+        "CASE WHEN (erased_loss_at IS NULL OR outcome = 'lost') "                                         \
+        "AND (coalesce(value_repeats, 0) IN (" N_MARK_NONE ", " N_MARK_AT_RISK ") OR erasure_value > 0) " \
         "THEN " value " END"
 /* IS_LOSS_EVENT matches a closing or an amendment with the outcome "lost". It is the condition of the index
  * case_event_loss. */
-#define IS_LOSS_EVENT "(kind = 6 OR kind = 21) AND " HAS_OUTCOME("lost")
+#define IS_LOSS_EVENT "(kind = " N_EVENT_CLOSE " OR kind = " N_EVENT_AMEND ") AND " HAS_OUTCOME("lost")
 #define HAS_OUTCOME(outcome) "detail LIKE '%\"outcome\":\"" outcome "\"%'"
 /* SINCE_RECOVERY selects a case's events that record a loss since its last recovery. Undone events do not count. */
-#define IS_NOT_UNDONE \
-        "NOT EXISTS (SELECT 1 FROM case_event AS u WHERE u.case_number = cases.number AND u.sequence > case_event.sequence AND " \
-        NOT_BY("u.kind") " = 7 AND CAST(" MEMBER("u.detail", "undoes") " AS bigint) = case_event.sequence)"
-#define OUTCOME_EVENTS " FROM case_event WHERE case_number = cases.number AND " NOT_BY("kind") " IN (6, 21) AND " IS_NOT_UNDONE " AND "
+#define IS_NOT_UNDONE                                                                        \
+        "NOT EXISTS (SELECT 1 FROM case_event AS u WHERE u.case_number = cases.number "      \
+        "AND u.sequence > case_event.sequence AND " NOT_BY("u.kind") " = " N_EVENT_UNDO      \
+        " AND CAST(" MEMBER("u.detail", "undoes") " AS bigint) = case_event.sequence)"
+#define OUTCOME_EVENTS " FROM case_event WHERE case_number = cases.number " \
+        "AND " NOT_BY("kind") " IN (" N_EVENT_CLOSE ", " N_EVENT_AMEND ") AND " IS_NOT_UNDONE " AND "
 #define LAST_RECOVERY "(SELECT coalesce(max(sequence), 0)" OUTCOME_EVENTS "(" HAS_OUTCOME("recovered") " OR " HAS_OUTCOME("partly") "))"
 #define SINCE_RECOVERY OUTCOME_EVENTS HAS_OUTCOME("lost") " AND sequence > " LAST_RECOVERY
 /* Reopening has cleared the columns of a loss, so its amount comes from the latest event that set one, or from the closing. */
 #define MAY_BE_REOPENED "epoch > 1 AND resolutions IS NOT NULL"
-#define LOST_AMOUNT                                                                                             \
+#define LOST_AMOUNT                                                                                               \
         "(SELECT CAST(" MEMBER("detail", "amount") " AS double precision)" SINCE_RECOVERY " AND (" NOT_BY("kind") \
-        " = 6 OR " MEMBER("detail", "amount") " IS NOT NULL) ORDER BY sequence DESC LIMIT 1)"
+        " = " N_EVENT_CLOSE " OR " MEMBER("detail", "amount") " IS NOT NULL) ORDER BY sequence DESC LIMIT 1)"
 /* The columns of a Fact that revenue_case_of() reads, in two parts: those that a whole Fact has in this form too, and the rest.
  * For a case that was neither lost nor reopened, the index case_group has all that they need. */
 #define VALUE_COLUMNS                                                                                                   \
@@ -86,23 +90,28 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
         VALUE_COLUMNS, { AS("CASE WHEN outcome = 'lost' THEN closed_at END", Fact, closed_at) },                 \
         { AS("CASE WHEN epoch > 1 THEN contacted_at END", Fact, contacted_at) },                                 \
         { CODED(resolutions_codec, "CASE WHEN epoch > 1 THEN resolutions END", Fact, resolutions) }
-#define IS_FACT "is_drill = 0 AND first_mode <> 3"
+#define IS_FACT "is_drill = 0 AND first_mode <> " N_MODE_UNIT
 /* Reads `what` from the delivery that asked the customer "Is it resolved?". Among those of the case `number` whose
  * event's sequence satisfies `which`, it takes an accepted one, or else the last. */
-#define OF_QUESTION(what, number, which)                                                                            \
-        "(SELECT " what " FROM delivery AS q WHERE q.case_number = " number " AND q.message = 40 AND q.sequence " which \
-        " ORDER BY q.state = 1 DESC, q.number DESC LIMIT 1)"
+#define OF_QUESTION(what, number, which)                                         \
+        "(SELECT " what " FROM delivery AS q WHERE q.case_number = " number      \
+        " AND q.message = " N_MESSAGE_CUSTOMER_RESOLVED " AND q.sequence " which \
+        " ORDER BY q.state = " N_DELIVERY_ACCEPTED " DESC, q.number DESC LIMIT 1)"
 /* Computes a QuestionState. In a closed case, tasks are commitments, or the doubt about the outcome that a declined
  * one has left. */
-#define QUESTION(number, which, has_tasks)                                                                               \
-        "coalesce(" OF_QUESTION("CASE WHEN q.state = 1 THEN 7 WHEN " has_tasks " THEN 5 WHEN q.state = 0 THEN 6 "        \
-                                "WHEN q.obstacle > 0 THEN q.obstacle ELSE 4 END", number, which)                         \
-        ", CASE WHEN " has_tasks " THEN 5 ELSE 0 END)"
+#define QUESTION(number, which, has_tasks)                                                              \
+        "coalesce(" OF_QUESTION("CASE WHEN q.state = " N_DELIVERY_ACCEPTED " THEN " N_QUESTION_ASKED    \
+                                " WHEN " has_tasks " THEN " N_QUESTION_COMMITMENT                       \
+                                " WHEN q." IS_PENDING " THEN " N_QUESTION_PENDING                       \
+                                " WHEN q.obstacle > 0 THEN q.obstacle ELSE " N_QUESTION_NOT_SENT " END", \
+                                number, which)                                                          \
+        ", CASE WHEN " has_tasks " THEN " N_QUESTION_COMMITMENT " ELSE " N_QUESTION_OFF " END)"
 /* The channels with pending deliveries. It skips from name to name in the index, so it costs one look-up per
  * channel, however many messages wait. */
-#define PENDING_CHANNELS                                                                                        \
-        "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \
-        "(SELECT min(channel) FROM delivery WHERE state = 0 AND channel > text) FROM pending WHERE text IS NOT NULL) "
+#define PENDING_CHANNELS                                                                                             \
+        "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE " IS_PENDING " UNION ALL SELECT " \
+        "(SELECT min(channel) FROM delivery WHERE " IS_PENDING " AND channel > text) FROM pending "                  \
+        "WHERE text IS NOT NULL) "
 
 extern Statement SQL_CASE_ADD, SQL_CASE_LAST, SQL_CASE_NEXT, SQL_DEAD_LETTER_TRIM, SQL_DELIVERY_LAST,
         SQL_DELIVERY_STATE, SQL_ENTRIES_OF_CASE, SQL_META_GET, SQL_TABLES;
