@@ -51,7 +51,9 @@ static Text query_key(Ahead *a, const Statement *statement, const BoundValue *ma
         Buffer b = buffer_in(a->memory);
         buffer_put_integer(&b, (int64_t)statement->index);
         for (const BoundValue *v = marks; v && v->kind != BOUND_END; v++) {
-                int64_t number = v->kind != BOUND_TEXT ? v->integer : v->text.data ? (int64_t)v->text.len : -1;
+                int64_t number = v->integer;
+                if (v->kind == BOUND_TEXT)
+                        number = v->text.data ? (int64_t)v->text.len : -1;
                 buffer_put(&b, (Text){ (const char *)&number, sizeof(number) });
                 buffer_put(&b, v->kind == BOUND_TEXT ? v->text : TEXT_NONE);
         }
@@ -66,13 +68,18 @@ static void known_add(Ahead *a, Known known)
         **first = known;
 }
 
+/* A write to the row `ignored_row` does not invalidate the entry. */
+static bool known_is_valid(const Ahead *a, const Statement *q, const Known *k, int64_t ignored_row)
+{
+        return k->era == a->eras[q->index] && (k->written == 0 || k->written == ignored_row);
+}
+
 static const Known *known_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
 {
         ArenaMark start = arena_mark(a->memory);
         Text whole = query_key(a, q, marks);
         const Known *k = a->buckets[lookup_hash(q, marks) % BUCKETS];
-        while (k && (k->era != a->eras[q->index] || (k->written != 0 && k->written != but_for) ||
-                     !text_equal(k->whole, whole)))
+        while (k && !(known_is_valid(a, q, k, but_for) && text_equal(k->whole, whole)))
                 k = k->next;
         arena_rewind(a->memory, start);
         return k;
@@ -103,12 +110,20 @@ void prefetch_phase_set(Db *db, bool is_asking)
 bool prefetch_send(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
-        const Statement *q = a && statement->prefetch ? statement : NULL;
-        if (q && (a->is_asking || q->prefetch->recurs) && !result_find(a, q, marks, 0))
-                known_add(a, (Known){ NULL, lookup_hash(q, marks), query_key(a, statement, marks), a->eras[q->index],
-                                      a->is_asking ? db->driver->ask_ahead(db, statement, marks)
-                                                   : db->driver->ask(db, statement, marks, false) });
-        return q && a->is_asking;
+        if (!a || !statement->prefetch)
+                return false;
+        const bool is_wanted = a->is_asking || statement->prefetch->recurs;
+        if (is_wanted && !result_find(a, statement, marks, 0)) {
+                Known known = { .subject = lookup_hash(statement, marks),
+                                .whole = query_key(a, statement, marks),
+                                .era = a->eras[statement->index] };
+                if (a->is_asking)
+                        known.cursor = db->driver->ask_ahead(db, statement, marks);
+                else
+                        known.cursor = db->driver->ask(db, statement, marks, false);
+                known_add(a, known);
+        }
+        return a->is_asking;
 }
 
 Cursor *prefetch_result(Db *db, const Statement *statement, const BoundValue *marks)
@@ -177,9 +192,13 @@ static void row_invalidate(Ahead *a, const Statement *q, const Table *t, const v
                                 q->prefetch->keys[i].kind == COLUMN_INT32 ? *(const int32_t *)at : *(const int64_t *)at;
         }
         const uint64_t subject = lookup_hash(q, marks);
-        for (Known *k = a->buckets[subject % BUCKETS]; k; k = k->next)
-                if (k->subject == subject && (k->cursor || k->is_learnt))
-                        k->written = number > 0 && (k->written == 0 || k->written == number) ? number : -1;
+        for (Known *k = a->buckets[subject % BUCKETS]; k; k = k->next) {
+                const bool is_result = k->cursor || k->is_learnt;
+                if (k->subject != subject || !is_result)
+                        continue;
+                const bool is_only_row = number > 0 && (k->written == 0 || k->written == number);
+                k->written = is_only_row ? number : -1;
+        }
 }
 
 /* Returns the table that the statement writes, or an absent Text if it may write any. */

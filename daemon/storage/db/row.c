@@ -19,7 +19,11 @@ static bool is_assignment_list(char how)
 
 static bool column_is_listed(const Column *c, char how)
 {
-        return c->kind != COLUMN_OF_VIEW && !(c->is_fixed && is_assignment_list(how)) && !(c->is_seldom && how == '~');
+        if (c->kind == COLUMN_OF_VIEW)
+                return false;
+        if (c->is_fixed && is_assignment_list(how))
+                return false;
+        return !(c->is_seldom && how == '~');
 }
 
 static void put_columns(Buffer *b, const Table *t, char how)
@@ -151,10 +155,11 @@ int row_read(Db *db, Cursor *s, const Table *t, Arena *arena, void *ret)
         int column = 0;
         for (const Column *c = t->columns, *end = c + t->count; c < end; c++) {
                 const int r = c->kind == COLUMN_OF_VIEW ? 1 : column_read(db, s, column++, c, arena, ret);
-                if (r <= 0)
-                        return r < 0 ? r
-                                     : db_refuse(db, -EUCLEAN, "%s %lld cannot be read back", t->row,
-                                                 (long long)db->driver->integer(s, 0));
+                if (r < 0)
+                        return r;
+                if (r == 0)
+                        return db_refuse(db, -EUCLEAN, "%s %lld cannot be read back", t->row,
+                                         (long long)db->driver->integer(s, 0));
         }
         return 0;
 }

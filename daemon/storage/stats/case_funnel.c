@@ -70,10 +70,11 @@ CaseStage case_stage(const Fact *f, WallTime now)
 {
         if (outcome_claims_resolution(f->outcome))
                 return resolved_case_stage(f, now);
-        if (!wall_is_set(f->reached_at))
-                return f->outcome == OUTCOME_MAX           ? STAGE_WAITING
-                       : f->outcome == OUTCOME_UNREACHABLE ? STAGE_UNREACHABLE
-                                                           : STAGE_NOT_CONTACTED;
+        if (!wall_is_set(f->reached_at)) {
+                if (f->outcome == OUTCOME_MAX)
+                        return STAGE_WAITING;
+                return f->outcome == OUTCOME_UNREACHABLE ? STAGE_UNREACHABLE : STAGE_NOT_CONTACTED;
+        }
         if (f->outcome == OUTCOME_MAX)
                 return fact_first_no(f, now) ? STAGE_AFTER_NO : STAGE_IN_PROGRESS;
         if (f->outcome == OUTCOME_LOST || f->outcome == OUTCOME_DECLINED)
@@ -92,8 +93,11 @@ uint32_t funnel_items(const Fact *f, WallTime now)
         if (fact_first_no(f, now))
                 items |= 1U << FUNNEL_SAID_NO;
         const Resolution *last = resolution_last(f->resolutions);
-        if ((stage == STAGE_CONFIRMED || stage == STAGE_SILENT) && last && last->is_corrected)
-                items |= 1U << (stage == STAGE_CONFIRMED ? FUNNEL_CORRECTED : FUNNEL_REDIRECTED);
+        const bool has_changed_address = last && last->is_corrected;
+        if (has_changed_address && stage == STAGE_CONFIRMED)
+                items |= 1U << FUNNEL_CORRECTED;
+        if (has_changed_address && stage == STAGE_SILENT)
+                items |= 1U << FUNNEL_REDIRECTED;
         return items;
 }
 

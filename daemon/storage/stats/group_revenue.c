@@ -25,11 +25,12 @@ static double number_or_nan(Real real)
 RevenueCase revenue_case_of(const Fact *f, RevenueRole role)
 {
         const ValueClass class = fact_value_class(f);
+        const bool is_reopened_loss = class == VALUE_LOST && f->outcome != OUTCOME_LOST;
         RevenueCase c = {
                 .group = f->revenue_group,
                 .asked_at = f->asked_at,
                 .lost_at = class == VALUE_LOST ? fact_lost_at(f) : WALL_NONE,
-                .amount = number_or_nan(class == VALUE_LOST && f->outcome != OUTCOME_LOST ? f->lost_amount : f->amount),
+                .amount = number_or_nan(is_reopened_loss ? f->lost_amount : f->amount),
                 .value = number_or_nan(f->value),
                 .number = (uint32_t)f->number,
                 .class = (uint8_t) class,
@@ -42,9 +43,11 @@ RevenueCase revenue_case_of(const Fact *f, RevenueRole role)
         /* Erasures by releases up to 0.6.0 fixed the value that a case may count, or passed it on to another case of
          * the group. */
         const bool is_fixed = f->mark == MARK_RELEASED || f->mark == MARK_OVERRULED;
-        if (!f->has_own_value && (is_fixed || (f->erasure_value.is_known && !(c.value > 0)))) {
+        const bool inherits_value = f->erasure_value.is_known && !(c.value > 0);
+        if (!f->has_own_value && (is_fixed || inherits_value)) {
                 c.value = f->erasure_value.number;
-                c.amount = is_fixed && f->erasure_value.is_known && !(c.value > 0) ? 0 : c.amount;
+                if (is_fixed && f->erasure_value.is_known && !(c.value > 0))
+                        c.amount = 0;
         }
         return c;
 }
@@ -90,7 +93,9 @@ static double value_left(CaseRange cases, double value, WallTime at)
 /* Amounts that together exceed what is left are reduced in proportion. */
 static double amount_capped(double amount, double sum, double left)
 {
-        return !(left > 0) ? 0 : sum > left ? amount * left / sum : amount;
+        if (!(left > 0))
+                return 0;
+        return sum > left ? amount * left / sum : amount;
 }
 
 /* Sets the worth of the round's losses with this role, and returns what is left. Losses without an amount share what
@@ -104,11 +109,14 @@ static double losses_settle(CaseRange round, RevenueRole role, double left)
                         wholes += isnan(c->amount) ? 1 : 0;
                 }
         const double rest = fmax(left - sum, 0);
-        EACH_CASE (c, round)
-                if (is_loss(c) && c->role == role && !isnan(c->worth))
-                        c->worth = !isnan(c->amount) ? amount_capped(c->amount, sum, left)
-                                   : isinf(rest)     ? 0
-                                                     : rest / wholes;
+        EACH_CASE (c, round) {
+                if (!is_loss(c) || c->role != role || isnan(c->worth))
+                        continue;
+                if (isnan(c->amount))
+                        c->worth = isinf(rest) ? 0 : rest / wholes;
+                else
+                        c->worth = amount_capped(c->amount, sum, left);
+        }
         return wholes > 0 ? 0 : rest;
 }
 
@@ -131,9 +139,8 @@ static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
         }
         if (!latest)
                 return VALUE_CLASS_MAX;
-        return has_unclosed || (latest->class == VALUE_KEPT && wall_before(latest->asked_at, risk_until))
-                       ? VALUE_AT_RISK
-                       : latest->class;
+        const bool is_outweighed = latest->class == VALUE_KEPT && wall_before(latest->asked_at, risk_until);
+        return has_unclosed || is_outweighed ? VALUE_AT_RISK : latest->class;
 }
 
 /* Settles the cases that are not lost, of which only those in `tail` get a share. Returns the group's status. */
@@ -159,11 +166,15 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
                         deciding += decides;
                         sharing += decides && isnan(c->amount);
                 }
-        EACH_CASE (c, all)
-                if (may_share_value(c, since) && !isnan(c->amount))
+        EACH_CASE (c, all) {
+                if (!may_share_value(c, since))
+                        continue;
+                const bool decides = c >= tail.first && c->class == status;
+                if (!isnan(c->amount))
                         c->worth = amount_capped(c->amount, sum, left);
-                else if (may_share_value(c, since) && c >= tail.first && c->class == status && !isinf(left))
+                else if (decides && !isinf(left))
                         c->worth = fmin(left / deciding, fmax(left - sum, 0) / sharing);
+        }
         return status == VALUE_CLASS_MAX && has_loss ? VALUE_LOST : status;
 }
 

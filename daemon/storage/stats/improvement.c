@@ -89,13 +89,15 @@ int improvement_effect(Store *store, const Config *config, const Improvement *m,
                 return 0;
         }
         int r = store_scores(store, done - RATE_DAYS_MAX, done + 1 + RATE_DAYS_MAX, cell_add_to_rates, &scan);
+        if (r < 0)
+                return r;
         const int64_t days = rate_series_days(&scan.own, elapsed);
-        if (r >= 0)
-                r = facts_scan(store, &scan, zone_day_begins(zone, done - days), zone_day_begins(zone, done + 1 + days),
-                               case_add_to_rates);
-        if (r >= 0)
-                *ret = (ImprovementEffect){ days, elapsed < RATE_DAYS_MAX, rate_series_compare(&scan.own, days),
-                                            rate_series_compare(&scan.others, days) };
+        r = facts_scan(store, &scan, zone_day_begins(zone, done - days), zone_day_begins(zone, done + 1 + days),
+                       case_add_to_rates);
+        if (r < 0)
+                return r;
+        *ret = (ImprovementEffect){ days, elapsed < RATE_DAYS_MAX, rate_series_compare(&scan.own, days),
+                                    rate_series_compare(&scan.others, days) };
         return r;
 }
 

@@ -132,11 +132,13 @@ int case_value_resolve(Store *store, const Config *config, Case *copy)
         CLEANUP(ledger_done) Ledger ledger = { config };
         Fact *rows = NULL;
         const int count = store_group_latest(store, copy->number, scratch, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                r = ledger_add(&ledger, revenue_case_of(&rows[i], REVENUE_IN_PERIOD));
-        if (r < 0 || count == 0)
-                return r;
+        if (count <= 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                const int r = ledger_add(&ledger, revenue_case_of(&rows[i], REVENUE_IN_PERIOD));
+                if (r < 0)
+                        return r;
+        }
         ledger_sort(&ledger);
         (void)group_revenue(ledger.cases, ledger.count, false);
         for (size_t i = 0; i < ledger.count; i++)

@@ -45,7 +45,9 @@ static Text cell_name(const ScoreScan *scan, const ScoreCell *cell, ScoreGroupin
                 return score_time_name(by, cell->day, scan->scratch);
         if (by == SCORES_BY_TERRITORY)
                 return territory_name(scan, cell->territory);
-        return by == SCORES_BY_UNIT ? cell->unit : by == SCORES_BY_SOURCE ? cell->source : cell->department;
+        if (by == SCORES_BY_UNIT)
+                return cell->unit;
+        return by == SCORES_BY_SOURCE ? cell->source : cell->department;
 }
 
 /* Returns the index at which the group with this name is, or would be inserted. */

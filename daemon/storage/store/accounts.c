@@ -41,12 +41,16 @@ int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratc
         StoredAccount *rows = NULL;
         const int count =
                 rows_find(store->db, &SQL_ACCOUNTS_STORED, VALUES(V_INTEGER(first), V_INTEGER(last)), scratch, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 const int64_t key = account_key(account_name_in(rows[i].fields, scratch), scratch);
-                if (key != 0 && key != rows[i].key)
-                        r = statement_run(store->db, &SQL_ACCOUNT_SET, NULL,
-                                          VALUES(V_INTEGER(key), V_INTEGER(rows[i].number)));
+                if (key == 0 || key == rows[i].key)
+                        continue;
+                const int r = statement_run(store->db, &SQL_ACCOUNT_SET, NULL,
+                                            VALUES(V_INTEGER(key), V_INTEGER(rows[i].number)));
+                if (r < 0)
+                        return r;
         }
-        return r;
+        return 0;
 }

@@ -86,12 +86,18 @@ static bool has_few_numbers(const CaseFilter *f)
         return f->numbers.data && f->numbers.len < FEW_NUMBERS_BYTES;
 }
 
+/* The closed cases are most of the table. */
+static bool includes_closed(const CaseFilter *f)
+{
+        return f->state == STATE_FILTER_ANY || f->state == STATE_FILTER_CLOSED;
+}
+
 /* Returns whether the territory's index is the best. The open cases, or those of one team, may be fewer than a
  * territory's. */
 static bool uses_territory_index(const CaseFilter *f)
 {
-        return f->territory[0].data && !text_is(f->territory[0], FILTER_UNSET) && !has_few_owners(f) &&
-               (f->state == STATE_FILTER_ANY || f->state == STATE_FILTER_CLOSED);
+        const bool names_territory = f->territory[0].data && !text_is(f->territory[0], FILTER_UNSET);
+        return names_territory && !has_few_owners(f) && includes_closed(f);
 }
 
 static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
@@ -145,19 +151,29 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
                 f->numbers);
 }
 
-/* Appends `head` and the FROM and WHERE clauses. SQLite has no statistics here, so the query names the index.
+/* SQLite has no statistics here, so the query names the index. Returns that hint and the start of the WHERE clause. */
+static const char *index_clause(const CaseFilter *f, int64_t recent, bool is_by_number)
+{
+        if (f->customer.data)
+                return EITHER("INDEXED BY case_customer", "") " WHERE";
+        if (f->account != 0)
+                return EITHER("INDEXED BY case_account", "") " WHERE";
+        if (recent == ALL_ACCOUNTS)
+                return EITHER("INDEXED BY case_group", "") " WHERE";
+        if (is_by_number)
+                return EITHER("NOT INDEXED", "") " WHERE";
+        if (uses_territory_index(f))
+                return EITHER("INDEXED BY case_territory", "") " WHERE";
+        return EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND";
+}
+
+/* Appends `head` and the FROM and WHERE clauses.
  * `recent` limits the search to that many of the newest cases; 0 searches all. WHOLE_TABLE also searches all, for
  * columns that are not in the index, and ALL_ACCOUNTS does so by revenue group. */
 static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t recent)
 {
         const bool is_by_number = recent != 0 || f->number != 0 || has_few_numbers(f);
-        buffer_putf(&s->sql, "%s FROM cases %s", head,
-                    f->customer.data          ? EITHER("INDEXED BY case_customer", "") " WHERE"
-                    : f->account != 0         ? EITHER("INDEXED BY case_account", "") " WHERE"
-                    : recent == ALL_ACCOUNTS  ? EITHER("INDEXED BY case_group", "") " WHERE"
-                    : is_by_number            ? EITHER("NOT INDEXED", "") " WHERE"
-                    : uses_territory_index(f) ? EITHER("INDEXED BY case_territory", "") " WHERE"
-                                              : EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND");
+        buffer_putf(&s->sql, "%s FROM cases %s", head, index_clause(f, recent, is_by_number));
         conditions_put(s, f, is_by_number);
         if (recent > 0 && f->before > 0)
                 put_if_nonzero(s, " AND number >= ?", MAX_OF(f->before - recent, INT64_C(1)));
@@ -169,7 +185,7 @@ static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t
  * the table is faster than a look-up for each. */
 static int64_t scan_scope(const CaseFilter *f)
 {
-        return has_few_owners(f) || (f->state != STATE_FILTER_ANY && f->state != STATE_FILTER_CLOSED) ? 0 : WHOLE_TABLE;
+        return includes_closed(f) && !has_few_owners(f) ? WHOLE_TABLE : 0;
 }
 
 static Statement select_compose(Store *store, Select *s, const char *tail, const Table *rows)
@@ -187,6 +203,17 @@ static int select_visit(Store *store, Select *s, const Table *rows, ScanVisitor 
 
 /* ---- lists ------------------------------------------------------------------------------------------------------- */
 
+static const char *sort_key(const CaseFilter *f, int64_t recent)
+{
+        if (f->is_by_value)
+                return "value DESC NULLS LAST, number";
+        if (f->is_urgent_first)
+                return URGENCY ", number";
+        if (recent > 0 || uses_territory_index(f))
+                return "number DESC";
+        return "-number";
+}
+
 static void order_put(Select *s, const CaseFilter *f, int64_t recent)
 {
         if (f->is_by_value && f->valued_owners.data)
@@ -195,11 +222,7 @@ static void order_put(Select *s, const CaseFilter *f, int64_t recent)
                                                                 "text") " THEN cases.value END DESC NULLS LAST, number",
                                f->valued_owners);
         else
-                buffer_putf(&s->sql, " ORDER BY %s",
-                            f->is_by_value                          ? "value DESC NULLS LAST, number"
-                            : f->is_urgent_first                    ? URGENCY ", number"
-                            : recent > 0 || uses_territory_index(f) ? "number DESC"
-                                                                    : "-number");
+                buffer_putf(&s->sql, " ORDER BY %s", sort_key(f, recent));
 }
 
 /* Chooses the page in the index, so that only its own rows are read. With `columns` NULL, it selects only the case
@@ -234,8 +257,10 @@ static int page_find(Store *store, const CaseFilter *f, bool is_whole, Arena *ar
         CaseFilter open = *f;
         int count = 0;
         open.state = STATE_FILTER_OPEN;
-        if (f->limit == 0 || f->customer.data || f->account != 0 || f->is_by_value)
-                return page_select(store, f, f->is_by_value ? scan_scope(f) : 0, is_whole, arena, ret_rows);
+        if (f->is_by_value)
+                return page_select(store, f, scan_scope(f), is_whole, arena, ret_rows);
+        if (f->limit == 0 || f->customer.data || f->account != 0)
+                return page_select(store, f, 0, is_whole, arena, ret_rows);
         if (!f->is_urgent_first)
                 count = page_select(store, f, RECENT_CASES + (int64_t)f->limit, is_whole, arena, ret_rows);
         else if (f->state == STATE_FILTER_ANY)

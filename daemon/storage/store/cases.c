@@ -39,25 +39,48 @@ static bool is_same_real(Real a, Real b)
         return a.is_known == b.is_known && a.number == b.number;
 }
 
+/* Returns whether the indexed columns that seldom change are the same. The update can then omit them. */
+static bool has_same_indexed_columns(const Case *a, const Case *b)
+{
+        const bool same_state = a->state == b->state && a->mode == b->mode && a->silence == b->silence;
+        const bool same_deadlines = a->window_ends_at.us == b->window_ends_at.us &&
+                                    a->agreed_until.us == b->agreed_until.us && a->resolve_by.us == b->resolve_by.us;
+        const bool same_handling = text_equal(a->owner, b->owner) && text_equal(a->policy_name, b->policy_name) &&
+                                   a->severity == b->severity;
+        const bool same_history =
+                a->is_corrected == b->is_corrected && a->epoch == b->epoch && a->responses == b->responses;
+        const bool same_measure = is_same_real(a->measure.value, b->measure.value) &&
+                                  a->measure.asked_at.us == b->measure.asked_at.us &&
+                                  is_same_text_or_null(a->measure.unit, b->measure.unit);
+        const bool same_outcome = is_same_text_or_null(a->outcome, b->outcome) &&
+                                  is_same_text_or_null(a->cause, b->cause) && a->customer_view == b->customer_view &&
+                                  is_same_real(a->measure.amount, b->measure.amount);
+        return same_state && same_deadlines && same_handling && same_history && same_measure && same_outcome;
+}
+
 static int case_row_update(Store *store, const Case *before, const Case *c)
 {
-        bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
-                           before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
-                           text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
-                           before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
-                           before->resolve_by.us == c->resolve_by.us &&
-                           is_same_real(before->measure.value, c->measure.value) &&
-                           before->measure.asked_at.us == c->measure.asked_at.us &&
-                           is_same_text_or_null(before->measure.unit, c->measure.unit) &&
-                           is_same_text_or_null(before->cause, c->cause) && before->epoch == c->epoch &&
-                           before->responses == c->responses && before->customer_view == c->customer_view &&
-                           is_same_text_or_null(before->outcome, c->outcome) &&
-                           is_same_real(before->measure.amount, c->measure.amount);
+        const bool is_in_place = has_same_indexed_columns(before, c);
         return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
                                     VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
 }
 
 STATEMENT(SQL_CASE_FORGET, KEYED, "UPDATE cases SET customer = NULL, account = 0, forgotten_at = ? WHERE number = ?");
+
+/* An ordinary save never writes the customer, the account or the revenue group. */
+static int case_identity_update(Store *store, const Case *before, const Case *c)
+{
+        if (!case_is_forgotten(c)) {
+                const bool has_moved = c->account != before->account || !text_equal(c->customer, before->customer);
+                return has_moved ? store_group_move(store, c) : 0;
+        }
+        if (!case_is_forgotten(before)) {
+                const int r = store_group_leave(store, before);
+                if (r < 0)
+                        return r;
+        }
+        return statement_run(store->db, &SQL_CASE_FORGET, NULL, VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
+}
 
 int store_case_save(Store *store, const Case *before, const Case *c)
 {
@@ -65,13 +88,9 @@ int store_case_save(Store *store, const Case *before, const Case *c)
         if (r == 0)
                 return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
                                  (long long)c->number);
-        if (r > 0 && case_is_forgotten(c) && !case_is_forgotten(before))
-                r = store_group_leave(store, before);
-        if (r >= 0 && case_is_forgotten(c)) /* An ordinary save never writes these columns. */
-                r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
-                                  VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
-        else if (r >= 0 && (c->account != before->account || !text_equal(c->customer, before->customer)))
-                r = store_group_move(store, c);
+        if (r < 0)
+                return r;
+        r = case_identity_update(store, before, c);
         if (r < 0)
                 return r;
         counters_add_case(store, -1, before);
@@ -134,9 +153,9 @@ static int in_touch_cases_find(Store *store, const Statement *id, BoundValue who
                                Case **ret_rows)
 {
         const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));
-        return prefetch_finds_only(store->db, id, values, which.beside)
-                       ? 0
-                       : rows_find(store->db, id, values, arena, ret_rows);
+        if (prefetch_finds_only(store->db, id, values, which.beside))
+                return 0;
+        return rows_find(store->db, id, values, arena, ret_rows);
 }
 
 /* clang-format off */

@@ -171,26 +171,34 @@ STATEMENT(SQL_POISON_SINCE, KEYED, "SELECT min(recorded_at) FROM dead_letter WHE
 
 int store_counts(Store *store, WallTime now, StoreCounts *ret)
 {
-        int r = store->db->is_reader || (store->db->is_shared && !store->db->has_begun) ? counters_load(store) : 0;
-        if (r >= 0)
-                r = overdue_update(store, now);
+        Db *db = store->db;
+        const bool may_be_stale = db->is_reader || (db->is_shared && !db->has_begun);
+        int r = may_be_stale ? counters_load(store) : 0;
+        if (r < 0)
+                return r;
+        r = overdue_update(store, now);
         if (r < 0)
                 return r;
         *ret = store->counters->current;
-        r = number_find(store->db, &SQL_DELIVERY_OLDEST, NULL, WALL_NEVER.us, &ret->oldest_pending.us);
-        const WallTime minute_ago = wall_sub(now, SPAN_MINUTE);
         ret->late_since = WALL_NONE;
-        if (r >= 0 && wall_before(ret->oldest_pending, minute_ago))
-                r = number_find(store->db, &SQL_DELIVERY_LATE,
-                                VALUES(V_TIME(minute_ago), V_TIME(wall_sub(now, SPAN_DAY))), WALL_NONE.us,
-                                &ret->late_since.us);
-        if (r >= 0)
-                r = number_find(store->db, &SQL_POISON, NULL, 0, &ret->poison);
-        if (r >= 0)
-                r = number_find(store->db, &SQL_POISON_SINCE, NULL, 0, &ret->poison_since.us);
-        if (r >= 0)
-                r = number_find(store->db, &SQL_KAFKA_EVENTS_COUNT, NULL, 0, &ret->events_out);
-        if (r >= 0)
-                r = number_find(store->db, &SQL_KAFKA_EVENTS_SINCE, NULL, 0, &ret->events_since.us);
-        return r;
+        r = number_find(db, &SQL_DELIVERY_OLDEST, NULL, WALL_NEVER.us, &ret->oldest_pending.us);
+        if (r < 0)
+                return r;
+        const WallTime minute_ago = wall_sub(now, SPAN_MINUTE);
+        if (wall_before(ret->oldest_pending, minute_ago)) {
+                r = number_find(db, &SQL_DELIVERY_LATE, VALUES(V_TIME(minute_ago), V_TIME(wall_sub(now, SPAN_DAY))),
+                                WALL_NONE.us, &ret->late_since.us);
+                if (r < 0)
+                        return r;
+        }
+        r = number_find(db, &SQL_POISON, NULL, 0, &ret->poison);
+        if (r < 0)
+                return r;
+        r = number_find(db, &SQL_POISON_SINCE, NULL, 0, &ret->poison_since.us);
+        if (r < 0)
+                return r;
+        r = number_find(db, &SQL_KAFKA_EVENTS_COUNT, NULL, 0, &ret->events_out);
+        if (r < 0)
+                return r;
+        return number_find(db, &SQL_KAFKA_EVENTS_SINCE, NULL, 0, &ret->events_since.us);
 }

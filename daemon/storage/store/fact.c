@@ -15,8 +15,12 @@ static const Resolution *reopened_loss(const Fact *f)
         const Resolution *first = NULL;
         for (size_t i = 0; i < f->resolutions.count && !f->has_own_value; i++) {
                 const Resolution *r = &f->resolutions.items[i];
-                if (wall_is_set(r->ended_at) && r->outcome <= OUTCOME_LOST)
-                        first = r->outcome == OUTCOME_LOST ? first ?: r : NULL;
+                if (!wall_is_set(r->ended_at))
+                        continue;
+                if (r->outcome == OUTCOME_RECOVERED || r->outcome == OUTCOME_PARTLY)
+                        first = NULL;
+                else if (r->outcome == OUTCOME_LOST && !first)
+                        first = r;
         }
         return first;
 }
@@ -40,7 +44,8 @@ ValueClass fact_value_class(const Fact *f)
                 return VALUE_AT_RISK;
         const Outcome outcome = f->outcome;
         const bool is_confirmed = !f->has_own_value && f->customer_view == CUSTOMER_CONFIRMS;
-        if (outcome == OUTCOME_RECOVERED || (outcome == OUTCOME_PARTLY && is_confirmed))
+        const bool is_recovered = outcome == OUTCOME_RECOVERED || (outcome == OUTCOME_PARTLY && is_confirmed);
+        if (is_recovered)
                 return f->mark == MARK_AT_RISK && !f->has_own_value ? VALUE_AT_RISK : VALUE_KEPT;
         const bool is_at_risk = outcome == OUTCOME_MAX || outcome == OUTCOME_PARTLY || outcome == OUTCOME_DECLINED ||
                                 outcome == OUTCOME_UNREACHABLE || outcome == OUTCOME_FORGOTTEN;

@@ -112,9 +112,9 @@ STATEMENT(SQL_ENTRIES_OF_CASE, KEYED,
 int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows)
 {
         const BoundValue *marks = VALUES(V_INTEGER(case_number));
-        return prefetch_finds_only(store->db, &SQL_ENTRIES_OF_CASE, marks, beside)
-                       ? 0
-                       : rows_find(store->db, &SQL_ENTRIES_OF_CASE, marks, arena, ret_rows);
+        if (prefetch_finds_only(store->db, &SQL_ENTRIES_OF_CASE, marks, beside))
+                return 0;
+        return rows_find(store->db, &SQL_ENTRIES_OF_CASE, marks, arena, ret_rows);
 }
 
 STATEMENT(SQL_SWEEP_SAVE, KEYED,

@@ -78,21 +78,26 @@ int store_delivery_last(Store *store, int64_t *ret)
 int store_delivery_add(Store *store, Delivery *row)
 {
         must(wall_is_set(row->state == DELIVERY_PENDING ? row->next_at : row->ended_at));
-        int64_t last = 0;
-        int r = row->occurrence == OCCURRENCE_OWN ? store_delivery_last(store, &last) : 0;
-        if (r < 0)
-                return r;
-        if (row->occurrence == OCCURRENCE_OWN)
+        int r;
+        if (row->occurrence == OCCURRENCE_OWN) {
+                int64_t last = 0;
+                r = store_delivery_last(store, &last);
+                if (r < 0)
+                        return r;
                 row->occurrence = (int32_t)(last + 1);
-        r = prefetched_channel_count(store, row) == 0
-                    ? row_add_new(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row)
-                    : row_add(store->db, &SQL_DELIVERY_ADD, row);
-        if (r > 0 && store->db->ahead)
+        }
+        if (prefetched_channel_count(store, row) == 0)
+                r = row_add_new(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row);
+        else
+                r = row_add(store->db, &SQL_DELIVERY_ADD, row);
+        if (r <= 0)
+                return r;
+        if (store->db->ahead) {
                 prefetch_write_record(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row));
-        if (r > 0 && store->db->ahead && row->state == DELIVERY_PENDING)
-                prefetch_assume(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
-        if (r > 0)
-                counters_add_delivery(store, 1, row->state);
+                if (row->state == DELIVERY_PENDING)
+                        prefetch_assume(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
+        }
+        counters_add_delivery(store, 1, row->state);
         return r;
 }
 
@@ -121,13 +126,14 @@ int store_delivery_save(Store *store, const Delivery *row)
                                             : wall_is_set(row->ended_at));
         int64_t state = -1;
         int r = delivery_save_from(store, row, DELIVERY_PENDING);
-        if (r == 0)
-                r = number_find(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)), -1, &state);
-        else
+        if (r != 0)
                 return MIN_OF(r, 0);
-        if (r >= 0 && state < 0)
+        r = number_find(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)), -1, &state);
+        if (r < 0)
+                return r;
+        if (state < 0)
                 return db_refuse(store->db, -ENOENT, "there is no delivery %lld", (long long)row->row);
-        if (r >= 0 && (state == DELIVERY_FAILED || state == DELIVERY_DROPPED))
+        if (state == DELIVERY_FAILED || state == DELIVERY_DROPPED)
                 r = delivery_save_from(store, row, (DeliveryState)state);
         return MIN_OF(r, 0);
 }
@@ -229,7 +235,9 @@ static void alert_state_merge(const Delivery *d, AlertState *best, WallTime *tol
 {
         static const int says[ALERT_STATE_MAX] = { [ALERT_GIVEN_UP] = 1, [ALERT_PENDING] = 2, [ALERT_ACCEPTED] = 3 };
         AlertState state = alert_state_of(d);
-        WallTime at = state == ALERT_GIVEN_UP ? WALL_NONE : state == ALERT_PENDING ? d->next_at : d->ended_at;
+        WallTime at = WALL_NONE;
+        if (state != ALERT_GIVEN_UP)
+                at = state == ALERT_PENDING ? d->next_at : d->ended_at;
         if (says[state] < says[*best] || (state == *best && at.us >= told_at->us))
                 return;
         *best = state;

@@ -115,10 +115,14 @@ int store_authors_refresh(Store *store, int64_t first_case, int64_t last_case, A
         EventRow *events = NULL;
         const int count = rows_find(store->db, &SQL_COMPLAINT_EVENTS,
                                     VALUES(V_INTEGER(first_case), V_INTEGER(last_case)), scratch, &events);
-        int r = count;
-        for (int i = 0; i < count && r >= 0; i++)
-                r = author_refresh(store, &events[i].event, scratch);
-        return MIN_OF(r, 0);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                const int r = author_refresh(store, &events[i].event, scratch);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
@@ -132,17 +136,25 @@ static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
         x->has_changed = false;
         case_rename(x, &c);
         r = x->has_changed ? store_case_save(x->store, &before, &c) : 0;
-        if (r >= 0 && !text_equal(before.owner, c.owner))
-                r = store_syncs_renew(x->store, number, x->now, arena);
-        const int count = r = r < 0 ? r : store_events(x->store, number, PAGE_ALL, arena, &events);
-        for (int i = 0; i < count && r >= 0; i++) {
+        if (r < 0)
+                return r;
+        r = text_equal(before.owner, c.owner) ? 0 : store_syncs_renew(x->store, number, x->now, arena);
+        if (r < 0)
+                return r;
+        const int count = store_events(x->store, number, PAGE_ALL, arena, &events);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 x->has_changed = false;
                 event_rename(x, &events[i].event, arena);
                 r = x->has_changed ? store_event_rewrite(x->store, &events[i]) : 0;
-                if (r >= 0)
-                        r = author_refresh(x->store, &events[i].event, arena);
+                if (r < 0)
+                        return r;
+                r = author_refresh(x->store, &events[i].event, arena);
+                if (r < 0)
+                        return r;
         }
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 STATEMENT(SQL_CASES_MENTIONING, SCAN,
@@ -154,30 +166,37 @@ STATEMENT(SQL_CASES_MENTIONING, SCAN,
 static int cases_rename(Renaming *x, Text mention, NumberSet *done)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        int r = 0, count = CASES_AT_ONCE;
-        for (int64_t after = 0; count == CASES_AT_ONCE && r >= 0; arena_reset(arena)) {
+        int count = CASES_AT_ONCE;
+        for (int64_t after = 0; count == CASES_AT_ONCE; arena_reset(arena)) {
                 int64_t *numbers;
-                r = count =
-                        rows_find(x->store->db, &SQL_CASES_MENTIONING,
+                count = rows_find(x->store->db, &SQL_CASES_MENTIONING,
                                   VALUES(V_INTEGER(after), V_TEXT(mention), V_INTEGER(CASES_AT_ONCE)), arena, &numbers);
-                for (int i = 0; i < count && r >= 0; i++) {
+                if (count < 0)
+                        return count;
+                for (int i = 0; i < count; i++) {
                         after = numbers[i];
-                        r = number_set_has(done, after) ? 0 : stored_case_rename(x, after, arena);
+                        const int r = number_set_has(done, after) ? 0 : stored_case_rename(x, after, arena);
+                        if (r < 0)
+                                return r;
                         number_set_add(done, after);
                 }
         }
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 static int history_rename(Renaming *x, Arena *arena)
 {
-        NumberSet done = { 0 };
-        int r = x->count > SEARCHES_MAX ? cases_rename(x, TEXT("{"), &done) : 0;
-        for (size_t i = 0; x->count <= SEARCHES_MAX && i < x->count && r >= 0; i++)
-                r = cases_rename(x, arena_join(arena, TEXT("\""), json_inside(arena, x->renames[i].from), TEXT("\"")),
-                                 &done);
-        number_set_done(&done);
-        return r;
+        CLEANUP(number_set_done) NumberSet done = { 0 };
+        if (x->count > SEARCHES_MAX)
+                return cases_rename(x, TEXT("{"), &done); /* Every event contains this. */
+        for (size_t i = 0; i < x->count; i++) {
+                const Text quoted_id =
+                        arena_join(arena, TEXT("\""), json_inside(arena, x->renames[i].from), TEXT("\""));
+                const int r = cases_rename(x, quoted_id, &done);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 static int absences_rename(Renaming *x, Arena *arena)
@@ -244,15 +263,20 @@ static int columns_rename(const Renaming *x, Arena *arena)
                 json_put_text(&w, x->renames[i].to);
         }
         json_close(&w, '}');
-        int r = 0;
-        for (size_t i = 0; i < COUNT_OF(COLUMNS) && r >= 0; i++) {
-                r = statement_run(x->store->db, COLUMNS[i].rename, NULL, VALUES(V_TEXT(buffer_text(&map))));
-                if (r >= 0 && COLUMNS[i].clear)
-                        r = statement_run(x->store->db, COLUMNS[i].clear, NULL, VALUES(V_TEXT(suffix)));
-                if (r >= 0 && COLUMNS[i].unmark)
-                        r = statement_run(x->store->db, COLUMNS[i].unmark, NULL, NULL);
+        for (size_t i = 0; i < COUNT_OF(COLUMNS); i++) {
+                int r = statement_run(x->store->db, COLUMNS[i].rename, NULL, VALUES(V_TEXT(buffer_text(&map))));
+                if (r < 0)
+                        return r;
+                if (!COLUMNS[i].clear)
+                        continue;
+                r = statement_run(x->store->db, COLUMNS[i].clear, NULL, VALUES(V_TEXT(suffix)));
+                if (r < 0)
+                        return r;
+                r = statement_run(x->store->db, COLUMNS[i].unmark, NULL, NULL);
+                if (r < 0)
+                        return r;
         }
-        return r;
+        return 0;
 }
 
 static int rename_order(const void *left, const void *right)

@@ -116,17 +116,22 @@ int store_resolutions_rebuild(Store *store, int64_t first, int64_t last, Arena *
         EventRow *events = NULL;
         const int count =
                 rows_find(store->db, &SQL_EVENTS_OF_RANGE, VALUES(V_INTEGER(first), V_INTEGER(last)), arena, &events);
-        int r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         Case c = { 0 };
-        for (int i = 0; i < count && r >= 0; i++) {
+        for (int i = 0; i < count; i++) {
                 CaseOutcome outcome;
                 if (c.number != events[i].case_number)
                         c = (Case){ .number = events[i].case_number };
                 c.sequence = events[i].sequence - 1;
                 case_step(&c, &events[i].event, arena, &outcome);
                 c = outcome.next;
-                if (c.resolutions.count > 0 && (i + 1 == count || events[i + 1].case_number != c.number))
-                        r = statement_run(store->db, &SQL_REBUILT_SAVE, &c, VALUES(V_INTEGER(c.number)));
+                const bool is_last_event = i + 1 == count || events[i + 1].case_number != c.number;
+                if (!is_last_event || c.resolutions.count == 0)
+                        continue;
+                const int r = statement_run(store->db, &SQL_REBUILT_SAVE, &c, VALUES(V_INTEGER(c.number)));
+                if (r < 0)
+                        return r;
         }
-        return r;
+        return 0;
 }

@@ -265,8 +265,11 @@ int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_
         };
         int64_t topic, serial;
         int r = store_manual_serial(store, &serial);
-        if (r < 0 || serial == 0 || (r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic)) < 0)
+        if (r < 0 || serial == 0)
                 return MIN_OF(r, 0);
+        r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
+        if (r < 0)
+                return r;
         return rows_find(store->db, &SQL_UNCLOSED_COMPLAINTS,
                          VALUES(V_INTEGER(topic), V_INTEGER(serial - SEARCHED_MAX)), arena, ret_rows);
 }

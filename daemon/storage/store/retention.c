@@ -98,11 +98,12 @@ int store_case_forget(Store *store, int64_t number)
 
 int store_customer_forget_beside(Store *store, Text customer)
 {
-        int r = 0;
-        for (const Beside *b = store_besides; b->what && r >= 0; b++)
-                if (b->forget)
-                        r = statement_run(store->db, b->forget, NULL, VALUES(V_TEXT(customer)));
-        return r;
+        for (const Beside *b = store_besides; b->what; b++) {
+                const int r = b->forget ? statement_run(store->db, b->forget, NULL, VALUES(V_TEXT(customer))) : 0;
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 int store_customer_forget(Store *store, Text customer)

@@ -48,14 +48,14 @@ STATEMENT(SQL_GROUP_STAYS_IDENTIFIED, KEYED,
 
 int store_group_leave(Store *store, const Case *c)
 {
+        if (c->account != 0 || !c->customer.data)
+                return 0;
         int64_t other = 0;
-        const int r = c->account == 0 && c->customer.data
-                              ? number_find(store->db, &SQL_GROUP_STAYS_IDENTIFIED,
-                                            VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), 0, &other)
-                              : 0;
-        return r < 0 || other == 0
-                       ? r
-                       : store_group_move(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
+        const int r = number_find(store->db, &SQL_GROUP_STAYS_IDENTIFIED,
+                                  VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), 0, &other);
+        if (r < 0 || other == 0)
+                return r;
+        return store_group_move(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
 }
 
 #define FIRST_NUMBER(which) "(SELECT min(" which ") FROM cases AS other WHERE "

@@ -62,10 +62,12 @@ STATEMENT(SQL_REVIEWS, SCAN, "SELECT {review} FROM review ORDER BY number DESC L
 int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows)
 {
         const int count = rows_find(store->db, &SQL_REVIEWS, VALUES(V_INTEGER((int64_t)limit)), arena, ret_rows);
-        int r = count;
-        for (int i = 0; i < count && r >= 0; i++)
-                r = case_number_fill(store, arena, &(*ret_rows)[i]);
-        return r < 0 ? r : count;
+        for (int i = 0; i < count; i++) {
+                const int r = case_number_fill(store, arena, &(*ret_rows)[i]);
+                if (r < 0)
+                        return r;
+        }
+        return count;
 }
 
 STATEMENT(SQL_REVIEWS_UNOPENED, KEYED,

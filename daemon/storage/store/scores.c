@@ -7,10 +7,12 @@ STATEMENT(SQL_SCORE_ADD, KEYED,
 
 int store_scores_add(Store *store, const ScoreList *more)
 {
-        int r = 0;
-        for (size_t i = 0; i < more->count && r >= 0; i++)
-                r = statement_run(store->db, &SQL_SCORE_ADD, &more->items[i], NULL);
-        return r;
+        for (size_t i = 0; i < more->count; i++) {
+                const int r = statement_run(store->db, &SQL_SCORE_ADD, &more->items[i], NULL);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 STATEMENT(SQL_SCORES, SCAN, "SELECT {score} FROM score WHERE day >= ? AND day < ? ORDER BY day", .is_binary = true);

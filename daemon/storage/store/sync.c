@@ -38,10 +38,14 @@ int store_syncs_renew(Store *store, int64_t case_number, WallTime now, Arena *ar
 {
         Delivery *rows = NULL;
         const int count = store_syncs(store, case_number, arena, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                r = store_sync_renew(store, &rows[i], rows[i].sequence, now);
-        return r;
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                const int r = store_sync_renew(store, &rows[i], rows[i].sequence, now);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 STATEMENT(SQL_SYNCS_FAILED, SCAN,

@@ -147,7 +147,9 @@ static bool is_bound_already(const BoundValue *bound, const BoundValue *v)
                 return false;
         if (v->kind == BOUND_INTEGER || v->kind == BOUND_TIME)
                 return bound->integer == v->integer;
-        return v->kind == BOUND_REAL ? !bound->real.is_known && !v->real.is_known : !bound->text.data && !v->text.data;
+        if (v->kind == BOUND_REAL)
+                return !bound->real.is_known && !v->real.is_known;
+        return !bound->text.data && !v->text.data;
 }
 
 /* A statement keeps its parameters between runs, and most columns of a new row are zero or NULL, as in the last one. */
@@ -189,7 +191,9 @@ static int cursor_step(Db *db, Cursor *cursor)
         if (atomic_load_explicit(&db->sqlite->is_interrupted, memory_order_relaxed))
                 return db_refuse(db, -ECANCELED, "interrupted");
         int code = sqlite3_step((sqlite3_stmt *)cursor);
-        return code == SQLITE_ROW ? 1 : code == SQLITE_DONE ? 0 : sqlite_failed(db, code);
+        if (code == SQLITE_ROW)
+                return 1;
+        return code == SQLITE_DONE ? 0 : sqlite_failed(db, code);
 }
 
 static void cursor_close(Db *db, Cursor *cursor)
@@ -257,11 +261,12 @@ static int file_check_not_moved(Db *db)
 {
         int has_moved = 0;
         (void)sqlite3_file_control(db->sqlite->handle, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
-        return has_moved ? db_refuse(db, -ENXIO,
-                                     "its file was removed, moved or replaced. Before anything else: "
-                                     "closedloopctl backup FILE saves what is in it; then stop the service and "
-                                     "restore that")
-                         : 0;
+        if (!has_moved)
+                return 0;
+        return db_refuse(db, -ENXIO,
+                         "its file was removed, moved or replaced. Before anything else: "
+                         "closedloopctl backup FILE saves what is in it; then stop the service and "
+                         "restore that");
 }
 
 static int begin(Db *db)

@@ -47,24 +47,34 @@ static int batch_run(Store *store, const Backfill *backfill)
         return r < 0 ? r : left > 0;
 }
 
-int store_backfill(Store *store)
+static int backfill_run(Store *store, const Backfill *backfill)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(256);
-        int r = 0;
-        for (size_t i = 0; i < COUNT_OF(BACKFILLS) && r >= 0; i++) {
-                /* This is read outside a transaction, because on PostgreSQL a transaction would wait for the other
-                 * instances. */
-                Text stored = TEXT_NONE;
-                r = store_meta_get(store, BACKFILLS[i].key, scratch, &stored);
-                for (int is_left = stored.data != NULL; r >= 0 && is_left > 0;) {
-                        r = store_begin(store);
-                        is_left = r < 0 ? r : batch_run(store, &BACKFILLS[i]);
-                        r = store_end(store, is_left);
-                }
+        /* This is read outside a transaction, because on PostgreSQL a transaction would wait for the other instances. */
+        Text stored = TEXT_NONE;
+        int r = store_meta_get(store, backfill->key, scratch, &stored);
+        if (r < 0)
+                return r;
+        for (int is_left = stored.data != NULL; is_left > 0;) {
+                r = store_begin(store);
+                is_left = r < 0 ? r : batch_run(store, backfill);
+                r = store_end(store, is_left);
+                if (r < 0)
+                        return r;
         }
-        if (r >= 0 && store_is_shared(store))
-                r = store_groups_complete(store);
-        if (r >= 0)
-                store->db->error[0] = 0; /* a key that was not found is no error */
-        return r;
+        return 0;
+}
+
+int store_backfill(Store *store)
+{
+        for (size_t i = 0; i < COUNT_OF(BACKFILLS); i++) {
+                const int r = backfill_run(store, &BACKFILLS[i]);
+                if (r < 0)
+                        return r;
+        }
+        const int r = store_is_shared(store) ? store_groups_complete(store) : 0;
+        if (r < 0)
+                return r;
+        store->db->error[0] = 0; /* a key that was not found is no error */
+        return 0;
 }
