@@ -40,7 +40,8 @@ static bool is_daily_step_repeat(const Delivery *d, const Policy *policy)
         return step && delivery_is_step_repeat(d) && daily_summary_takes_repeats(step);
 }
 
-/* To a delegate, the first message about overdue work is no repeat. */
+/* Returns whether the message repeats a notice of overdue work, at an interval of a day or longer. A delegate's
+ * first message about the work does not count as a repeat. */
 static bool is_daily_work_repeat(const Delivery *d, const Case *c, const Policy *policy)
 {
         const FollowUp *work = follow_up_find(c->follow_ups, delivery_follow_up_number(d));
@@ -54,7 +55,8 @@ static bool takes_case_message(const Delivery *d, const Case *c, const Policy *p
                 return is_daily_step_repeat(d, policy);
         if (delivery_is_computed_line(d))
                 return true;
-        if (d->message == MESSAGE_HELP_NEEDED) { /* about repeated appointments, or else a colleague's request */
+        /* The summary takes a warning about repeated appointments, but not a colleague's request. */
+        if (d->message == MESSAGE_HELP_NEEDED) {
                 const FollowUp *cause = follow_up_find(c->follow_ups, d->sequence);
                 return cause && cause->is_appointment;
         }

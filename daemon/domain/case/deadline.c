@@ -3,10 +3,10 @@
 #include "case/measure.h"
 
 enum {
-        DEADLINES_MAX = 256 /* of one case; further reopenings replace the last */
+        DEADLINES_MAX = 256 /* The limit per case; further reopenings replace the last deadline. */
 };
 
-/* The case was closed although the customer still needed a call. */
+/* Returns whether the case was closed although the customer still needed a call. */
 static bool is_closed_unreached(const Case *c)
 {
         return text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE)) ||
@@ -63,14 +63,15 @@ static Deadline deadline_new(const CaseEvent *event, const Case *next)
                            .is_self_set = event->engine >= 4 && is_reopening_by_staff(event) };
 }
 
-/* Whoever reopens a case that was closed without a contact resumes its deadline: the customer has waited all along. So does
- * the customer's no. */
+/* Returns whether the event starts a new deadline. If a case that was closed without a contact is reopened, by staff
+ * or by the customer's "not resolved", its old deadline resumes instead: the customer has been waiting all along. */
 static bool event_adds_deadline(const Case *c, const CaseEvent *event, const Case *next, const Deadline *last)
 {
         if (next->state != CASE_OPEN || next->epoch == c->epoch ||
             (next->mode != MODE_LIVE && next->mode != c->measure.mode))
                 return false;
-        if (event->kind == EVENT_CONTACT) /* recorded late, and the customer has responded again since */
+        /* The contact was recorded late, and the customer has responded again since. */
+        if (event->kind == EVENT_CONTACT)
                 return next->submitted_at.us != last->asked_at.us;
         const bool may_resume = event->kind == EVENT_REOPEN || (event->kind == EVENT_REJECT && event->engine >= 4);
         return c->state != CASE_OPEN &&
@@ -86,14 +87,16 @@ static void deadline_hand_over(Deadline *d, const CaseEvent *event, const Case *
         d->rep = next->owner;
         d->unit = event->measure.unit;
         d->lacks_time = event->measure.lacks_time;
-        if (event->is_brief_return) /* their time adds up */
+        if (event->is_brief_return) /* The returning owner's earlier time with the case still counts. */
                 return;
         d->epoch = next->epoch;
-        if (event->kind == EVENT_ASSIGN || event->kind == EVENT_REOPEN) /* who claims it was alerted with the group */
+        /* A claim does not restart the time: the claimant was alerted with the group. */
+        if (event->kind == EVENT_ASSIGN || event->kind == EVENT_REOPEN)
                 d->since = event->at;
 }
 
-/* Only a closing or an amendment in time waives a deadline, and not against the customer's no. */
+/* Only a closing or an amendment before the deadline waives it, and not if it overrides the customer's "not
+ * resolved". */
 static bool may_waive(const Deadline *d, const Case *c, const CaseEvent *event)
 {
         const bool sets_outcome = c->state != CASE_CLOSED || event->kind == EVENT_AMEND;
@@ -101,7 +104,7 @@ static bool may_waive(const Deadline *d, const Case *c, const CaseEvent *event)
                (sets_outcome && !event->overrides_no && case_event_done_at(event).us <= d->due_at.us);
 }
 
-/* Of the last deadline, while it is not met. */
+/* Applies the event to the last deadline, which is not met yet: a stricter policy, a new owner, or a closing. */
 static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, const Case *next)
 {
         d->lacks_time |= event->had_no_time;
@@ -120,7 +123,8 @@ static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, 
         }
 }
 
-/* One contact serves all responses before it, also one whose deadline an earlier closing left unmet. */
+/* Marks deadlines as met by the contact or appointment. One contact meets the deadlines of all earlier responses,
+ * including a deadline that an earlier closing left unmet. */
 static void deadlines_meet(DeadlineList list, const CaseEvent *event)
 {
         const WallTime at = case_event_done_at(event);
@@ -134,7 +138,8 @@ static void deadlines_meet(DeadlineList list, const CaseEvent *event)
         }
 }
 
-/* Takes back what the cancelled appointment has met. A deadline that staff had set has left the list, and returns. */
+/* Marks the deadlines that the cancelled appointment had met as unmet again. A deadline from a reopening by staff
+ * was dropped from the list when it was met, so it is added back. */
 static void deadlines_unmeet(DeadlineList *list, const Case *c)
 {
         const Deadline last = list->items[list->count - 1];
@@ -174,7 +179,8 @@ static bool is_missed(const Deadline *d, WallTime now)
         return wall_before(d->due_at, now) && !wall_is_set(d->waived_at) && !deadline_is_met_in_time(d);
 }
 
-/* An undo takes back a miss only if the undone action itself has caused it, as a mistaken reopening does. */
+/* Returns the deadlines after an undo. A miss is kept unless the undone action itself caused it, as a mistaken
+ * reopening does. */
 static DeadlineList deadlines_restore(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
 {
         const size_t restored = deadline_count(next);

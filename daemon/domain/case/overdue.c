@@ -1,12 +1,12 @@
 #include "case/overdue.h"
 
 enum {
-        RESOLUTION_REMINDER_HOURS = 8 /* working hours before the deadline, at most */
+        RESOLUTION_REMINDER_HOURS = 8 /* The reminder comes at most this many working hours before the deadline. */
 };
 
 typedef struct WorkMessages {
         Message reminder, overdue;
-        int interval_days; /* working days, unless the policy has an interval */
+        int interval_days; /* The repeat interval in working days, unless the policy sets one. */
 } WorkMessages;
 
 static const WorkMessages MESSAGES[FOLLOW_UP_KIND_MAX] = {
@@ -49,7 +49,8 @@ static FollowUp reminder_set(const LadderScene *scene, FollowUp work, WallTime w
         return work;
 }
 
-/* No earlier than halfway, so that the reminder of a short deadline does not follow the contact at once. */
+/* The reminder comes no earlier than halfway to the deadline, so that with a short deadline it does not follow the
+ * contact at once. */
 static WallTime resolution_reminder_time(const LadderScene *scene, WallTime due_at)
 {
         const Hours *hours = party_hours(scene->owner);
@@ -66,7 +67,8 @@ FollowUp overdue_schedule(const LadderScene *scene, FollowUp work)
                                                               : wall_sub(work.due_at, SPAN_DAY));
 }
 
-/* The reminder has the delay of the policy's first one. An open case gets reminders anyway. */
+/* The reminder uses the delay of the policy's first reminder step. An open case needs none, because its escalation
+ * steps send reminders anyway. */
 FollowUp overdue_reply_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at)
 {
         const FollowUp work = { number, FOLLOW_UP_REPLY, party_id(scene->owner),
@@ -81,7 +83,8 @@ FollowUp overdue_reply_new(const LadderScene *scene, const Case *c, int32_t numb
 
 /* ---- after the due time ------------------------------------------------------------------------------------------ */
 
-/* Escalating to the manager is no reason to send the assignee the same message twice in a day. */
+/* Returns whether the assignee already has the same message on that day, less than one interval ago. An escalation
+ * to the manager must not cause a second copy. */
 static bool is_duplicate(const LadderScene *scene, const FollowUp *work, WallTime sent_at)
 {
         const Zone *zone = party_zone(scene->owner);
@@ -113,7 +116,8 @@ static StepList assignee_notify(const LadderScene *scene, FollowUp *work, Arena 
         return ladder_tell_owner(scene, MESSAGES[work->kind].overdue, arena);
 }
 
-/* The manager is off duty, and would get the next repeat on the same day as this one. A summary merges them. */
+/* Returns whether the manager is off duty and would get the next repeat on the same day as this message, which can
+ * then be dropped. It is kept for a manager with a daily summary, because the summary merges the two. */
 static bool is_superseded(const LadderScene *scene, const Step *message, WallTime repeat_at)
 {
         const Person *manager = roster_person(scene->roster, message->recipient, scene->now);
@@ -144,7 +148,8 @@ StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena)
         if (wall_before(scene->now, work->due_at)) {
                 work->notified_at = sent_at;
                 work->next_at = work->due_at;
-                work->asked = 0; /* for a message, release 0.5.0 stored the number of escalation steps */
+                /* In a reply follow-up from release 0.5.0, `asked` holds the number of escalation steps. */
+                work->asked = 0;
                 return ladder_tell_owner(scene, MESSAGES[work->kind].reminder, arena);
         }
 

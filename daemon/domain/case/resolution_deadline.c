@@ -4,7 +4,7 @@
 #include "case/overdue.h"
 #include "case/resolution_history.h"
 
-/* The case may have moved to a policy without a resolution deadline. */
+/* The limit of 30 days applies if the case has moved to a policy without a resolution deadline. */
 static const Delay AT_MOST_WITHOUT_POLICY = { DELAY_ELAPSED, { 30 * INT64_C(86400) * 1000000 } };
 
 static WallTime after_notice(const LadderScene *scene, WallTime from)
@@ -12,7 +12,8 @@ static WallTime after_notice(const LadderScene *scene, WallTime from)
         return ladder_delay_from(scene, scene->policy->least_notice, from);
 }
 
-/* An appointment must be over before its result can be recorded. */
+/* Returns the latest due time of the case's commitments and appointments. An appointment gets least_notice on top,
+ * because it must be over before its result can be recorded. */
 static WallTime last_promised(const LadderScene *scene, const Case *c)
 {
         WallTime last = WALL_NONE;
@@ -50,7 +51,7 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
             next->is_drill || !(old || scene->policy->has_resolution))
                 return false;
 
-        /* After a reopening by staff, the attempt goes on with its first contact and deadline. */
+        /* After a reopening by staff, the attempt continues with its original contact time and deadline. */
         const Resolution *attempt = resolution_last(next->resolutions);
         const WallTime began_at = attempt ? attempt->began_at : next->contacted_at;
         const WallTime by_policy =

@@ -3,17 +3,17 @@
 #include "case/deadline.h"
 
 enum {
-        RESOLUTIONS_MAX = 256 /* of one case; further attempts replace the last */
+        RESOLUTIONS_MAX = 256 /* The limit per case; further attempts replace the last one. */
 };
 
-/* The event, and the list that is being made from the one of c. */
+/* The working state of resolutions_step(): the case before and after the event, and the new list of attempts. */
 typedef struct History {
         const Case *c, *next;
         const CaseEvent *event;
         ResolutionList list;
 } History;
 
-/* The attempt that describes the case as it is; NULL: there is none. */
+/* Returns the last attempt if it has not ended, otherwise NULL. */
 static Resolution *current(const History *h)
 {
         Resolution *r = resolution_last(h->list);
@@ -69,7 +69,8 @@ static void miss_record(const History *h)
         r->spares_rep = h->event->spares_rep;
 }
 
-/* The closing was in time, but waited in a mailbox or topic until after the deadline. */
+/* Clears the recorded miss if the closing happened in time, but waited in a mailbox or topic until after the
+ * deadline. */
 static void miss_withdraw(const History *h)
 {
         Resolution *r = current(h);
@@ -80,7 +81,8 @@ static void miss_withdraw(const History *h)
         r->spares_rep = false;
 }
 
-/* Whether the contact or closing that began the attempt has been taken back, with nothing that must outlast that. */
+/* Returns whether the undo removes the attempt: the contact or closing that began it is undone, and it has no
+ * customer's answer or miss that must be kept. */
 static bool is_void(const History *h, const Resolution *r)
 {
         const bool keeps_miss = wall_is_set(r->missed_at) && !wall_before(r->missed_at, h->event->undone_at);
@@ -112,7 +114,8 @@ static void undo_follow(History *h)
         }
 }
 
-/* Nothing has changed the attempts since the mark: see mark_undo_refusal(). */
+/* Undoes a mark, by which staff classified a customer's message. No later event can have changed the attempts: see
+ * mark_undo_refusal(). */
 static void mark_undo_follow(History *h)
 {
         Resolution *r = resolution_last(h->list);
@@ -125,7 +128,8 @@ static void mark_undo_follow(History *h)
         h->list.count -= r->sequence == h->event->undoes;
 }
 
-/* A no counts whatever the outcome was, and replaces a yes. Only a claimed resolution can be confirmed. */
+/* Records the customer's answer to "Is it resolved?". A no counts whatever the outcome was, and replaces a yes. A
+ * yes counts only if the outcome claims a resolution. */
 static void answer_record(History *h)
 {
         const bool is_no = h->event->kind == EVENT_REJECT;
@@ -176,7 +180,8 @@ static void state_follow(History *h)
         }
 }
 
-/* A correction after the answer says nothing about who gave it. Earlier events know only that some detail was corrected. */
+/* Records that staff corrected the customer's address, unless the customer has already answered: a later correction
+ * casts no doubt on who answered. Events before engine 4 record only that some contact detail was corrected. */
 static void correction_follow(const History *h)
 {
         Resolution *r = current(h);
@@ -205,6 +210,6 @@ ResolutionList resolutions_step(const Case *c, const CaseEvent *event, const Cas
                 reopening_follow(&h);
         state_follow(&h);
         correction_follow(&h);
-        miss_record(&h); /* of a contact that is recorded late, or a closing that is undone */
+        miss_record(&h); /* A contact that is recorded late, or an undone closing, can reveal a further miss. */
         return h.list;
 }

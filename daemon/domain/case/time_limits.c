@@ -42,7 +42,7 @@ static bool resolutions_limit(const CaseEvent *e, Arena *arena, ResolutionList *
                 *r = stored[i];
                 if (wall_before(e->at, r->began_at))
                         (void)LIMIT(e->resolve_by_policy, &r->first_due_at, &r->due_at);
-                if (wall_before(e->at, r->missed_at)) { /* it has not been missed yet */
+                if (wall_before(e->at, r->missed_at)) { /* A miss in the future has not happened yet. */
                         r->missed_at = WALL_NONE;
                         r->missed_by = r->missed_unit = TEXT_NONE;
                         r->spares_rep = false;

@@ -5,8 +5,9 @@
 #include "math/estimate.h"
 
 enum {
-        BLOCKS = 12,     /* in a period. Incidents last for days, so single days would hide overdispersion. */
-        MATCHING_MIN = 6 /* no split of fewer cases is rarer than one in twenty */
+        /* The number of blocks in a period. Incidents last for days, so single days would hide overdispersion. */
+        BLOCKS = 12,
+        MATCHING_MIN = 6 /* With fewer cases, no difference can be significant at the 5 % level. */
 };
 
 static const char *const rate_finding_texts[RATE_FINDING_MAX] = { "no-data",      "too-early",     "too-few",
@@ -44,7 +45,8 @@ RateCounts rate_counts_sum(const RateCounts *days, int64_t count)
         return sum;
 }
 
-/* Adds a period's Pearson residuals, by blocks of days. One without matching cases says nothing about their spread. */
+/* Adds a period's squared Pearson residuals and degrees of freedom, by blocks of days. A period without matching
+ * cases is skipped, because it says nothing about their spread. */
 static void residuals_add(const RateCounts *days, int64_t count, double *squares, int64_t *degrees)
 {
         const RateCounts all = rate_counts_sum(days, count);
@@ -62,7 +64,7 @@ static void residuals_add(const RateCounts *days, int64_t count, double *squares
         --*degrees;
 }
 
-/* The squared critical value: the quasi-Poisson one, but never less than the Poisson one. */
+/* Returns the squared critical value of the quasi-Poisson test, but never less than the Poisson test's. */
 static double critical_square(const RateSeries *series, int64_t days)
 {
         double squares = 0;
@@ -72,8 +74,9 @@ static double critical_square(const RateSeries *series, int64_t days)
         return fmax(NORMAL_95 * NORMAL_95, degrees > 0 ? pow(student_95(degrees), 2) * squares / (double)degrees : 0);
 }
 
-/* The upper bound for the rate of `period` over that of `reference`, if it had `more` matching cases. It is the larger
- * root of the score test, which is quadratic in the ratio, and infinite if the reference has no matching case. */
+/* Returns the upper confidence bound of the ratio of the rates, period / reference, with `more` matching cases added
+ * to the period. The bound is the larger root of the score test, which is quadratic in the ratio. It is infinite if
+ * the reference has no matching case. */
 static double ratio_high(RateCounts period, double more, RateCounts reference, double critical)
 {
         const double x = (double)period.matching + more, y = (double)reference.matching;
@@ -82,7 +85,8 @@ static double ratio_high(RateCounts period, double more, RateCounts reference, d
         return y > 0 ? exposure * (2 * x * y + spread + root) / (2 * y * y) : INFINITY;
 }
 
-/* Is it still lower if its surplus of unclassified cases matches as often as the reference's classified ones do? */
+/* Returns whether the period's rate is still significantly lower if its surplus of unclassified cases matches as
+ * often as the reference's classified cases do. */
 static bool is_surely_lower(RateCounts period, RateCounts reference, double critical)
 {
         const double usual = (double)reference.unclassified * (double)period.responses / (double)reference.responses;

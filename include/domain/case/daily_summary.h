@@ -1,8 +1,9 @@
-/* daily_summary.h - which notifications become lines of the daily summary, and in which section.
+/* daily_summary.h - decides which notifications become lines of the daily summary, and in which section.
  *
- * The summary takes the daily lists, repeats of a day or longer, and what a manager hears about other people's work. Four
- * of the latter stay immediate: an escalation step for an unreached customer, a colleague's request, a customer's no, and a
- * lost customer. It is a grouped notification (outbox/grouping/list.c), so each line is a stored delivery.
+ * The summary includes the daily lists, messages that repeat at intervals of a day or longer, and notifications to a
+ * manager about other people's work. Four of the latter are still sent at once: an escalation step for an unreached
+ * customer, a colleague's request for help, a customer's "not resolved", and a lost customer. The summary is a
+ * grouped notification (outbox/grouping/list.c), so each line is a stored delivery.
  * Pure. */
 #pragma once
 
@@ -14,13 +15,13 @@ typedef enum SummarySection {
         SUMMARY_UNANSWERED,
         SUMMARY_UNRESOLVED,
         SUMMARY_TOO_OLD,
-        SUMMARY_OUTCOMES, /* from here on, no customer is waiting */
+        SUMMARY_OUTCOMES, /* In this section and the later ones, no customer is waiting. */
         SUMMARY_REVIEWS,
         SUMMARY_SETTLED,
         SUMMARY_SECTION_MAX,
 } SummarySection;
 
-/* For the title. */
+/* The counts and flags from which the summary's title is worded. */
 typedef struct SummaryCounts {
         int64_t lines, overdue, waiting, outcomes, reviews;
         bool is_about_team;
@@ -28,16 +29,20 @@ typedef struct SummaryCounts {
         bool is_partial;      /* not all queued entries were read */
 } SummaryCounts;
 
-/* list_kind(), or LIST_OF_SUMMARY if the summary takes the message. Every pointer but d may be NULL. */
+/* Returns LIST_OF_SUMMARY if the message belongs in the reader's daily summary, otherwise list_kind(). Every pointer
+ * but d may be NULL. */
 ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const Case *c, const Policy *policy);
+/* Returns whether the repeats of this escalation step go into the summary instead of being sent separately. */
 bool daily_summary_takes_repeats(const Rung *step);
 SummarySection daily_summary_section(const Delivery *entry);
 
-/* In both, work NULL stands for the first contact. */
+/* Returns the kind of message that reports the work as overdue. Here and in the next function, a NULL work stands
+ * for the first contact with the customer. */
 Message daily_summary_message(const FollowUp *work);
 bool daily_summary_is_overdue(const Case *c, const FollowUp *work, WallTime now);
-/* The contact met the deadline, but was recorded after it. */
+/* Returns whether the contact met the response deadline, but was recorded after the deadline had passed. */
 bool daily_summary_is_correction(const Case *c, WallTime recorded_at);
-/* The first summary after `after` that a missed deadline may cause. One of the reader's working days must have ended
- * since the miss, which leaves the escalation time to come first. Readers without hours count as Mo-Fr. */
+/* Returns the time of the first summary after `after` that may be sent because of a missed deadline. One of the
+ * reader's working days must have ended since the miss, so that the escalation can arrive first. Readers without
+ * working hours are taken to work Monday to Friday. */
 WallTime daily_summary_of_miss(const Person *reader, WallTime missed_at, WallTime after);

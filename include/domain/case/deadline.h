@@ -1,22 +1,27 @@
-/* deadline.h - the response deadlines of a case, and who is accountable for each. Every on-time figure is made of these.
+/* deadline.h - tracks the response deadlines of a case, and who is accountable for each. All on-time statistics use
+ * them.
  *
- * Each time a case opens or reopens it gets one deadline, counted from the response that caused it. A contact meets it, and so
- * does an appointment agreed with the customer, unless staff cancel it before a contact. Closing in time as needing no call
- * waives it, unless the customer has said no. A miss always counts for the company. It counts against the last owner who had
- * the case long enough to prevent it, if there is one.
+ * Each time a case opens or reopens it gets one deadline, counted from the response that caused it. A contact meets
+ * the deadline, and so does an appointment agreed with the customer, unless staff cancel it before a contact.
+ * Closing the case in time as needing no call waives the deadline, unless the customer has said "not resolved". A
+ * miss always counts in the company's total. It also counts against the last owner who had the case long enough to
+ * prevent it, if there is one.
  *
- * Most cases have one deadline and one owner. They store no list: their deadline is implied by the case itself.
+ * Most cases have one deadline and one owner. They store no list: their deadline is derived from the case itself.
  * Owns:    nothing. Pure. */
 #pragma once
 
 #include "case/ladder.h"
 
+/* Derives the single deadline of a case that stores no list of deadlines. */
 Deadline deadline_implied(const Case *c);
-Deadline deadline_current(const Case *c); /* the last one */
-size_t deadline_count(const Case *c); /* one for each opening */
-bool deadline_was_met_late(const Case *c); /* the current one; an earlier contact would correct that */
+Deadline deadline_current(const Case *c); /* Returns the case's latest deadline. */
+size_t deadline_count(const Case *c); /* A case has one deadline for each opening, so this is at least 1. */
+/* Returns whether the current deadline was met only after it had passed. A backdated contact can still correct that. */
+bool deadline_was_met_late(const Case *c);
 
-/* A part of case_step(): next is what the event has made of c, with its Measure. */
+/* Returns the case's deadlines after the event. It is called by case_step(); next is c after the event, with its
+ * Measure already updated. */
 DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena);
 
 static inline bool deadline_is_met_in_time(const Deadline *d)
@@ -24,7 +29,8 @@ static inline bool deadline_is_met_in_time(const Deadline *d)
         return wall_is_set(d->met_at) && d->met_at.us <= d->due_at.us;
 }
 
-/* Nobody has met it in time, and it is not the fault of its last owner. v_deadline has the same rule. */
+/* Returns whether the deadline is neither met in time nor waived, and its last owner is not to blame because they
+ * had too little time. The SQL view v_deadline has the same rule. */
 static inline bool deadline_spares_rep(const Deadline *d)
 {
         return d->lacks_time && !deadline_is_met_in_time(d) && !wall_is_set(d->waived_at);

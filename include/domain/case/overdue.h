@@ -14,14 +14,18 @@
 
 #include "case/ladder.h"
 
+/* Returns whether this kind of follow-up gets reminders and escalations by the rule above. */
 bool overdue_applies(FollowUpKind kind);
 Message overdue_message(FollowUpKind kind);
+/* Returns the interval at which the notifications about overdue work repeat. */
 Delay overdue_interval(const Policy *policy, FollowUpKind kind);
 
-/* Starts the rule afresh for a commitment or resolution whose due_at is new. */
+/* Returns the commitment or resolution with its reminder scheduled and its notification state reset. Call it
+ * whenever due_at is new. */
 FollowUp overdue_schedule(const LadderScene *scene, FollowUp work);
-/* The work of answering the customer's message in event `number`. It has the policy's response deadline. */
+/* Returns a new follow-up for replying to the customer's message in event `number`. It is due after the policy's
+ * response deadline. */
 FollowUp overdue_reply_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at);
 
-/* To be called at work->next_at. Returns the messages to send, and sets the next time. */
+/* Returns the messages to send now, and sets work->next_at to the time of the next ones. Call it at work->next_at. */
 StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena);

@@ -1,12 +1,13 @@
-/* reschedule.h - takes back what a clock that was ahead has done to a case. What is recorded as having happened after now
- * has happened now, and no deadline, pause or step lies further ahead than the policy allows from then. Dates that people
- * have chosen stay. Times only become earlier, so a second run changes nothing, and it does not matter how far off the clock
- * was.
+/* reschedule.h - corrects the times in a case after the system clock has been ahead. Recorded times that lie in the
+ * future become now, and no deadline, pause or step stays further ahead than the policy allows from now. Dates that
+ * people have chosen are kept. Times only become earlier, so a second run changes nothing, and it does not matter
+ * how far off the clock was.
  *
- * The event is an EVENT_DUE with `reschedules`. Its window_ends_at, paused_until and resolve_by_policy are the limits. */
+ * The correction is an EVENT_DUE with `reschedules` set. Its window_ends_at, paused_until and resolve_by_policy are
+ * the upper limits. */
 #pragma once
 
 #include "case/ladder.h"
 
-/* False: the event would change nothing. */
+/* Builds the correcting event in *ret. Returns false if the event would change nothing. */
 bool reschedule_event(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *ret);

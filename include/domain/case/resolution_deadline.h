@@ -1,16 +1,19 @@
-/* resolution_deadline.h - the deadline for closing a contacted case. overdue.h has its reminder and escalation.
- * It is the policy's time after the contact, or that of the last open commitment or appointment if that is later,
- * but never more than `at_most` after the contact.
- * Owns:    nothing. Pure; case_step() stores what is found here with the event. */
+/* resolution_deadline.h - computes the deadline for closing a contacted case. overdue.h has its reminder and
+ * escalation.
+ * The deadline is the policy's delay after the contact, or the time of the last open commitment or appointment if
+ * that is later, but never more than `at_most` after the contact.
+ * Owns:    nothing. Pure; case_step() stores the result with the event. */
 #pragma once
 
 #include "case/ladder.h"
 
-/* next: what the event makes of its case. True: the deadline is new or has moved; the event now says so, and must be
- * stepped again. */
+/* Adds the resolution deadline to the event if the deadline is new, has moved or has a new owner. next is the case
+ * after the event. Returns true if the event was changed; the caller must then pass it to case_step() again. */
 bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena, CaseEvent *event);
 
-/* For reschedule.h: the deadline by the policy alone, had the contact been no later than now. */
+/* Returns the latest deadline that the policy allows without extensions, taking the contact to be no later than now.
+ * It is used by reschedule.h. */
 WallTime resolution_policy_limit(const LadderScene *scene, const Case *c);
-/* Likewise, the follow-up with its extensions limited and its reminder still to come. */
+/* Returns the resolution follow-up f corrected for reschedule.h: its deadline is capped at by_policy plus the
+ * allowed extensions, and its reminder is scheduled again if it was reported as overdue too early. */
 FollowUp resolution_limit(const LadderScene *scene, const Case *c, WallTime by_policy, FollowUp f);

@@ -3,5 +3,6 @@
 
 #include "case/case.h"
 
-/* To all times of the case but those of its steps and follow-ups. False: nothing has changed. */
+/* Caps the times in *c, except those of its steps and follow-ups, at the event's limits. Returns whether the case
+ * changed. */
 bool time_limits_apply(const CaseEvent *event, Arena *arena, Case *c);

@@ -11,17 +11,17 @@ enum {
 };
 
 typedef struct RateCounts {
-        int64_t responses; /* 0: no data; the cases of such a day are ignored */
+        int64_t responses; /* 0 means no data; the cases of such a day are ignored. */
         int64_t cases;
-        int64_t matching, unclassified; /* of these cases; an unclassified one may or may not match */
+        int64_t matching, unclassified; /* Subsets of `cases`. An unclassified case may or may not match. */
 } RateCounts;
 
-/* By distance from the day of the change, which itself is in neither. */
+/* Daily counts, indexed by distance from the day of the change. That day itself is in neither array. */
 typedef struct RateSeries {
         RateCounts before[RATE_DAYS_MAX], after[RATE_DAYS_MAX];
 } RateSeries;
 
-/* All but the last two mean "unclear". */
+/* The result of a comparison. All values except RATE_BETTER and RATE_WORSE mean "unclear". */
 typedef enum RateFinding {
         RATE_NO_DATA,
         RATE_TOO_EARLY,
@@ -41,8 +41,9 @@ typedef struct RateChange {
         Real low, high; /* 95 % interval of the ratio after / before; high is unknown if it is infinite */
 } RateChange;
 
-/* The longest equal periods, of at most days_max, that lie between the first and the last day with data. */
+/* Returns the number of days to compare: the longest period, up to days_max, that has data on both sides of the
+ * change. */
 int64_t rate_series_days(const RateSeries *series, int64_t days_max);
 RateChange rate_series_compare(const RateSeries *series, int64_t days);
 RateCounts rate_counts_sum(const RateCounts *days, int64_t count);
-double rate_per_thousand(RateCounts counts); /* NAN without responses */
+double rate_per_thousand(RateCounts counts); /* Returns matching cases per 1,000 responses, or NAN without responses. */
