@@ -7,7 +7,7 @@
 
 enum {
         PAGE_CHARACTERS = 1000,
-        URL_BYTES_MAX = 500, /* half of a field in Discord */
+        URL_BYTES_MAX = 500, /* half of Discord's limit for the length of a field */
         MESSAGE_CHARACTERS = 60
 };
 
@@ -32,7 +32,8 @@ static Text value_format(const Value *value, Text unit, const Language *language
         return buffer_text(&b);
 }
 
-/* A browser would resolve "." and ".." to another page. */
+/* Builds the field's link, or returns an absent text. The values "." and ".." get no link, because a browser would
+ * resolve them to another page. */
 static Text url_make(const FieldPlace *place, const Value *value, Arena *arena)
 {
         if (!place->link || (value->type == VALUE_LIST && value->list.count > 1))

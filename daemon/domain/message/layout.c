@@ -8,19 +8,22 @@
 #include "text/sink.h"
 
 enum {
-        BUILT_IN_ROWS = 4,      /* score, value, phone, email */
-        CHAT_ROWS_MAX = 24,     /* Discord takes 25 fields */
-        SCORES_ABOVE_PHONE = 2, /* besides the first; a long questionnaire goes last, where a chat may cut it */
+        BUILT_IN_ROWS = 4,  /* score, value, phone, email */
+        CHAT_ROWS_MAX = 24, /* Discord takes 25 fields */
+        /* The number of additional scores above the phone number. The other scores go last, where a chat may cut
+         * them. */
+        SCORES_ABOVE_PHONE = 2,
         LABEL_CHARACTERS = 60,
         VALUE_CHARACTERS_MIN = 70, /* a phone number or an address is never cut */
-        QUOTE_PER_VALUE = 8,       /* characters of a quote for each character of a value ... */
-        QUOTE_PER_ROW = 50,        /* ... and for each further row */
+        QUOTE_PER_VALUE = 8,       /* When shortening, a value gets one character for this many of the quotation. */
+        /* When shortening, the table gets one more row for this many characters of the quotation. */
+        QUOTE_PER_ROW = 50,
 };
 
 enum {
         QUOTE_BEGIN = '\x0e', /* ASCII's shift out and shift in */
         QUOTE_END = '\x0f',
-        QUOTE_BREAK = '\v', /* a line break for grapheme_lines() */
+        QUOTE_BREAK = '\v', /* Stands for a line break inside a quotation; grapheme_lines() converts it back. */
 };
 
 Text layout_quote(Arena *arena, Text text, size_t characters)
@@ -74,7 +77,8 @@ static void row_add(TableDraft *t, const char *label, Text value, Text url)
                 t->rows[t->count++] = (TableRow){ text_from(phrase(t->facts->language, label)), value, url };
 }
 
-/* The score and the value are translated as "Label: value". French has a no-break space before the colon. */
+/* Adds a row from a text of the form "Label: value", in which the score and the account's value are translated.
+ * French has a no-break space before the colon. */
 static void labelled_add(TableDraft *t, Text value)
 {
         Text label;
@@ -111,7 +115,8 @@ static Text contact_url(const TableDraft *t, const char *channel, Text scheme, T
                        : arena_join(t->arena, scheme, address);
 }
 
-/* A field with a second number, or with a time to call, is shown as the customer wrote it. */
+/* Adds the phone row. If the field has more digits than one number, such as a second number or a time to call, it is
+ * shown as the customer wrote it. */
 static void phone_add(TableDraft *t, const Text *values)
 {
         const Text written = response_text(t->facts->response, FIELD_PHONE), phone = values[WORDING_PHONE];
@@ -122,12 +127,13 @@ static void phone_add(TableDraft *t, const Text *values)
         Text shown = phone;
         if (digits_count(written) > digits_count(phone))
                 shown = outside_words(t->arena, written, VALUE_CHARACTERS_MIN);
-        if (language_is_from_right(t->facts->language)) /* the groups of digits would change places */
+        /* Isolate the number, or right-to-left text would reorder its groups of digits. */
+        if (language_is_from_right(t->facts->language))
                 shown = arena_join(t->arena, TEXT("\u2068"), shown, TEXT("\u2069"));
         row_add(t, PHRASE("Phone"), shown, contact_url(t, "phone", TEXT("tel:"), phone_dialled(t->arena, phone)));
 }
 
-/* Whether the message has this field without its label too. */
+/* Returns whether the message shows this field anyway, as the comment or in a built-in row. */
 static bool is_built_in(const Facts *facts, FieldId field, const Text *values)
 {
         return field == FIELD_COMMENT || (field == FIELD_PHONE && values[WORDING_PHONE].data) ||
@@ -135,7 +141,7 @@ static bool is_built_in(const Facts *facts, FieldId field, const Text *values)
                (values[WORDING_VALUE].data && text_is(facts->response->fields->fields[field].name, "value"));
 }
 
-/* The earlier complaints, then the labelled fields. */
+/* Adds rows for the customer's earlier complaints, and then for the labelled fields. */
 static void fields_add(TableDraft *t, Details details, const Text *values)
 {
         const FactTable earlier = values[WORDING_TO_ACT].data ? t->facts->occasion.earlier : (FactTable){ 0 };
@@ -214,7 +220,8 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
         return table;
 }
 
-/* A comment may contain the very words of a later message. */
+/* Searches only outside quotations, because the quoted survey comment may contain the same words as the customer's
+ * later message. */
 static const char *find_outside_quotes(Text text, Text part)
 {
         const char *at = NULL;
@@ -243,7 +250,8 @@ void layout_quote_message(const Facts *facts, Arena *arena, Wording *wording)
                                              text_trim(after)));
 }
 
-/* Where a quotation begins or ends inside a line, the line is divided, and loses the separator of wording_join(). */
+/* Splits a line at the start or end of a quotation. Returns the first part, and puts the remainder back into *rest.
+ * The separator that wording_join() put between the parts is dropped. */
 static TextBlock quote_divide(Text line, const char *begin, Text *rest)
 {
         const Text separator = TEXT(" \u00b7 ");
@@ -275,7 +283,7 @@ bool layout_next(const Wording *wording, Text *rest, TextBlock *ret)
         return true;
 }
 
-/* The last row of the longest section, so that a backlog does not hide the sections below it. */
+/* Removes the last row of the longest section, so that a backlog does not hide the sections below it. */
 static void row_drop(TableRow *rows, size_t count)
 {
         size_t last = 0;
@@ -288,7 +296,7 @@ static void row_drop(TableRow *rows, size_t count)
                 rows[i - 1] = rows[i];
 }
 
-/* A summary loses whole rows. Other tables lose the ends of their values first. */
+/* Shortens a summary by dropping whole rows. In other tables the values are cut first. */
 static FactTable table_shorten(const Wording *wording, size_t characters, const Language *language, Arena *arena)
 {
         const FactTable *table = &wording->table;

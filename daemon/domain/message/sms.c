@@ -17,7 +17,7 @@ static bool is_among(const char *characters, Text character)
         return memmem(characters, strlen(characters), character.data, character.len) != NULL;
 }
 
-/* Absent: the alphabet has nothing like it. */
+/* Returns the character or its substitute in the GSM alphabet, or an absent text if there is neither. */
 static Text gsm_character(Text character)
 {
         const char c = character.data[0];

@@ -63,7 +63,8 @@ static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text w
         return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
 }
 
-/* The case's other overdue work and open commitments, each with its assignee if that is somebody else. */
+/* Lists the case's other overdue work and open commitments. Each item names its assignee if that differs from the
+ * entry's. */
 static Text other_work_text(const Facts *entry, const Roster *roster, Arena *arena)
 {
         const Case *c = entry->c;

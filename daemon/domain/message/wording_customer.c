@@ -10,7 +10,8 @@ enum {
         RENDERED_BYTES_MAX = 16 * 1024,
 };
 
-/* With date and time zone, because the customer may read it days later, and elsewhere. */
+/* Formats a time with its date and time zone, because the customer may read the message days later and in another
+ * zone. */
 static Text time_text(const Facts *facts, WallTime t, Arena *arena)
 {
         const Text time =
@@ -20,7 +21,8 @@ static Text time_text(const Facts *facts, WallTime t, Arena *arena)
                        : time;
 }
 
-/* The same date as on the customer's page. It tells their cases apart. */
+/* Returns the date of the feedback, as shown on the customer's page. The date lets a customer distinguish their
+ * cases. */
 static Text feedback_date(const Facts *facts, Arena *arena)
 {
         const WallTime at = wall_earlier(facts->c->opened_at, facts->c->submitted_at);

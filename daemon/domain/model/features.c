@@ -36,7 +36,7 @@ static bool is_symbol(uint32_t code)
         return code == '!' || code == '?' || uc_is_general_category_withtable(code, UC_CATEGORY_MASK_So);
 }
 
-/* An apostrophe between letters belongs to the word. */
+/* Advances *rest to the end of the word. An apostrophe between letters belongs to the word. */
 static void word_skip(Text *rest)
 {
         for (Text next = *rest; next.len > 0; *rest = next) {
@@ -86,7 +86,8 @@ static void feature_add(Extractor *x, uint32_t hash, FeatureKind kind, size_t fi
         x->out.items[x->out.count++] = (Feature){ (hash & ~1U) | kind, (uint16_t)first, (uint16_t)last };
 }
 
-/* The spaces around the word tell its beginning and its end from its middle. */
+/* Adds the word's character n-grams. The word is padded with spaces, so that n-grams at its start and end differ
+ * from those in its middle. */
 static void character_grams_add(Extractor *x, Text word, size_t piece)
 {
         const Text padded = arena_join(x->arena, TEXT(" "), word, TEXT(" "));
@@ -102,7 +103,7 @@ static void character_grams_add(Extractor *x, Text word, size_t piece)
         }
 }
 
-/* A radix sort: qsort() would take half the time of a prediction, and is not stable. */
+/* Sorts by hash with a radix sort: qsort() would take half the time of a prediction, and is not stable. */
 static void features_sort(Features *f, Arena *arena)
 {
         Feature *from = f->items, *to = arena_array(arena, Feature, f->count + 1);

@@ -85,7 +85,8 @@ uint64_t model_labels_choose(const Model *model, const double *probabilities)
 
 /* ---- explanation ---- */
 
-/* Each term's part of the score is shared among the pieces that it comes from. */
+/* Returns each piece's contribution to the label's score. A term's contribution is divided among the pieces that it
+ * covers. */
 static double *pieces_weigh(const Model *model, const Features *features, size_t label, double sign, Arena *arena)
 {
         double *weights = arena_array(arena, double, features->piece_count + 1);
@@ -107,7 +108,8 @@ static bool are_adjacent_ideographs(const TextPiece *a, const TextPiece *b)
                a->written.data + a->written.len == b->written.data;
 }
 
-/* One ideograph says little, so it takes its heavy neighbours along. Clears the weights of what it takes. */
+/* Returns the text of the heaviest piece, and clears its weight. A single ideograph says little, so adjacent
+ * ideographs of similar weight are included and cleared too. */
 static Text word_take(const Features *features, size_t heaviest, double *weights)
 {
         const TextPiece *pieces = features->pieces;

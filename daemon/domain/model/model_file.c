@@ -12,7 +12,7 @@ enum {
 
 static const char DAMAGED[] = "it is damaged or incomplete; copy or train it again";
 
-/* Of the hashes, IDF and weights. */
+/* Returns the combined size of the hashes, the IDF values and the weights in a file. */
 static uint64_t table_bytes(uint64_t feature_count, uint64_t label_count)
 {
         return feature_count * (sizeof(uint32_t) + sizeof(int16_t)) +

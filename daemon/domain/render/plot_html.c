@@ -20,7 +20,7 @@ static double number_at(const JsonValue *object, const char *key)
         return json_number(json_get(object, text_from(key)), &number) ? number : NAN;
 }
 
-/* Of the axis; NAN: there is none. */
+/* Returns the position of the member's value on the value axis, from 0 to 100, or NAN if the value is missing. */
 static double percent_at(const Drawing *d, const JsonValue *object, const char *key)
 {
         const double bottom = number_at(d->plot, "bottom");

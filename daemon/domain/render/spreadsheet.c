@@ -5,7 +5,7 @@
 #include "text/sink.h"
 
 enum {
-        PLAIN_DIGITS_MAX = 11 /* longer numbers are shown as 4.9E+11 */
+        PLAIN_DIGITS_MAX = 11 /* A spreadsheet shows longer numbers as 4.9E+11. */
 };
 
 void spreadsheet_unquoted(Spreadsheet *s, Text text)

@@ -28,7 +28,7 @@ static const struct {
 
 typedef struct ExportColumn {
         const char *heading;
-        const char *path; /* as in a view */
+        const char *path; /* The path of the value in a row, in the syntax of view_value(). */
         CellFormat format;
         const char *qualifier; /* follows the heading; may be NULL */
 } ExportColumn;
@@ -160,7 +160,8 @@ bool table_export(Buffer *out, const char *page, Text table, const JsonValue *da
         return true;
 }
 
-/* With a prefix, writes the headings; otherwise the row's values. Texts that only repeat a number are left out. */
+/* Writes the headings if prefix is present (even if empty), otherwise the row's values. The members "text" and
+ * "range" are left out, because they only repeat numbers. */
 static void raw_cells_put(Spreadsheet *s, const JsonValue *first, const JsonValue *row, Text prefix)
 {
         Arena *arena = s->out->arena;

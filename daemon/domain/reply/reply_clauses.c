@@ -6,33 +6,34 @@ enum {
         FAILED = BIT(VOICEMAIL) | BIT(NO_ANSWER),
         FILLER = BIT(SMALL) | BIT(BREAK) | BIT(BUT) | BIT(WHO),
         DOUBTS = FAILED | BIT(OPEN) | BIT(CAVEAT) | BIT(NOT_MINE),
-        /* These may reverse or redirect the rest of their clause. */
+        /* Words with these meanings may reverse or redirect the rest of their clause. */
         OBSCURE = BIT(UNKNOWN) | BIT(NEGATION) | BIT(ASIDE) | BIT(RETRACT) | BIT(OPEN) | BIT(CAVEAT),
         OUTCOMES = BIT(RECOVERED) | BIT(PARTLY) | BIT(LOST),
-        ATTEMPT_UNKNOWN_MAX = 3, /* "no answer from the front desk" */
+        ATTEMPT_UNKNOWN_MAX = 3, /* Unknown words allowed in a failed attempt: "no answer from the front desk". */
 };
 
 typedef struct Clause {
-        unsigned all;     /* meanings, as bits */
-        unsigned leading; /* those with nothing obscure before them */
-        size_t phrases;   /* other than filler */
+        unsigned all;     /* The meanings of all the clause's phrases, as bits. */
+        unsigned leading; /* The meanings that no OBSCURE phrase precedes in the clause. */
+        size_t phrases;   /* The number of phrases, not counting filler. */
         size_t unknown;
         size_t sentence;
         uint32_t end_sign;
-        bool is_theirs; /* its subject is the customer */
+        bool is_theirs; /* The clause's subject is the customer. */
         bool is_question;
 } Clause;
 
 typedef struct Clauses {
         Clause list[REPLY_WORDS_MAX + 1];
         size_t count;
-        size_t line_count;  /* of the first line */
-        unsigned line;      /* all its meanings */
-        size_t after_close; /* the word behind a CLOSE phrase; 0: none */
+        size_t line_count;  /* The number of clauses in the first line. */
+        unsigned line;      /* All the meanings in the first line, as bits. */
+        size_t after_close; /* The index of the word after a CLOSE phrase; 0 if there is none. */
         bool is_truncated, is_one_tap;
 } Clauses;
 
-/* A question mark reaches back to the previous punctuation: "spoken to her and all fine?" */
+/* Marks the clauses that are questions. A question mark applies back to the previous punctuation, so it covers both
+ * clauses of "spoken to her and all fine?". */
 static void questions_mark(Clauses *cs)
 {
         bool is_question = false;
@@ -83,8 +84,8 @@ static bool is_plain(const Clause *c)
         return !(c->all & OBSCURE) && !c->is_question;
 }
 
-/* The first clause in which the writer states this. Every word up to its end must be understood: in "rang Eva, spoke to
- * her" it is not the customer who was reached. */
+/* Returns the first clause in which the writer states this meaning, or NULL. Every word up to the clause's end must
+ * be understood: in "rang Eva, spoke to her" it is not the customer who was reached. */
 static const Clause *statement_find(const Clauses *cs, Meaning meaning)
 {
         for (const Clause *c = cs->list; c < cs->list + cs->line_count && is_plain(c); c++)
@@ -95,15 +96,17 @@ static const Clause *statement_find(const Clauses *cs, Meaning meaning)
 
 /* ---- contacts ---------------------------------------------------------------------------------------------------- */
 
-/* A closing quotation mark, a cross, an empty check box or a thumb down. */
+/* Returns whether the character is a closing quotation mark, a cross, an empty check box or a thumbs-down. */
 static bool sign_casts_doubt(uint32_t sign)
 {
         return sign == '"' || sign == 0xbb || sign == 0x201c || sign == 0x201d || sign == 0x274c || sign == 0x2717 ||
                sign == 0x2610 || sign == 0x1f44e;
 }
 
-/* Any doubt counts in the contact's own sentence. Later it must stand alone, so that "Spoke to her. That was last year"
- * is contradicted and "Spoke to her. Sales has to call back" is not. Later lines may be a signature. */
+/* Returns whether other words of the reply contradict the reported contact. In the contact's own sentence, any
+ * doubtful phrase does. In a later sentence the phrase must stand alone, so "Spoke to her. That was last year" is
+ * contradicted and "Spoke to her. Sales has to call back" is not. Later lines count less, because they may be a
+ * signature. */
 static bool is_contradicted(const Clauses *cs, const Clause *contact)
 {
         const Clause *end = cs->list + cs->count, *line_end = cs->list + cs->line_count, *next = contact + 1;
@@ -111,14 +114,15 @@ static bool is_contradicted(const Clauses *cs, const Clause *contact)
                 return true;
         if (sign_casts_doubt(contact->end_sign) && (next < line_end || contact->end_sign > 0x2600))
                 return true;
-        /* A form with a value that we do not know: "Reached customer: n" */
+        /* The reply looks like a form field with an unknown value: "Reached customer: n". */
         if ((contact->end_sign == ':' || contact->end_sign == '=') &&
             (next == end || (next->phrases == 1 && next->unknown == 1 && !next->is_theirs && !cs->is_one_tap)))
                 return true;
         bool is_detached = false;
         for (const Clause *c = cs->list; c < end; c++) {
                 unsigned doubts = BIT(RETRACT) | (c->sentence <= contact->sentence ? DOUBTS : 0);
-                /* "Spoke to her, the delivery last week was late" */
+                /* A caveat in the middle of a later clause is about something else: "Spoke to her, the delivery last
+                 * week was late". */
                 if (is_detached && !(c->leading & BIT(CAVEAT)))
                         doubts &= ~BIT(CAVEAT);
                 if (c->all & BIT(BUT) && c < line_end)
@@ -151,7 +155,8 @@ static bool is_confirmed(const Clauses *cs, const Clause *call)
         return c < end && shows_conversation(c);
 }
 
-/* Nothing follows but understood words, or a name on a line of its own. */
+/* Returns whether the first line has no unknown or doubtful words, and the next clause holds at most a name, such as
+ * a signature. */
 static bool stands_alone(const Clauses *cs)
 {
         const Clause *below = &cs->list[cs->line_count];
@@ -170,7 +175,8 @@ static bool reports_contact(const Clauses *cs)
 
 /* ---- other reports ----------------------------------------------------------------------------------------------- */
 
-/* Not "haven't tried", "asked billing, no reply" or "no answer at first, then we spoke". */
+/* Returns the bit of the failed attempt that the first line reports, VOICEMAIL or NO_ANSWER, or 0. Replies such as
+ * "haven't tried", "asked billing, no reply" and "no answer at first, then we spoke" give 0. */
 static unsigned attempts_reported(const Clauses *cs)
 {
         unsigned found = 0, before = 0;
@@ -204,7 +210,8 @@ static ReplyKind kind_of(const Clauses *cs)
 
 /* ---- closing ----------------------------------------------------------------------------------------------------- */
 
-/* "close: duplicate". Outcomes that need no contact are only taken by their exact names, at the end of a sentence. */
+/* Returns the outcome whose name begins at word `from`, as in "close: duplicate", or NULL. These outcomes need no
+ * contact, so they are accepted only by their exact names, at the end of a sentence. */
 static const char *outcome_named(const ReplyWords *w, size_t from)
 {
         static const char *const names[] = { "declined",  "wrong-person",    "already-handled",
@@ -222,7 +229,8 @@ static const char *outcome_named(const ReplyWords *w, size_t from)
         return NULL;
 }
 
-/* The whole sentence of the request must be understood: "if she agrees, close as recovered" closes nothing. */
+/* Returns the outcome that a request to close states in free words, or NULL. The request's whole sentence must be
+ * understood: "if she agrees, close as recovered" closes nothing. */
 static const char *outcome_stated(const Clauses *cs)
 {
         const Clause *end = cs->list + cs->line_count, *request = cs->list;
@@ -248,7 +256,7 @@ ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, siz
         clauses_split(l, w, line_words, contact_words, &cs);
         ReplyReading reading = { .intent.kind = kind_of(&cs), .is_empty = !(cs.line & ~(FILLER | BIT(UNKNOWN))) };
         ReplyKind kind = reading.intent.kind;
-        /* "Closed, unreachable" may describe a shop. */
+        /* "Closed, unreachable" may describe a shop, so only a colon or a space may follow the word in a command. */
         bool is_command = cs.list[0].leading & BIT(CLOSE) && cs.after_close < w->count &&
                           (w->list[cs.after_close].sign == ':' || w->list[cs.after_close].sign == 0);
         const char *named = is_command ? outcome_named(w, cs.after_close) : NULL;

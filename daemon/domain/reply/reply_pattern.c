@@ -15,7 +15,7 @@ static size_t word_count(Text text)
         return count;
 }
 
-/* Folded. A short line that ends in a comma is a greeting. */
+/* Returns the first non-empty line, case-folded. A short line that ends in a comma is skipped as a greeting. */
 static Text first_line(Text reply, Arena *arena)
 {
         for (Text line; text_split(&reply, '\n', &line);) {

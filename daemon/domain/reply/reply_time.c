@@ -20,23 +20,25 @@ static const char *const DAYS_AGO[] = {
 };
 static const char BEFORE_HOUR[] = "at|around|about|um|gegen|las|as|a|vers|الساعه";
 static const char AFTER_NOON[] = "afternoon|evening|tonight|nachmittag|abend|tarde|anoche|noite|soir|مساء";
-/* "The call was on ...": words that the vocabulary of replies lacks, or takes for something else. */
+/* Harmless words, as in "The call was on ...", that the vocabulary of replies lacks or gives another meaning. */
 static const char FILLERS[] =
         "it|call|on|in|morning|actually|es|anruf|gesprach|llamada|sobre|ligacao|chamada|lappel|etait";
-/* The vocabulary skips these, but they change the day or zone, or make the number a duration or count. */
+/* These words make a time ambiguous: they change the day or zone, or make the number a duration or count. The
+ * vocabulary of replies would skip them. */
 static const char OBSCURE[] = "night|avant|ago|min|mins|minutes|hours|pendant|times|mal|veces|vezes|fois|est";
 
-/* What one line says about time. */
+/* The day and time of day that were found in one line. */
 typedef struct TimeWords {
         bool is_used[REPLY_WORDS_MAX];
-        size_t end; /* of the clause that completes the time */
+        size_t end; /* The index of the first word after the clause that completes the time. */
         int day_count, clock_count;
         int64_t day;
         TimeOfDay clock;
         bool is_after_noon, is_obscure;
 } TimeWords;
 
-/* Abbreviations count only in English and with a capital: "mon" and "sat" are also words. */
+/* Parses a word such as "yesterday" or a weekday as a day number. Abbreviated weekdays count only in English and
+ * with a capital, because "mon" and "sat" are also ordinary words. */
 static bool day_read(const ReplyWord *word, int64_t today, int64_t *ret)
 {
         for (size_t ago = 0; ago < COUNT_OF(DAYS_AGO); ago++)
@@ -97,7 +99,8 @@ static TimeWords time_words_find(Text line, const ReplyWords *w, int64_t today, 
         return t;
 }
 
-/* The line reports at most one call, and no failed one, to which the time could belong instead. */
+/* Returns whether the line reports at most one call, and no failed attempt or other matter to which the time could
+ * refer. */
 static bool is_about_one_call(const ReplyLanguage *language, const ReplyWords *w, const TimeWords *t)
 {
         const ReplyScan scan = reply_scan(language, w);
@@ -147,7 +150,7 @@ ReplyTime reply_time(Text text, Text customer, const Zone *zone, WallTime sent_a
                 const bool is_clear = is_understood(&w, &t, arena);
                 ReplyTime found = { is_clear ? time_words_instant(&t, zone) : WALL_NONE,
                                     t.day_count + t.clock_count > 0 && (is_clear || w.count <= DATE_WORDS_MAX) };
-                if (!wall_is_set(found.at) && t.clock_count > 1) /* a whole date, alone on its line */
+                if (!wall_is_set(found.at) && t.clock_count > 1) /* The line may hold just a full date and time. */
                         (void)timestamp_said(line, zone, sent_at, false, &found.at);
                 if (found.is_mentioned || !is_clear)
                         return found;

@@ -1,5 +1,5 @@
-/* layout.h - the parts of a notification that each receiver shows in its own way: the customer's words and the table of
- * facts. A Wording's body has the table as plain text, and the words as layout_quote() marks them.
+/* layout.h - builds the parts of a notification that each channel displays differently: quotations of the customer
+ * and the table of facts. In a Wording's body, the table is plain text and quotations are marked by layout_quote().
  * Pure; results are in the arena. */
 #pragma once
 
@@ -7,16 +7,20 @@
 
 enum { QUOTE_CHARACTERS = 4000 };
 
-/* A customer's whole text, as written, on its way through templates and tables to a receiver with the full layout. It is one
- * line between two control characters, which no other text has. So no line of it can pass for ours, wherever it stands. */
+/* Marks a customer's text, cut to `characters`, as a quotation for channels with the full layout. The result is a
+ * single line between two control characters that no other text contains. So it passes through templates and tables,
+ * and no part of it can be mistaken for our own text. */
 Text layout_quote(Arena *arena, Text text, size_t characters);
-/* Replaces each such quotation in the text: by outside_lines() inside a block of its own, else by outside_words(). */
+/* Replaces each marked quotation in the text with the result of `form`. Pass outside_lines() for a quotation in a
+ * block of its own, otherwise outside_words(). */
 Text layout_expand(Arena *arena, Text text, Text (*form)(Arena *arena, Text text, size_t characters));
-/* As plain text: each quotation on lines of its own, which begin with ">". */
+/* Converts marked text to plain text, with each quotation on lines of its own that begin with ">". */
 Text layout_plain(Arena *arena, Text text);
 
-/* Adds words and facts, or details, to the result of wording_values(), and returns the table behind the facts. */
+/* Completes the result of wording_values(). With the full layout, it sets the variables `words` and `facts` and
+ * returns the table of facts. Otherwise it sets `details` and returns an empty table. */
 FactTable layout_values(const Facts *facts, Arena *arena, Text *values);
+/* Returns a table of these rows, together with its rendering as plain text. */
 FactTable layout_table(TableRow *rows, size_t count, const Language *language, Arena *arena);
 
 static inline bool layout_has_sections(const FactTable *table)
@@ -29,11 +33,12 @@ static inline bool layout_begins_section(const TableRow *rows, size_t i)
         return rows[i].section.data && (i == 0 || !text_equal(rows[i].section, rows[i - 1].section));
 }
 
-TableRow layout_more_row(size_t count, const Language *language, Arena *arena); /* "And 3 more." */
+TableRow layout_more_row(size_t count, const Language *language, Arena *arena); /* Returns a row like "And 3 more." */
 /* Replaces the excerpt of the customer's message with the whole message, on a line of its own. */
 void layout_quote_message(const Facts *facts, Arena *arena, Wording *wording);
 
-/* Has the last attempt shown that the customer's "phone" or "email" does not work? c may be NULL. */
+/* Returns whether the last contact attempt bounced on this channel, "phone" or "email", and the contact details have
+ * not been corrected. c may be NULL. */
 bool contact_has_bounced(const Case *c, const char *channel);
 
 typedef enum BlockKind {
@@ -47,9 +52,10 @@ typedef struct TextBlock {
         Text text;
 } TextBlock;
 
-/* Takes the next block from the rest of the body. False at its end. Without a wording, it finds only marked quotations. */
+/* Takes the next block from the rest of the body, and returns false at its end. If wording is NULL, it recognises
+ * only lines and marked quotations. */
 bool layout_next(const Wording *wording, Text *rest, TextBlock *ret);
 
-/* The message for a chat: quotes of at most so many characters, and a table in proportion. Every cut is marked. The other
- * lines, which say how to answer, stay. */
+/* Returns the message shortened for a chat: quotations are cut to `characters`, and the table shrinks in proportion.
+ * Every cut is marked. The other lines, which explain how to reply, are kept. */
 Wording layout_shorten(const Wording *wording, size_t characters, const Language *language, Arena *arena);

@@ -1,4 +1,5 @@
-/* sms.h - a message in short form. One character outside the GSM alphabet cuts an SMS segment from 153 characters to 67.
+/* sms.h - words a message as an SMS. One character outside the GSM alphabet cuts a segment from 153 characters to
+ * 67.
  * Pure.    Results are in the arena.
  * Source:  3GPP TS 23.038. */
 #pragma once
@@ -10,6 +11,7 @@ typedef struct Sms {
         bool is_unicode;
 } Sms;
 
-/* The title and the link; for a customer also the company, the time or staff's text that it is about, and the opt-out.
- * values: by wording_names.h. Accents and typography are simplified if that makes all of the text fit the GSM alphabet. */
+/* Builds an SMS from the title and the link. An SMS to a customer also has the company's name, the appointment's
+ * time or the text from staff, and the opt-out notice. values is indexed as in wording_names.h. Accents and
+ * typography are simplified if the whole text then fits the GSM alphabet. */
 Sms sms_make(const Wording *wording, const Text *values, bool is_for_customer, const Language *language, Arena *arena);

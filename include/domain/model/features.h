@@ -27,8 +27,8 @@ typedef struct TextPiece {
 } TextPiece;
 
 typedef struct Feature {
-        uint32_t hash;        /* its lowest bit is the FeatureKind */
-        uint16_t first, last; /* the pieces that it comes from */
+        uint32_t hash;        /* The lowest bit holds the FeatureKind. */
+        uint16_t first, last; /* The indexes of the first and last piece that the feature covers. */
 } Feature;
 
 typedef struct Features {

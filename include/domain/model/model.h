@@ -12,44 +12,48 @@ enum {
 };
 
 typedef struct Model {
-        bool is_multi_label; /* otherwise the labels exclude each other, and their probabilities add up to 1 */
+        bool is_multi_label; /* If false, the labels exclude each other and their probabilities add up to 1. */
         Text labels[MODEL_LABELS_MAX];
         size_t label_count;
         size_t feature_count;
         uint32_t *hashes; /* ascending */
         int16_t *idf;
-        int16_t *weights;  /* label_count for each feature, and then the biases */
-        uint64_t checksum; /* of its file; identifies the model */
+        int16_t *weights;  /* label_count weights for each feature, followed by the biases */
+        uint64_t checksum; /* The checksum of the model's file, which identifies the model. */
 } Model;
 
 /* One non-zero component of a text's vector. */
 typedef struct ModelTerm {
         uint32_t feature;      /* index in the model */
-        uint32_t first, count; /* its occurrences in Features.items */
+        uint32_t first, count; /* The range of the feature's occurrences in Features.items. */
         float value;
 } ModelTerm;
 
-/* Sublinear TF-IDF, with each FeatureKind scaled to unit length. ret has room for features->count; returns how many. */
+/* Computes the text's vector by sublinear TF-IDF, with each FeatureKind scaled to unit length. ret must have room
+ * for features->count terms. Returns the number of terms. */
 size_t model_terms(const Model *model, const Features *features, ModelTerm *ret);
 
-/* scores: the log-odds of each label, which are replaced by its probability. */
+/* Converts each label's score from log-odds to a probability, in place. */
 void model_scores_convert(const Model *model, double *scores);
 
-/* Writes label_count probabilities. False, and zeros, if the text has no word or symbol. */
+/* Writes label_count probabilities. Returns false, and writes zeros, if the text has no word or symbol. */
 bool model_predict(const Model *model, Text text, Arena *scratch, double *ret_probabilities);
 
-double model_round(double probability); /* to four decimals, as rules and reports see it */
+double model_round(double probability); /* Rounds to four decimals, the precision that rules and reports use. */
 
-/* Bit n: label n applies. That is the most probable one and, in a multi-label model, all from 0.5. */
+/* Returns a mask in which bit n is set if label n applies. The most probable label always applies; in a multi-label
+ * model, so does every label with a probability of at least 0.5. */
 uint64_t model_labels_choose(const Model *model, const double *probabilities);
 
-/* The words of the text that weigh most for the label (or against it), heaviest first. Returns how many. */
+/* Finds the words of the text that weigh most for the label (or against it), heaviest first. Returns their number. */
 size_t model_words(const Model *model, Text text, size_t label, bool is_against, Arena *arena,
                    Text ret[static MODEL_WORDS_MAX]);
 
-/* Two spellings are the same label if their keys are equal: "Waiting time", "waiting_time". */
+/* Returns a normalised key for comparing labels, so that "Waiting time" and "waiting_time" are the same label. */
 Text model_label_key(Text label, Arena *arena);
-bool model_label_is_flag(Text label, bool *ret_value); /* "yes", "N", "true", "1", "ja" */
+/* Returns whether the label is a Boolean word, such as "yes", "N", "true", "1" or "ja", and stores its value. */
+bool model_label_is_flag(Text label, bool *ret_value);
 
-/* By key; "yes" and "no" also find their other spellings. */
+/* Finds a label's index by comparing keys. In a model with two labels, "yes" and "no" also match other Boolean
+ * words. */
 bool model_label_find(const Model *model, Text name, Arena *scratch, size_t *ret);

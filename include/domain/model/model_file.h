@@ -18,7 +18,7 @@ enum {
         MODEL_FILE_BYTES_MAX = 4 << 20
 };
 
-/* As many as fit into a file. */
+/* Returns the largest number of features that fits into a model file. */
 size_t model_features_max(size_t label_count);
 
 Text model_encode(const Model *model, Arena *arena);

@@ -6,9 +6,9 @@
 #include "text/phrase.h"
 
 typedef enum PlotKind {
-        PLOT_BARS,    /* a row each: for names */
-        PLOT_LINE,    /* from left to right, low to high as a band: for time */
-        PLOT_COLUMNS, /* likewise, for counts */
+        PLOT_BARS,    /* One horizontal bar per row, for named categories. */
+        PLOT_LINE,    /* A line over time, with the range from `low` to `high` as a band. */
+        PLOT_COLUMNS, /* Vertical columns over time, for counts. */
 } PlotKind;
 
 extern const char *const PLOT_KINDS[];

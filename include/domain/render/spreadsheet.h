@@ -1,5 +1,6 @@
-/* spreadsheet.h - the CSV writer: RFC 4180 in UTF-8. For people it has a byte order mark and their language's separators,
- *          so that it opens with a double click. For programs, texts are not trimmed and digit strings stay as they are.
+/* spreadsheet.h - writes CSV (RFC 4180) in UTF-8. Output for people has a byte order mark and their language's
+ * separators, so that it opens with a double click. In output for programs, texts are not trimmed and digit strings
+ * stay as they are.
  * Owns:    nothing. Pure. */
 #pragma once
 
@@ -16,10 +17,10 @@ typedef struct Spreadsheet {
         size_t column; /* cells in the current row */
 } Spreadsheet;
 
-/* Text that would be run as a formula, or mangled as a number, gets a leading apostrophe. */
+/* Writes a quoted cell. Text that would be run as a formula, or mangled as a number, gets a leading apostrophe. */
 void spreadsheet_text(Spreadsheet *s, Text text);
 void spreadsheet_unquoted(Spreadsheet *s, Text text);
 void spreadsheet_phrase(Spreadsheet *s, const char *english);
-void spreadsheet_number(Spreadsheet *s, double number, int decimals); /* NAN: an empty cell */
-void spreadsheet_time(Spreadsheet *s, const Zone *zone, WallTime t);  /* unset: an empty cell */
+void spreadsheet_number(Spreadsheet *s, double number, int decimals); /* NAN gives an empty cell. */
+void spreadsheet_time(Spreadsheet *s, const Zone *zone, WallTime t);  /* An unset time gives an empty cell. */
 void spreadsheet_end_row(Spreadsheet *s);

@@ -9,10 +9,10 @@
 /* A template is an array of nodes in source order. The first is the root, and a section precedes its descendants. */
 typedef struct TemplateNode {
         bool is_tag;
-        char sigil;    /* '\0': none */
+        char sigil;    /* The character that gives a tag's type, such as '/'; '\0' if none. */
         Text text;     /* a literal, or a tag without delimiters and sigil */
-        size_t offset; /* in the source */
-        size_t name;   /* for the front end's use */
+        size_t offset; /* The node's byte offset in the source. */
+        size_t name;   /* Free for use by mustache.c or view.c. */
         size_t descendants;
 } TemplateNode;
 
@@ -21,8 +21,9 @@ typedef struct TemplateParser TemplateParser;
 typedef struct TemplateSyntax {
         const char *open, *close;
         const char *sigils, *section_sigils;                  /* '/' ends a section */
-        bool removes_lines;                                   /* of tags with a sigil that stand alone on their line */
-        const char *(*refusal)(char first);                   /* why no tag may begin so; optional */
+        bool removes_lines;                                   /* If set, a line that holds only a tag with a sigil is removed. */
+        /* Optional; returns an error if no tag may begin with this character. */
+        const char *(*refusal)(char first);
         void (*tag_add)(TemplateParser *p, TemplateNode tag); /* checks the tag and calls template_add() */
 } TemplateSyntax;
 
@@ -31,20 +32,22 @@ struct TemplateParser {
         Arena *arena;
         TemplateNode *nodes;
         size_t count, capacity, open[TEMPLATE_DEPTH_MAX], depth;
-        TextFault fault; /* the first error; no message: none */
+        TextFault fault; /* The first error; its message is absent if there was none. */
 };
 
-const TemplateNode *template_parse(TemplateParser *p, Text source); /* the root; NULL: see p->fault */
+const TemplateNode *template_parse(TemplateParser *p, Text source); /* Returns the root node, or NULL with the error in p->fault. */
+/* Parses the source and appends its nodes at the parser's current position. */
 void template_include(TemplateParser *p, Text source);
 void template_add(TemplateParser *p, TemplateNode node);
+/* Records an error in p->fault, unless there already is one. */
 void template_fail(TemplateParser *p, size_t offset, Text message);
 
 typedef struct TemplateOutput {
         Buffer *b;
-        size_t bytes_max; /* rendering stops after the node that reaches it */
+        size_t bytes_max; /* Rendering stops after the node with which the output reaches this size. */
         void (*tag_put)(struct TemplateOutput *out, const TemplateNode *tag);
-        const TemplateNode *last; /* the latest node, and where its output begins */
+        const TemplateNode *last; /* The node rendered last; last_begin is the offset of its output. */
         size_t last_begin;
 } TemplateOutput;
 
-void template_put(TemplateOutput *out, const TemplateNode *section); /* renders its content once */
+void template_put(TemplateOutput *out, const TemplateNode *section); /* Renders the section's content once. */

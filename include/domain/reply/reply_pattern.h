@@ -1,5 +1,5 @@
-/* reply_pattern.h - replies that name something: the colleague who is to call, or the commitment that is done. The first
- * sentence has to be the whole pattern, in any of our languages. Pure. */
+/* reply_pattern.h - recognises replies that name the colleague who should call, or the commitment that is done. The
+ * reply's first sentence must match a pattern exactly, in any supported language. Pure. */
 #pragma once
 
 #include "reply/reply.h"
@@ -8,13 +8,15 @@
 
 #define REPLY_KEPT_PATTERN PHRASE("Commitment no. %n% is done")
 
-/* The number of the commitment's event; absent: the reply says something else. */
+/* Returns the event number from a reply that matches REPLY_KEPT_PATTERN, or an absent text for any other reply. */
 Text reply_kept_event(Text reply, Arena *arena);
 
-/* What stands for "Vera" in "Vera should call"; absent: the reply says something else. */
+/* Returns the name from a reply such as "Vera should call" or "Assign to Vera", or an absent text for any other
+ * reply. */
 Text reply_assignee(Text reply, Arena *arena);
-/* The one person who has this full name, address, ID or first name. NULL: nobody, several, or it may be the customer. */
+/* Finds the person with this full name, email address, ID or first name. Returns NULL if nobody or several people
+ * match, or if the name could also mean the customer. */
 const Person *reply_colleague(const Roster *roster, Text name, Text customer, WallTime now, Arena *arena);
 
-/* Is the first sentence the label of this prepared reply? */
+/* Returns whether the reply's first sentence is the label of the one-tap reply of this kind. */
 bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena);

@@ -1,15 +1,16 @@
-/* reply_time.h - the time of a call, as a rep states it in a reply: "yesterday 11:00", "I spoke to her on Monday at 3".
- * Every word up to the end of its clause must be understood, so that "Spoke to her, the fitter came Monday 10:00" dates
- * nothing. Pure. */
+/* reply_time.h - extracts the time of a call from a rep's reply: "yesterday 11:00", "I spoke to her on Monday at 3".
+ * Every word up to the end of the time's clause must be understood, so "Spoke to her, the fitter came Monday 10:00"
+ * gives no time. Pure. */
 #pragma once
 
 #include "base/arena.h"
 #include "values/calendar.h"
 
 typedef struct ReplyTime {
-        WallTime at;       /* unset: the reply gives no certain time of a call */
-        bool is_mentioned; /* it tries to give one, if only "yesterday" */
+        WallTime at;       /* Unset if the reply gives no unambiguous time of a call. */
+        bool is_mentioned; /* The reply mentions a time, even an incomplete one such as "yesterday". */
 } ReplyTime;
 
-/* customer: their name, or absent. Days count back from sent_at, in the writer's zone. */
+/* Finds the time of the call in the text. customer is the customer's name, and may be absent. Days count back from
+ * sent_at, in the writer's time zone. */
 ReplyTime reply_time(Text text, Text customer, const Zone *zone, WallTime sent_at, Arena *arena);
