@@ -49,7 +49,7 @@ static bool is_daily_work_repeat(const Delivery *d, const Case *c, const Policy 
                is_a_day_or_longer(overdue_interval(policy, work->kind));
 }
 
-static bool takes_case_message(const Delivery *d, const Case *c, const Policy *policy)
+static bool case_message_belongs_in_summary(const Delivery *d, const Case *c, const Policy *policy)
 {
         if (delivery_is_of_step(d))
                 return is_daily_step_repeat(d, policy);
@@ -70,8 +70,8 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
         const ListKind kind = list_kind(d, policy);
         if (!reader || !reader->gets_daily_summary || d->changes.data || daily_summary_section(d) == SUMMARY_NONE)
                 return kind;
-        const bool takes =
-                list_is_of_morning(kind) || (c && policy && !c->is_drill && takes_case_message(d, c, policy));
+        const bool takes = list_is_of_morning(kind) ||
+                           (c && policy && !c->is_drill && case_message_belongs_in_summary(d, c, policy));
         return takes ? LIST_OF_SUMMARY : kind;
 }
 

@@ -105,7 +105,7 @@ static bool may_waive(const Deadline *d, const Case *c, const CaseEvent *event)
 }
 
 /* Applies the event to the last deadline, which is not met yet: a stricter policy, a new owner, or a closing. */
-static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, const Case *next)
+static void deadline_apply_event(Deadline *d, const Case *c, const CaseEvent *event, const Case *next)
 {
         d->lacks_time |= event->had_no_time;
         if (event->changes_policy && c->state == CASE_OPEN && wall_before(next->window_ends_at, d->due_at)) {
@@ -125,7 +125,7 @@ static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, 
 
 /* Marks deadlines as met by the contact or appointment. One contact meets the deadlines of all earlier responses,
  * including a deadline that an earlier closing left unmet. */
-static void deadlines_meet(DeadlineList list, const CaseEvent *event)
+static void deadlines_mark_met(DeadlineList list, const CaseEvent *event)
 {
         const WallTime at = case_event_done_at(event);
         for (Deadline *d = list.items; d < list.items + list.count; d++) {
@@ -140,7 +140,7 @@ static void deadlines_meet(DeadlineList list, const CaseEvent *event)
 
 /* Marks the deadlines that the cancelled appointment had met as unmet again. A deadline from a reopening by staff
  * was dropped from the list when it was met, so it is added back. */
-static void deadlines_unmeet(DeadlineList *list, const Case *c)
+static void deadlines_revert_appointment(DeadlineList *list, const Case *c)
 {
         const Deadline last = list->items[list->count - 1];
         for (Deadline *d = list->items; d < list->items + list->count; d++)
@@ -169,7 +169,7 @@ bool deadline_was_met_late(const Case *c)
         return c->mode == MODE_LIVE && !c->is_drill && wall_is_set(c->contacted_at) && wall_before(d.due_at, d.met_at);
 }
 
-static Deadline deadline_at(const Case *c, size_t index)
+static Deadline deadline_by_index(const Case *c, size_t index)
 {
         return c->measure.deadlines.count > 0 ? c->measure.deadlines.items[index] : deadline_implied(c);
 }
@@ -181,15 +181,15 @@ static bool is_missed(const Deadline *d, WallTime now)
 
 /* Returns the deadlines after an undo. A miss is kept unless the undone action itself caused it, as a mistaken
  * reopening does. */
-static DeadlineList deadlines_restore(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
+static DeadlineList deadlines_after_undo(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
 {
         const size_t restored = deadline_count(next);
         DeadlineList list = { arena_array(arena, Deadline, restored + deadline_count(c)), restored };
         bool keeps_miss = false;
         for (size_t i = 0; i < restored; i++)
-                list.items[i] = deadline_at(next, i);
+                list.items[i] = deadline_by_index(next, i);
         for (size_t i = 0; i < deadline_count(c); i++) {
-                const Deadline d = deadline_at(c, i);
+                const Deadline d = deadline_by_index(c, i);
                 size_t j = 0;
                 while (j < restored && list.items[j].asked_at.us != d.asked_at.us)
                         j++;
@@ -206,7 +206,7 @@ DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *n
 {
         if (event->kind == EVENT_UNDO)
                 return event->engine >= 4 && wall_is_set(c->measure.promised_at)
-                               ? deadlines_restore(c, event, next, arena)
+                               ? deadlines_after_undo(c, event, next, arena)
                                : next->measure.deadlines;
         if (event->engine < 3 || c->state == CASE_NEW || next->mode == MODE_UNIT ||
             !wall_is_set(next->measure.asked_at))
@@ -223,15 +223,15 @@ DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *n
                 return list;
 
         if (wall_is_set(c->agreed_at) && !wall_is_set(next->agreed_at) && next->epoch == c->epoch) {
-                deadlines_unmeet(&list, c);
+                deadlines_revert_appointment(&list, c);
                 last = &list.items[list.count - 1];
         }
         const bool adds = event_adds_deadline(c, event, next, last);
         if (!wall_is_set(last->met_at) && (!adds || c->state == CASE_OPEN))
-                deadline_follow(last, c, event, next);
+                deadline_apply_event(last, c, event, next);
         if (event->backdates ||
             (c->state == CASE_OPEN && (event->kind == EVENT_CONTACT || event->kind == EVENT_APPOINTMENT)))
-                deadlines_meet(list, event);
+                deadlines_mark_met(list, event);
         if (list.count > 1 && last->is_self_set && deadline_is_met_in_time(last) && wall_is_set(last[-1].met_at))
                 list.count--;
         if (adds) {

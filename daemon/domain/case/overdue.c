@@ -39,7 +39,7 @@ static WallTime sending_time(const LadderScene *scene, WallTime decided_at)
 
 /* ---- the reminder ------------------------------------------------------------------------------------------------ */
 
-static FollowUp reminder_set(const LadderScene *scene, FollowUp work, WallTime wanted_at)
+static FollowUp reminder_schedule(const LadderScene *scene, FollowUp work, WallTime wanted_at)
 {
         const WallTime at = sending_time(scene, wanted_at);
         const bool has_time = wall_before(scene->now, at) && wall_before(at, work.due_at);
@@ -62,9 +62,9 @@ static WallTime resolution_reminder_time(const LadderScene *scene, WallTime due_
 
 FollowUp overdue_schedule(const LadderScene *scene, FollowUp work)
 {
-        return reminder_set(scene, work,
-                            work.kind == FOLLOW_UP_RESOLUTION ? resolution_reminder_time(scene, work.due_at)
-                                                              : wall_sub(work.due_at, SPAN_DAY));
+        return reminder_schedule(scene, work,
+                                 work.kind == FOLLOW_UP_RESOLUTION ? resolution_reminder_time(scene, work.due_at)
+                                                                   : wall_sub(work.due_at, SPAN_DAY));
 }
 
 /* The reminder uses the delay of the policy's first reminder step. An open case needs none, because its escalation
@@ -76,9 +76,9 @@ FollowUp overdue_reply_new(const LadderScene *scene, const Case *c, int32_t numb
         for (size_t i = 0; i < scene->policy->rung_count && c->state != CASE_OPEN; i++) {
                 const Rung *step = &scene->policy->ladder[i];
                 if (step->message == MESSAGE_REMINDER && step->after.kind != DELAY_WINDOW)
-                        return reminder_set(scene, work, ladder_delay_from(scene, step->after, written_at));
+                        return reminder_schedule(scene, work, ladder_delay_from(scene, step->after, written_at));
         }
-        return reminder_set(scene, work, work.due_at);
+        return reminder_schedule(scene, work, work.due_at);
 }
 
 /* ---- after the due time ------------------------------------------------------------------------------------------ */
@@ -104,7 +104,7 @@ static bool manager_is_delegate(const LadderScene *scene, Arena *arena)
         return party_is_somebody(stand_in.party) && text_equal(party_id(stand_in.party), party_manager(scene->owner));
 }
 
-static StepList assignee_notify(const LadderScene *scene, FollowUp *work, Arena *arena)
+static StepList assignee_notice_plan(const LadderScene *scene, FollowUp *work, Arena *arena)
 {
         const WallTime sent_at = sending_time(scene, scene->now);
         if (is_duplicate(scene, work, sent_at)) {
@@ -118,7 +118,7 @@ static StepList assignee_notify(const LadderScene *scene, FollowUp *work, Arena 
 
 /* Returns whether the manager is off duty and would get the next repeat on the same day as this message, which can
  * then be dropped. It is kept for a manager with a daily summary, because the summary merges the two. */
-static bool is_superseded(const LadderScene *scene, const Step *message, WallTime repeat_at)
+static bool is_superseded_by_repeat(const LadderScene *scene, const Step *message, WallTime repeat_at)
 {
         const Person *manager = roster_person(scene->roster, message->recipient, scene->now);
         const WallTime next = hours_next_open(&manager->hours, manager->zone, repeat_at);
@@ -127,7 +127,7 @@ static bool is_superseded(const LadderScene *scene, const Step *message, WallTim
 }
 
 /* Adds the manager to the assignee's messages, and schedules the repeat. */
-static StepList escalate(const LadderScene *scene, FollowUp *work, StepList messages, Arena *arena)
+static StepList manager_escalation_add(const LadderScene *scene, FollowUp *work, StepList messages, Arena *arena)
 {
         const StepList managers = ladder_tell_above(scene, MESSAGES[work->kind].overdue, arena);
         work->next_at =
@@ -136,7 +136,7 @@ static StepList escalate(const LadderScene *scene, FollowUp *work, StepList mess
                 messages.count = 0;
         for (size_t i = 0; i < managers.count; i++) {
                 messages = steps_without(messages, managers.items[i].recipient);
-                if (!is_superseded(scene, &managers.items[i], work->next_at))
+                if (!is_superseded_by_repeat(scene, &managers.items[i], work->next_at))
                         steps_append(&messages, (StepList){ &managers.items[i], 1 }, arena);
         }
         return messages;
@@ -157,9 +157,9 @@ StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena)
         const WallTime warned_at = wall_is_set(work->notified_at) ? wall_earlier(work->notified_at, sent_at) : sent_at;
         const WallTime escalates_at = ladder_delay_from(scene, scene->policy->least_notice, warned_at);
         const bool had_notice = work->asked > 0 || !wall_before(scene->now, escalates_at);
-        const StepList messages = assignee_notify(scene, work, arena);
+        const StepList messages = assignee_notice_plan(scene, work, arena);
         if (had_notice)
-                return escalate(scene, work, messages, arena);
+                return manager_escalation_add(scene, work, messages, arena);
         work->next_at = escalates_at;
         return messages;
 }

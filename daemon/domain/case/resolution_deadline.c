@@ -7,20 +7,20 @@
 /* The limit of 30 days applies if the case has moved to a policy without a resolution deadline. */
 static const Delay AT_MOST_WITHOUT_POLICY = { DELAY_ELAPSED, { 30 * INT64_C(86400) * 1000000 } };
 
-static WallTime after_notice(const LadderScene *scene, WallTime from)
+static WallTime least_notice_end(const LadderScene *scene, WallTime from)
 {
         return ladder_delay_from(scene, scene->policy->least_notice, from);
 }
 
 /* Returns the latest due time of the case's commitments and appointments. An appointment gets least_notice on top,
  * because it must be over before its result can be recorded. */
-static WallTime last_promised(const LadderScene *scene, const Case *c)
+static WallTime last_commitment_time(const LadderScene *scene, const Case *c)
 {
         WallTime last = WALL_NONE;
         for (size_t i = 0; i < c->follow_ups.count; i++) {
                 const FollowUp *f = &c->follow_ups.items[i];
                 if (f->kind == FOLLOW_UP_COMMITMENT || f->is_appointment)
-                        last = wall_later(last, f->is_appointment ? after_notice(scene, f->due_at) : f->due_at);
+                        last = wall_later(last, f->is_appointment ? least_notice_end(scene, f->due_at) : f->due_at);
         }
         return last;
 }
@@ -29,7 +29,7 @@ static WallTime deadline_extended(const LadderScene *scene, const Case *c, WallT
 {
         const Delay at_most = scene->policy->has_resolution ? scene->policy->resolve_at_most : AT_MOST_WITHOUT_POLICY;
         return wall_later(by_policy,
-                          wall_earlier(last_promised(scene, c), ladder_delay_from(scene, at_most, began_at)));
+                          wall_earlier(last_commitment_time(scene, c), ladder_delay_from(scene, at_most, began_at)));
 }
 
 /* An owner who records the contact after the deadline gets least_notice to close the case. */
@@ -39,7 +39,7 @@ static FollowUp deadline_new(const LadderScene *scene, Text owner, WallTime due_
                 overdue_schedule(scene, (FollowUp){ FOLLOW_UP_OF_CASE, FOLLOW_UP_RESOLUTION, owner, .due_at = due_at });
         if (!wall_before(scene->now, due_at)) {
                 f.notified_at = scene->now;
-                f.next_at = after_notice(scene, scene->now);
+                f.next_at = least_notice_end(scene, scene->now);
         }
         return f;
 }
@@ -61,7 +61,7 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
                         : ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
         WallTime due_at = deadline_extended(scene, next, began_at, by_policy);
         if (old) /* when a commitment ends early, the owner has time to close the case */
-                due_at = wall_later(due_at, wall_earlier(old->due_at, after_notice(scene, scene->now)));
+                due_at = wall_later(due_at, wall_earlier(old->due_at, least_notice_end(scene, scene->now)));
         const bool has_moved = !old || old->due_at.us != due_at.us;
         if (!has_moved && text_equal(old->who, next->owner))
                 return false;
@@ -77,9 +77,10 @@ WallTime resolution_policy_limit(const LadderScene *scene, const Case *c)
 {
         const Resolution *attempt = resolution_last(c->resolutions);
         const Delay within = scene->policy->has_resolution ? scene->policy->resolve_within : AT_MOST_WITHOUT_POLICY;
-        const bool is_right =
+        const bool has_valid_deadline =
                 attempt && wall_is_set(attempt->first_due_at) && !wall_before(scene->now, attempt->began_at);
-        const WallTime limit = is_right ? attempt->first_due_at : ladder_delay_from(scene, within, scene->now);
+        const WallTime limit =
+                has_valid_deadline ? attempt->first_due_at : ladder_delay_from(scene, within, scene->now);
         return wall_is_set(c->resolve_by_policy) ? wall_earlier(c->resolve_by_policy, limit) : limit;
 }
 
@@ -87,7 +88,7 @@ FollowUp resolution_limit(const LadderScene *scene, const Case *c, WallTime by_p
 {
         const Resolution *attempt = resolution_last(c->resolutions);
         const WallTime extended = deadline_extended(scene, c, attempt ? attempt->began_at : c->contacted_at, by_policy);
-        const WallTime limit = wall_later(extended, after_notice(scene, scene->now));
+        const WallTime limit = wall_later(extended, least_notice_end(scene, scene->now));
         if (wall_before(limit, f.due_at) || (f.asked > 0 && wall_before(scene->now, f.due_at)))
                 return deadline_new(scene, f.who, wall_earlier(f.due_at, limit));
         return f;

@@ -14,7 +14,7 @@ typedef struct History {
 } History;
 
 /* Returns the last attempt if it has not ended, otherwise NULL. */
-static Resolution *current(const History *h)
+static Resolution *current_attempt(const History *h)
 {
         Resolution *r = resolution_last(h->list);
         return r && !wall_is_set(r->ended_at) ? r : NULL;
@@ -59,7 +59,7 @@ bool resolution_is_missed_by(const Resolution *r, const CaseEvent *event)
 
 static void miss_record(const History *h)
 {
-        Resolution *r = current(h);
+        Resolution *r = current_attempt(h);
         if (!r || !resolution_is_missed_by(r, h->event))
                 return;
         const bool is_named = h->event->missed_by.data != NULL;
@@ -73,7 +73,7 @@ static void miss_record(const History *h)
  * deadline. */
 static void miss_withdraw(const History *h)
 {
-        Resolution *r = current(h);
+        Resolution *r = current_attempt(h);
         if (!r || !wall_is_set(h->event->happened_at) || !wall_before(h->next->closed_at, r->missed_at))
                 return;
         r->missed_at = WALL_NONE;
@@ -83,7 +83,7 @@ static void miss_withdraw(const History *h)
 
 /* Returns whether the undo removes the attempt: the contact or closing that began it is undone, and it has no
  * customer's answer or miss that must be kept. */
-static bool is_void(const History *h, const Resolution *r)
+static bool attempt_is_removed_by_undo(const History *h, const Resolution *r)
 {
         const bool keeps_miss = wall_is_set(r->missed_at) && !wall_before(r->missed_at, h->event->undone_at);
         return r->sequence >= h->event->undoes && r->answer == CUSTOMER_SILENT && !keeps_miss &&
@@ -91,10 +91,10 @@ static bool is_void(const History *h, const Resolution *r)
                r->began_at.us != h->next->closed_at.us;
 }
 
-static void undo_follow(History *h)
+static void attempts_apply_undo(History *h)
 {
-        Resolution *r = current(h);
-        if (r && is_void(h, r))
+        Resolution *r = current_attempt(h);
+        if (r && attempt_is_removed_by_undo(h, r))
                 h->list.count--;
         r = resolution_last(h->list);
         if (!r || r->answer == CUSTOMER_REJECTS)
@@ -116,7 +116,7 @@ static void undo_follow(History *h)
 
 /* Undoes a mark, by which staff classified a customer's message. No later event can have changed the attempts: see
  * mark_undo_refusal(). */
-static void mark_undo_follow(History *h)
+static void attempts_apply_mark_undo(History *h)
 {
         Resolution *r = resolution_last(h->list);
         if (!r)
@@ -130,10 +130,10 @@ static void mark_undo_follow(History *h)
 
 /* Records the customer's answer to "Is it resolved?". A no counts whatever the outcome was, and replaces a yes. A
  * yes counts only if the outcome claims a resolution. */
-static void answer_record(History *h)
+static void customer_answer_record(History *h)
 {
         const bool is_no = h->event->kind == EVENT_REJECT;
-        Resolution *r = current(h);
+        Resolution *r = current_attempt(h);
         if (!is_no && (!r || r->answer != CUSTOMER_SILENT || !outcome_claims_resolution(r->outcome)))
                 return;
         if (!r) {
@@ -147,21 +147,21 @@ static void answer_record(History *h)
                 r->ended_at = h->event->at;
 }
 
-static void reopening_follow(const History *h)
+static void attempt_end_on_reopening(const History *h)
 {
-        Resolution *r = current(h);
+        Resolution *r = current_attempt(h);
         if (r && (wall_is_set(r->closed_at) || (h->event->kind != EVENT_REOPEN && !case_event_is_complaint(h->event))))
                 r->ended_at = h->event->at;
 }
 
 /* Makes the current attempt agree with the case. */
-static void state_follow(History *h)
+static void attempt_sync_with_case(History *h)
 {
         const Case *next = h->next;
         const bool is_claim =
                 next->state == CASE_CLOSED && case_claims_resolution(next) && next->customer_view != CUSTOMER_REJECTS;
         const bool is_new_loss = h->event->engine >= 5 && case_is_lost(next) && !case_is_lost(h->c);
-        Resolution *r = current(h);
+        Resolution *r = current_attempt(h);
         if (!r && (next->state == CASE_CONTACTED || is_claim || is_new_loss))
                 r = attempt_begin(h, next->state == CASE_CLOSED ? next->closed_at : next->contacted_at);
         if (!r)
@@ -182,9 +182,9 @@ static void state_follow(History *h)
 
 /* Records that staff corrected the customer's address, unless the customer has already answered: a later correction
  * casts no doubt on who answered. Events before engine 4 record only that some contact detail was corrected. */
-static void correction_follow(const History *h)
+static void address_correction_record(const History *h)
 {
-        Resolution *r = current(h);
+        Resolution *r = current_attempt(h);
         if (r && r->answer == CUSTOMER_SILENT)
                 r->is_corrected |= h->event->engine >= 4 ? h->event->has_corrected_address : h->next->is_corrected;
 }
@@ -201,15 +201,15 @@ ResolutionList resolutions_step(const Case *c, const CaseEvent *event, const Cas
                 h.list.items[i] = c->resolutions.items[i];
         miss_record(&h);
         if (event->kind == EVENT_UNDO)
-                (event->is_mark ? mark_undo_follow : undo_follow)(&h);
+                (event->is_mark ? attempts_apply_mark_undo : attempts_apply_undo)(&h);
         else if (event->kind == EVENT_CLOSE)
                 miss_withdraw(&h);
         else if (c->state == CASE_CLOSED && (event->kind == EVENT_CONFIRM || event->kind == EVENT_REJECT))
-                answer_record(&h);
+                customer_answer_record(&h);
         else if (c->state != CASE_OPEN && next->state == CASE_OPEN)
-                reopening_follow(&h);
-        state_follow(&h);
-        correction_follow(&h);
+                attempt_end_on_reopening(&h);
+        attempt_sync_with_case(&h);
+        address_correction_record(&h);
         miss_record(&h); /* A contact that is recorded late, or an undone closing, can reveal a further miss. */
         return h.list;
 }

@@ -1,23 +1,23 @@
 #include "case/time_limits.h"
 
-static bool time_limit(WallTime *t, WallTime limit)
+static bool time_cap(WallTime *t, WallTime limit)
 {
         const bool is_beyond = wall_before(limit, *t);
         *t = wall_earlier(*t, limit);
         return is_beyond;
 }
 
-static bool times_limit(WallTime *const *times, WallTime limit)
+static bool times_cap(WallTime *const *times, WallTime limit)
 {
         bool has_changed = false;
         for (; *times; times++)
-                has_changed |= time_limit(*times, limit);
+                has_changed |= time_cap(*times, limit);
         return has_changed;
 }
 
-#define LIMIT(limit, ...) times_limit((WallTime *const[]){ __VA_ARGS__, NULL }, limit)
+#define LIMIT(limit, ...) times_cap((WallTime *const[]){ __VA_ARGS__, NULL }, limit)
 
-static bool deadlines_limit(const CaseEvent *e, Arena *arena, DeadlineList *list)
+static bool deadline_times_cap(const CaseEvent *e, Arena *arena, DeadlineList *list)
 {
         const Deadline *stored = list->items;
         bool has_changed = false;
@@ -26,13 +26,13 @@ static bool deadlines_limit(const CaseEvent *e, Arena *arena, DeadlineList *list
                 Deadline *d = &list->items[i];
                 *d = stored[i];
                 if (wall_before(e->at, d->asked_at))
-                        (void)time_limit(&d->due_at, e->window_ends_at);
+                        (void)time_cap(&d->due_at, e->window_ends_at);
                 has_changed |= LIMIT(e->at, &d->asked_at, &d->met_at, &d->waived_at, &d->since);
         }
         return has_changed;
 }
 
-static bool resolutions_limit(const CaseEvent *e, Arena *arena, ResolutionList *list)
+static bool resolution_times_cap(const CaseEvent *e, Arena *arena, ResolutionList *list)
 {
         const Resolution *stored = list->items;
         bool has_changed = false;
@@ -56,13 +56,13 @@ static bool resolutions_limit(const CaseEvent *e, Arena *arena, ResolutionList *
 bool time_limits_apply(const CaseEvent *e, Arena *arena, Case *c)
 {
         if (wall_before(e->at, c->submitted_at))
-                (void)time_limit(&c->window_ends_at, e->window_ends_at);
+                (void)time_cap(&c->window_ends_at, e->window_ends_at);
         if (wall_before(e->at, c->measure.asked_at))
-                (void)time_limit(&c->measure.promised_at, e->window_ends_at);
+                (void)time_cap(&c->measure.promised_at, e->window_ends_at);
         bool has_changed =
                 LIMIT(e->at, &c->submitted_at, &c->measure.asked_at, &c->told_at, &c->notice_from, &c->news_at,
                       &c->last_attempt_at, &c->agreed_at, &c->first_contact_at, &c->contacted_at, &c->closed_at);
         has_changed |= LIMIT(e->paused_until, &c->paused_until, &c->agreed_until, &c->retry_at, &c->apart_until);
-        has_changed |= deadlines_limit(e, arena, &c->measure.deadlines);
-        return resolutions_limit(e, arena, &c->resolutions) || has_changed;
+        has_changed |= deadline_times_cap(e, arena, &c->measure.deadlines);
+        return resolution_times_cap(e, arena, &c->resolutions) || has_changed;
 }

@@ -65,7 +65,7 @@ static void residuals_add(const RateCounts *days, int64_t count, double *squares
 }
 
 /* Returns the squared critical value of the quasi-Poisson test, but never less than the Poisson test's. */
-static double critical_square(const RateSeries *series, int64_t days)
+static double critical_value_squared(const RateSeries *series, int64_t days)
 {
         double squares = 0;
         int64_t degrees = 0;
@@ -77,7 +77,7 @@ static double critical_square(const RateSeries *series, int64_t days)
 /* Returns the upper confidence bound of the ratio of the rates, period / reference, with `more` matching cases added
  * to the period. The bound is the larger root of the score test, which is quadratic in the ratio. It is infinite if
  * the reference has no matching case. */
-static double ratio_high(RateCounts period, double more, RateCounts reference, double critical)
+static double ratio_upper_bound(RateCounts period, double more, RateCounts reference, double critical)
 {
         const double x = (double)period.matching + more, y = (double)reference.matching;
         const double spread = critical * (x + y), root = sqrt(spread * (spread + 4 * x * y));
@@ -87,11 +87,11 @@ static double ratio_high(RateCounts period, double more, RateCounts reference, d
 
 /* Returns whether the period's rate is still significantly lower if its surplus of unclassified cases matches as
  * often as the reference's classified cases do. */
-static bool is_surely_lower(RateCounts period, RateCounts reference, double critical)
+static bool is_lower_despite_unclassified(RateCounts period, RateCounts reference, double critical)
 {
         const double usual = (double)reference.unclassified * (double)period.responses / (double)reference.responses;
         const double share = (double)reference.matching / (double)(reference.cases - reference.unclassified);
-        return ratio_high(period, share * fmax((double)period.unclassified - usual, 0), reference, critical) < 1;
+        return ratio_upper_bound(period, share * fmax((double)period.unclassified - usual, 0), reference, critical) < 1;
 }
 
 RateChange rate_series_compare(const RateSeries *series, int64_t days)
@@ -103,15 +103,16 @@ RateChange rate_series_compare(const RateSeries *series, int64_t days)
                 c.finding = RATE_TOO_FEW;
                 return c;
         }
-        const double critical = critical_square(series, days);
-        const double low = 1 / ratio_high(c.before, 0, c.after, critical);
-        const double high = ratio_high(c.after, 0, c.before, critical);
+        const double critical = critical_value_squared(series, days);
+        const double low = 1 / ratio_upper_bound(c.before, 0, c.after, critical);
+        const double high = ratio_upper_bound(c.after, 0, c.before, critical);
         c.low = (Real){ low, true };
         c.high = isfinite(high) ? (Real){ high, true } : (Real){ 0 };
         if (high < 1)
-                c.finding = is_surely_lower(c.after, c.before, critical) ? RATE_BETTER : RATE_UNCLASSIFIED;
+                c.finding =
+                        is_lower_despite_unclassified(c.after, c.before, critical) ? RATE_BETTER : RATE_UNCLASSIFIED;
         else if (low > 1)
-                c.finding = is_surely_lower(c.before, c.after, critical) ? RATE_WORSE : RATE_UNCLASSIFIED;
+                c.finding = is_lower_despite_unclassified(c.before, c.after, critical) ? RATE_WORSE : RATE_UNCLASSIFIED;
         else
                 c.finding = RATE_WITHIN_CHANCE;
         return c;

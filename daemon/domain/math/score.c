@@ -2,7 +2,7 @@
 
 #include <math.h>
 
-static double within(double x, double low, double high)
+static double clamp(double x, double low, double high)
 {
         return x < low ? low : x > high ? high : x;
 }
@@ -55,8 +55,8 @@ Estimate score_nps(const ScoreHistogram *h)
         const double detractors = (double)score_count(h, 0, SCORE_PASSIVE);
         const double size = (double)n + 3, centre = (promoters - detractors) / size;
         const double margin = NORMAL_95 * sqrt(((promoters + detractors + 1.5) / size - centre * centre) / size);
-        return (Estimate){ n, 100 * (promoters - detractors) / (double)n, 100 * within(centre - margin, -1, 1),
-                           100 * within(centre + margin, -1, 1) };
+        return (Estimate){ n, 100 * (promoters - detractors) / (double)n, 100 * clamp(centre - margin, -1, 1),
+                           100 * clamp(centre + margin, -1, 1) };
 }
 
 Estimate score_satisfied(const ScoreHistogram *h)
@@ -70,6 +70,6 @@ Estimate score_mean(const ScoreHistogram *h, double scale_min, double scale_max)
 {
         const Estimate e = estimate_mean((Moments){ score_count(h, 0, SCORE_BUCKETS), h->sum, h->squares });
         const double width = scale_max - scale_min;
-        return (Estimate){ e.n, scale_min + width * e.value, scale_min + width * within(e.low, 0, 1),
-                           scale_min + width * within(e.high, 0, 1) };
+        return (Estimate){ e.n, scale_min + width * e.value, scale_min + width * clamp(e.low, 0, 1),
+                           scale_min + width * clamp(e.high, 0, 1) };
 }

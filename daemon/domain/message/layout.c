@@ -79,7 +79,7 @@ static void row_add(TableDraft *t, const char *label, Text value, Text url)
 
 /* Adds a row from a text of the form "Label: value", in which the score and the account's value are translated.
  * French has a no-break space before the colon. */
-static void labelled_add(TableDraft *t, Text value)
+static void labelled_row_add(TableDraft *t, Text value)
 {
         Text label;
         if (text_split(&value, ':', &label) && value.data)
@@ -90,7 +90,7 @@ static void labelled_add(TableDraft *t, Text value)
 static void scores_add(TableDraft *t, TextList scores, size_t from, size_t to)
 {
         for (size_t i = from; i < MIN_OF(to, scores.count); i++)
-                labelled_add(t, scores.texts[i]);
+                labelled_row_add(t, scores.texts[i]);
 }
 
 bool contact_has_bounced(const Case *c, const char *channel)
@@ -134,7 +134,7 @@ static void phone_add(TableDraft *t, const Text *values)
 }
 
 /* Returns whether the message shows this field anyway, as the comment or in a built-in row. */
-static bool is_built_in(const Facts *facts, FieldId field, const Text *values)
+static bool field_is_already_shown(const Facts *facts, FieldId field, const Text *values)
 {
         return field == FIELD_COMMENT || (field == FIELD_PHONE && values[WORDING_PHONE].data) ||
                (field == FIELD_EMAIL && values[WORDING_EMAIL].data) ||
@@ -151,7 +151,7 @@ static void fields_add(TableDraft *t, Details details, const Text *values)
         for (size_t i = 0; response && i < details.count; i++) {
                 const Detail *d = &details.items[i];
                 if (d->value.len > 0 && response->source->place_of[d->field]->in_alerts &&
-                    (d->url.data || !is_built_in(t->facts, d->field, values)))
+                    (d->url.data || !field_is_already_shown(t->facts, d->field, values)))
                         t->rows[t->count++] = (TableRow){ grapheme_excerpt(t->arena, d->label, LABEL_CHARACTERS),
                                                           grapheme_isolate(t->arena, d->value),
                                                           t->facts->has_full_layout ? d->url : TEXT_NONE };
@@ -201,14 +201,14 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
                 return (FactTable){ 0 };
         }
         if (has_score)
-                labelled_add(&t, values[WORDING_RATING]);
+                labelled_row_add(&t, values[WORDING_RATING]);
         else
                 row_add(&t, PHRASE("Feedback"), values[WORDING_RATING], TEXT_NONE);
         scores_add(&t, scores, 0, SCORES_ABOVE_PHONE);
         if (is_asked) {
                 values[WORDING_WORDS] =
                         layout_quote(arena, response_text(facts->response, FIELD_COMMENT), QUOTE_CHARACTERS);
-                labelled_add(&t, values[WORDING_ACCOUNT_VALUE]);
+                labelled_row_add(&t, values[WORDING_ACCOUNT_VALUE]);
                 phone_add(&t, values);
                 row_add(&t, PHRASE("Email"), email,
                         email.data ? contact_url(&t, "email", TEXT("mailto:"), sink_mailto(arena, email)) : TEXT_NONE);
@@ -252,7 +252,7 @@ void layout_quote_message(const Facts *facts, Arena *arena, Wording *wording)
 
 /* Splits a line at the start or end of a quotation. Returns the first part, and puts the remainder back into *rest.
  * The separator that wording_join() put between the parts is dropped. */
-static TextBlock quote_divide(Text line, const char *begin, Text *rest)
+static TextBlock line_split_at_quote(Text line, const char *begin, Text *rest)
 {
         const Text separator = TEXT(" \u00b7 ");
         const char *end = begin > line.data ? begin - 1 : memchr(line.data, QUOTE_END, line.len);
@@ -279,12 +279,13 @@ bool layout_next(const Wording *wording, Text *rest, TextBlock *ret)
                 return false;
         const char *begin = memchr(line.data, QUOTE_BEGIN, line.len);
         const bool is_excerpt = wording && line.len > 0 && text_equal(line, wording->comment);
-        *ret = begin ? quote_divide(line, begin, rest) : (TextBlock){ is_excerpt ? BLOCK_QUOTE : BLOCK_LINE, line };
+        *ret = begin ? line_split_at_quote(line, begin, rest)
+                     : (TextBlock){ is_excerpt ? BLOCK_QUOTE : BLOCK_LINE, line };
         return true;
 }
 
 /* Removes the last row of the longest section, so that a backlog does not hide the sections below it. */
-static void row_drop(TableRow *rows, size_t count)
+static void longest_section_drop_row(TableRow *rows, size_t count)
 {
         size_t last = 0;
         for (size_t i = 0, run = 0, longest = 0; i < count; i++) {
@@ -313,7 +314,7 @@ static FactTable table_shorten(const Wording *wording, size_t characters, const 
                         grapheme_cut(arena, layout_expand(arena, rows[count].value, outside_words), value_characters);
         }
         for (; count > rows_max; count--)
-                row_drop(rows, count);
+                longest_section_drop_row(rows, count);
         if (table->count > rows_max && !wording->is_list)
                 rows[count++] = layout_more_row(table->count - rows_max, language, arena);
         return layout_table(rows, count, language, arena);

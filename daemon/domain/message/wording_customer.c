@@ -63,7 +63,7 @@ bool wording_customer_has(size_t name)
         return name < WORDING_MAX && HAS[name];
 }
 
-static Wording render(const Mustache *template, const Text *values, Arena *arena)
+static Wording title_and_body_render(const Mustache *template, const Text *values, Arena *arena)
 {
         Text body = mustache_render(template, values, arena, RENDERED_BYTES_MAX), title = TEXT("");
         (void)text_split(&body, '\n', &title);
@@ -82,7 +82,7 @@ Wording wording_customer_make(const Facts *facts, const Mustache *template, Aren
 {
         Text values[WORDING_MAX + FIELDS_MAX] = { 0 };
         wording_customer_values(facts, arena, values);
-        Wording wording = template ? render(template, values, arena) : (Wording){ 0 };
+        Wording wording = template ? title_and_body_render(template, values, arena) : (Wording){ 0 };
         const bool omits_text =
                 facts->note.data && template && mustache_use(template, WORDING_NOTE) != MUSTACHE_INSERTED;
         if (wording.title.len == 0 || wording.body.len == 0 || omits_text) {
@@ -90,7 +90,7 @@ Wording wording_customer_make(const Facts *facts, const Mustache *template, Aren
                 TextFault fault;
                 must(mustache_compile(arena, wording_default(facts->message, false, facts->language), WORDING_NAMES,
                                       WORDING_NAME_COUNT, &fallback, &fault) == 0);
-                wording = render(fallback, values, arena);
+                wording = title_and_body_render(fallback, values, arena);
         }
 
         wording.link = facts->link;

@@ -23,7 +23,7 @@ static bool is_ideograph(uint32_t code)
         return (code >= 0x3041 && code <= 0x30ff) || (code >= 0x3400 && uc_is_property_ideographic(code));
 }
 
-static bool is_of_word(uint32_t code)
+static bool is_word_character(uint32_t code)
 {
         if (code < 0x80)
                 return char_is_letter((char)code) || char_is_digit((char)code);
@@ -42,7 +42,7 @@ static void word_skip(Text *rest)
         for (Text next = *rest; next.len > 0; *rest = next) {
                 if (next.len > 1 && next.data[0] == '\'')
                         next = text_from_offset(next, 1);
-                if (!is_of_word(text_next(&next).code))
+                if (!is_word_character(text_next(&next).code))
                         return;
         }
 }
@@ -52,7 +52,7 @@ static void pieces_split(Extractor *x, Text rest)
         while (rest.len > 0) {
                 const Character c = text_next(&rest);
                 TextPieceKind kind = PIECE_WORD;
-                if (is_of_word(c.code))
+                if (is_word_character(c.code))
                         word_skip(&rest);
                 else if (is_ideograph(c.code))
                         kind = PIECE_IDEOGRAPH;

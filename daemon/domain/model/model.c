@@ -110,7 +110,7 @@ static bool are_adjacent_ideographs(const TextPiece *a, const TextPiece *b)
 
 /* Returns the text of the heaviest piece, and clears its weight. A single ideograph says little, so adjacent
  * ideographs of similar weight are included and cleared too. */
-static Text word_take(const Features *features, size_t heaviest, double *weights)
+static Text heaviest_word_take(const Features *features, size_t heaviest, double *weights)
 {
         const TextPiece *pieces = features->pieces;
         const double least = weights[heaviest] / 3;
@@ -141,7 +141,7 @@ size_t model_words(const Model *model, Text text, size_t label, bool is_against,
                 if (weights[heaviest] <= least)
                         break;
                 least = MAX_OF(least, weights[heaviest] / 4);
-                ret[count] = word_take(&features, heaviest, weights);
+                ret[count] = heaviest_word_take(&features, heaviest, weights);
                 while (!text_fold_equal(arena, ret[same], ret[count]))
                         same++;
                 count += same == count;

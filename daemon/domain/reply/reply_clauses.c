@@ -79,7 +79,7 @@ static void clauses_split(const ReplyLanguage *l, const ReplyWords *w, size_t li
         questions_mark(cs);
 }
 
-static bool is_plain(const Clause *c)
+static bool is_clear_statement(const Clause *c)
 {
         return !(c->all & OBSCURE) && !c->is_question;
 }
@@ -88,7 +88,7 @@ static bool is_plain(const Clause *c)
  * be understood: in "rang Eva, spoke to her" it is not the customer who was reached. */
 static const Clause *statement_find(const Clauses *cs, Meaning meaning)
 {
-        for (const Clause *c = cs->list; c < cs->list + cs->line_count && is_plain(c); c++)
+        for (const Clause *c = cs->list; c < cs->list + cs->line_count && is_clear_statement(c); c++)
                 if (c->all & BIT(meaning) && !(c->all & BIT(LEAD)) && !c->is_theirs)
                         return c;
         return NULL;
@@ -97,7 +97,7 @@ static const Clause *statement_find(const Clauses *cs, Meaning meaning)
 /* ---- contacts ---------------------------------------------------------------------------------------------------- */
 
 /* Returns whether the character is a closing quotation mark, a cross, an empty check box or a thumbs-down. */
-static bool sign_casts_doubt(uint32_t sign)
+static bool symbol_casts_doubt(uint32_t sign)
 {
         return sign == '"' || sign == 0xbb || sign == 0x201c || sign == 0x201d || sign == 0x274c || sign == 0x2717 ||
                sign == 0x2610 || sign == 0x1f44e;
@@ -107,12 +107,12 @@ static bool sign_casts_doubt(uint32_t sign)
  * doubtful phrase does. In a later sentence the phrase must stand alone, so "Spoke to her. That was last year" is
  * contradicted and "Spoke to her. Sales has to call back" is not. Later lines count less, because they may be a
  * signature. */
-static bool is_contradicted(const Clauses *cs, const Clause *contact)
+static bool contact_is_contradicted(const Clauses *cs, const Clause *contact)
 {
         const Clause *end = cs->list + cs->count, *line_end = cs->list + cs->line_count, *next = contact + 1;
         if (cs->is_truncated && end[-1].sentence == contact->sentence)
                 return true;
-        if (sign_casts_doubt(contact->end_sign) && (next < line_end || contact->end_sign > 0x2600))
+        if (symbol_casts_doubt(contact->end_sign) && (next < line_end || contact->end_sign > 0x2600))
                 return true;
         /* The reply looks like a form field with an unknown value: "Reached customer: n". */
         if ((contact->end_sign == ':' || contact->end_sign == '=') &&
@@ -140,24 +140,24 @@ static bool shows_conversation(const Clause *c)
 {
         return !c->is_question &&
                (c->leading & BIT(HEARD) || (c->leading & BIT(TOLD) && !(c->all & (BIT(ASIDE) | BIT(NEGATION)))) ||
-                (c->leading & BIT(FINE) && (is_plain(c) || (c->is_theirs && !(c->all & BIT(NEGATION))))));
+                (c->leading & BIT(FINE) && (is_clear_statement(c) || (c->is_theirs && !(c->all & BIT(NEGATION))))));
 }
 
 /* A call or a visit is a contact if what follows shows a conversation and nothing anywhere suggests otherwise. */
-static bool is_confirmed(const Clauses *cs, const Clause *call)
+static bool call_is_confirmed_as_contact(const Clauses *cs, const Clause *call)
 {
         const Clause *end = cs->list + cs->count, *c = call;
         for (const Clause *any = cs->list; any < end; any++)
                 if (any->all & DOUBTS)
                         return false;
-        while (c < end && is_plain(c) && !shows_conversation(c))
+        while (c < end && is_clear_statement(c) && !shows_conversation(c))
                 c++;
         return c < end && shows_conversation(c);
 }
 
 /* Returns whether the first line has no unknown or doubtful words, and the next clause holds at most a name, such as
  * a signature. */
-static bool stands_alone(const Clauses *cs)
+static bool reply_has_no_doubtful_words(const Clauses *cs)
 {
         const Clause *below = &cs->list[cs->line_count];
         return !(cs->line & (OBSCURE | DOUBTS)) && below->unknown <= 2 &&
@@ -169,15 +169,16 @@ static bool reports_contact(const Clauses *cs)
         const Clause *spoke = statement_find(cs, SPOKE), *likely = statement_find(cs, LIKELY);
         const Clause *call = likely ? likely : statement_find(cs, CALLED);
         if (spoke)
-                return !is_contradicted(cs, spoke);
-        return call && !is_contradicted(cs, call) && (is_confirmed(cs, call) || (likely && stands_alone(cs)));
+                return !contact_is_contradicted(cs, spoke);
+        return call && !contact_is_contradicted(cs, call) &&
+               (call_is_confirmed_as_contact(cs, call) || (likely && reply_has_no_doubtful_words(cs)));
 }
 
 /* ---- other reports ----------------------------------------------------------------------------------------------- */
 
 /* Returns the bit of the failed attempt that the first line reports, VOICEMAIL or NO_ANSWER, or 0. Replies such as
  * "haven't tried", "asked billing, no reply" and "no answer at first, then we spoke" give 0. */
-static unsigned attempts_reported(const Clauses *cs)
+static unsigned failed_attempt_find(const Clauses *cs)
 {
         unsigned found = 0, before = 0;
         for (const Clause *c = cs->list; c < cs->list + cs->line_count; c++) {
@@ -190,11 +191,11 @@ static unsigned attempts_reported(const Clauses *cs)
         return found & BIT(VOICEMAIL) ? BIT(VOICEMAIL) : found;
 }
 
-static ReplyKind kind_of(const Clauses *cs)
+static ReplyKind reply_kind_decide(const Clauses *cs)
 {
-        unsigned said = reports_contact(cs) ? BIT(SPOKE) : attempts_reported(cs);
-        bool is_only_mistake =
-                statement_find(cs, MISTAKE) && !(cs->line & ~(BIT(MISTAKE) | BIT(SMALL))) && stands_alone(cs);
+        unsigned said = reports_contact(cs) ? BIT(SPOKE) : failed_attempt_find(cs);
+        bool is_only_mistake = statement_find(cs, MISTAKE) && !(cs->line & ~(BIT(MISTAKE) | BIT(SMALL))) &&
+                               reply_has_no_doubtful_words(cs);
         if (statement_find(cs, UNDO) || is_only_mistake)
                 said |= BIT(UNDO);
         if (statement_find(cs, NOT_MINE) && !(cs->line & (BIT(SPOKE) | BIT(CLAIM))))
@@ -212,7 +213,7 @@ static ReplyKind kind_of(const Clauses *cs)
 
 /* Returns the outcome whose name begins at word `from`, as in "close: duplicate", or NULL. These outcomes need no
  * contact, so they are accepted only by their exact names, at the end of a sentence. */
-static const char *outcome_named(const ReplyWords *w, size_t from)
+static const char *outcome_find_by_name(const ReplyWords *w, size_t from)
 {
         static const char *const names[] = { "declined",  "wrong-person",    "already-handled",
                                              "duplicate", "not-a-complaint", "unreachable" };
@@ -231,14 +232,14 @@ static const char *outcome_named(const ReplyWords *w, size_t from)
 
 /* Returns the outcome that a request to close states in free words, or NULL. The request's whole sentence must be
  * understood: "if she agrees, close as recovered" closes nothing. */
-static const char *outcome_stated(const Clauses *cs)
+static const char *outcome_find_in_request(const Clauses *cs)
 {
         const Clause *end = cs->list + cs->line_count, *request = cs->list;
         unsigned said = 0;
         while (!(request->all & BIT(CLOSE)))
                 request++;
         for (const Clause *c = cs->list; c < end; c++) {
-                if (c->sentence == request->sentence && !is_plain(c))
+                if (c->sentence == request->sentence && !is_clear_statement(c))
                         return NULL;
                 if (!c->is_question && (c->sentence == request->sentence || !(cs->line & OBSCURE)))
                         said |= c->all;
@@ -254,16 +255,17 @@ ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, siz
 {
         Clauses cs;
         clauses_split(l, w, line_words, contact_words, &cs);
-        ReplyReading reading = { .intent.kind = kind_of(&cs), .is_empty = !(cs.line & ~(FILLER | BIT(UNKNOWN))) };
+        ReplyReading reading = { .intent.kind = reply_kind_decide(&cs),
+                                 .is_empty = !(cs.line & ~(FILLER | BIT(UNKNOWN))) };
         ReplyKind kind = reading.intent.kind;
         /* "Closed, unreachable" may describe a shop, so only a colon or a space may follow the word in a command. */
         bool is_command = cs.list[0].leading & BIT(CLOSE) && cs.after_close < w->count &&
                           (w->list[cs.after_close].sign == ':' || w->list[cs.after_close].sign == 0);
-        const char *named = is_command ? outcome_named(w, cs.after_close) : NULL;
+        const char *named = is_command ? outcome_find_by_name(w, cs.after_close) : NULL;
         if (named)
                 return (ReplyReading){ .intent.outcome = named };
         if (cs.after_close > 0 && (kind == REPLY_NOTE || kind == REPLY_SPOKE))
-                reading.intent.outcome = outcome_stated(&cs);
+                reading.intent.outcome = outcome_find_in_request(&cs);
         for (size_t i = 0; i < cs.line_count; i++)
                 reading.unknown += cs.list[i].unknown;
         unsigned implied = FILLER | BIT(kind) | BIT(CALLED) | BIT(MISTAKE) | (BIT(kind) & FAILED ? FAILED : 0);

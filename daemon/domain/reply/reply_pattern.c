@@ -16,7 +16,7 @@ static size_t word_count(Text text)
 }
 
 /* Returns the first non-empty line, case-folded. A short line that ends in a comma is skipped as a greeting. */
-static Text first_line(Text reply, Arena *arena)
+static Text first_line_folded(Text reply, Arena *arena)
 {
         for (Text line; text_split(&reply, '\n', &line);) {
                 line = text_cut(text_trim(line), LINE_BYTES_MAX);
@@ -26,13 +26,13 @@ static Text first_line(Text reply, Arena *arena)
         return TEXT("");
 }
 
-static bool ends_sentence(Text rest)
+static bool is_at_sentence_end(Text rest)
 {
         return rest.len == 0 ||
                ((rest.data[0] == '.' || rest.data[0] == '!') && (rest.len == 1 || rest.data[1] == ' '));
 }
 
-static Text placeholder_find(Text line, Text pattern)
+static Text placeholder_value_extract(Text line, Text pattern)
 {
         Text before, placeholder;
         if (!text_split(&pattern, '%', &before) || !text_split(&pattern, '%', &placeholder) ||
@@ -41,7 +41,7 @@ static Text placeholder_find(Text line, Text pattern)
         line = text_from_offset(line, before.len);
         for (size_t len = 1; len + pattern.len <= line.len; len++)
                 if (text_starts(text_from_offset(line, len), pattern) &&
-                    ends_sentence(text_from_offset(line, len + pattern.len)))
+                    is_at_sentence_end(text_from_offset(line, len + pattern.len)))
                         return text_trim((Text){ line.data, len });
         return TEXT_NONE;
 }
@@ -50,23 +50,23 @@ static Text pattern_match(Text line, const char *english, Arena *arena)
 {
         Text found = TEXT_NONE;
         for (size_t i = 0; i < LANGUAGE_MAX && !found.data; i++)
-                found = placeholder_find(line, text_fold(arena, text_from(phrase(language_of(i), english))));
+                found = placeholder_value_extract(line, text_fold(arena, text_from(phrase(language_of(i), english))));
         return found;
 }
 
 Text reply_kept_event(Text reply, Arena *arena)
 {
-        const Text found = pattern_match(first_line(reply, arena), REPLY_KEPT_PATTERN, arena);
+        const Text found = pattern_match(first_line_folded(reply, arena), REPLY_KEPT_PATTERN, arena);
         int64_t number;
         return text_integer(found, &number) && number > 0 && number <= INT32_MAX ? found : TEXT_NONE;
 }
 
 bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 {
-        const Text line = first_line(reply, arena);
+        const Text line = first_line_folded(reply, arena);
         for (size_t i = 0; i < REPLY_LABEL_VARIANTS; i++) {
                 const Text label = text_fold(arena, text_from(reply_label(kind, i)));
-                if (text_starts(line, label) && ends_sentence(text_from_offset(line, label.len)))
+                if (text_starts(line, label) && is_at_sentence_end(text_from_offset(line, label.len)))
                         return true;
         }
         return false;
@@ -74,14 +74,14 @@ bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 
 Text reply_assignee(Text reply, Arena *arena)
 {
-        const Text line = first_line(reply, arena);
+        const Text line = first_line_folded(reply, arena);
         Text name = pattern_match(line, PHRASE("%name% should call"), arena);
         if (!name.data)
                 name = pattern_match(line, PHRASE("Assign to %name%"), arena);
         return word_count(name) <= NAME_WORDS_MAX ? name : TEXT_NONE;
 }
 
-static bool is_called(Text full_name, Text name, Arena *arena)
+static bool full_or_first_name_matches(Text full_name, Text name, Arena *arena)
 {
         Text rest = full_name, first;
         return text_split(&rest, ' ', &first) &&
@@ -93,11 +93,11 @@ const Person *reply_colleague(const Roster *roster, Text name, Text customer, Wa
         const Person *found = NULL;
         size_t count = 0;
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
-                if ((is_called(p->name, name, arena) || text_fold_equal(arena, p->id, name) ||
+                if ((full_or_first_name_matches(p->name, name, arena) || text_fold_equal(arena, p->id, name) ||
                      text_fold_equal(arena, p->email, name)) &&
                     roster_person(roster, p->id, now) == p) {
                         found = p;
                         count++;
                 }
-        return count == 1 && !is_called(customer, name, arena) ? found : NULL;
+        return count == 1 && !full_or_first_name_matches(customer, name, arena) ? found : NULL;
 }

@@ -39,7 +39,7 @@ typedef struct TimeWords {
 
 /* Parses a word such as "yesterday" or a weekday as a day number. Abbreviated weekdays count only in English and
  * with a capital, because "mon" and "sat" are also ordinary words. */
-static bool day_read(const ReplyWord *word, int64_t today, int64_t *ret)
+static bool day_word_parse(const ReplyWord *word, int64_t today, int64_t *ret)
 {
         for (size_t ago = 0; ago < COUNT_OF(DAYS_AGO); ago++)
                 if (spelling_is_one_of(word->plain, DAYS_AGO[ago])) {
@@ -59,7 +59,7 @@ static bool day_read(const ReplyWord *word, int64_t today, int64_t *ret)
 }
 
 /* Returns the number of words in the time of day that starts at word `at`; 0: there is none. */
-static size_t clock_read(Text line, const ReplyWords *w, size_t at, Arena *arena, TimeWords *t)
+static size_t time_of_day_read(Text line, const ReplyWords *w, size_t at, Arena *arena, TimeWords *t)
 {
         char buffer[PLAIN_BYTES];
         const Text source = text_from_offset(line, (size_t)(w->list[at].source.data - line.data));
@@ -81,11 +81,11 @@ static TimeWords time_words_find(Text line, const ReplyWords *w, int64_t today, 
         TimeWords t = { .day = today };
         while (t.end < w->count) {
                 const ReplyWord *word = &w->list[t.end];
-                const bool is_day = !word->is_name && day_read(word, today, &t.day);
+                const bool is_day = !word->is_name && day_word_parse(word, today, &t.day);
                 if (t.clock_count > 0 && (word->sign != 0 || spelling_is_one_of(word->plain, "and|und|y|e|et")) &&
                     !is_day)
                         break;
-                const size_t clock_words = clock_read(line, w, t.end, arena, &t);
+                const size_t clock_words = time_of_day_read(line, w, t.end, arena, &t);
                 const bool is_after_noon = spelling_is_one_of(word->plain, AFTER_NOON);
                 t.day_count += is_day;
                 t.is_after_noon |= is_after_noon;
@@ -120,7 +120,7 @@ static bool is_about_one_call(const ReplyLanguage *language, const ReplyWords *w
         return calls <= 1;
 }
 
-static bool is_understood(const ReplyWords *w, const TimeWords *t, Arena *arena)
+static bool is_about_one_call_in_any_language(const ReplyWords *w, const TimeWords *t, Arena *arena)
 {
         for (size_t i = 0; i < LANGUAGE_MAX; i++) {
                 const ReplyLanguage language = language_words(language_tag(language_of(i)), arena);
@@ -130,7 +130,7 @@ static bool is_understood(const ReplyWords *w, const TimeWords *t, Arena *arena)
         return false;
 }
 
-static WallTime time_words_instant(const TimeWords *t, const Zone *zone)
+static WallTime time_words_to_wall_time(const TimeWords *t, const Zone *zone)
 {
         if (t->is_obscure || t->clock_count != 1 || t->day_count > 1)
                 return WALL_NONE;
@@ -147,8 +147,8 @@ ReplyTime reply_time(Text text, Text customer, const Zone *zone, WallTime sent_a
                 ReplyWords w = words_read(line, arena);
                 names_mark(&w, customer, arena);
                 const TimeWords t = time_words_find(line, &w, zone_day(zone, sent_at), arena);
-                const bool is_clear = is_understood(&w, &t, arena);
-                ReplyTime found = { is_clear ? time_words_instant(&t, zone) : WALL_NONE,
+                const bool is_clear = is_about_one_call_in_any_language(&w, &t, arena);
+                ReplyTime found = { is_clear ? time_words_to_wall_time(&t, zone) : WALL_NONE,
                                     t.day_count + t.clock_count > 0 && (is_clear || w.count <= DATE_WORDS_MAX) };
                 if (!wall_is_set(found.at) && t.clock_count > 1) /* The line may hold just a full date and time. */
                         (void)timestamp_said(line, zone, sent_at, false, &found.at);
