@@ -70,9 +70,11 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
         const ListKind kind = list_kind(d, policy);
         if (!reader || !reader->gets_daily_summary || d->changes.data || daily_summary_section(d) == SUMMARY_NONE)
                 return kind;
-        const bool takes = list_is_of_morning(kind) ||
-                           (c && policy && !c->is_drill && case_message_belongs_in_summary(d, c, policy));
-        return takes ? LIST_OF_SUMMARY : kind;
+        if (list_is_of_morning(kind))
+                return LIST_OF_SUMMARY;
+        if (!c || !policy || c->is_drill)
+                return kind;
+        return case_message_belongs_in_summary(d, c, policy) ? LIST_OF_SUMMARY : kind;
 }
 
 Message daily_summary_message(const FollowUp *work)

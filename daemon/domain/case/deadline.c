@@ -41,10 +41,14 @@ Deadline deadline_current(const Case *c)
 
 static bool deadline_equal(const Deadline *a, const Deadline *b)
 {
-        return a->asked_at.us == b->asked_at.us && a->due_at.us == b->due_at.us && a->met_at.us == b->met_at.us &&
-               a->waived_at.us == b->waived_at.us && a->since.us == b->since.us && a->epoch == b->epoch &&
-               a->lacks_time == b->lacks_time && a->worked.is_known == b->worked.is_known &&
-               text_equal(a->rep, b->rep) && text_equal(a->unit, b->unit) && text_equal(a->former, b->former);
+        const bool has_same_dates = a->asked_at.us == b->asked_at.us && a->due_at.us == b->due_at.us;
+        const bool has_same_result = a->met_at.us == b->met_at.us && a->waived_at.us == b->waived_at.us &&
+                                     a->worked.is_known == b->worked.is_known;
+        const bool has_same_hand_over =
+                a->since.us == b->since.us && a->epoch == b->epoch && a->lacks_time == b->lacks_time;
+        const bool has_same_owners =
+                text_equal(a->rep, b->rep) && text_equal(a->unit, b->unit) && text_equal(a->former, b->former);
+        return has_same_dates && has_same_result && has_same_hand_over && has_same_owners;
 }
 
 static bool is_reopening_by_staff(const CaseEvent *event)
@@ -100,8 +104,9 @@ static void deadline_hand_over(Deadline *d, const CaseEvent *event, const Case *
 static bool may_waive(const Deadline *d, const Case *c, const CaseEvent *event)
 {
         const bool sets_outcome = c->state != CASE_CLOSED || event->kind == EVENT_AMEND;
-        return event->engine < 4 || wall_is_set(d->waived_at) ||
-               (sets_outcome && !event->overrides_no && case_event_done_at(event).us <= d->due_at.us);
+        if (event->engine < 4 || wall_is_set(d->waived_at))
+                return true;
+        return sets_outcome && !event->overrides_no && case_event_done_at(event).us <= d->due_at.us;
 }
 
 /* Applies the event to the last deadline, which is not met yet: a stricter policy, a new owner, or a closing. */
@@ -116,8 +121,8 @@ static void deadline_apply_event(Deadline *d, const Case *c, const CaseEvent *ev
                 deadline_hand_over(d, event, next);
         const bool is_waived = is_closed_in_time(next, d) && !is_closed_unreached(next) && may_waive(d, c, event);
         d->waived_at = is_waived ? next->closed_at : WALL_NONE;
-        if (is_closed_in_time(next, d) && is_closed_unreached(next) &&
-            (event->engine < 4 || case_event_done_at(event).us <= d->due_at.us)) {
+        const bool is_given_up_in_time = is_closed_in_time(next, d) && is_closed_unreached(next);
+        if (is_given_up_in_time && (event->engine < 4 || case_event_done_at(event).us <= d->due_at.us)) {
                 d->lacks_time = true;
                 d->former = d->former_unit = TEXT_NONE;
         }

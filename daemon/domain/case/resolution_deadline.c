@@ -47,18 +47,23 @@ static FollowUp deadline_new(const LadderScene *scene, Text owner, WallTime due_
 bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena, CaseEvent *event)
 {
         const FollowUp *old = follow_up_find(next->follow_ups, FOLLOW_UP_OF_CASE);
-        if (next->state != CASE_CONTACTED || event->kind == EVENT_DUE || case_mode_tells_nobody(next->mode) ||
-            next->is_drill || !(old || scene->policy->has_resolution))
+        if (next->state != CASE_CONTACTED || event->kind == EVENT_DUE)
+                return false;
+        if (case_mode_tells_nobody(next->mode) || next->is_drill)
+                return false;
+        if (!old && !scene->policy->has_resolution)
                 return false;
 
         /* After a reopening by staff, the attempt continues with its original contact time and deadline. */
         const Resolution *attempt = resolution_last(next->resolutions);
         const WallTime began_at = attempt ? attempt->began_at : next->contacted_at;
-        const WallTime by_policy =
-                old ? next->resolve_by_policy
-                : attempt && wall_is_set(attempt->first_due_at)
-                        ? attempt->first_due_at
-                        : ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
+        WallTime by_policy;
+        if (old)
+                by_policy = next->resolve_by_policy;
+        else if (attempt && wall_is_set(attempt->first_due_at))
+                by_policy = attempt->first_due_at;
+        else
+                by_policy = ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
         WallTime due_at = deadline_extended(scene, next, began_at, by_policy);
         if (old) /* when a commitment ends early, the owner has time to close the case */
                 due_at = wall_later(due_at, wall_earlier(old->due_at, least_notice_end(scene, scene->now)));

@@ -52,9 +52,10 @@ static void closing_record(Resolution *r, const Case *closed)
 
 bool resolution_is_missed_by(const Resolution *r, const CaseEvent *event)
 {
+        if (!resolution_is_running(r) || !wall_is_set(r->due_at) || wall_is_set(r->missed_at))
+                return false;
         /* A closing at the deadline is in time, unless the timer has already reported the miss. */
-        return resolution_is_running(r) && wall_is_set(r->due_at) && !wall_is_set(r->missed_at) &&
-               (event->kind == EVENT_DUE ? r->due_at.us <= event->at.us : r->due_at.us < event->at.us);
+        return event->kind == EVENT_DUE ? r->due_at.us <= event->at.us : r->due_at.us < event->at.us;
 }
 
 static void miss_record(const History *h)
@@ -86,9 +87,11 @@ static void miss_withdraw(const History *h)
 static bool attempt_is_removed_by_undo(const History *h, const Resolution *r)
 {
         const bool keeps_miss = wall_is_set(r->missed_at) && !wall_before(r->missed_at, h->event->undone_at);
-        return r->sequence >= h->event->undoes && r->answer == CUSTOMER_SILENT && !keeps_miss &&
-               h->c->state != CASE_OPEN && r->began_at.us != h->next->contacted_at.us &&
-               r->began_at.us != h->next->closed_at.us;
+        if (r->answer != CUSTOMER_SILENT || keeps_miss)
+                return false;
+        const bool start_remains =
+                r->began_at.us == h->next->contacted_at.us || r->began_at.us == h->next->closed_at.us;
+        return r->sequence >= h->event->undoes && h->c->state != CASE_OPEN && !start_remains;
 }
 
 static void attempts_apply_undo(History *h)
@@ -162,7 +165,8 @@ static void attempt_sync_with_case(History *h)
                 next->state == CASE_CLOSED && case_claims_resolution(next) && next->customer_view != CUSTOMER_REJECTS;
         const bool is_new_loss = h->event->engine >= 5 && case_is_lost(next) && !case_is_lost(h->c);
         Resolution *r = current_attempt(h);
-        if (!r && (next->state == CASE_CONTACTED || is_claim || is_new_loss))
+        const bool needs_attempt = next->state == CASE_CONTACTED || is_claim || is_new_loss;
+        if (!r && needs_attempt)
                 r = attempt_begin(h, next->state == CASE_CLOSED ? next->closed_at : next->contacted_at);
         if (!r)
                 return;
@@ -191,7 +195,8 @@ static void address_correction_record(const History *h)
 
 ResolutionList resolutions_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
 {
-        if (next->mode == MODE_UNIT || (c->resolutions.count == 0 && c->state <= CASE_OPEN && next->state == CASE_OPEN))
+        const bool stays_open = (c->state == CASE_NEW || c->state == CASE_OPEN) && next->state == CASE_OPEN;
+        if (next->mode == MODE_UNIT || (c->resolutions.count == 0 && stays_open))
                 return c->resolutions;
 
         History h = {

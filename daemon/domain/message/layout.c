@@ -51,16 +51,20 @@ Text layout_expand(Arena *arena, Text text, Text (*form)(Arena *arena, Text text
         return buffer_text(&b);
 }
 
+static const char *plain_line_prefix(BlockKind kind, Text line)
+{
+        if (kind != BLOCK_QUOTE)
+                return "";
+        return line.len > 0 ? "> " : ">";
+}
+
 Text layout_plain(Arena *arena, Text text)
 {
         Buffer b = buffer_in(arena);
         for (TextBlock block; layout_next(NULL, &text, &block);)
                 for (Text rest = layout_expand(arena, block.text, outside_lines), line; text_split(&rest, '\n', &line);)
-                        buffer_putf(&b, "%s" TEXT_F "%s",
-                                    block.kind != BLOCK_QUOTE ? ""
-                                    : line.len > 0            ? "> "
-                                                              : ">",
-                                    TEXT_ARG(line), rest.data || text.data ? "\n" : "");
+                        buffer_putf(&b, "%s" TEXT_F "%s", plain_line_prefix(block.kind, line), TEXT_ARG(line),
+                                    rest.data || text.data ? "\n" : "");
         return buffer_text(&b);
 }
 
@@ -110,9 +114,10 @@ static size_t digits_count(Text text)
 static Text contact_url(const TableDraft *t, const char *channel, Text scheme, Text address)
 {
         const Case *c = t->facts->c;
-        return !address.data || contact_has_bounced(c, channel) || (c && c->is_drill)
-                       ? TEXT_NONE
-                       : arena_join(t->arena, scheme, address);
+        const bool is_drill = c && c->is_drill;
+        if (!address.data || contact_has_bounced(c, channel) || is_drill)
+                return TEXT_NONE;
+        return arena_join(t->arena, scheme, address);
 }
 
 /* Adds the phone row. If the field has more digits than one number, such as a second number or a time to call, it is
@@ -136,9 +141,13 @@ static void phone_add(TableDraft *t, const Text *values)
 /* Returns whether the message shows this field anyway, as the comment or in a built-in row. */
 static bool field_is_already_shown(const Facts *facts, FieldId field, const Text *values)
 {
-        return field == FIELD_COMMENT || (field == FIELD_PHONE && values[WORDING_PHONE].data) ||
-               (field == FIELD_EMAIL && values[WORDING_EMAIL].data) ||
-               (values[WORDING_VALUE].data && text_is(facts->response->fields->fields[field].name, "value"));
+        if (field == FIELD_COMMENT)
+                return true;
+        if (field == FIELD_PHONE && values[WORDING_PHONE].data)
+                return true;
+        if (field == FIELD_EMAIL && values[WORDING_EMAIL].data)
+                return true;
+        return values[WORDING_VALUE].data && text_is(facts->response->fields->fields[field].name, "value");
 }
 
 /* Adds rows for the customer's earlier complaints, and then for the labelled fields. */

@@ -56,10 +56,15 @@ static Text time_text(const Facts *entry, WallTime t, WordingDay day, Arena *are
 
 static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text what, Arena *arena)
 {
-        const char *words = work->kind == FOLLOW_UP_REPLY           ? PHRASE("reply was due %time%")
-                            : work->kind == FOLLOW_UP_RESOLUTION    ? PHRASE("resolution was due %time%")
-                            : wall_before(entry->now, work->due_at) ? PHRASE("commitment due %time%: %what%")
-                                                                    : PHRASE("commitment was due %time%: %what%");
+        const char *words;
+        if (work->kind == FOLLOW_UP_REPLY)
+                words = PHRASE("reply was due %time%");
+        else if (work->kind == FOLLOW_UP_RESOLUTION)
+                words = PHRASE("resolution was due %time%");
+        else if (wall_before(entry->now, work->due_at))
+                words = PHRASE("commitment due %time%: %what%");
+        else
+                words = PHRASE("commitment was due %time%: %what%");
         return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
 }
 
@@ -131,17 +136,15 @@ static Text details_text(const Facts *entry, SummarySection section, const Roste
         const Text note = values[WORDING_NOTE];
         const bool is_in_note = note.data && assignee.data && memmem(note.data, note.len, assignee.data, assignee.len);
         const Text reach = values[values[WORDING_PHONE].data ? WORDING_PHONE : WORDING_EMAIL];
-        const Text parts[] = { section == SUMMARY_SETTLED ? TEXT_NONE : values[WORDING_SEVERE],
-                               is_own || is_in_note ? TEXT_NONE : assignee_text(entry, assignee, arena),
-                               state_text(entry, values, arena),
-                               section == SUMMARY_UNREACHED ? values[WORDING_ATTEMPT] : TEXT_NONE,
-                               section < SUMMARY_TOO_OLD && !entry->is_restricted
-                                       ? other_work_text(entry, roster, arena)
-                                       : TEXT_NONE,
-                               is_own ? reach : values[WORDING_ACCOUNT_VALUE],
-                               note,
-                               entry->next_steps,
-                               entry->cover };
+        const Text severity = section == SUMMARY_SETTLED ? TEXT_NONE : values[WORDING_SEVERE];
+        const Text who = is_own || is_in_note ? TEXT_NONE : assignee_text(entry, assignee, arena);
+        const Text state = state_text(entry, values, arena);
+        const Text attempt = section == SUMMARY_UNREACHED ? values[WORDING_ATTEMPT] : TEXT_NONE;
+        const bool shows_other_work = section < SUMMARY_TOO_OLD && !entry->is_restricted;
+        const Text other_work = shows_other_work ? other_work_text(entry, roster, arena) : TEXT_NONE;
+        const Text reach_or_value = is_own ? reach : values[WORDING_ACCOUNT_VALUE];
+        const Text parts[] = { severity,          who,         state, attempt, other_work, reach_or_value, note,
+                               entry->next_steps, entry->cover };
         return wording_join(parts, COUNT_OF(parts), arena);
 }
 

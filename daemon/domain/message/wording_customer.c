@@ -72,10 +72,13 @@ static Wording title_and_body_render(const Mustache *template, const Text *value
 
 const char *wording_customer_label(Message message)
 {
-        return message == MESSAGE_CUSTOMER_RESOLVED  ? PHRASE("Answer yes or no")
-               : message <= MESSAGE_CUSTOMER_TRIED   ? PHRASE("Tell us when to call")
-               : message == MESSAGE_CUSTOMER_MESSAGE ? PHRASE("Write to us")
-                                                     : PHRASE("Check progress");
+        if (message == MESSAGE_CUSTOMER_RESOLVED)
+                return PHRASE("Answer yes or no");
+        if (message <= MESSAGE_CUSTOMER_TRIED)
+                return PHRASE("Tell us when to call");
+        if (message == MESSAGE_CUSTOMER_MESSAGE)
+                return PHRASE("Write to us");
+        return PHRASE("Check progress");
 }
 
 Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena)

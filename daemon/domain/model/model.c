@@ -177,11 +177,13 @@ bool model_label_find(const Model *model, Text name, Arena *scratch, size_t *ret
         const bool is_yes = text_is(key, "yes"), is_flag = (is_yes || text_is(key, "no")) && model->label_count == 2;
         size_t found = model->label_count;
         bool value = false;
-        for (size_t i = 0; i < model->label_count; i++)
-                if (text_equal(model_label_key(model->labels[i], scratch), key) ||
-                    (found == model->label_count && is_flag && model_label_is_flag(model->labels[i], &value) &&
-                     value == is_yes))
+        for (size_t i = 0; i < model->label_count; i++) {
+                const bool accepts_synonym = is_flag && found == model->label_count;
+                if (text_equal(model_label_key(model->labels[i], scratch), key))
                         found = i;
+                else if (accepts_synonym && model_label_is_flag(model->labels[i], &value) && value == is_yes)
+                        found = i;
+        }
         if (found < model->label_count)
                 *ret = found;
         return found < model->label_count;

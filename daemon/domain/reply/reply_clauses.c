@@ -55,8 +55,9 @@ static void clauses_split(const ReplyLanguage *l, const ReplyWords *w, size_t li
                 const ReplyWord *word = &w->list[at];
                 /* "Will leave her a voicemail" stays one clause. */
                 bool is_subject = meaning == WHO && !(c->all & OBSCURE);
-                if (at > 0 &&
-                    (word->sign != 0 || word->after_and.data || is_subject || meaning == BREAK || meaning == BUT)) {
+                const bool is_conjunction = word->after_and.data || meaning == BREAK || meaning == BUT;
+                const bool begins_clause = word->sign != 0 || is_subject || is_conjunction;
+                if (at > 0 && begins_clause) {
                         c->end_sign = word->sign;
                         c[1].sentence = c->sentence + (sign_ends_sentence(word->sign) || at == line_words);
                         c = &cs->list[cs->count++];
@@ -115,9 +116,13 @@ static bool contact_is_contradicted(const Clauses *cs, const Clause *contact)
         if (symbol_casts_doubt(contact->end_sign) && (next < line_end || contact->end_sign > 0x2600))
                 return true;
         /* The reply looks like a form field with an unknown value: "Reached customer: n". */
-        if ((contact->end_sign == ':' || contact->end_sign == '=') &&
-            (next == end || (next->phrases == 1 && next->unknown == 1 && !next->is_theirs && !cs->is_one_tap)))
-                return true;
+        if (contact->end_sign == ':' || contact->end_sign == '=') {
+                if (next == end)
+                        return true;
+                const bool is_one_unknown_word = next->phrases == 1 && next->unknown == 1;
+                if (is_one_unknown_word && !next->is_theirs && !cs->is_one_tap)
+                        return true;
+        }
         bool is_detached = false;
         for (const Clause *c = cs->list; c < end; c++) {
                 unsigned doubts = BIT(RETRACT) | (c->sentence <= contact->sentence ? DOUBTS : 0);
@@ -138,9 +143,14 @@ static bool contact_is_contradicted(const Clauses *cs, const Clause *contact)
 
 static bool shows_conversation(const Clause *c)
 {
-        return !c->is_question &&
-               (c->leading & BIT(HEARD) || (c->leading & BIT(TOLD) && !(c->all & (BIT(ASIDE) | BIT(NEGATION)))) ||
-                (c->leading & BIT(FINE) && (is_clear_statement(c) || (c->is_theirs && !(c->all & BIT(NEGATION))))));
+        if (c->is_question)
+                return false;
+        if (c->leading & BIT(HEARD))
+                return true;
+        if (c->leading & BIT(TOLD) && !(c->all & (BIT(ASIDE) | BIT(NEGATION))))
+                return true;
+        const bool customer_affirms = c->is_theirs && !(c->all & BIT(NEGATION));
+        return c->leading & BIT(FINE) && (is_clear_statement(c) || customer_affirms);
 }
 
 /* A call or a visit is a contact if what follows shows a conversation and nothing anywhere suggests otherwise. */
@@ -170,8 +180,9 @@ static bool reports_contact(const Clauses *cs)
         const Clause *call = likely ? likely : statement_find(cs, CALLED);
         if (spoke)
                 return !contact_is_contradicted(cs, spoke);
-        return call && !contact_is_contradicted(cs, call) &&
-               (call_is_confirmed_as_contact(cs, call) || (likely && reply_has_no_doubtful_words(cs)));
+        if (!call || contact_is_contradicted(cs, call))
+                return false;
+        return call_is_confirmed_as_contact(cs, call) || (likely && reply_has_no_doubtful_words(cs));
 }
 
 /* ---- other reports ----------------------------------------------------------------------------------------------- */
@@ -245,10 +256,13 @@ static const char *outcome_find_in_request(const Clauses *cs)
                         said |= c->all;
         }
         said = (said & OUTCOMES) | (said & BIT(FINE) ? BIT(RECOVERED) : 0);
-        return said == BIT(RECOVERED) ? "recovered"
-               : said == BIT(PARTLY)  ? "partly"
-               : said == BIT(LOST)    ? "lost"
-                                      : NULL;
+        if (said == BIT(RECOVERED))
+                return "recovered";
+        if (said == BIT(PARTLY))
+                return "partly";
+        if (said == BIT(LOST))
+                return "lost";
+        return NULL;
 }
 
 ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t contact_words)

@@ -28,8 +28,10 @@ static Text first_line_folded(Text reply, Arena *arena)
 
 static bool is_at_sentence_end(Text rest)
 {
-        return rest.len == 0 ||
-               ((rest.data[0] == '.' || rest.data[0] == '!') && (rest.len == 1 || rest.data[1] == ' '));
+        if (rest.len == 0)
+                return true;
+        const bool is_stop = rest.data[0] == '.' || rest.data[0] == '!';
+        return is_stop && (rest.len == 1 || rest.data[1] == ' ');
 }
 
 static Text placeholder_value_extract(Text line, Text pattern)

@@ -69,8 +69,9 @@ static size_t time_of_day_read(Text line, const ReplyWords *w, size_t at, Arena 
                 return 0;
         const bool is_announced = at > 0 && spelling_is_one_of(w->list[at - 1].plain, BEFORE_HOUR);
         const bool is_evident = t->clock.has_meridiem || memchr(plain.data, ':', plain.len - rest.len);
-        t->is_obscure |= t->clock.hour > 23 || t->clock.minute > 59 || spelling_word(rest).len > 0 ||
-                         !(is_announced || is_evident || t->day_count > 0);
+        const bool is_out_of_range = t->clock.hour > 23 || t->clock.minute > 59;
+        const bool is_bare_number = !is_announced && !is_evident && t->day_count <= 0;
+        t->is_obscure |= is_out_of_range || spelling_word(rest).len > 0 || is_bare_number;
         t->is_after_noon |= t->clock.hour <= AFTERNOON_HOUR_MAX && plain.data[0] != '0';
         t->clock_count++;
         return words_read((Text){ plain.data, plain.len - rest.len }, arena).count;
@@ -90,10 +91,11 @@ static TimeWords time_words_find(Text line, const ReplyWords *w, int64_t today, 
                 t.day_count += is_day;
                 t.is_after_noon |= is_after_noon;
                 t.is_obscure |= spelling_is_one_of(word->plain, OBSCURE);
+                const bool is_time_word = clock_words > 0 || is_day || is_after_noon;
+                const bool is_used = is_time_word || spelling_is_one_of(word->plain, BEFORE_HOUR) ||
+                                     spelling_is_one_of(word->plain, FILLERS);
                 for (size_t i = 0; i < MAX_OF(clock_words, (size_t)1) && t.end < w->count; i++)
-                        t.is_used[t.end++] = clock_words > 0 || is_day || is_after_noon ||
-                                             spelling_is_one_of(word->plain, BEFORE_HOUR) ||
-                                             spelling_is_one_of(word->plain, FILLERS);
+                        t.is_used[t.end++] = is_used;
         }
         t.is_obscure |= sign_is_question(t.end < w->count ? w->list[t.end].sign : w->sign);
         return t;

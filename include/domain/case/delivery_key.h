@@ -149,8 +149,9 @@ static inline bool delivery_is_customer_note(const Delivery *d)
 /* Returns whether both are the same notification, perhaps on different channels. */
 static inline bool delivery_is_sibling(const Delivery *a, const Delivery *b)
 {
-        return a->case_number == b->case_number && a->epoch == b->epoch && a->rung == b->rung &&
-               a->occurrence == b->occurrence && text_equal(a->recipient, b->recipient);
+        const bool has_same_key = a->rung == b->rung && a->occurrence == b->occurrence;
+        const bool has_same_opening = a->case_number == b->case_number && a->epoch == b->epoch;
+        return has_same_opening && has_same_key && text_equal(a->recipient, b->recipient);
 }
 
 /* ---- Accessors for `occurrence`. Each applies only to the kinds of message that its comment names. ---- */
