@@ -3,7 +3,8 @@
 #include "base/buffer.h"
 #include "text/name_index.h"
 
-/* Where our sentences name a person. % is that person, @ any person or group, * any word, and # a case number. */
+/* The phrases in which the daemon's sentences name a person. % stands for that person, @ for any person or group, *
+ * for any word, and # for a case number. */
 static const char *const PERSON_PHRASES[] = {
         "% is away|back|next|least|first",
         "% is not|no in|longer",
@@ -26,7 +27,7 @@ static const char *const PERSON_PHRASES[] = {
         "silence * of %",
         "case * by %",
         "owner|person %",
-        /* reload */
+        /* These phrases occur in the messages about a reload. */
         "owner @ to %",
         "owner|manager|director|delegate|member = %",
         "owner|manager|director|delegate|member = * -> %",
@@ -41,11 +42,11 @@ static const char *const PERSON_PHRASES[] = {
         "address or channel %",
 };
 
-/* What follows one of these is not a person, even if it looks like an employee number. */
+/* The word after one of these nouns is not a person, even if it looks like an employee number. */
 static const char OTHER_NOUNS[] = "customer|response|territory|territories|source|rule|unit|group|formerly";
 
 enum {
-        NUMBER_DIGITS_MIN = 4 /* "05" is part of a date */
+        NUMBER_DIGITS_MIN = 4 /* Shorter numbers, such as "05", may be part of a date. */
 };
 
 static bool is_among(Text word, Text choices, char separator)
@@ -56,7 +57,7 @@ static bool is_among(Text word, Text choices, char separator)
         return false;
 }
 
-/* Normalised, with spaces between the words of "ana.lima" and "Lima, Ana". */
+/* Normalises a name, and replaces the punctuation in "ana.lima" or "Lima, Ana" with spaces. */
 static Text name_words(Text name, Arena *scratch)
 {
         const Text normal = name_normalize(scratch, name);
@@ -108,7 +109,8 @@ typedef struct Sentence {
         size_t count;
 } Sentence;
 
-/* Without the punctuation around them, and without those of commands, which end with their line or sentence. */
+/* Splits the text into words without their punctuation. Skips each closedloopctl command, up to the end of its line
+ * or sentence. */
 static Sentence sentence_split(const Roster *roster, Text text, Arena *arena)
 {
         Sentence s = { roster };
@@ -149,7 +151,7 @@ static bool phrase_matches(const Sentence *s, size_t at, const char *pattern)
         return true;
 }
 
-/* 010403 or E1042: neither a count nor a word. */
+/* Returns whether the ID cannot be mistaken for a count or a word, like 010403 or E1042. */
 static bool is_distinctive(Text id)
 {
         size_t digits = 0;
@@ -171,7 +173,7 @@ static bool means_person(const Sentence *s, size_t at, bool continues_list)
         return false;
 }
 
-/* Between "A, B", or "3 of A, 2 of B". */
+/* Returns whether the text between two IDs continues a list, as in "A, B" or "3 of A, 2 of B". */
 static bool is_list_gap(Text gap)
 {
         Text count;
@@ -196,7 +198,7 @@ Text person_labels_insert(const Roster *roster, Text sentence, Arena *arena)
                                       text_ends(gap, arena_join(arena, name, TEXT(" has the id ")));
                 if (is_named || !means_person(&s, i, copied > 0 && is_list_gap(gap)))
                         continue;
-                /* Quotes hold what a file says, so the name goes behind them. */
+                /* Quoted text is cited from a file, so the name goes after the closing quote. */
                 const bool is_quoted = text_ends(gap, TEXT("\"")) && end < sentence.len && sentence.data[end] == '"';
                 buffer_put(&b, gap);
                 buffer_put(&b, is_quoted ? arena_join(arena, id, TEXT("\" ("), name, TEXT(")"))

@@ -4,10 +4,10 @@
 
 enum {
         ZIP_DIGITS = 5,
-        INWARD_BYTES = 3, /* of a British postcode: a digit and two letters */
+        INWARD_BYTES = 3, /* The second half of a British postcode: a digit and two letters. */
 };
 
-/* The offset in `normal` of the key's byte. */
+/* Converts an offset in `key` to the corresponding offset in `normal`, which includes spaces. */
 static size_t normal_offset(const TerritoryCode *code, size_t at)
 {
         size_t offset = 0;
@@ -30,7 +30,8 @@ bool territory_code_breaks_at(const TerritoryCode *code, size_t at)
                territory_code_has_space_at(code, at);
 }
 
-/* shape: '0' for each digit and 'a' for each letter, up to a break. */
+/* Returns whether the key matches `shape` from `at` up to a separator or its end. In shape, '0' stands for a digit
+ * and 'a' for a letter. */
 static bool has_shape(const TerritoryCode *code, size_t at, const char *shape)
 {
         for (; *shape; shape++, at++)
@@ -39,7 +40,7 @@ static bool has_shape(const TerritoryCode *code, size_t at, const char *shape)
         return territory_code_breaks_at(code, at);
 }
 
-/* The length of the word of letters that ends there. */
+/* Returns the length of the word of letters that ends at offset `at`. */
 static size_t letters_before(const TerritoryCode *code, size_t at)
 {
         size_t count = 0;
@@ -49,8 +50,9 @@ static size_t letters_before(const TerritoryCode *code, size_t at)
         return count;
 }
 
-/* The inward code is counted from the end, wherever the spaces are. "R12NW" and "N12 NW" stay names: there is no area R,
- * and the inward code is written together. */
+/* Recognises a complete British postcode, and sets its separator and district. The inward code (the last three
+ * characters) is counted from the end, wherever the spaces are. "R12NW" and "N12 NW" are not postcodes: there is no
+ * area R, and an inward code has no space. */
 static bool british_postcode_read(TerritoryCode *code, size_t digit, size_t area)
 {
         static const char *const SHAPES[] = { "00aa", "000aa", "0a0aa" };
@@ -98,7 +100,8 @@ TerritoryCode territory_code_read(Text written, Arena *arena)
 
 /* ---- Countries ---- */
 
-/* Only countries whose postcodes are read here: "I-20121" and "CH-8001" must not match a table of German numbers. */
+/* Removes a leading country code. Only the countries whose postcodes this file understands are removed: "I-20121"
+ * and "CH-8001" must not match a table of German postcodes. */
 static Text country_skip(Text text)
 {
         static const char *const COUNTRIES[] = { "d", "de", "f", "fr", "gb", "uk", "us", "usa" };

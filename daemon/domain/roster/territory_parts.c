@@ -9,7 +9,7 @@
 
 enum {
         SCRATCH_BYTES = 1024,
-        VALUE_BYTES_MAX = 1024, /* of a longer value only the start is compared, unless a row has it exactly */
+        VALUE_BYTES_MAX = 1024, /* Only the start of a longer value is compared, unless a row equals it exactly. */
         DIGITS = 10,
         LETTERS = 26,
 };
@@ -51,7 +51,7 @@ static bool has_digit(Text text)
         return found;
 }
 
-/* Two halves of one format around a hyphen, in either order. */
+/* Returns whether the key has two halves of the same format around a hyphen, whether or not they ascend. */
 static bool has_range_shape(Text key)
 {
         const Text low = { key.data, key.len / 2 };
@@ -59,7 +59,8 @@ static bool has_range_shape(Text key)
                starts_in_format_of(text_from_offset(key, low.len + 1), low);
 }
 
-/* One division at the end, so that "60*" and "60000-60999" are exactly as wide. */
+/* Returns the fraction of all codes that lie between the bounds. It divides only once, so that rounding leaves "60*"
+ * and "60000-60999" exactly equal. */
 static double width_of(Text low, Text high)
 {
         double distance = 0, all = 1;
@@ -121,7 +122,8 @@ static void parts_link(TerritoryPart *parts, size_t count)
         }
 }
 
-/* Codes that differ only in case are a CRM's IDs, which match only exactly. */
+/* Returns whether the item is a whole row that matches only its own text: a name, or a code that differs from
+ * another row only in case. Such codes are a CRM's case-sensitive IDs. */
 static bool is_only_literal(const TerritoryIndex *index, const TerritoryPart *part)
 {
         const bool is_code = part->kind == PART_AREA || part->kind == PART_CODE || part->kind == PART_NUMBER;
@@ -155,11 +157,11 @@ void roster_index_territories(Roster *roster, Arena *arena)
 
 /* ---- Matching ---- */
 
-/* How a part matches; a later one wins over a narrower part. */
+/* The quality of a match, from worst to best. A better grade wins even against a narrower part. */
 typedef enum MatchGrade {
         MATCH_NONE,
         MATCH_START,
-        MATCH_DISTRICT, /* it names the whole British district: "N10-N22" does for N12, but "N1*" does not */
+        MATCH_DISTRICT, /* The part names the whole British district: for N12, "N10-N22" does but "N1*" does not. */
         MATCH_LITERAL,
 } MatchGrade;
 
@@ -171,7 +173,8 @@ typedef struct TerritorySearch {
         MatchGrade grade;
 } TerritorySearch;
 
-/* The key lies between the part's bounds. */
+/* Returns whether the part matches the code. The caller has checked that the code's key lies between the part's
+ * bounds. */
 static bool part_matches(const TerritoryIndex *index, const TerritoryPart *part, const TerritoryCode *code)
 {
         const size_t len = part->low.len;
@@ -199,7 +202,8 @@ static MatchGrade part_grade(const TerritoryIndex *index, const TerritoryPart *p
         return code->district && part->low.len >= code->district ? MATCH_DISTRICT : MATCH_START;
 }
 
-/* Between prefixes that differ only in case, the case of the value decides. */
+/* Returns whether the part beats the best match so far. Of two prefixes that differ only in case, the one with the
+ * same case as the value wins. */
 static bool is_better(const TerritorySearch *s, const TerritoryPart *part, MatchGrade grade)
 {
         if (grade == MATCH_NONE || grade != s->grade)
@@ -228,7 +232,8 @@ static void parts_search(TerritorySearch *s, const TerritoryCode *code)
         }
 }
 
-/* A country is left out only if no row takes it: "FR 75008" belongs to "FR *", not to "70-79". */
+/* Searches with each spelling of the postcode. The country is dropped only if no row matches with it: "FR 75008"
+ * belongs to "FR *", not to "70-79". */
 static void spellings_search(TerritorySearch *s, Text spelling, Arena *scratch)
 {
         if (!spelling.data)

@@ -32,7 +32,8 @@ static bool row_is_deleted(const JsonValue *row)
                 (json_get(row, TEXT("before")) || json_get(json_get(row, TEXT("source")), TEXT("connector"))));
 }
 
-/* This runs for every record. A converter's envelope has only the payload and its schema. */
+/* This runs for every record, so "payload" is looked up only in records that are small enough to be a converter's
+ * envelope, which has just "payload" and "schema". */
 bool connect_is_deletion(const JsonValue *record)
 {
         return row_is_deleted(record) || (json_count(record) <= 2 && row_is_deleted(json_get(record, TEXT("payload"))));
@@ -48,7 +49,8 @@ static const JsonValue *member_schema(const JsonValue *schema, const Segment *se
         return json_get(schema, TEXT("values"));
 }
 
-/* The schema describes the record's "payload". */
+/* Looks up the scale that the schema declares for a Decimal at this path. The schema describes the record's
+ * "payload", so the path must begin there. */
 static bool declared_scale(const JsonValue *schema, const Path *path, int64_t *ret)
 {
         if (!schema || !text_is(path->segments[0].key, "payload"))
@@ -67,7 +69,7 @@ static const JsonValue *parsed(Text json, Arena *arena)
         return value;
 }
 
-/* NULL if it is not base64. */
+/* Decodes a base64 decimal to a JSON number. Returns NULL if the value is not base64. */
 static const JsonValue *decimal_read(const JsonValue *encoded, int64_t scale, Arena *arena)
 {
         Text bytes;
@@ -80,7 +82,8 @@ static const JsonValue *decimal_read(const JsonValue *encoded, int64_t scale, Ar
         return parsed(buffer_text(&b), arena);
 }
 
-/* An array column has the placeholder as its only item, and a binary column has it in base64. */
+/* Returns whether the value is Debezium's placeholder for an unchanged column. An array column has the placeholder
+ * as its only item, and a binary column has it in base64. */
 static bool is_unavailable(const JsonValue *value)
 {
         const Text text = json_text(json_type(value) == JSON_ARRAY ? json_at(value, 0) : value);

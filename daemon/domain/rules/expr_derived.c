@@ -1,6 +1,7 @@
 /* expr_derived.c - fields that are computed from a text when a clause needs them: a model's probabilities, and
- * threatens_to_leave. They are not stored, and take no FieldId: their clause reads the text's field.
- * A response's source and severity read no field. */
+ * threatens_to_leave. They are not stored and have no FieldId of their own; their clause uses the FieldId of the
+ * text.
+ * The properties `source` and `severity` are handled here too, and depend on no field. */
 #include "expr_scan.h"
 #include "text/grapheme.h"
 #include "text/mask.h"

@@ -7,7 +7,7 @@
 
 enum {
         END_BYTES = 8192,
-        SENTENCE_BYTES_MAX = 1024 /* bounds a search */
+        SENTENCE_BYTES_MAX = 1024 /* This bounds the cost of each regular expression search. */
 };
 
 struct ThreatFinder {
@@ -30,7 +30,8 @@ const ThreatFinder *threat_finder_new(Arena *arena)
         return finder;
 }
 
-/* From the subject of the last clause that begins with "I" or "we"; absent if only the first does. */
+/* Returns the text from the last clause that begins with "I" or "we". The first clause does not count; the result is
+ * absent if there is no other. */
 static Text last_clause(Text plain)
 {
         static const char *const joints[] = { ", ", " so ", " and ", " but " };
@@ -44,7 +45,8 @@ static Text last_clause(Text plain)
         return TEXT_NONE;
 }
 
-/* plain ends with a NUL. A veto may concern only the start: "you cancelled my appointment, so I'm leaving". */
+/* plain must be NUL-terminated. If the English `innocent` pattern matches, the last clause is tested again alone,
+ * because only the start may be harmless: "you cancelled my appointment, so I'm leaving". */
 static bool is_threat(const ThreatFinder *finder, Text plain, Arena *scratch)
 {
         const bool is_english = regex_search(finder->is_english, plain, scratch) == TRUTH_TRUE;
@@ -64,7 +66,7 @@ static bool is_threat(const ThreatFinder *finder, Text plain, Arena *scratch)
         return false;
 }
 
-/* Without its final punctuation. The point in "9.99" ends no sentence. */
+/* Takes the next sentence from *rest, without its final punctuation. The point in "9.99" does not end a sentence. */
 static Text sentence_take(Text *rest)
 {
         Text sentence = text_cut(*rest, SENTENCE_BYTES_MAX);

@@ -1,25 +1,26 @@
-/* threat_tbl.h - the wording of threats, as regular expressions over one sentence in lower case and without accents.
- * A word such as "cancel" proves nothing. A threat is an intention followed by a way of leaving ("will ... cancel"), a
- * refusal to stay ("won't ... renew") or a set phrase. As no list of wordings is complete, a second row for each language
- * accepts a telling word alone, with a wider veto. Add a sentence to tests/rules/threats.tsv with every change. */
+/* threat_tbl.h - regular expressions that recognise threats in one sentence, in lower case and without accents.
+ * A word such as "cancel" proves nothing. A threat is an intention followed by a way of leaving ("will ... cancel"),
+ * a refusal to stay ("won't ... renew") or a set phrase. As no list of wordings is complete, a second row for each
+ * language accepts a keyword alone, with a wider `innocent` pattern. Add a sentence to tests/rules/threats.tsv with
+ * every change. */
 #pragma once
 
 enum {
         THREAT_PATTERNS_MAX = 4,
-        THREAT_ENGLISH_ROWS = 2 /* the first ones */
+        THREAT_ENGLISH_ROWS = 2 /* The English rows come first in THREAT_ROWS. */
 };
 
 typedef struct ThreatRow {
-        const char *threats[THREAT_PATTERNS_MAX]; /* one of them must match */
-        const char *innocent;                     /* and this must not */
+        const char *threats[THREAT_PATTERNS_MAX]; /* A sentence is a threat if one of these patterns matches. */
+        const char *innocent;                     /* A match of this pattern overrules `threats`. */
 } ThreatRow;
 
 #define WORD_START "\\b(?=\\w)"
-#define UP_TO(count) "([^ ,]+ ){0," #count "}?" /* words of the same clause */
+#define UP_TO(count) "([^ ,]+ ){0," #count "}?" /* Matches up to `count` words of the same clause. */
 #define CLAUSE_START "(^|[,:-] )"
 #define CLAUSE_END "\\W*$| ?[,:(]| -"
 
-/* A sentence with one of these words skips the other languages. */
+/* A sentence with one of these words is English, and is not tested against the other languages' rows. */
 #define THREAT_IS_ENGLISH WORD_START "(the|and|you|with|very|not|my|of|to|is|were|it|have|good|staff)\\b"
 
 #define EN_ADVERBS \
@@ -31,10 +32,10 @@ typedef struct ThreatRow {
             ") " \
         "){0,4}"
 
-/* Who may threaten: not "the engineer will be leaving". */
+/* The subjects that can make a threat. This excludes "the engineer will be leaving". */
 #define EN_SPEAKER "(^|[,:-] |\\b(i|we|and|so|but|or|then|company|team|business|board|firm|family|wife|husband) )"
 
-/* What comes before the verb: "I will", "we are thinking of", "no choice but to". */
+/* The words of intention before the verb: "I will", "we are thinking of", "no choice but to". */
 #define EN_INTEND \
         "(" \
             EN_SPEAKER EN_ADVERBS "(will|shall|may|might|must|should|would|could well) |" \
@@ -60,7 +61,8 @@ typedef struct ThreatRow {
             ") " \
         ")" EN_ADVERBS
 
-/* The verb has no object and no destination: not "leave a tip", "switch to paperless" or "return the shoes". */
+/* Requires that no object or destination follows the verb. This excludes "leave a tip", "switch to paperless" and
+ * "return the shoes". */
 #define EN_END \
         "\\b(?!" \
             "'|-\\w|" \
@@ -144,7 +146,8 @@ typedef struct ThreatRow {
 
 #define EN_LAWYER "(lawyer|solicitor|attorney|counsel|legal (team|department|counsel))s?"
 
-/* Unqualified praise, a denial, an intention of the past, or something else that is cancelled or left. */
+/* Matches harmless sentences: unqualified praise, a denial, a past intention, or cancelling or leaving something
+ * other than the company. */
 #define EN_INNOCENT \
         "^(?!" \
             ".*" WORD_START "(but|however|though|although|unless|if|or|nothing|not|no|used to|" EN_RIVAL ")\\b" \
@@ -252,7 +255,7 @@ typedef struct ThreatRow {
 static const ThreatRow THREAT_ROWS[] = {
         /* English */
         { .threats = {
-            /* I will cancel; we are thinking of leaving; looking for another supplier */
+            /* Intentions to leave: "I will cancel", "we are thinking of leaving", "looking for another supplier". */
             EN_INTEND "((?!\\w+ed )" UP_TO(7) "and (just |then )?(?=cancel|leave|switch|go|move|close|take|find))?("
                 "cancel(l?ing)?\\b|unsubscrib(e|ing)" EN_END "|churn|"
                 "("
@@ -303,7 +306,7 @@ static const ThreatRow THREAT_ROWS[] = {
                 ")(e|[tlrp]?ing)? " UP_TO(6) EN_RIVAL "\\b"
             ")",
 
-            /* won't renew; not sure we will stay */
+            /* Refusals to stay: "won't renew", "not sure we will stay". */
             EN_DOUBT "("
                 "(auto-?)?renew(ing)?\\b|(count on|expect) (a|my|our) renewal|"
                 "(willing|prepared|going) to (keep )?pay(ing)? (for )?(this|that|you)|set(ting)? foot|resubscrib|"
@@ -334,7 +337,7 @@ static const ThreatRow THREAT_ROWS[] = {
                 "(shop|shopping|eat|eating|be staying) here" EN_END "|be (using|needing|requiring) your"
             ")",
 
-            /* set phrases, and what has been done already */
+            /* Set phrases, and steps that the customer has already taken. */
             WORD_START "("
                 "(lost|lose|losing) (yourself |yourselves )?("
                     "(an?|another|this|one|two|three|four|several) " UP_TO(3)
@@ -420,7 +423,7 @@ static const ThreatRow THREAT_ROWS[] = {
           .innocent =
             EN_INNOCENT },
 
-        /* English, telling words: not about the past or about others, and no praise */
+        /* English keywords alone, unless the sentence is about the past or about other people, or is praise. */
         { .threats = {
             "^(?=.*\\b(i|we|me|us|my|our|your?|renewal|" EN_CONTRACT ")\\b).*?" WORD_START "("
                 "(?<!noise.)cancel(l?ing)?|terminat(e|ing|ion)|elsewhere|somewhere else|competitors?|rivals?|"
@@ -502,7 +505,7 @@ static const ThreatRow THREAT_ROWS[] = {
                 "zu (ihnen|euch)|(alten|fruheren|bisherigen|vorherigen) \\w+|jederzeit"
             ")\\b" },
 
-        /* German, telling words */
+        /* German keywords alone */
         { .threats = {
             WORD_START "("
                 "kundige|(zu )?kundigen|kundigung|woanders(hin)?|(zur|bei der) konkurrenz|raus aus dem (vertrag|abo)|"
@@ -558,7 +561,7 @@ static const ThreatRow THREAT_ROWS[] = {
                 "(anterior|antigu[oa])|a ustedes"
             ")\\b" },
 
-        /* Spanish, telling words */
+        /* Spanish keywords alone */
         { .threats = {
             WORD_START "("
                 "dar(me|nos) de baja|(la|mi) baja|"
@@ -615,7 +618,7 @@ static const ThreatRow THREAT_ROWS[] = {
                 "(passer|passe|venir) chez vous|a tout moment"
             ")\\b" },
 
-        /* French, telling words */
+        /* French keywords alone */
         { .threats = {
             WORD_START "("
                 "resili(e|er|ation)|(a|chez) (la concurrence|un concurrent)|voir ailleurs|(un|une) autre " FR_SELLER "|"
@@ -669,7 +672,7 @@ static const ThreatRow THREAT_ROWS[] = {
                 "(?<!cliente )antig[oa]|para voces"
             ")\\b" },
 
-        /* Portuguese, telling words */
+        /* Portuguese keywords alone */
         { .threats = {
             WORD_START "("
                 "(cancelar|rescindir|encerrar|cancelamento d[oa]) ([oa] )?(meu |minha |nosso )?"

@@ -12,10 +12,10 @@ enum {
         NAME_WORDS_MAX = 10
 };
 
-/* From the weakest to the strongest. */
+/* The ways in which a title can name a person, from the weakest evidence to the strongest. */
 typedef enum NameForm {
         FORM_ID,
-        FORM_ROTATED, /* "Lima, Ana" */
+        FORM_ROTATED, /* The name's words in another order: "Lima, Ana". */
         FORM_NAME,
         FORM_ADDRESS,
 } NameForm;
@@ -40,7 +40,7 @@ typedef struct PersonSearch {
         TitleWords title;
 } PersonSearch;
 
-/* Wraps around at the last word. */
+/* Joins `count` words from `first` into a lookup key, wrapping around after the last word. */
 static Text key_of(const TitleWords *words, size_t first, size_t count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -84,7 +84,8 @@ PersonIndex *person_index_new(const Roster *roster, Arena *arena)
         return index;
 }
 
-/* The next entry with this key whose person is employed; NULL starts and ends the walk. */
+/* Returns the next index entry with this key whose person is employed, or NULL at the end. Pass NULL as `previous`
+ * for the first entry. */
 static const PersonKey *key_next(const PersonSearch *s, Text key, const PersonKey *previous)
 {
         const PersonKey *keys = s->index->keys;
@@ -101,7 +102,8 @@ static bool has_address(const Person *p, Text address)
         return p->email.len > 0 && text_is_in_any_case(address, p->email.data);
 }
 
-/* "ana", "Ana: leave", "ana (ill)", but not "Ana Souza". */
+/* Returns whether the title begins with the ID as a word of its own. For the ID ana, "ana", "Ana: leave" and "ana
+ * (ill)" do, but "Ana Souza" does not. */
 static bool begins_with_id(const PersonSearch *s, Text id, size_t words)
 {
         Text title = s->event->summary;
@@ -112,7 +114,8 @@ static bool begins_with_id(const PersonSearch *s, Text id, size_t words)
                (title.data[id.len] == ' ' && !(character_is_capital(rest.data) && title_may_be_name(&s->title, words)));
 }
 
-/* Between people whose keys are equal: the form, then the exact accents, then the event's addresses. */
+/* Ranks people with equal keys, higher being better: first by NameForm, then by an exact match of accents, then by
+ * being the event's organizer or attendee. */
 static unsigned key_rank(const PersonSearch *s, const PersonKey *k)
 {
         const IcsEvent *e = s->event;
@@ -122,7 +125,8 @@ static unsigned key_rank(const PersonSearch *s, const PersonKey *k)
                has_address(k->person, e->attendee);
 }
 
-/* Do these words of the title name anybody? *ret is NULL if they name two people. */
+/* Returns whether these words of the title name anybody. Sets *ret to that person, or to NULL if two people match
+ * equally. */
 static bool words_name(const PersonSearch *s, size_t first, size_t count, const Person **ret)
 {
         Text key = key_of(&s->title, first, count, s->scratch);
@@ -162,7 +166,8 @@ static bool title_mentions(const PersonSearch *s, Text name)
         return false;
 }
 
-/* "Tom Weber: leave", "Tom's vacation", or the given name of a colleague. */
+/* Returns whether the title seems to name somebody other than p, as in "Tom Weber: leave" or "Tom's vacation", or by
+ * a colleague's given name. */
 static bool title_names_other(const PersonSearch *s, const Person *p)
 {
         const TitleWords *title = &s->title, own = title_words(p->name, s->scratch);
@@ -180,7 +185,8 @@ static bool title_names_other(const PersonSearch *s, const Person *p)
         return false;
 }
 
-/* People invite their manager or delegate to their own leave; managers enter it for their reports. */
+/* Chooses between the organizer and the attendee. People invite their manager or delegate to their own leave, but
+ * managers also enter leave for the people who report to them. */
 static const Person *person_by_role(const PersonSearch *s)
 {
         const IcsEvent *e = s->event;
@@ -195,7 +201,7 @@ static const Person *person_by_role(const PersonSearch *s)
         return p && !title_names_other(s, p) ? p : NULL;
 }
 
-/* "Ana M. Lima" for "Ana Lima". */
+/* Matches three words with a middle initial, so that "Ana M. Lima" finds Ana Lima. */
 static bool initial_name(const PersonSearch *s, size_t first, const Person **ret)
 {
         const TitleWord *words = s->title.list + first;

@@ -2,7 +2,7 @@
 
 #include "text/unaccent.h"
 
-/* Phrases between |, spelled as text_unaccent() returns them. */
+/* Each list has phrases separated by "|", spelled as text_unaccent() returns them. */
 static const char CANCELLED[] = "canceled|cancelled|declined|rejected|denied|withdrawn|abgesagt|storniert|abgelehnt|"
                                 "cancelado|cancelada|canceladas|rechazado|rechazada|anulado|recusado|rejeitado|"
                                 "annule|annulee|annules|refuse|refusee|ملغي|ملغاه|مرفوض|مرفوضه|تم الالغاء";
@@ -75,7 +75,8 @@ static bool phrase_is_at(const TitleWords *title, size_t at, const char *phrases
         return false;
 }
 
-/* title->count: none is there. */
+/* Returns the index of the first word from `from` at which one of the phrases begins, or title->count if there is
+ * none. */
 static size_t phrase_find(const TitleWords *title, size_t from, const char *phrases)
 {
         while (from < title->count && !phrase_is_at(title, from, phrases))
@@ -83,7 +84,7 @@ static size_t phrase_find(const TitleWords *title, size_t from, const char *phra
         return MIN_OF(from, title->count);
 }
 
-/* Not "ill, meetings cancelled". */
+/* The word must refer to the event itself, so "ill, meetings cancelled" does not count. */
 bool title_says_cancelled(const TitleWords *title)
 {
         size_t at = phrase_find(title, 0, CANCELLED);
@@ -106,7 +107,7 @@ bool title_says_at_work(const TitleWords *title)
         return !title_says_leave(title) && phrase_find(title, 0, NEGATIONS) > at;
 }
 
-/* "Ben covers for Ana" is Ana's absence. */
+/* Removes the substitute's name from a title such as "Ben covers for Ana", because the event is Ana's absence. */
 static void leading_stand_in_cut(TitleWords *title)
 {
         size_t at = phrase_find(title, 0, COVERS_FOR);

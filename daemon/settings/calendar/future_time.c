@@ -5,7 +5,7 @@
 #include "rules/timestamp.h"
 #include "values/spelling.h"
 
-/* "1h30" becomes "1h30m"; anything else stays. */
+/* Adds the missing unit of minutes: "1h30" becomes "1h30m". Any other text is returned unchanged. */
 static Text minutes_complete(Text text, Arena *arena)
 {
         const bool lacks_unit =
@@ -47,7 +47,8 @@ static const char *day_read(Text text, const Zone *zone, WallTime since, Arena *
         return fault;
 }
 
-/* Gives "15 Feb" the year of the next such day. Absent if the text is no date without a year. */
+/* Appends the year of its next occurrence to a date such as "15 Feb". Returns an absent text unless the text is a
+ * date without a year. */
 static Text year_complete(Text text, int64_t today, Arena *arena)
 {
         const int year = civil_from_days(today).year;

@@ -5,9 +5,9 @@
 
 enum {
         DEPTH_MAX = 8,
-        PIECES_MAX = 500000, /* lines, values and parameters */
+        PIECES_MAX = 500000, /* The limit on a calendar's lines, values and parameters together. */
         VALUES_OF_EVENT_MAX = 2000,
-        VALUES_OF_LINE_MAX = 500, /* libical silently drops further ones */
+        VALUES_OF_LINE_MAX = 500, /* libical silently drops further values. */
         LINE_BYTES_MAX = 10000,
         ZONES_MAX = 500,
 };
@@ -18,7 +18,7 @@ static const char EVENT_TOO_LARGE[] = "it has over 2000 values or a line of over
 typedef struct IcsFilter {
         Buffer kept;
         int depth, pieces, zones;
-        /* of the current event or zone */
+        /* These members describe the current event or time zone. */
         size_t body_offset;
         int values;
         bool is_oversized;
@@ -59,7 +59,8 @@ static void line_keep(IcsFilter *f, Text line)
         for (size_t i = 0; i < line.len; i++) {
                 values += line.data[i] == ',';
                 f->pieces += line.data[i] == ';';
-                if (line.data[i] != '\\' || (uint8_t)line.data[i + 1] < 0x80) /* libical would cut the character */
+                /* Drop a backslash before a non-ASCII character, which libical would cut in two. */
+                if (line.data[i] != '\\' || (uint8_t)line.data[i + 1] < 0x80)
                         buffer_put_char(&f->kept, line.data[i]);
         }
         buffer_put_char(&f->kept, '\n');
@@ -68,7 +69,7 @@ static void line_keep(IcsFilter *f, Text line)
         f->is_oversized |= line.len > LINE_BYTES_MAX || values > VALUES_OF_LINE_MAX || f->values > VALUES_OF_EVENT_MAX;
 }
 
-/* False: the structure is broken. */
+/* Handles a BEGIN line. Returns false if the calendar's structure is invalid. */
 static bool component_begin(IcsFilter *f, Text line)
 {
         if (++f->depth == 1)

@@ -5,10 +5,10 @@
 
 #include "base/arena.h"
 
-/* Replaces the properties of an event that exceeds a limit; its value says which. */
+/* This property replaces all others in an event that exceeds a limit. Its value describes the limits. */
 #define ICS_OVERSIZED "X-CLOSEDLOOP-OVERSIZED"
 #define ICS_BUSY_STATUS "X-MICROSOFT-CDO-BUSYSTATUS"
 #define ICS_NOT_WHOLE "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR"
 
-/* Returns NULL, or why the calendar cannot be read. */
+/* Stores the prepared text in *ret and returns NULL, or returns why the calendar cannot be read. */
 const char *ics_text_prepare(Text content, Arena *arena, Text *ret) MUST_CHECK;

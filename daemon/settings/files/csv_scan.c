@@ -32,7 +32,7 @@ static Text quotes_undouble(Arena *arena, Text cell)
         return buffer_text(&b);
 }
 
-/* After the opening quote. */
+/* Takes a quoted cell, whose opening quote has already been consumed. */
 static Text quoted_cell(CsvScanner *s)
 {
         unsigned lines = 0;
@@ -60,13 +60,14 @@ static Text cell_take(CsvScanner *s)
         Text cell = quoted_cell(s);
         if (s->fault || text_trim(plain_cell(s)).len == 0)
                 return cell;
-        /* The quotes of "Joe" Marsh were typed. If they enclose a separator, a closing quote is missing instead. */
+        /* Text follows the closing quote. In a cell like `"Joe" Marsh`, the quotes are part of the value. But if
+         * they enclose a separator, a closing quote is missing. */
         if (memchr(cell.data, s->separator, cell.len) || text_has_control(cell))
                 s->fault = "text follows the closing quote of a cell; inside a cell, write a quote twice";
         return (Text){ start, (size_t)(s->rest.data - start) };
 }
 
-/* With plain spaces for those of other kinds. */
+/* Replaces Unicode spaces in the cell with ASCII spaces. */
 static Text spaces_plain(Arena *arena, Text cell)
 {
         size_t at = 0;
@@ -82,14 +83,15 @@ static Text spaces_plain(Arena *arena, Text cell)
         return text_trim(buffer_text(&b));
 }
 
-/* Without what else keeps a spreadsheet from taking a text for a number or a formula: "=""0049""", '+49. */
+/* Trims the cell, and removes the escapes that keep a spreadsheet from reading text as a number or formula:
+ * "=""0049""", '+49. */
 static Text cell_clean(Arena *arena, Text written)
 {
         Text cell = spaces_plain(arena, text_trim(written));
         if (cell.len > 3 && text_starts(cell, TEXT("=\"")) && cell.data[cell.len - 1] == '"')
                 return (Text){ cell.data + 2, cell.len - 3 };
         if (cell.len > 2 && cell.data[0] == '"' && memchr(cell.data + 1, '"', cell.len - 1) == cell.data + cell.len - 1)
-                return (Text){ cell.data + 1, cell.len - 2 }; /* quoted twice */
+                return (Text){ cell.data + 1, cell.len - 2 }; /* The cell was quoted twice. */
         if (cell.len > 1 && cell.data[0] == '\'' && strchr("+-=@0123456789", cell.data[1]))
                 return text_from_offset(cell, 1);
         return cell;
@@ -140,13 +142,15 @@ static void header_search(CsvScanner s, CsvIsHeading *is_heading, const void *us
                         known += s.cells[i].len > 0 && is_heading(userdata, s.cells[i]);
                 if (known > best->known || (known == best->known && row == 0 && s.count > best->width))
                         *best = (HeaderChoice){ before, known, s.count };
-                /* Such a row is no title. A later row with more headings would be a second header row. */
+                /* A row with three known headings is no title. A later row with more headings would be a second
+                 * header row. */
                 if (known >= 3)
                         break;
                 before.rest = s.rest;
                 before.line = s.line;
         }
-        if (s.fault && s.count == CSV_COLUMNS_MAX && best->known == 0) /* the caller is to run into the limit too */
+        /* Let the caller hit the limit on columns too, so that it reports the error. */
+        if (s.fault && s.count == CSV_COLUMNS_MAX && best->known == 0)
                 *best = (HeaderChoice){ before, 0, s.count };
 }
 

@@ -6,10 +6,10 @@
 
 enum {
         SNIFF_BYTES = 256,
-        UTF8_GROWTH = 3 /* output bytes per input byte, at most */
+        UTF8_GROWTH = 3 /* The most output bytes that one input byte can produce. */
 };
 
-/* A code unit that cannot be converted becomes U+FFFD. */
+/* Appends the bytes to b as UTF-8. A code unit that cannot be converted becomes U+FFFD. */
 static void convert(iconv_t converter, size_t unit_bytes, Text bytes, Buffer *b)
 {
         char *in = (char *)(uintptr_t)bytes.data;
@@ -25,7 +25,8 @@ static void convert(iconv_t converter, size_t unit_bytes, Text bytes, Buffer *b)
         b->len += room - out_left;
 }
 
-/* Without a byte order mark, UTF-16 is recognised by the NUL in every other byte of ASCII text. */
+/* Returns the iconv name of the text's UTF-16 or UTF-32 encoding, or NULL for any other. Without a byte order mark,
+ * UTF-16 is recognised by the NUL in every other byte of ASCII text. */
 static const char *wide_encoding(Text bytes)
 {
         size_t zeros[2] = { 0 }, sniffed = MIN_OF(bytes.len, (size_t)SNIFF_BYTES);
@@ -52,7 +53,8 @@ Text text_decode_unicode(Arena *arena, Text bytes)
         return text_without_bom(buffer_text(&b));
 }
 
-/* Binary files, such as Protobuf descriptor sets, have control bytes but not always a NUL. */
+/* Returns whether the bytes are text, but not UTF-8. Any low control byte marks a binary file, because such files,
+ * for example Protobuf descriptor sets, do not always contain a NUL. */
 static bool is_legacy_text(Text bytes)
 {
         if (bytes.len == 0 || text_is_utf8(bytes))
@@ -63,7 +65,7 @@ static bool is_legacy_text(Text bytes)
         return true;
 }
 
-/* Line by line, because rows are appended to UTF-8 files by tools that write Windows-1252. */
+/* Each line is converted separately, because tools that write Windows-1252 sometimes append rows to UTF-8 files. */
 Text text_decode(Arena *arena, Text bytes)
 {
         Text rest = text_decode_unicode(arena, bytes), line;

@@ -4,7 +4,8 @@
 
 #include "files/csv_scan.h"
 
-/* Whole names, best first; and words that identify a question or a longer key. */
+/* For each field, `names` lists complete names, best first, and `words` lists substrings that identify a question or
+ * a longer key. */
 static const struct {
         const char *names, *words;
 } GUESSES[FIELD_KNOWN_MAX] = {

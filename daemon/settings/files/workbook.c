@@ -14,7 +14,7 @@ enum {
         INDEX_MIB_MAX = 4,
         STYLES_MIB_MAX = 64,
         STRINGS_MIB_MAX = 256,
-        SHEET_MIB_MAX = 2048, /* also of the CSV, in which shared strings repeat */
+        SHEET_MIB_MAX = 2048, /* This also limits the CSV, in which shared strings are repeated. */
         TEXT_BYTES_MAX = 1 << 20,
         FORMATS_MAX = 1 << 16,
         SHEETS_MAX = 1024,
@@ -23,7 +23,7 @@ enum {
         PREVIEW_ROWS = 2000,
         TESTED_ROWS = 200,
         TESTED_BYTES = 1 << 20,
-        DOMINANCE = 4, /* a sheet is chosen if it has so many times the cells of any other */
+        DOMINANCE = 4, /* A sheet is chosen if it has at least this many times the cells of any other. */
 };
 
 typedef enum NumberFormat {
@@ -35,9 +35,9 @@ typedef enum NumberFormat {
 typedef struct Sheet {
         Text name, relation, path;
         bool is_hidden;
-        /* Of its first rows. */
+        /* These members are measured on the sheet's first rows. */
         int64_t cells, width;
-        bool has_results; /* a formula's is not 0 */
+        bool has_results; /* At least one formula has a saved result other than 0. */
         bool has_score;
 } Sheet;
 
@@ -54,7 +54,7 @@ typedef struct Workbook {
         Text *strings;
         size_t string_count, string_capacity;
         bool has_too_many_strings;
-        Buffer text; /* of the current string or cell */
+        Buffer text; /* The text of the current shared string or cell. */
 } Workbook;
 
 static int64_t attribute_number(const char **attributes, const char *name, int64_t fallback)
@@ -106,7 +106,8 @@ static bool workbook_start(void *userdata, Text name, const char **attributes)
         return w->sheet_count <= SHEETS_MAX;
 }
 
-/* Finds no sheet in another kind of archive. */
+/* Reads the list of sheets and the paths of the other parts. If the archive is not a workbook, it succeeds with no
+ * sheets. */
 static const char *index_read(Workbook *w)
 {
         static const XmlHandlers RELATIONS = { relation_start, NULL, INDEX_MIB_MAX };
@@ -126,7 +127,8 @@ static const char *index_read(Workbook *w)
 
 /* ---- Number formats and strings ---- */
 
-/* Quoted and escaped characters are literal, and brackets hold a colour, a condition or a locale. */
+/* Classifies an Excel format code as number, date or time. Quoted and escaped characters are literal, and brackets
+ * hold a colour, a condition or a locale, so all these are skipped. */
 static NumberFormat format_of_code(Text code)
 {
         bool has_day = false, has_month = false, has_time = false;
@@ -161,7 +163,8 @@ static bool style_end(void *userdata UNUSED, Text name, Text content UNUSED)
         return !text_is(name, "cellXfs");
 }
 
-/* XML cannot hold control characters, so they are written as _x000D_. */
+/* Appends to the current text, and decodes escapes like _x000D_, which Excel uses because XML cannot hold control
+ * characters. */
 static void text_put(Workbook *w, Text text)
 {
         for (size_t i = 0; i < text.len && !w->is_phonetic && w->text.len < TEXT_BYTES_MAX; i++) {
@@ -224,21 +227,22 @@ static const char *shared_parts_read(Workbook *w)
 typedef struct SheetPass {
         Workbook *w;
         Sheet *sheet;
-        FILE *csv;       /* NULL: only the first rows are measured */
+        FILE *csv;       /* If NULL, the pass writes nothing and only measures the first rows. */
         bool is_preview; /* only the first rows are written */
         int64_t row, filled_rows, bytes, uncalculated;
-        int64_t column, written_columns; /* from 1 */
-        char type;                       /* of the cell: n(umber), s(hared), b(oolean), e(rror) or t(ext) */
+        int64_t column, written_columns; /* Columns are counted from 1. */
+        char type;                       /* The cell's type: n(umber), s(hared), b(oolean), e(rror) or t(ext). */
         NumberFormat format;
         bool has_formula;
         const char *fault;
 } SheetPass;
 
-/* Three decimals get a fourth, or 1.234 could be taken for 1234. */
+/* Formats a numeric cell as a number, date or time. A number with three decimals gets a fourth, so that 1.234 cannot
+ * be read as 1234. */
 static Text number_text(const SheetPass *p, Text written, char buffer[static 64])
 {
         enum {
-                DAYS_1900 = 25569, /* until 1970 */
+                DAYS_1900 = 25569, /* Days from the workbook's epoch to 1970. */
                 DAYS_1904 = 24107,
                 DAYS_MAX = 2957003,
         };
@@ -289,7 +293,8 @@ static void columns_fill(SheetPass *p, int64_t column)
                         (void)putc_unlocked(',', p->csv);
 }
 
-/* The width is that of the rows which may be the header, so a cell beyond it has no heading. */
+/* Measures or writes the completed cell. The sheet's width comes from the rows that may be the header, so a cell
+ * beyond it has no heading and is dropped. */
 static void cell_end(SheetPass *p)
 {
         char buffer[64];
@@ -339,7 +344,8 @@ static bool sheet_start(void *userdata, Text name, const char **attributes)
         if (text_is(name, "c")) {
                 cell_start(p, attributes);
         } else if (text_is(name, "row")) {
-                /* Empty rows are not stored, but they set off titles and footers. */
+                /* The workbook omits empty rows. Restore them, because they separate titles and footers from the
+                 * data. */
                 const int64_t row = MIN_OF(attribute_number(attributes, "r", 0), (int64_t)ROWS_MAX);
                 for (p->row++; p->csv && p->row < row; p->row++)
                         (void)putc_unlocked('\n', p->csv);
@@ -402,7 +408,7 @@ static const char *sheet_find(Workbook *w, Text name, WorkbookResult *result, Sh
         return sheet_read(&(SheetPass){ w, *ret });
 }
 
-/* Rows beyond the buffer are cut off. */
+/* Converts the sheet's first rows, at most TESTED_BYTES, and passes them to the caller's test for a score. */
 static bool sheet_has_score(Workbook *w, Sheet *s, SheetWanted wanted)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);

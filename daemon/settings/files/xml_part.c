@@ -25,7 +25,7 @@ typedef struct XmlReader {
         void *userdata;
         Buffer content;
         int depth;
-        int64_t bytes_since_tag; /* in whole chunks */
+        int64_t bytes_since_tag; /* Bytes read since the last start tag, counted in whole chunks. */
         bool is_stopped;
         const char *fault;
 } XmlReader;
@@ -52,7 +52,8 @@ XmlArchive *xml_archive_free(XmlArchive *archive)
         return NULL;
 }
 
-/* Some Windows libraries write backslashes in the names. Negative if there is no such part. */
+/* Returns the part's index in the archive, or a negative number. It also tries the path with backslashes, which some
+ * Windows libraries write. */
 static zip_int64_t part_index(XmlArchive *archive, Text path)
 {
         const zip_int64_t index = zip_name_locate(archive->zip, path.data, ZIP_FL_NOCASE);
@@ -116,14 +117,15 @@ static void content_add(void *userdata, const char *text, int len)
         buffer_put(&((XmlReader *)userdata)->content, (Text){ text, (size_t)len });
 }
 
-/* The format has none, and entities could multiply the text. */
+/* Workbooks have no document type declaration, and its entities could expand to a huge text. */
 static void doctype_refuse(void *userdata, const char *name UNUSED, const char *system UNUSED,
                            const char *public UNUSED, int has_subset UNUSED)
 {
         reader_stop(userdata, "it has a document type declaration");
 }
 
-/* The size in the archive's directory may be false, so the bytes are counted too. */
+/* Parses the part in chunks. The size in the archive's directory may be false, so the limit also applies to the
+ * bytes actually read. */
 static const char *part_parse(XmlReader *r, zip_file_t *file, uint64_t declared_bytes, Arena *arena)
 {
         const int64_t bytes_max = (int64_t)r->handlers->bytes_max_mib << 20;

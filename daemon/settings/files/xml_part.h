@@ -7,10 +7,11 @@
 
 typedef struct XmlArchive XmlArchive;
 
-/* Names come without their namespace. A callback may be NULL; one that returns false ends the reading. */
+/* The callbacks get element names without a namespace prefix. A callback may be NULL, and returns false to stop
+ * reading. */
 typedef struct XmlHandlers {
         bool (*start)(void *userdata, Text name, const char **attributes);
-        bool (*end)(void *userdata, Text name, Text content); /* content: the text since the last tag */
+        bool (*end)(void *userdata, Text name, Text content); /* content is the text since the last tag. */
         int bytes_max_mib;
 } XmlHandlers;
 
@@ -21,4 +22,4 @@ DEFINE_CLEANUP(XmlArchive, xml_archive_free)
 bool xml_part_exists(XmlArchive *archive, Text path);
 const char *xml_part_read(XmlArchive *archive, Text path, const XmlHandlers *handlers, void *userdata) MUST_CHECK;
 
-Text xml_attribute(const char **attributes, const char *name); /* absent: there is none */
+Text xml_attribute(const char **attributes, const char *name); /* Returns an absent text if there is no such attribute. */

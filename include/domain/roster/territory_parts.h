@@ -1,19 +1,21 @@
-/* territory_parts.h - the matcher behind roster_territory(). A row is one item or a list of them: "60*, 61*, Berlin".
+/* territory_parts.h - matches territory values for roster_territory(). A row of the territory table has one item or
+ * a list of them: "60*, 61*, Berlin".
  * Owns:    nothing; the index lives in the arena, and points to the caller's rows.
  * Called:  from any thread once it is built. */
 #pragma once
 
 #include "roster/people.h"
 
-/* Of two items that are equally wide, the earlier kind wins. */
+/* The kind of an item. If two matching items are equally wide, the kind that is listed first wins. */
 typedef enum PartKind {
-        PART_NAME,   /* without digits; it matches only itself */
-        PART_AREA,   /* a name that also takes the British postcodes of that area: "B" matches B1 1AA, but not BT1 1AA */
+        PART_NAME,   /* A name without digits, which matches only itself. */
+        PART_AREA,   /* A name that also matches the British postcodes of that area: "B" matches B1 1AA, but not BT1 1AA. */
         PART_WORD,   /* "DE *" matches "DE West", but not "Denmark" */
-        PART_CODE,   /* with digits; it matches up to a separator */
-        PART_NUMBER, /* a code that is a range of one if the table has ranges */
+        PART_CODE,   /* A code with digits, which matches the start of a value up to a separator. */
+        PART_NUMBER, /* A numeric code. If the table has ranges, it acts as a range with equal bounds. */
         PART_PREFIX,
-        /* The bounds ascend, have a digit, and have their digits and letters in the same places. "DE-NW" is thus a name. */
+        /* A range such as "60-69". Its bounds must ascend, contain a digit, and have their digits and letters in the
+         * same places. So "DE-NW" is a name. */
         PART_RANGE,
 } PartKind;
 
@@ -25,18 +27,18 @@ struct TerritoryPart {
         PartKind kind;
         unsigned district; /* as in TerritoryCode */
         Text low, high;    /* the first and the last name_key() that it can match */
-        double width;      /* its share of all possible codes; 0 for a name */
-        const TerritoryPart *reaches_further; /* the nearest part before it with a greater `high` */
+        double width;      /* The fraction of all possible codes that the item matches; 0 for a name. */
+        const TerritoryPart *reaches_further; /* The nearest earlier part in the index with a greater `high`. */
 };
 
 typedef struct TerritoryIndex {
-        struct NameIndex *patterns; /* of whole rows */
-        TerritoryPart *parts;       /* by `low`; without the rows that only `patterns` can match */
+        struct NameIndex *patterns; /* The index of the rows' complete patterns. */
+        TerritoryPart *parts;       /* Sorted by `low`; omits the rows that only `patterns` can match. */
         size_t count;
         bool has_ranges;
 } TerritoryIndex;
 
-/* Takes the next item from the front of a row's pattern. False at its end. */
+/* Takes the next item from the front of a row's pattern. Returns false if there is none left. */
 bool territory_item_next(Text *rest, Text *ret);
 TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena);
 
@@ -45,5 +47,6 @@ static inline bool territory_part_is_row(const TerritoryPart *part)
         return part->written.len == part->row->pattern.len;
 }
 
-/* Negative if `a` wins where both match, positive if `b` does. */
+/* Compares two parts that both match a value. Returns a negative number if a wins, a positive one if b wins, and 0
+ * for a tie. */
 int territory_part_precedence(const TerritoryPart *a, const TerritoryPart *b);

@@ -1,4 +1,5 @@
-/* connect.h - what Kafka Connect and Debezium mean by their records. Pure.
+/* connect.h - interprets the record conventions of Kafka Connect and Debezium: deletions, decimals and placeholders.
+ * Pure.
  * Source:  the Javadoc of org.apache.kafka.connect.data.Decimal; Debezium's "Decimal types", "Toasted values" and
  *          "New Record State Extraction". */
 #pragma once
@@ -10,14 +11,17 @@
 #define CONNECT_DECIMAL_TYPE "VariableScaleDecimal"
 #define CONNECT_DECIMAL_KEY "_decimal"
 
-bool connect_is_debezium(const JsonValue *record); /* a change event, or a flattened row with a marker */
+/* Returns whether the record is a Debezium change event, or a flattened row with the marker __op or __deleted. */
+bool connect_is_debezium(const JsonValue *record);
 
-/* A delete or truncate event, or a flattened row that is marked as deleted. */
+/* Returns whether the record is a delete or truncate event, or a flattened row that is marked as deleted. */
 bool connect_is_deletion(const JsonValue *record);
 
-/* What the value at this path stands for: a number for an encoded decimal, null for the placeholder of an unchanged
- * column, and otherwise itself. schema is the record's member of that name; without it, no path is needed. */
+/* Decodes the value that was found at this path. Returns a number for an encoded decimal, JSON null for the
+ * placeholder of an unchanged column, and otherwise the value itself. schema is the record's member "schema"; if it
+ * is NULL, path is not used. */
 const JsonValue *connect_value(const JsonValue *value, const JsonValue *schema, const Path *path, Arena *arena);
 
-/* Short, padded base64: probably a decimal, whose scale only its schema knows. */
+/* Returns whether the text is short, padded base64. That is probably a decimal, which cannot be decoded without the
+ * scale from its schema. */
 bool connect_looks_like_decimal(Text text, Arena *arena);

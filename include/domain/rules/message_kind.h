@@ -4,17 +4,18 @@
 
 #include "base/text.h"
 
-/* Alerts are a kind of their own: no reminder keeps the first unhappy answer waiting. Stored. */
+/* The kinds of grouped notification. Alerts are grouped separately, so that reminders never delay a new alert. The
+ * numbers are stored. */
 typedef enum ListKind {
         LIST_OF_ALERTS,
         LIST_OF_UPDATES, /* reminders, escalations, news */
-        LIST_OF_WAITING, /* these two each morning */
+        LIST_OF_WAITING, /* This list and the next are sent each morning. */
         LIST_OF_TOO_OLD,
-        LIST_OF_THANKS, /* on the first morning of the week */
-        LIST_OF_COMMITMENTS, /* the overdue ones of a manager's team, each morning */
-        LIST_OF_REVIEWS,     /* each morning */
-        LIST_OF_SUMMARY,     /* each morning; see case/daily_summary.h */
-        LIST_KIND_MAX,  /* it never waits */
+        LIST_OF_THANKS, /* Sent on the first morning of the week. */
+        LIST_OF_COMMITMENTS, /* The overdue commitments of a manager's team, sent each morning. */
+        LIST_OF_REVIEWS,     /* Sent each morning. */
+        LIST_OF_SUMMARY,     /* Sent each morning; see case/daily_summary.h. */
+        LIST_KIND_MAX,  /* As MessageKind.list, this means that the message is never grouped. */
 } ListKind;
 
 typedef enum MessageProperty {
@@ -22,26 +23,28 @@ typedef enum MessageProperty {
         KIND_ASKS_FOR_RESULT = 1 << 1,    /* asks the owner what has happened */
         KIND_ASKS_ANY_RECIPIENT = 1 << 2, /* recipients other than the owner are asked to act too, and see the customer's data */
         KIND_IS_NEWS = 1 << 3,            /* stays true when the case changes, so a chat's copy is not edited */
-        KIND_FOR_ROOMS = 1 << 4,          /* may go to a shared room, in the words of NAME.shared.mustache */
+        KIND_FOR_ROOMS = 1 << 4,          /* may go to a shared chat room, with the template NAME.shared.mustache */
         KIND_FOR_CUSTOMER = 1 << 5,       /* see outbox/customer.h */
-        KIND_NO_CASE = 1 << 6,            /* the occurrence numbers its list, response or digest; the sequence its improvement */
+        /* The message is about no case. Its occurrence is the number of its list, response or digest, and its
+         * sequence is the number of its improvement. */
+        KIND_NO_CASE = 1 << 6,
         KIND_SHOWS_NOTE = 1 << 7,         /* the delivery's note is text for the recipient, even if there is a case */
         KIND_HAS_HEADLINE = 1 << 8,       /* the note's first line is the title */
         KIND_OF_FOLLOW_UP = 1 << 9,       /* the occurrence is the number of a follow-up */
         KIND_OF_COMMITMENT = 1 << 10,
-        KIND_IS_POSTSCRIPT = 1 << 11,     /* a later response that needs no call of its own; sent in any state of the case */
-        KIND_OUTLASTS_CONTACT = 1 << 12,  /* a contact, a closing or a reassignment does not withdraw it */
+        KIND_IS_POSTSCRIPT = 1 << 11,     /* reports a later response that needs no call; sent in any state of the case */
+        KIND_OUTLASTS_CONTACT = 1 << 12,  /* stays queued after a contact, a closing or a reassignment */
         KIND_IS_PRIVATE = 1 << 13,        /* never goes to a team channel */
-        KIND_FOR_TEAMS = 1 << 14,         /* other kinds go to a team channel only if no private one works */
+        KIND_FOR_TEAMS = 1 << 14,         /* may go to a team channel; other kinds do so only if no private channel works */
         KIND_OF_RESPONSE = 1 << 15,       /* shows a response that has no case */
-        KIND_IS_RELISTED = 1 << 16,       /* no escalation makes up for its failure, so it goes on the next list */
+        KIND_IS_RELISTED = 1 << 16,       /* if delivery fails, it goes on the next list, as no escalation would follow */
 } MessageProperty;
 
 typedef struct MessageKind {
-        const char *name;        /* in policies, JSON and template files */
-        const char *description; /* for administrators */
-        const char *event_type;  /* in webhooks; NULL: it depends on the delivery, see delivery_type() */
-        ListKind list;           /* with which others it may be grouped */
+        const char *name;        /* The kind's name in policies, JSON and template files. */
+        const char *description; /* The description that administrators see. */
+        const char *event_type;  /* The event type in webhooks; NULL if it depends on the delivery: see delivery_type(). */
+        ListKind list;           /* The grouped notification that the message may join. */
         unsigned properties;
 } MessageKind;
 
@@ -154,10 +157,10 @@ typedef enum Message {
 } Message;
 
 const MessageKind *message_kind(Message message);
-const char *message_text(Message message); /* the kind's name */
+const char *message_text(Message message); /* Returns the kind's name. */
 bool message_parse(Text text, Message *ret);
 
-/* Does the kind have one of these properties? */
+/* Returns whether the kind has at least one of these MessageProperty bits. */
 static inline bool message_has(Message message, unsigned properties)
 {
         return message_kind(message)->properties & properties;
@@ -178,11 +181,13 @@ static inline bool is_of_commitment(Message message)
         return message_has(message, KIND_OF_COMMITMENT);
 }
 
+/* Returns whether the message reports a later response that needs no call of its own. */
 static inline bool is_postscript(Message message)
 {
         return message_has(message, KIND_IS_POSTSCRIPT);
 }
 
+/* Returns whether a queued message of this kind is still sent after a contact, a closing or a reassignment. */
 static inline bool outlasts_contact(Message message)
 {
         return message_has(message, KIND_OUTLASTS_CONTACT);

@@ -5,11 +5,11 @@
 
 #include "base/arena.h"
 
-#define THREAT_FIELD "threatens_to_leave" /* its name in conditions */
+#define THREAT_FIELD "threatens_to_leave" /* The name of the derived field in conditions. */
 
 typedef struct ThreatFinder ThreatFinder;
 
 const ThreatFinder *threat_finder_new(Arena *arena);
 
-/* The first sentence with a threat; absent if there is none. The comment must be valid UTF-8. */
+/* Returns the first sentence with a threat, or an absent text. The comment must be valid UTF-8. */
 Text threat_find(const ThreatFinder *finder, Text comment, Arena *scratch);

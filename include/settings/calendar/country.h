@@ -1,4 +1,4 @@
-/* country.h - countries by name, their time zones, and the names of languages.
+/* country.h - looks up countries by name, their time zones, and the names of languages.
  * Owns:    nothing; everything lives in the arena, and is loaded when it is first needed.
  * Source:  ICU for the names, tzdata's zone.tab for the zones. */
 #pragma once
@@ -14,16 +14,20 @@ typedef struct Countries {
         Text zone_table;
 } Countries;
 
-/* The ISO 3166 code in lower case: "de" for "DE", "DEU", "Germany" or "Deutschland". Absent if the name is unknown. */
+/* Returns the ISO 3166 code in lower case: "de" for "DE", "DEU", "Germany" or "Deutschland". The result is absent if
+ * the name is unknown. */
 Text country_code(Countries *countries, Text name);
 
-/* "Spanish" for "es" or "es-MX", in the reader's language. Anything but a known code is returned unchanged. */
+/* Returns a language's name in the reader's language: "Spanish" for "es" or "es-MX". An unknown tag is returned
+ * unchanged. */
 Text language_name(Text tag, const Language *language, Arena *arena);
-/* One of our languages, by its tag or by its name in any of them: "de-AT", "deu", "German", "Deutsch (Schweiz)". */
+/* Finds a supported language by its tag, or by its name in any supported language: "de-AT", "deu", "German",
+ * "Deutsch (Schweiz)". Returns fallback if none matches. */
 const Language *language_parse(Text text, const Language *fallback);
 
-/* False if the country's zones are known, and none has the same offsets as this one in the coming year. */
+/* Returns false if the country's time zones are known, and none of them has the same offsets as `zone` in the coming
+ * year. */
 bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, WallTime now);
 
-/* For an international number, such as "+55 11 5550 0103": true if its country does not keep UTC all year. */
+/* Returns whether the number is international, such as "+55 11 5550 0103", and its country is not on UTC all year. */
 bool phone_is_outside_utc(Text phone, Arena *scratch);

@@ -1,4 +1,5 @@
-/* event_title.h - the words of a calendar event's title, and what they say about the event, in six languages.
+/* event_title.h - splits a calendar event's title into words, and recognises leave, work and cancellations in six
+ * languages.
  * Pure.    Results are in the arena. */
 #pragma once
 
@@ -9,8 +10,8 @@ enum {
 };
 
 typedef struct TitleWord {
-        Text key;  /* without case and accents */
-        char sign; /* the last ASCII punctuation before it, or 0 */
+        Text key;  /* The word in lower case and without accents. */
+        char sign; /* The last ASCII punctuation mark before the word, or 0. */
         bool is_capitalised;
 } TitleWord;
 
@@ -22,11 +23,13 @@ typedef struct TitleWords {
 TitleWords title_words(Text title, Arena *arena);
 bool title_has_word(const TitleWords *title, Text key);
 
-bool title_says_cancelled(const TitleWords *title); /* "Canceled: ...", "... (rejected)" */
+bool title_says_cancelled(const TitleWords *title); /* For example "Canceled: ..." or "... (rejected)". */
 bool title_says_leave(const TitleWords *title);
-bool title_says_at_work(const TitleWords *title); /* home office, a birthday */
+bool title_says_at_work(const TitleWords *title); /* The event is no absence, for example home office or a birthday. */
 
-/* Drops "(cover: Ben)" and whatever follows it. */
+/* Removes the words that name a substitute: "(cover: Ben)" with everything after it, or the "Ben" of "Ben covers for
+ * Ana". */
 void title_cut_stand_in(TitleWords *title);
-/* Is this word capitalised, and neither about leave nor part of a place ("in New York")? */
+/* Returns whether word `at` could be a person's name: it is capitalised, is no common word or word for leave, and
+ * follows no preposition ("in New York"). */
 bool title_may_be_name(const TitleWords *title, size_t at);

@@ -1,9 +1,9 @@
-/* future_time.h - reads a time to come, for every command, form and scenario. Pure.
+/* future_time.h - parses a future time for all commands, forms and scenarios. Pure.
  *     a span from now    "2d", "2 hours", "90m", "in 2h"
  *     a time             "15:00", "Fri 3pm", "Fri 14h30", "2026-11-20 15:10", "2026-11-20T15:10:00+01:00"
  *     a day              "Friday", "tomorrow", "2026-11-20"
- * "2h" and "1h30" on their own are spans in English, and times of day in French and Portuguese. Releases have accepted
- * them, so they are read with a warning: as a time of day, unless prefers_span is set. */
+ * "2h" and "1h30" on their own are spans in English, and times of day in French and Portuguese. For compatibility
+ * they are accepted with a warning, as a time of day unless prefers_span is set. */
 #pragma once
 
 #include "base/arena.h"
@@ -12,17 +12,17 @@
 typedef struct TimeContext {
         const Zone *zone;
         WallTime now;
-        WallTime after;    /* "Fri" and "15:00" are the next ones from here; unset: now */
-        bool prefers_span; /* for "2h" */
+        WallTime after;    /* "Fri" and "15:00" mean the next such time after this one; if unset, after now. */
+        bool prefers_span; /* Read the ambiguous "2h" as a span, not as a time of day. */
 } TimeContext;
 
 typedef struct FutureTime {
-        WallTime at; /* of a day: its start. It may have passed. */
-        int64_t day; /* as written, or else that of `at` in the zone */
+        WallTime at; /* The time, or the start of the day if only a day was given. It may be in the past. */
+        int64_t day; /* The day as written, or else the day of `at` in the context's zone. */
         bool is_day, is_weekday, is_span;
         bool has_offset;
-        Text warning; /* absent: it has only one meaning */
+        Text warning; /* A warning that the text is ambiguous; absent if it is not. */
 } FutureTime;
 
-/* NULL, or what is wrong with the text, worded to follow it: "is ambiguous; ...". */
+/* Returns NULL on success, or an error that is worded to follow the quoted text: "is ambiguous; ...". */
 const char *future_time_read(Text text, const TimeContext *context, Arena *arena, FutureTime *ret);

@@ -17,23 +17,25 @@ typedef struct CsvScanner {
         char separator;
         unsigned line;
         bool keeps_empty_rows; /* the caller may set it after the header */
-        const char *fault; /* about `line` */
-        bool is_in_quote;  /* the fault is that the text ends there */
+        const char *fault; /* The error at `line`, or NULL. */
+        bool is_in_quote;  /* The error is that the text ends inside a quoted cell. */
         /* The current row. */
         Text *cells;
         size_t count, capacity;
-        size_t used; /* count without the empty cells at the end */
+        size_t used; /* The number of cells, not counting empty ones at the end. */
         unsigned row_line;
         bool follows_gap, has_line_end;
 } CsvScanner;
 
 typedef bool CsvIsHeading(const void *userdata, Text cell);
 
-/* Finds the separator and skips title rows: the next row is the header, the first row with the most known headings. If
- * none has any, it is the first row. */
+/* Detects the separator and skips title rows, so that the next row is the header. The header is the first row with
+ * the most known headings, or the first row if no heading is known. */
 CsvScanner csv_scan_begin(Arena *arena, Text content, CsvIsHeading *is_heading, const void *userdata);
+/* Reads the next row into s->cells. Returns false at the end of the text, or with s->fault set. */
 bool csv_scan_row(CsvScanner *s);
-bool csv_row_is_total(const CsvScanner *s); /* "Total" in the first filled cell, then only numbers */
+/* Returns whether the row has a word like "Total" in its first filled cell, and then only numbers. */
+bool csv_row_is_total(const CsvScanner *s);
 
-/* Ignores case, spaces and punctuation: "E-Mail" is "email". */
+/* Compares two headings, ignoring case, spaces and punctuation: "E-Mail" equals "email". */
 bool csv_heading_equal(Text a, Text b);

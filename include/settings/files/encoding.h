@@ -5,12 +5,14 @@
 
 #include "base/arena.h"
 
-/* Reads UTF-8, UTF-16 and UTF-32 and removes the byte order mark. Lines that are not valid UTF-8 are Windows-1252. */
+/* Converts UTF-8, UTF-16 or UTF-32 to UTF-8 without a byte order mark. Lines that are not valid UTF-8 are read as
+ * Windows-1252. */
 Text text_decode(Arena *arena, Text bytes);
 
-/* The same without the Windows-1252 step. iCalendar may fold a line inside a UTF-8 character, so its reader calls this,
- * unfolds, and then calls text_decode(). */
+/* Like text_decode(), but without the Windows-1252 step. iCalendar may fold a line inside a UTF-8 character, so its
+ * reader calls this function, unfolds the lines, and then calls text_decode(). */
 Text text_decode_unicode(Arena *arena, Text bytes);
 
-/* The first line that is neither UTF-8 nor plausible as Windows-1252, such as Mac Roman or Shift JIS; 0 if none. */
+/* Returns the number of the first line that is neither UTF-8 nor plausible as Windows-1252, such as a line in Mac
+ * Roman or Shift JIS. Returns 0 if there is none. */
 unsigned text_undecodable_line(Text bytes);

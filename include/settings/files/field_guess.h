@@ -3,5 +3,5 @@
 
 #include "rules/field.h"
 
-/* How well the name fits the field: 0 not at all, higher is better. */
+/* Returns how well the name fits the field: 0 means not at all, and higher is better. */
 int field_guess(FieldId field, Text name);

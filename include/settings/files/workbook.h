@@ -10,18 +10,20 @@
 #include "base/arena.h"
 
 typedef struct WorkbookResult {
-        Text sheet;          /* absent: the archive is no workbook, and nothing was written */
+        /* The name of the converted sheet; absent if the archive is not a workbook, in which case nothing was
+         * written. */
+        Text sheet;
         Text other_sheets;   /* a warning, if the sheet was chosen among several */
-        Text formulas;       /* a warning, if some have no saved result */
+        Text formulas;       /* a warning, if some formulas have no saved result */
         bool needs_sheet;    /* the error is about the choice of the sheet */
 } WorkbookResult;
 
 typedef struct SheetWanted {
-        Text name; /* or its number; absent: the one that has by far the most cells */
-        /* Optional. If the first rows of some sheets pass this test, the choice is among those. */
+        Text name; /* The sheet's name or number. If absent, the sheet with by far the most cells is chosen. */
+        /* An optional test of a sheet's first rows. If any sheets pass it, the choice is made among those. */
         bool (*has_score)(const void *userdata, Text csv);
         const void *userdata;
 } SheetWanted;
 
-/* The result is set also after an error. */
+/* Writes the chosen sheet of the workbook in fd to csv. *result is set even after an error. */
 const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena, WorkbookResult *result) MUST_CHECK;
