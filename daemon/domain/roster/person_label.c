@@ -58,7 +58,7 @@ static bool is_among(Text word, Text choices, char separator)
 }
 
 /* Normalises a name, and replaces the punctuation in "ana.lima" or "Lima, Ana" with spaces. */
-static Text name_words(Text name, Arena *scratch)
+static Text name_to_plain_words(Text name, Arena *scratch)
 {
         const Text normal = name_normalize(scratch, name);
         Buffer b = buffer_in(scratch);
@@ -67,26 +67,26 @@ static Text name_words(Text name, Arena *scratch)
         return buffer_text(&b);
 }
 
-static bool name_adds(Text id, Text name, Arena *scratch)
+static bool name_adds_to_id(Text id, Text name, Arena *scratch)
 {
         if (name.len == 0)
                 return false;
-        const Text known = name_words(name, scratch);
-        for (Text rest = name_words(id, scratch), word; text_split(&rest, ' ', &word);)
+        const Text known = name_to_plain_words(name, scratch);
+        for (Text rest = name_to_plain_words(id, scratch), word; text_split(&rest, ' ', &word);)
                 if (word.len > 0 && !is_among(word, known, ' '))
                         return true;
         return false;
 }
 
-static Text added_name(const Roster *roster, Text id, Arena *scratch)
+static Text informative_name(const Roster *roster, Text id, Arena *scratch)
 {
         const Person *p = roster_named(roster, id);
-        return p && name_adds(id, p->name, scratch) ? p->name : TEXT_NONE;
+        return p && name_adds_to_id(id, p->name, scratch) ? p->name : TEXT_NONE;
 }
 
 Text person_label(const Roster *roster, Text id, Arena *arena)
 {
-        const Text name = added_name(roster, id, arena);
+        const Text name = informative_name(roster, id, arena);
         return name.data ? arena_join(arena, name, TEXT(" ("), id, TEXT(")")) : id;
 }
 
@@ -152,7 +152,7 @@ static bool phrase_matches(const Sentence *s, size_t at, const char *pattern)
 }
 
 /* Returns whether the ID cannot be mistaken for a count or a word, like 010403 or E1042. */
-static bool is_distinctive(Text id)
+static bool is_unmistakable_id(Text id)
 {
         size_t digits = 0;
         for (size_t i = 0; i < id.len; i++)
@@ -160,12 +160,12 @@ static bool is_distinctive(Text id)
         return digits >= NUMBER_DIGITS_MIN && (id.data[0] == '0' || char_is_letter(id.data[0]));
 }
 
-static bool means_person(const Sentence *s, size_t at, bool continues_list)
+static bool word_refers_to_person(const Sentence *s, size_t at, bool continues_list)
 {
         const Text before = at > 0 ? s->words[at - 1] : TEXT("");
         if (is_among(before, text_from(OTHER_NOUNS), '|') || text_starts(before, TEXT("--")))
                 return false;
-        if (is_distinctive(s->words[at]) || (continues_list && !phrase_matches(s, at, "% of")))
+        if (is_unmistakable_id(s->words[at]) || (continues_list && !phrase_matches(s, at, "% of")))
                 return true;
         for (size_t i = 0; i < COUNT_OF(PERSON_PHRASES); i++)
                 if (phrase_matches(s, at, PERSON_PHRASES[i]))
@@ -189,14 +189,14 @@ Text person_labels_insert(const Roster *roster, Text sentence, Arena *arena)
         Buffer b = buffer_in(arena);
         size_t copied = 0;
         for (size_t i = 0; i < s.count; i++) {
-                const Text id = s.words[i], name = added_name(roster, id, arena);
+                const Text id = s.words[i], name = informative_name(roster, id, arena);
                 if (!name.data)
                         continue;
                 const size_t start = (size_t)(id.data - sentence.data), end = start + id.len;
                 const Text gap = { sentence.data + copied, start - copied };
                 const bool is_named = text_ends(gap, arena_join(arena, name, TEXT(" ("))) ||
                                       text_ends(gap, arena_join(arena, name, TEXT(" has the id ")));
-                if (is_named || !means_person(&s, i, copied > 0 && is_list_gap(gap)))
+                if (is_named || !word_refers_to_person(&s, i, copied > 0 && is_list_gap(gap)))
                         continue;
                 /* Quoted text is cited from a file, so the name goes after the closing quote. */
                 const bool is_quoted = text_ends(gap, TEXT("\"")) && end < sentence.len && sentence.data[end] == '"';

@@ -41,7 +41,7 @@ static bool has_shape(const TerritoryCode *code, size_t at, const char *shape)
 }
 
 /* Returns the length of the word of letters that ends at offset `at`. */
-static size_t letters_before(const TerritoryCode *code, size_t at)
+static size_t letter_count_before(const TerritoryCode *code, size_t at)
 {
         size_t count = 0;
         while (count < at && char_is_letter(code->key.data[at - count - 1]) &&
@@ -67,7 +67,7 @@ static bool british_postcode_read(TerritoryCode *code, size_t digit, size_t area
         return false;
 }
 
-static void british_read(TerritoryCode *code, size_t digit, size_t area)
+static void british_postcode_or_district_read(TerritoryCode *code, size_t digit, size_t area)
 {
         code->is_postcode = british_postcode_read(code, digit, area);
         if (code->is_postcode)
@@ -87,13 +87,13 @@ TerritoryCode territory_code_read(Text written, Arena *arena)
                 digit++;
         if (digit == code.key.len)
                 return code;
-        const size_t area = letters_before(&code, digit);
+        const size_t area = letter_count_before(&code, digit);
         code.start = digit;
         if (has_shape(&code, digit, "00000") || has_shape(&code, digit, "000000000")) {
                 code.is_postcode = true;
                 code.separator = digit + ZIP_DIGITS;
         } else if (area == 1 || area == 2) {
-                british_read(&code, digit, area);
+                british_postcode_or_district_read(&code, digit, area);
         }
         return code;
 }
@@ -117,7 +117,7 @@ static Text country_skip(Text text)
 
 bool territory_code_is_area(const TerritoryCode *code)
 {
-        const size_t area = letters_before(code, code->key.len);
+        const size_t area = letter_count_before(code, code->key.len);
         return (area == 1 || area == 2) && country_skip((Text){ code->key.data, code->key.len - area }).len == 0;
 }
 
@@ -148,7 +148,7 @@ Text postcode_without_second_country(const TerritoryCode *code, Arena *arena)
         return arena_join(arena, (Text){ lead.data, lead.len - second.len }, text_from_offset(code->normal, lead.len));
 }
 
-Text postcode_in_corsica(const TerritoryCode *code, Arena *arena)
+Text postcode_corsican_alternative(const TerritoryCode *code, Arena *arena)
 {
         const Text number = text_from_offset(code->key, code->start);
         const char *other = NULL;

@@ -61,7 +61,7 @@ static bool has_range_shape(Text key)
 
 /* Returns the fraction of all codes that lie between the bounds. It divides only once, so that rounding leaves "60*"
  * and "60000-60999" exactly equal. */
-static double width_of(Text low, Text high)
+static double range_width(Text low, Text high)
 {
         double distance = 0, all = 1;
         for (size_t i = 0; i < low.len; i++) {
@@ -72,7 +72,7 @@ static double width_of(Text low, Text high)
         return (distance + 1) / all;
 }
 
-static PartKind kind_of(const TerritoryCode *code)
+static PartKind part_kind_classify(const TerritoryCode *code)
 {
         const Text key = code->key, low = { key.data, key.len / 2 };
         if (text_ends(key, TEXT("*")))
@@ -88,20 +88,20 @@ TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
         const TerritoryCode code = territory_code_read(item, scratch);
-        TerritoryPart part = { row, item, kind_of(&code), (unsigned)code.district };
+        TerritoryPart part = { row, item, part_kind_classify(&code), (unsigned)code.district };
         const size_t len = code.key.len - text_ends(code.key, TEXT("*"));
         part.high = arena_join(arena, (Text){ code.key.data, len }, ANY_ENDING);
         part.low = (Text){ part.high.data, part.kind == PART_RANGE ? len / 2 : len };
         if (part.kind == PART_RANGE)
                 part.high = text_from_offset(part.high, part.low.len + 1);
-        part.width = part.kind == PART_NAME ? 0 : width_of(part.low, part.high);
+        part.width = part.kind == PART_NAME ? 0 : range_width(part.low, part.high);
         return part;
 }
 
 int territory_part_precedence(const TerritoryPart *a, const TerritoryPart *b)
 {
         const int by_width = (a->width > b->width) - (a->width < b->width), by_kind = (int)a->kind - (int)b->kind;
-        return by_width ?: by_kind ?: territory_part_is_row(b) - territory_part_is_row(a);
+        return by_width ?: by_kind ?: territory_part_is_whole_row(b) - territory_part_is_whole_row(a);
 }
 
 /* ---- The index ---- */
@@ -112,7 +112,7 @@ static int part_order(const void *left, const void *right)
         return text_compare(a->low, b->low) ?: (a->row > b->row) - (a->row < b->row);
 }
 
-static void parts_link(TerritoryPart *parts, size_t count)
+static void parts_link_to_further_reaching(TerritoryPart *parts, size_t count)
 {
         for (size_t i = 1; i < count; i++) {
                 const TerritoryPart *before = &parts[i - 1];
@@ -127,7 +127,7 @@ static void parts_link(TerritoryPart *parts, size_t count)
 static bool is_only_literal(const TerritoryIndex *index, const TerritoryPart *part)
 {
         const bool is_code = part->kind == PART_AREA || part->kind == PART_CODE || part->kind == PART_NUMBER;
-        return territory_part_is_row(part) &&
+        return territory_part_is_whole_row(part) &&
                (part->kind == PART_NAME || (is_code && !name_index_find(index->patterns, part->written).data));
 }
 
@@ -151,7 +151,7 @@ void roster_index_territories(Roster *roster, Arena *arena)
                                 index->parts[index->count++] = part;
                 }
         qsort(index->parts, index->count, sizeof(TerritoryPart), part_order);
-        parts_link(index->parts, index->count);
+        parts_link_to_further_reaching(index->parts, index->count);
         roster->territory_index = index;
 }
 
@@ -192,7 +192,7 @@ static bool part_matches(const TerritoryIndex *index, const TerritoryPart *part,
                territory_code_breaks_at(code, len);
 }
 
-static MatchGrade part_grade(const TerritoryIndex *index, const TerritoryPart *part, const TerritoryCode *code)
+static MatchGrade part_match_grade(const TerritoryIndex *index, const TerritoryPart *part, const TerritoryCode *code)
 {
         const Text whole = { part->low.data, part->kind == PART_RANGE ? 2 * part->low.len + 1 : part->low.len };
         if (part->kind != PART_PREFIX && part->kind != PART_WORD && text_equal(code->key, whole))
@@ -204,7 +204,7 @@ static MatchGrade part_grade(const TerritoryIndex *index, const TerritoryPart *p
 
 /* Returns whether the part beats the best match so far. Of two prefixes that differ only in case, the one with the
  * same case as the value wins. */
-static bool is_better(const TerritorySearch *s, const TerritoryPart *part, MatchGrade grade)
+static bool beats_best_match(const TerritorySearch *s, const TerritoryPart *part, MatchGrade grade)
 {
         if (grade == MATCH_NONE || grade != s->grade)
                 return grade > s->grade;
@@ -223,8 +223,8 @@ static void parts_search(TerritorySearch *s, const TerritoryCode *code)
                         continue;
                 }
                 const bool is_in_force = !wall_before(s->at, part->row->from) && wall_before(s->at, part->row->until);
-                const MatchGrade grade = is_in_force ? part_grade(s->index, part, code) : MATCH_NONE;
-                if (is_better(s, part, grade)) {
+                const MatchGrade grade = is_in_force ? part_match_grade(s->index, part, code) : MATCH_NONE;
+                if (beats_best_match(s, part, grade)) {
                         s->best = part;
                         s->grade = grade;
                 }
@@ -239,7 +239,7 @@ static void spellings_search(TerritorySearch *s, Text spelling, Arena *scratch)
         if (!spelling.data)
                 return;
         const TerritoryCode code = territory_code_read(spelling, scratch);
-        const Text corsican = postcode_in_corsica(&code, scratch);
+        const Text corsican = postcode_corsican_alternative(&code, scratch);
         parts_search(s, &code);
         if (corsican.data) {
                 const TerritoryCode other = territory_code_read(corsican, scratch);

@@ -51,7 +51,7 @@ static const JsonValue *member_schema(const JsonValue *schema, const Segment *se
 
 /* Looks up the scale that the schema declares for a Decimal at this path. The schema describes the record's
  * "payload", so the path must begin there. */
-static bool declared_scale(const JsonValue *schema, const Path *path, int64_t *ret)
+static bool declared_scale_find(const JsonValue *schema, const Path *path, int64_t *ret)
 {
         if (!schema || !text_is(path->segments[0].key, "payload"))
                 return false;
@@ -62,7 +62,7 @@ static bool declared_scale(const JsonValue *schema, const Path *path, int64_t *r
                (json_integer(scale, ret) || text_integer(json_text(scale), ret));
 }
 
-static const JsonValue *parsed(Text json, Arena *arena)
+static const JsonValue *trusted_json_parse(Text json, Arena *arena)
 {
         const JsonValue *value = NULL;
         must(json_read_in(arena, json, &value) == JSON_FAULT_NONE);
@@ -79,12 +79,12 @@ static const JsonValue *decimal_read(const JsonValue *encoded, int64_t scale, Ar
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         decimal_put(&w, bytes, scale);
-        return parsed(buffer_text(&b), arena);
+        return trusted_json_parse(buffer_text(&b), arena);
 }
 
 /* Returns whether the value is Debezium's placeholder for an unchanged column. An array column has the placeholder
  * as its only item, and a binary column has it in base64. */
-static bool is_unavailable(const JsonValue *value)
+static bool is_unchanged_placeholder(const JsonValue *value)
 {
         const Text text = json_text(json_type(value) == JSON_ARRAY ? json_at(value, 0) : value);
         return text_equal(text, TEXT("__debezium_unavailable_value")) ||
@@ -96,9 +96,9 @@ const JsonValue *connect_value(const JsonValue *value, const JsonValue *schema, 
         const JsonType type = json_type(value);
         const JsonValue *number = NULL;
         int64_t scale;
-        if ((type == JSON_TEXT || type == JSON_ARRAY) && is_unavailable(value))
-                return parsed(TEXT("null"), arena);
-        if (type == JSON_TEXT && declared_scale(schema, path, &scale))
+        if ((type == JSON_TEXT || type == JSON_ARRAY) && is_unchanged_placeholder(value))
+                return trusted_json_parse(TEXT("null"), arena);
+        if (type == JSON_TEXT && declared_scale_find(schema, path, &scale))
                 number = decimal_read(value, scale, arena);
         else if (type == JSON_OBJECT && json_count(value) == 2 && json_integer(json_get(value, TEXT("scale")), &scale))
                 number = decimal_read(json_get(value, TEXT("value")), scale, arena);

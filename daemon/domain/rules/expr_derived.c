@@ -59,7 +59,7 @@ bool derived_parse(Parser *p, Node *node)
 
 /* ---- evaluation ---- */
 
-static const double *probabilities_of(const NamedModel *named, Response *r, Text text)
+static const double *probabilities_predict_cached(const NamedModel *named, Response *r, Text text)
 {
         const double *known = response_recall(r, named);
         if (known)
@@ -71,7 +71,7 @@ static const double *probabilities_of(const NamedModel *named, Response *r, Text
         return probabilities;
 }
 
-static Text threat_of(const ThreatFinder *finder, Response *r, Text text)
+static Text threat_find_cached(const ThreatFinder *finder, Response *r, Text text)
 {
         const Text *known = response_recall(r, finder);
         if (known)
@@ -99,8 +99,9 @@ Value derived_value(const Node *node, Response *r)
         if (text_is(source->text, WORDS_ERASED))
                 return empty;
         if (node->threats)
-                return (Value){ .type = VALUE_FLAG, .flag = threat_of(node->threats, r, source->text).data != NULL };
-        const double *probabilities = probabilities_of(node->model, r, source->text);
+                return (Value){ .type = VALUE_FLAG,
+                                .flag = threat_find_cached(node->threats, r, source->text).data != NULL };
+        const double *probabilities = probabilities_predict_cached(node->model, r, source->text);
         return probabilities ? (Value){ .type = VALUE_NUMBER, .number = model_round(probabilities[node->label]) }
                              : empty;
 }
@@ -111,7 +112,7 @@ size_t derived_words(const Node *node, bool is_true, Response *r, Arena *arena, 
         if (node->kind != NODE_COMPARED)
                 return 0;
         if (node->threats) {
-                ret[0] = grapheme_excerpt(arena, threat_of(node->threats, r, text), THREAT_CHARACTERS);
+                ret[0] = grapheme_excerpt(arena, threat_find_cached(node->threats, r, text), THREAT_CHARACTERS);
                 return ret[0].len > 0;
         }
         const bool is_low = ((node->comparisons & COMPARE_LESS) != 0) == is_true;

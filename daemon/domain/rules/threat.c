@@ -32,7 +32,7 @@ const ThreatFinder *threat_finder_new(Arena *arena)
 
 /* Returns the text from the last clause that begins with "I" or "we". The first clause does not count; the result is
  * absent if there is no other. */
-static Text last_clause(Text plain)
+static Text last_first_person_clause(Text plain)
 {
         static const char *const joints[] = { ", ", " so ", " and ", " but " };
         for (size_t at = plain.len; at-- > 1;) {
@@ -59,7 +59,7 @@ static bool is_threat(const ThreatFinder *finder, Text plain, Arena *scratch)
                         continue;
                 if (regex_search(finder->rows[i].innocent, plain, scratch) != TRUTH_TRUE)
                         return true;
-                const Text clause = i == 0 ? last_clause(plain) : TEXT_NONE;
+                const Text clause = i == 0 ? last_first_person_clause(plain) : TEXT_NONE;
                 if (clause.data && is_threat(finder, clause, scratch))
                         return true;
         }

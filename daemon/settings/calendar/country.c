@@ -14,7 +14,7 @@ enum {
 
 typedef int32_t DisplayName(const char *locale, const char *language, UChar *name, int32_t room, UErrorCode *status);
 
-static Text name_in(DisplayName *display, const char *language, Text locale, Arena *arena)
+static Text icu_display_name(DisplayName *display, const char *language, Text locale, Arena *arena)
 {
         UChar name[COUNTRY_NAME_BYTES_MAX];
         char utf8[COUNTRY_NAME_BYTES_MAX];
@@ -27,7 +27,7 @@ static Text name_in(DisplayName *display, const char *language, Text locale, Are
 Text language_name(Text tag, const Language *language, Arena *arena)
 {
         const Text name = tag.len > 0 && text_is_word(tag, "-_")
-                                  ? name_in(uloc_getDisplayLanguage, language_tag(language), tag, arena)
+                                  ? icu_display_name(uloc_getDisplayLanguage, language_tag(language), tag, arena)
                                   : TEXT_NONE;
         /* ICU echoes an unknown code in lower case. */
         return name.len == 0 || text_starts(arena_lower(arena, tag), name) ? tag : name;
@@ -50,7 +50,7 @@ const Language *language_parse(Text text, const Language *fallback)
         return fallback;
 }
 
-static NameIndex *codes_index(Arena *arena)
+static NameIndex *country_index_build(Arena *arena)
 {
         static const char *const LANGUAGES[] = { "en", "de", "es", "fr", "pt", "ar", "it", "nl" };
         /* Names that HR systems use and ICU lacks. */
@@ -72,7 +72,8 @@ static NameIndex *codes_index(Arena *arena)
                 name_index_add(index, code, code);
                 name_index_add(index, text_from(uloc_getISO3Country(locale.data)), code);
                 for (size_t i = 0; i < COUNT_OF(LANGUAGES); i++)
-                        name_index_add(index, name_in(uloc_getDisplayCountry, LANGUAGES[i], locale, arena), code);
+                        name_index_add(index, icu_display_name(uloc_getDisplayCountry, LANGUAGES[i], locale, arena),
+                                       code);
         }
         for (size_t i = 0; i < COUNT_OF(ALIASES); i++)
                 for (Text rest = text_from(ALIASES[i][1]), name; text_split(&rest, '|', &name);)
@@ -85,11 +86,11 @@ Text country_code(Countries *countries, Text name)
         if (name.len == 0)
                 return TEXT_NONE;
         if (!countries->codes)
-                countries->codes = codes_index(countries->arena);
+                countries->codes = country_index_build(countries->arena);
         return name_index_find(countries->codes, name);
 }
 
-static bool zones_agree(const Zone *a, const Zone *b, WallTime now)
+static bool zones_have_same_offsets(const Zone *a, const Zone *b, WallTime now)
 {
         for (int64_t quarter = 0; quarter < 4; quarter++) {
                 const WallTime at = wall_add(now, span_times(SPAN_DAY, 91 * quarter));
@@ -115,7 +116,7 @@ bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, Wal
                     !text_split(&line, '\t', &cell) || !text_split(&line, '\t', &cell) ||
                     zone_load(countries->zones, cell, &own) < 0)
                         continue;
-                if (zones_agree(own, zone, now))
+                if (zones_have_same_offsets(own, zone, now))
                         return true;
                 is_known = true;
         }

@@ -41,7 +41,7 @@ typedef struct PersonSearch {
 } PersonSearch;
 
 /* Joins `count` words from `first` into a lookup key, wrapping around after the last word. */
-static Text key_of(const TitleWords *words, size_t first, size_t count, Arena *arena)
+static Text key_from_words(const TitleWords *words, size_t first, size_t count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = first; i < first + count; i++) {
@@ -56,7 +56,7 @@ static void keys_add(PersonIndex *index, const Person *p, Text text, NameForm fo
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         const TitleWords words = title_words(text, scratch);
         for (size_t first = 0; first < words.count && (first == 0 || form == FORM_NAME); first++) {
-                Text key = arena_text(arena, key_of(&words, first, words.count, scratch));
+                Text key = arena_text(arena, key_from_words(&words, first, words.count, scratch));
                 index->keys = arena_grow(arena, index->keys, index->count, &index->capacity, sizeof(PersonKey));
                 index->keys[index->count++] = (PersonKey){ key, first == 0 ? form : FORM_ROTATED, p };
         }
@@ -127,9 +127,9 @@ static unsigned key_rank(const PersonSearch *s, const PersonKey *k)
 
 /* Returns whether these words of the title name anybody. Sets *ret to that person, or to NULL if two people match
  * equally. */
-static bool words_name(const PersonSearch *s, size_t first, size_t count, const Person **ret)
+static bool person_find_by_words(const PersonSearch *s, size_t first, size_t count, const Person **ret)
 {
-        Text key = key_of(&s->title, first, count, s->scratch);
+        Text key = key_from_words(&s->title, first, count, s->scratch);
         unsigned best = 0;
         for (const PersonKey *k = key_next(s, key, NULL); k; k = key_next(s, key, k)) {
                 if (k->form == FORM_ID && (first > 0 || !begins_with_id(s, k->person->id, count)))
@@ -145,7 +145,7 @@ static bool words_name(const PersonSearch *s, size_t first, size_t count, const 
 static const Person *person_of_address(const PersonSearch *s, Text address)
 {
         const TitleWords words = title_words(address, s->scratch);
-        Text key = key_of(&words, 0, words.count, s->scratch);
+        Text key = key_from_words(&words, 0, words.count, s->scratch);
         const Person *found = NULL;
         for (const PersonKey *k = key_next(s, key, NULL); k; k = key_next(s, key, k)) {
                 if (k->form != FORM_ADDRESS || !has_address(k->person, address))
@@ -168,7 +168,7 @@ static bool title_mentions(const PersonSearch *s, Text name)
 
 /* Returns whether the title seems to name somebody other than p, as in "Tom Weber: leave" or "Tom's vacation", or by
  * a colleague's given name. */
-static bool title_names_other(const PersonSearch *s, const Person *p)
+static bool title_names_someone_else(const PersonSearch *s, const Person *p)
 {
         const TitleWords *title = &s->title, own = title_words(p->name, s->scratch);
         bool is_leave = title_says_leave(title);
@@ -187,7 +187,7 @@ static bool title_names_other(const PersonSearch *s, const Person *p)
 
 /* Chooses between the organizer and the attendee. People invite their manager or delegate to their own leave, but
  * managers also enter leave for the people who report to them. */
-static const Person *person_by_role(const PersonSearch *s)
+static const Person *organizer_or_attendee_choose(const PersonSearch *s)
 {
         const IcsEvent *e = s->event;
         const Person *organizer = person_of_address(s, e->organizer), *attendee = person_of_address(s, e->attendee);
@@ -198,18 +198,18 @@ static const Person *person_by_role(const PersonSearch *s)
                 if (is_report || title_mentions(s, attendee ? attendee->name : e->attendee_name))
                         p = attendee;
         }
-        return p && !title_names_other(s, p) ? p : NULL;
+        return p && !title_names_someone_else(s, p) ? p : NULL;
 }
 
 /* Matches three words with a middle initial, so that "Ana M. Lima" finds Ana Lima. */
-static bool initial_name(const PersonSearch *s, size_t first, const Person **ret)
+static bool person_find_with_middle_initial(const PersonSearch *s, size_t first, const Person **ret)
 {
         const TitleWord *words = s->title.list + first;
         if (first + 2 >= s->title.count || words[1].key.len != 1 || !words[1].is_capitalised || words[2].sign != '.')
                 return false;
         PersonSearch shorter = *s;
         shorter.title.list[first + 1] = words[0];
-        return words_name(&shorter, first + 1, 2, ret);
+        return person_find_by_words(&shorter, first + 1, 2, ret);
 }
 
 const Person *event_person(const PersonIndex *index, const IcsEvent *e, WallTime at, Arena *scratch)
@@ -219,7 +219,8 @@ const Person *event_person(const PersonIndex *index, const IcsEvent *e, WallTime
         title_cut_stand_in(&s.title);
         for (size_t first = 0; first < s.title.count; first++)
                 for (size_t count = MIN_OF(s.title.count - first, (size_t)NAME_WORDS_MAX); count > 0; count--)
-                        if (words_name(&s, first, count, &named) || (count == 3 && initial_name(&s, first, &named)))
+                        if (person_find_by_words(&s, first, count, &named) ||
+                            (count == 3 && person_find_with_middle_initial(&s, first, &named)))
                                 return named;
-        return person_by_role(&s);
+        return organizer_or_attendee_choose(&s);
 }

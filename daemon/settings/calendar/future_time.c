@@ -6,7 +6,7 @@
 #include "values/spelling.h"
 
 /* Adds the missing unit of minutes: "1h30" becomes "1h30m". Any other text is returned unchanged. */
-static Text minutes_complete(Text text, Arena *arena)
+static Text minutes_unit_append(Text text, Arena *arena)
 {
         const bool lacks_unit =
                 text.len > 3 && text.data[text.len - 3] == 'h' && char_is_digit(text.data[text.len - 1]);
@@ -49,7 +49,7 @@ static const char *day_read(Text text, const Zone *zone, WallTime since, Arena *
 
 /* Appends the year of its next occurrence to a date such as "15 Feb". Returns an absent text unless the text is a
  * date without a year. */
-static Text year_complete(Text text, int64_t today, Arena *arena)
+static Text missing_year_append(Text text, int64_t today, Arena *arena)
 {
         const int year = civil_from_days(today).year;
         DateTime t;
@@ -73,11 +73,11 @@ const char *future_time_read(Text text, const TimeContext *context, Arena *arena
         Span span;
         WallTime at;
         DateTime written;
-        const bool may_be_span = span_parse(minutes_complete(lower, arena), &span);
+        const bool may_be_span = span_parse(minutes_unit_append(lower, arena), &span);
         const bool may_be_time = timestamp_said(plain, zone, since, true, &at);
         if (!may_be_span && !may_be_time) {
                 const Text dated =
-                        year_complete(plain, zone_day(zone, wall_later(context->now, context->after)), arena);
+                        missing_year_append(plain, zone_day(zone, wall_later(context->now, context->after)), arena);
                 return dated.data ? future_time_read(dated, context, arena, ret)
                                   : day_read(plain, zone, since, arena, ret);
         }

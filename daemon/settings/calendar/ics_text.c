@@ -40,7 +40,7 @@ static Text lines_unfold(Text content, Arena *arena)
         return buffer_text(&b);
 }
 
-static bool is_needed(Text name)
+static bool property_is_needed(Text name)
 {
         static const char *const names[] = { "UID",      "SEQUENCE",     "DTSTAMP",    "LAST-MODIFIED",
                                              "SUMMARY",  "CATEGORIES",   "STATUS",     "ORGANIZER",
@@ -112,7 +112,7 @@ const char *ics_text_prepare(Text content, Arena *arena, Text *ret)
                         has_begun = is_sound = component_begin(&f, line);
                 else if (text_is_in_any_case(name, "END") && line.data[name.len] == ':')
                         is_sound = component_end(&f, line);
-                else if (f.depth >= 2 && !is_empty && is_needed(name))
+                else if (f.depth >= 2 && !is_empty && property_is_needed(name))
                         line_keep(&f, line);
                 if (f.pieces > PIECES_MAX || f.zones > ZONES_MAX)
                         return TOO_LARGE;

@@ -12,7 +12,7 @@ static bool line_end_take(CsvScanner *s)
         return s->has_line_end;
 }
 
-static Text plain_cell(CsvScanner *s)
+static Text unquoted_cell_take(CsvScanner *s)
 {
         Text cell = { s->rest.data, 0 };
         while (cell.len < s->rest.len && cell.data[cell.len] != s->separator && cell.data[cell.len] != '\r' &&
@@ -33,7 +33,7 @@ static Text quotes_undouble(Arena *arena, Text cell)
 }
 
 /* Takes a quoted cell, whose opening quote has already been consumed. */
-static Text quoted_cell(CsvScanner *s)
+static Text quoted_cell_take(CsvScanner *s)
 {
         unsigned lines = 0;
         for (size_t i = 0; i < s->rest.len; i++) {
@@ -56,9 +56,9 @@ static Text cell_take(CsvScanner *s)
                 s->rest = text_from_offset(s->rest, 1);
         const char *start = s->rest.data;
         if (!text_scan(&s->rest, "\"") && !text_scan(&s->rest, "=\""))
-                return plain_cell(s);
-        Text cell = quoted_cell(s);
-        if (s->fault || text_trim(plain_cell(s)).len == 0)
+                return unquoted_cell_take(s);
+        Text cell = quoted_cell_take(s);
+        if (s->fault || text_trim(unquoted_cell_take(s)).len == 0)
                 return cell;
         /* Text follows the closing quote. In a cell like `"Joe" Marsh`, the quotes are part of the value. But if
          * they enclose a separator, a closing quote is missing. */
@@ -68,7 +68,7 @@ static Text cell_take(CsvScanner *s)
 }
 
 /* Replaces Unicode spaces in the cell with ASCII spaces. */
-static Text spaces_plain(Arena *arena, Text cell)
+static Text spaces_normalize(Arena *arena, Text cell)
 {
         size_t at = 0;
         while (at < cell.len && ((unsigned char)cell.data[at] < 0x80 || text_blank_bytes(cell, at) == 0))
@@ -87,7 +87,7 @@ static Text spaces_plain(Arena *arena, Text cell)
  * "=""0049""", '+49. */
 static Text cell_clean(Arena *arena, Text written)
 {
-        Text cell = spaces_plain(arena, text_trim(written));
+        Text cell = spaces_normalize(arena, text_trim(written));
         if (cell.len > 3 && text_starts(cell, TEXT("=\"")) && cell.data[cell.len - 1] == '"')
                 return (Text){ cell.data + 2, cell.len - 3 };
         if (cell.len > 2 && cell.data[0] == '"' && memchr(cell.data + 1, '"', cell.len - 1) == cell.data + cell.len - 1)

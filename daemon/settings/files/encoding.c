@@ -10,7 +10,7 @@ enum {
 };
 
 /* Appends the bytes to b as UTF-8. A code unit that cannot be converted becomes U+FFFD. */
-static void convert(iconv_t converter, size_t unit_bytes, Text bytes, Buffer *b)
+static void utf8_convert_append(iconv_t converter, size_t unit_bytes, Text bytes, Buffer *b)
 {
         char *in = (char *)(uintptr_t)bytes.data;
         size_t in_left = bytes.len, room = bytes.len * UTF8_GROWTH, out_left = room;
@@ -27,7 +27,7 @@ static void convert(iconv_t converter, size_t unit_bytes, Text bytes, Buffer *b)
 
 /* Returns the iconv name of the text's UTF-16 or UTF-32 encoding, or NULL for any other. Without a byte order mark,
  * UTF-16 is recognised by the NUL in every other byte of ASCII text. */
-static const char *wide_encoding(Text bytes)
+static const char *wide_encoding_detect(Text bytes)
 {
         size_t zeros[2] = { 0 }, sniffed = MIN_OF(bytes.len, (size_t)SNIFF_BYTES);
         if (text_starts(bytes, TEXT("\xff\xfe\0\0")) || text_starts(bytes, TEXT("\0\0\xfe\xff")))
@@ -43,19 +43,19 @@ static const char *wide_encoding(Text bytes)
 
 Text text_decode_unicode(Arena *arena, Text bytes)
 {
-        const char *encoding = wide_encoding(bytes);
+        const char *encoding = wide_encoding_detect(bytes);
         iconv_t converter = encoding ? iconv_open("UTF-8", encoding) : (iconv_t)-1;
         if (converter == (iconv_t)-1)
                 return text_without_bom(bytes);
         Buffer b = buffer_in(arena);
-        convert(converter, strcmp(encoding, "UTF-32") == 0 ? 4 : 2, bytes, &b);
+        utf8_convert_append(converter, strcmp(encoding, "UTF-32") == 0 ? 4 : 2, bytes, &b);
         (void)iconv_close(converter);
         return text_without_bom(buffer_text(&b));
 }
 
 /* Returns whether the bytes are text, but not UTF-8. Any low control byte marks a binary file, because such files,
  * for example Protobuf descriptor sets, do not always contain a NUL. */
-static bool is_legacy_text(Text bytes)
+static bool is_non_utf8_text(Text bytes)
 {
         if (bytes.len == 0 || text_is_utf8(bytes))
                 return false;
@@ -69,7 +69,7 @@ static bool is_legacy_text(Text bytes)
 Text text_decode(Arena *arena, Text bytes)
 {
         Text rest = text_decode_unicode(arena, bytes), line;
-        iconv_t converter = is_legacy_text(rest) ? iconv_open("UTF-8", "WINDOWS-1252") : (iconv_t)-1;
+        iconv_t converter = is_non_utf8_text(rest) ? iconv_open("UTF-8", "WINDOWS-1252") : (iconv_t)-1;
         if (converter == (iconv_t)-1)
                 return rest;
         Buffer b = buffer_in(arena);
@@ -77,7 +77,7 @@ Text text_decode(Arena *arena, Text bytes)
                 if (text_is_utf8(line))
                         buffer_put(&b, line);
                 else
-                        convert(converter, 1, line, &b);
+                        utf8_convert_append(converter, 1, line, &b);
                 if (rest.data)
                         buffer_put_char(&b, '\n');
         }
@@ -106,7 +106,7 @@ static bool is_plausible_1252(Text line)
 
 unsigned text_undecodable_line(Text bytes)
 {
-        Text rest = is_legacy_text(bytes) ? text_without_bom(bytes) : TEXT_NONE, line;
+        Text rest = is_non_utf8_text(bytes) ? text_without_bom(bytes) : TEXT_NONE, line;
         for (unsigned number = 1; text_split(&rest, '\n', &line); number++)
                 if (!text_is_utf8(line) && !is_plausible_1252(line))
                         return number;

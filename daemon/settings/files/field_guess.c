@@ -38,7 +38,7 @@ static const struct {
         [FIELD_CONTACT_ME] = { "contact me|may contact|call me|callback" },
 };
 
-static bool contains(Text text, Text word)
+static bool contains_ignoring_case(Text text, Text word)
 {
         for (size_t i = 0; i + word.len <= text.len; i++)
                 if (strncasecmp(text.data + i, word.data, word.len) == 0)
@@ -56,7 +56,7 @@ int field_guess(FieldId field, Text name)
                 if (csv_heading_equal(name, known))
                         return rank;
         for (Text rest = text_from(GUESSES[field].words), word; text_split(&rest, '|', &word);)
-                if (contains(name, word))
+                if (contains_ignoring_case(name, word))
                         return 1;
         return 0;
 }

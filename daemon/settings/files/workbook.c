@@ -70,7 +70,7 @@ static bool attribute_is_true(const char **attributes, const char *name)
 
 /* ---- The list of sheets ---- */
 
-static bool relation_start(void *userdata, Text name UNUSED, const char **attributes)
+static bool on_relation_element(void *userdata, Text name UNUSED, const char **attributes)
 {
         Workbook *w = userdata;
         const Text type = xml_attribute(attributes, "Type"), id = xml_attribute(attributes, "Id");
@@ -91,7 +91,7 @@ static bool relation_start(void *userdata, Text name UNUSED, const char **attrib
         return true;
 }
 
-static bool workbook_start(void *userdata, Text name, const char **attributes)
+static bool on_workbook_element(void *userdata, Text name, const char **attributes)
 {
         Workbook *w = userdata;
         w->counts_from_1904 |= attribute_is_true(attributes, "date1904");
@@ -108,9 +108,9 @@ static bool workbook_start(void *userdata, Text name, const char **attributes)
 
 /* Reads the list of sheets and the paths of the other parts. If the archive is not a workbook, it succeeds with no
  * sheets. */
-static const char *index_read(Workbook *w)
+static const char *sheet_list_read(Workbook *w)
 {
-        static const XmlHandlers RELATIONS = { relation_start, NULL, INDEX_MIB_MAX };
+        static const XmlHandlers RELATIONS = { on_relation_element, NULL, INDEX_MIB_MAX };
         const Text root = TEXT("_rels/.rels");
         const char *fault = xml_part_exists(w->archive, root) ? xml_part_read(w->archive, root, &RELATIONS, w) : NULL;
         if (fault || !w->path.data || !text_ends(w->path, TEXT(".xml")))
@@ -119,7 +119,7 @@ static const char *index_read(Workbook *w)
         w->folder = (Text){ w->path.data, slash ? (size_t)(slash + 1 - w->path.data) : 0 };
         const Text relations = arena_join(w->arena, w->folder, TEXT("_rels/"), text_from_offset(w->path, w->folder.len),
                                           TEXT(".rels"));
-        fault = xml_part_read(w->archive, w->path, &(XmlHandlers){ workbook_start, NULL, INDEX_MIB_MAX }, w);
+        fault = xml_part_read(w->archive, w->path, &(XmlHandlers){ on_workbook_element, NULL, INDEX_MIB_MAX }, w);
         if (w->sheet_count > SHEETS_MAX)
                 return "the workbook has too many sheets (limit: 1024); save the sheet as CSV";
         return fault || w->sheet_count == 0 ? fault : xml_part_read(w->archive, relations, &RELATIONS, w);
@@ -129,7 +129,7 @@ static const char *index_read(Workbook *w)
 
 /* Classifies an Excel format code as number, date or time. Quoted and escaped characters are literal, and brackets
  * hold a colour, a condition or a locale, so all these are skipped. */
-static NumberFormat format_of_code(Text code)
+static NumberFormat format_code_classify(Text code)
 {
         bool has_day = false, has_month = false, has_time = false;
         for (size_t i = 0; i < code.len; i++) {
@@ -146,26 +146,26 @@ static NumberFormat format_of_code(Text code)
         return has_day || (has_month && !has_time) ? FORMAT_DATE : has_time ? FORMAT_TIME : FORMAT_NUMBER;
 }
 
-static bool style_start(void *userdata, Text name, const char **attributes)
+static bool on_style_element_start(void *userdata, Text name, const char **attributes)
 {
         Workbook *w = userdata;
         const int64_t id = attribute_number(attributes, "numFmtId", 0);
         w->is_in_styles |= text_is(name, "cellXfs");
         if (text_is(name, "numFmt") && id < FORMATS_MAX)
-                w->formats[id] = (uint8_t)format_of_code(xml_attribute(attributes, "formatCode"));
+                w->formats[id] = (uint8_t)format_code_classify(xml_attribute(attributes, "formatCode"));
         else if (text_is(name, "xf") && w->is_in_styles)
                 buffer_put_char(&w->styles, (char)(id < FORMATS_MAX ? w->formats[id] : FORMAT_NUMBER));
         return true;
 }
 
-static bool style_end(void *userdata UNUSED, Text name, Text content UNUSED)
+static bool on_style_element_end(void *userdata UNUSED, Text name, Text content UNUSED)
 {
         return !text_is(name, "cellXfs");
 }
 
 /* Appends to the current text, and decodes escapes like _x000D_, which Excel uses because XML cannot hold control
  * characters. */
-static void text_put(Workbook *w, Text text)
+static void text_append_unescaped(Workbook *w, Text text)
 {
         for (size_t i = 0; i < text.len && !w->is_phonetic && w->text.len < TEXT_BYTES_MAX; i++) {
                 const char *at = text.data + i;
@@ -180,18 +180,18 @@ static void text_put(Workbook *w, Text text)
         }
 }
 
-static bool string_start(void *userdata, Text name, const char **attributes UNUSED)
+static bool on_string_element_start(void *userdata, Text name, const char **attributes UNUSED)
 {
         ((Workbook *)userdata)->is_phonetic |= text_is(name, "rPh");
         return true;
 }
 
-static bool string_end(void *userdata, Text name, Text content)
+static bool on_string_element_end(void *userdata, Text name, Text content)
 {
         Workbook *w = userdata;
         w->is_phonetic &= !text_is(name, "rPh");
         if (text_is(name, "t"))
-                text_put(w, content);
+                text_append_unescaped(w, content);
         if (!text_is(name, "si"))
                 return true;
         w->has_too_many_strings = w->string_count == STRINGS_MAX;
@@ -203,14 +203,14 @@ static bool string_end(void *userdata, Text name, Text content)
         return true;
 }
 
-static const char *shared_parts_read(Workbook *w)
+static const char *styles_and_strings_read(Workbook *w)
 {
         static const uint8_t BUILT_IN[][3] = {
                 { 14, 22, FORMAT_DATE }, { 18, 21, FORMAT_TIME }, { 27, 36, FORMAT_DATE }, { 32, 33, FORMAT_TIME },
                 { 45, 47, FORMAT_TIME }, { 50, 58, FORMAT_DATE }, { 71, 81, FORMAT_DATE },
         };
-        static const XmlHandlers STYLES = { style_start, style_end, STYLES_MIB_MAX },
-                                 STRINGS = { string_start, string_end, STRINGS_MIB_MAX };
+        static const XmlHandlers STYLES = { on_style_element_start, on_style_element_end, STYLES_MIB_MAX },
+                                 STRINGS = { on_string_element_start, on_string_element_end, STRINGS_MIB_MAX };
         const char *fault = NULL;
         for (size_t i = 0; i < COUNT_OF(BUILT_IN); i++)
                 memset(w->formats + BUILT_IN[i][0], BUILT_IN[i][2], 1U + BUILT_IN[i][1] - BUILT_IN[i][0]);
@@ -286,7 +286,7 @@ static Text cell_text(SheetPass *p, char buffer[static 64])
         return TEXT("");
 }
 
-static void columns_fill(SheetPass *p, int64_t column)
+static void commas_write_up_to(SheetPass *p, int64_t column)
 {
         for (; p->written_columns < column; p->written_columns++, p->bytes++)
                 if (p->written_columns > 0)
@@ -309,7 +309,7 @@ static void cell_end(SheetPass *p)
                 return;
         if (p->column <= p->written_columns)
                 p->fault = "the workbook is damaged: its cells are out of order";
-        columns_fill(p, p->column);
+        commas_write_up_to(p, p->column);
         (void)putc_unlocked('"', p->csv);
         for (size_t i = 0; i < text.len; i++) {
                 if (text.data[i] == '"')
@@ -338,7 +338,7 @@ static void cell_start(SheetPass *p, const char **attributes)
         p->w->text.len = 0;
 }
 
-static bool sheet_start(void *userdata, Text name, const char **attributes)
+static bool on_sheet_element_start(void *userdata, Text name, const char **attributes)
 {
         SheetPass *p = userdata;
         if (text_is(name, "c")) {
@@ -352,20 +352,20 @@ static bool sheet_start(void *userdata, Text name, const char **attributes)
                 p->column = p->written_columns = 0;
         }
         p->has_formula |= text_is(name, "f");
-        return string_start(p->w, name, attributes) && !p->fault;
+        return on_string_element_start(p->w, name, attributes) && !p->fault;
 }
 
-static bool sheet_end(void *userdata, Text name, Text content)
+static bool on_sheet_element_end(void *userdata, Text name, Text content)
 {
         SheetPass *p = userdata;
         if (text_is(name, "v") || text_is(name, "t")) {
-                text_put(p->w, content);
+                text_append_unescaped(p->w, content);
         } else if (text_is(name, "c")) {
                 cell_end(p);
         } else if (text_is(name, "row")) {
                 p->filled_rows += p->written_columns > 0;
                 if (p->csv && p->written_columns > 0)
-                        columns_fill(p, p->sheet->width);
+                        commas_write_up_to(p, p->sheet->width);
                 if (p->csv)
                         (void)putc_unlocked('\n', p->csv);
         }
@@ -375,7 +375,7 @@ static bool sheet_end(void *userdata, Text name, Text content)
 
 static const char *sheet_read(SheetPass *p)
 {
-        static const XmlHandlers CELLS = { sheet_start, sheet_end, SHEET_MIB_MAX };
+        static const XmlHandlers CELLS = { on_sheet_element_start, on_sheet_element_end, SHEET_MIB_MAX };
         const char *fault = p->sheet->path.data ? xml_part_read(p->w->archive, p->sheet->path, &CELLS, p) : NULL;
         return fault ? fault : p->fault;
 }
@@ -462,10 +462,10 @@ const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena,
         *result = (WorkbookResult){ 0 };
         const char *fault = xml_archive_open(fd, memory, &archive);
         *w = (Workbook){ memory, archive, .styles = buffer_in(memory), .text = buffer_in(memory) };
-        fault = fault ? fault : index_read(w);
+        fault = fault ? fault : sheet_list_read(w);
         if (!fault && w->sheet_count == 0)
                 return NULL;
-        fault = fault ? fault : shared_parts_read(w);
+        fault = fault ? fault : styles_and_strings_read(w);
         if (!fault)
                 fault = sheet.name.data ? sheet_find(w, sheet.name, result, &pass.sheet)
                                         : sheet_choose(w, sheet, result, &pass.sheet);

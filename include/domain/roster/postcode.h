@@ -29,4 +29,4 @@ bool territory_code_is_number(const TerritoryCode *code);
 Text postcode_without_country(const TerritoryCode *code);                      /* "D-86150" becomes "86150". */
 Text postcode_without_second_country(const TerritoryCode *code, Arena *arena); /* "DE D-86150" becomes "DE 86150". */
 /* "20200" becomes "2b", and "2B000" becomes "20200". */
-Text postcode_in_corsica(const TerritoryCode *code, Arena *arena);
+Text postcode_corsican_alternative(const TerritoryCode *code, Arena *arena);

@@ -42,7 +42,7 @@ typedef struct TerritoryIndex {
 bool territory_item_next(Text *rest, Text *ret);
 TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena);
 
-static inline bool territory_part_is_row(const TerritoryPart *part)
+static inline bool territory_part_is_whole_row(const TerritoryPart *part)
 {
         return part->written.len == part->row->pattern.len;
 }

@@ -68,7 +68,7 @@ static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
         const bool is_nested = a->width > b->width ? text_compare(b->high, a->high) <= 0
                                                    : a->width < b->width && text_equal(a->low, b->low);
         if (a->kind != PART_RANGE && b->kind != PART_RANGE &&
-            (a->kind != b->kind || (territory_part_is_row(a) && territory_part_is_row(b))))
+            (a->kind != b->kind || (territory_part_is_whole_row(a) && territory_part_is_whole_row(b))))
                 return false;
         if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict) /* "Portland, OR" and "Salem, OR" */
                 return false;
@@ -183,7 +183,7 @@ static void former_names_check(Loader *l)
         size_t count = 0;
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++) {
                 bool *named = &is_named[part->row - roster->territories];
-                if (*named || !part->row->is_strict || (part->kind != PART_RANGE && territory_part_is_row(part)))
+                if (*named || !part->row->is_strict || (part->kind != PART_RANGE && territory_part_is_whole_row(part)))
                         continue;
                 *named = true;
                 if (++count <= NAMED_ROWS_MAX)
@@ -205,7 +205,7 @@ static bool is_pattern(const TerritoryIndex *index, Text pattern)
 {
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++)
                 if (text_equal(part->row->pattern, pattern))
-                        return part->kind == PART_RANGE || !territory_part_is_row(part) ||
+                        return part->kind == PART_RANGE || !territory_part_is_whole_row(part) ||
                                text_ends(pattern, TEXT("*"));
         return false;
 }
