@@ -135,9 +135,11 @@ static Sentence sentence_split(const Roster *roster, Text text, Arena *arena)
 
 static bool word_matches(const Sentence *s, Text word, Text choices)
 {
-        return text_is(choices, "%") || text_is(choices, "*") || is_among(word, choices, '|') ||
-               (word.data[0] == '#' && is_among(TEXT("#"), choices, '|')) ||
-               (is_among(TEXT("@"), choices, '|') && (roster_named(s->roster, word) || roster_group(s->roster, word)));
+        if (text_is(choices, "%") || text_is(choices, "*") || is_among(word, choices, '|'))
+                return true;
+        if (word.data[0] == '#' && is_among(TEXT("#"), choices, '|'))
+                return true;
+        return is_among(TEXT("@"), choices, '|') && (roster_named(s->roster, word) || roster_group(s->roster, word));
 }
 
 static bool phrase_matches(const Sentence *s, size_t at, const char *pattern)

@@ -70,12 +70,16 @@ static bool british_postcode_read(TerritoryCode *code, size_t digit, size_t area
 static void british_postcode_or_district_read(TerritoryCode *code, size_t digit, size_t area)
 {
         code->is_postcode = british_postcode_read(code, digit, area);
-        if (code->is_postcode)
+        if (code->is_postcode) {
                 code->start = digit - area;
-        else if (!territory_code_has_space_at(code, digit))
-                code->district = has_shape(code, digit, "0") || has_shape(code, digit, "0a") ? digit + 1
-                                 : has_shape(code, digit, "00")                              ? digit + 2
-                                                                                             : 0;
+                return;
+        }
+        if (territory_code_has_space_at(code, digit))
+                return;
+        if (has_shape(code, digit, "0") || has_shape(code, digit, "0a"))
+                code->district = digit + 1;
+        else
+                code->district = has_shape(code, digit, "00") ? digit + 2 : 0;
 }
 
 TerritoryCode territory_code_read(Text written, Arena *arena)
@@ -128,8 +132,11 @@ bool territory_code_is_number(const TerritoryCode *code)
         size_t digits = 0;
         while (digits < number.len && char_is_digit(number.data[digits]))
                 digits++;
-        return (digits == number.len || text_is(number, "2a") || text_is(number, "2b")) &&
-               (country_skip(lead).len == 0 || (lead.len == strlen("at ") && text_ends(lead, TEXT(" "))));
+        const bool is_numeric = digits == number.len || text_is(number, "2a") || text_is(number, "2b");
+        if (!is_numeric)
+                return false;
+        const bool has_two_letter_prefix = lead.len == strlen("at ") && text_ends(lead, TEXT(" "));
+        return country_skip(lead).len == 0 || has_two_letter_prefix;
 }
 
 Text postcode_without_country(const TerritoryCode *code)

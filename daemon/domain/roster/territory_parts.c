@@ -188,8 +188,9 @@ static bool part_matches(const TerritoryIndex *index, const TerritoryPart *part,
         if (part->kind == PART_PREFIX || (part->kind == PART_WORD && territory_code_has_space_at(code, len)))
                 return true;
         const bool is_code = part->kind == PART_WORD ? part->district > 0 : part->kind != PART_NAME;
-        return is_code && !is_name && (code->is_postcode || !part->row->is_strict) &&
-               territory_code_breaks_at(code, len);
+        if (!is_code || is_name)
+                return false;
+        return (code->is_postcode || !part->row->is_strict) && territory_code_breaks_at(code, len);
 }
 
 static MatchGrade part_match_grade(const TerritoryIndex *index, const TerritoryPart *part, const TerritoryCode *code)
@@ -209,8 +210,10 @@ static bool beats_best_match(const TerritorySearch *s, const TerritoryPart *part
         if (grade == MATCH_NONE || grade != s->grade)
                 return grade > s->grade;
         const int order = territory_part_precedence(part, s->best);
-        return order < 0 || (order == 0 && part->kind != PART_NAME && text_ends(part->written, TEXT("*")) &&
-                             text_starts(s->written, (Text){ part->written.data, part->written.len - 1 }));
+        if (order != 0)
+                return order < 0;
+        const bool is_prefix = part->kind != PART_NAME && text_ends(part->written, TEXT("*"));
+        return is_prefix && text_starts(s->written, (Text){ part->written.data, part->written.len - 1 });
 }
 
 static void parts_search(TerritorySearch *s, const TerritoryCode *code)

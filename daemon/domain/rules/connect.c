@@ -9,8 +9,9 @@ enum {
 
 static bool row_is_debezium(const JsonValue *row)
 {
-        return json_get(row, TEXT("__deleted")) || json_get(row, TEXT("__op")) ||
-               (json_get(row, TEXT("op")) && (json_get(row, TEXT("after")) || json_get(row, TEXT("before"))));
+        if (json_get(row, TEXT("__deleted")) || json_get(row, TEXT("__op")))
+                return true;
+        return json_get(row, TEXT("op")) && (json_get(row, TEXT("after")) || json_get(row, TEXT("before")));
 }
 
 bool connect_is_debezium(const JsonValue *record)

@@ -71,10 +71,11 @@ static Text sentence_take(Text *rest)
 {
         Text sentence = text_cut(*rest, SENTENCE_BYTES_MAX);
         size_t end = 0;
-        while (end < sentence.len && !strchr(".!?;\n", sentence.data[end]))
-                end += end + 2 < sentence.len && sentence.data[end + 1] == '.' && char_is_digit(sentence.data[end + 2])
-                               ? 2
-                               : 1;
+        while (end < sentence.len && !strchr(".!?;\n", sentence.data[end])) {
+                const bool precedes_decimal_point = end + 2 < sentence.len && sentence.data[end + 1] == '.' &&
+                                                    char_is_digit(sentence.data[end + 2]);
+                end += precedes_decimal_point ? 2 : 1;
+        }
         *rest = text_from_offset(*rest, end < sentence.len ? end + 1 : end);
         sentence.len = end;
         return sentence;

@@ -112,9 +112,11 @@ bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, Wal
         bool is_known = false;
         for (Text rest = countries->zone_table, line, cell; text_split(&rest, '\n', &line);) {
                 const Zone *own;
-                if (!text_split(&line, '\t', &cell) || !text_is_in_any_case(cell, code.data) ||
-                    !text_split(&line, '\t', &cell) || !text_split(&line, '\t', &cell) ||
-                    zone_load(countries->zones, cell, &own) < 0)
+                if (!text_split(&line, '\t', &cell) || !text_is_in_any_case(cell, code.data))
+                        continue;
+                Text coordinates;
+                const bool has_zone = text_split(&line, '\t', &coordinates) && text_split(&line, '\t', &cell);
+                if (!has_zone || zone_load(countries->zones, cell, &own) < 0)
                         continue;
                 if (zones_have_same_offsets(own, zone, now))
                         return true;

@@ -110,8 +110,12 @@ static bool begins_with_id(const PersonSearch *s, Text id, size_t words)
         if (title.len < id.len || strncasecmp(title.data, id.data, id.len) != 0)
                 return false;
         Text rest = text_trim(text_from_offset(title, id.len));
-        return rest.len == 0 || rest.data[0] == ':' ||
-               (title.data[id.len] == ' ' && !(character_is_capital(rest.data) && title_may_be_name(&s->title, words)));
+        if (rest.len == 0 || rest.data[0] == ':')
+                return true;
+        if (title.data[id.len] != ' ')
+                return false;
+        const bool surname_follows = character_is_capital(rest.data) && title_may_be_name(&s->title, words);
+        return !surname_follows;
 }
 
 /* Ranks people with equal keys, higher being better: first by NameForm, then by an exact match of accents, then by

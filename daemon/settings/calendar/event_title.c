@@ -130,6 +130,8 @@ void title_cut_stand_in(TitleWords *title)
 
 bool title_may_be_name(const TitleWords *title, size_t at)
 {
-        return at < title->count && title->list[at].is_capitalised && phrase_find(title, 0, PREPOSITIONS) > at &&
-               !phrase_is_at(title, at, LEAVE) && !phrase_is_at(title, at, COMMON);
+        if (at >= title->count || !title->list[at].is_capitalised)
+                return false;
+        const bool precedes_prepositions = phrase_find(title, 0, PREPOSITIONS) > at;
+        return precedes_prepositions && !phrase_is_at(title, at, LEAVE) && !phrase_is_at(title, at, COMMON);
 }

@@ -98,7 +98,8 @@ static bool is_plausible_1252(Text line)
                         continue;
                 bool is_in_word = i > 0 && i + 1 < line.len && char_is_letter(line.data[i - 1]) &&
                                   char_is_letter(line.data[i + 1]);
-                if (run > 3 || strchr(unassigned, byte) || (is_in_word && byte < 0xc0 && !strchr(in_words, byte)))
+                const bool is_symbol_in_word = is_in_word && byte < 0xc0 && !strchr(in_words, byte);
+                if (run > 3 || strchr(unassigned, byte) || is_symbol_in_word)
                         return false;
         }
         return true;

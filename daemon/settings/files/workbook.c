@@ -143,7 +143,9 @@ static NumberFormat format_code_classify(Text code)
                 has_month |= c == 'm';
                 has_time |= c == 'h' || c == 's' || c == ':';
         }
-        return has_day || (has_month && !has_time) ? FORMAT_DATE : has_time ? FORMAT_TIME : FORMAT_NUMBER;
+        if (has_day || (has_month && !has_time))
+                return FORMAT_DATE;
+        return has_time ? FORMAT_TIME : FORMAT_NUMBER;
 }
 
 static bool on_style_element_start(void *userdata, Text name, const char **attributes)
@@ -175,7 +177,9 @@ static void text_append_unescaped(Workbook *w, Text text)
                 }
                 const uint32_t code = (uint32_t)strtoul(at + 2, NULL, 16);
                 const bool is_control = code < ' ' && code != '\r' && code != '\n';
-                buffer_put_character(&w->text, is_control ? ' ' : code >> 11 == 0x1b ? 0xfffd : code);
+                const bool is_surrogate = code >= 0xd800 && code <= 0xdfff;
+                const uint32_t valid = is_surrogate ? 0xfffd : code;
+                buffer_put_character(&w->text, is_control ? ' ' : valid);
                 i += 6;
         }
 }
@@ -270,7 +274,8 @@ static Text cell_text(SheetPass *p, char buffer[static 64])
         int64_t index;
         /* Libraries that write formulas cannot compute them, and store nothing or 0. */
         p->sheet->has_results |= p->has_formula && text.len > 0 && !text_is(text, "0");
-        if (p->has_formula && p->type == 'n' && (text.len == 0 || (p->w->is_uncalculated && !p->sheet->has_results))) {
+        const bool lacks_result = text.len == 0 || (p->w->is_uncalculated && !p->sheet->has_results);
+        if (p->has_formula && p->type == 'n' && lacks_result) {
                 p->uncalculated++;
                 return TEXT("");
         }
