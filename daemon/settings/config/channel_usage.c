@@ -33,7 +33,8 @@ void load_channel_usage(Loader *l)
         }
 }
 
-/* A webhook that is not a text message leads to a system, which has its own way to record a call. */
+/* Returns whether the channel's readers have a way to record a call. A webhook that does not send an SMS leads to
+ * another system, which is assumed to have its own way. */
 static bool offers_response(const Config *config, const Channel *channel)
 {
         return config->web.listen.data || (config->inbox.address.data && !channel->is_team) || channel->has_buttons ||

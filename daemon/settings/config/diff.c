@@ -29,7 +29,7 @@ static Text path_index(const Differ *d, Text path, Text key)
 
 static void settings_compare(Differ *d, Text path, const Setting *was, const Setting *is);
 
-/* One text is the same as a list of that text. */
+/* Formats a value for comparison. A list of one item is formatted like that item alone, because they mean the same. */
 static Text value_text(const Differ *d, const Setting *s)
 {
         Buffer b = buffer_in(d->arena);
@@ -59,7 +59,8 @@ static void groups_compare(Differ *d, Text path, const Setting *was, const Setti
 {
         must(was || is);
         const size_t count = d->diff.count;
-        /* The path has the name. The defaults of a new or removed group would bury what was written. */
+        /* Skip the member `name` if the path already shows it. Skip the defaults of a new or removed group, because
+         * they would bury what the user wrote. */
         const bool has_name = text_ends(path, TEXT("]")), skips_defaults = !was || !is;
         for (const Setting *s = is ? is->first : NULL; s; s = s->next)
                 if (!(skips_defaults && s->is_default) && !(has_name && text_is(s->name, "name")))
@@ -99,7 +100,8 @@ static bool all_have_names(Elements list)
         return true;
 }
 
-/* The search continues where the last one ended, so a list in the same order takes one pass. */
+/* Compares list elements by name. Each search continues where the last one ended, so lists in the same order take
+ * one pass. */
 static void named_compare(Differ *d, Text path, Elements was, Elements is)
 {
         Buffer old_order = buffer_in(d->arena), new_order = buffer_in(d->arena);
@@ -126,7 +128,8 @@ static void named_compare(Differ *d, Text path, Elements was, Elements is)
                                           buffer_text(&new_order), "order" });
 }
 
-/* By position, but without the equal ends, so that an inserted route or step does not change all that follow. */
+/* Compares list elements by position, after dropping the equal elements at the end. So an inserted route or step
+ * does not show all later ones as changed. */
 static void numbered_compare(Differ *d, Text path, Elements was, Elements is)
 {
         for (; was.count > 0 && is.count > 0; was.count--, is.count--) {
@@ -157,7 +160,7 @@ static bool has_options(const Setting *s)
                (s->option->kind == OPTION_GROUP || s->option->kind == OPTION_TEXT_OR_GROUP);
 }
 
-/* Either may be NULL. */
+/* One of `was` and `is` may be NULL. */
 static void settings_compare(Differ *d, Text path, const Setting *was, const Setting *is)
 {
         if ((is ? is : was)->option->kind == OPTION_GROUPS) {
@@ -202,7 +205,7 @@ static void rows_compare(Differ *d, ListId list, const ListTable *table, const T
                                                   cell_text(d, was[i]), cell_text(d, is[i]) });
 }
 
-/* Removes the rows that the other table has too. Both are sorted by their first column. */
+/* Returns the rows of `table` that `other` does not have. Both tables must be sorted by their first column. */
 static ListTable rows_only_in(const Differ *d, const ListTable *table, const ListTable *other)
 {
         ListTable only = { table->columns, table->column_count, arena_array(d->arena, const Text *, table->count + 1) };
@@ -224,7 +227,9 @@ static ListTable rows_only_in(const Differ *d, const ListTable *table, const Lis
 static void tables_compare(Differ *d, ListId list, const ListTable *before, const ListTable *next)
 {
         enum {
-                EDIT_MEMORY_BYTES = 8 << 10 /* with its copies in the reply, and as much again for everything else */
+                /* The memory budget per edit: the edit with its copies in the reply, and as much again for
+                 * everything else. */
+                EDIT_MEMORY_BYTES = 8 << 10
         };
         const ListTable was = rows_only_in(d, before, next), is = rows_only_in(d, next, before);
         const size_t edits_max = d->diff.count + MAX_OF(memory_available() / EDIT_MEMORY_BYTES, (size_t)100);

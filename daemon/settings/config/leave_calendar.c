@@ -6,7 +6,7 @@
 enum {
         DAYS_BACK = 7,
         DAYS_AHEAD = 366,
-        HOURS_MIN = 4, /* nobody's cases are handed over for a visit to the dentist */
+        HOURS_MIN = 4, /* Shorter events, such as a visit to the dentist, are not absences. */
 };
 
 WallTime leave_horizon(const Config *config, WallTime now)
@@ -14,7 +14,8 @@ WallTime leave_horizon(const Config *config, WallTime now)
         return wall_sub(wall_sub(now, config->reaches_back), span_times(SPAN_DAY, DAYS_BACK));
 }
 
-/* "Free" is no evidence: shared calendars mark leave so in order not to block their subscribers. */
+/* Returns whether the event is work and not leave. The status "free" is ignored, because shared calendars mark leave
+ * as free in order not to block their subscribers' time. */
 static bool is_at_work(const IcsEvent *e, Arena *scratch)
 {
         const TitleWords title = title_words(arena_join(scratch, e->summary, TEXT(", "), e->category), scratch);

@@ -3,7 +3,7 @@
 #include "config/loader.h"
 
 enum {
-        NAMES_MAX = 10, /* in one line of -t */
+        NAMES_MAX = 10, /* The most names in one line of the output of -t. */
         CHAT_NAME_BYTES_MAX = 80,
 };
 
@@ -45,7 +45,7 @@ static const Channel *channel_of(const Config *config, const Setting *group)
         return config_channel(config, setting_text(group, "name"));
 }
 
-/* Why the channel cannot be a team channel; NULL: it can. */
+/* Returns why the channel cannot be a team channel, or NULL if it can. */
 static const char *obstacle_of(const Config *config, const Channel *channel)
 {
         if (channel->is_shared)
@@ -63,8 +63,8 @@ static const char *obstacle_of(const Config *config, const Channel *channel)
         return NULL;
 }
 
-/* How many people share a fixed destination for which `team` is not set: 0, 1, or 2 for several. Past and future rows
- * count, so that the result does not change with the date. */
+/* Counts the people who list a channel with a fixed destination and no `team` option: 0, 1, or 2 for several.
+ * Returns 0 for other channels. Past and future rows count, so that the result does not change with the date. */
 static int undeclared_readers(const Config *config, const Setting *group)
 {
         const Channel *channel = channel_of(config, group);
@@ -118,7 +118,7 @@ void load_team_channels(Loader *l)
         }
 }
 
-/* ---- what -t says ------------------------------------------------------------------------------------------------ */
+/* ---- the output of closedloopd -t ---- */
 
 typedef struct NoticeNames {
         Text shown[NAMES_MAX];
@@ -126,7 +126,8 @@ typedef struct NoticeNames {
         size_t count;
 } NoticeNames;
 
-/* The rows of one person follow each other. */
+/* Adds the name unless it repeats the previous one. That removes duplicates, because the rows of one person are
+ * adjacent. */
 static void name_add(NoticeNames *list, Text name)
 {
         if (text_equal(list->last, name))

@@ -5,14 +5,14 @@
 #include "base/json.h"
 
 typedef struct Brand {
-        Text name;             /* absent: not configured, like the others */
-        Text logo;             /* the file's bytes */
-        const char *logo_type; /* its media type */
+        Text name;             /* This and the other members are absent if not configured. */
+        Text logo;             /* The content of the logo file. */
+        const char *logo_type; /* The logo's media type. */
         Text color;            /* "#rrggbb", darkened until white text is legible on it */
-        Text style;            /* CSS that follows page.css */
+        Text style;            /* CSS to append after page.css. */
 } Brand;
 
-/* For buttons in e-mail. NULL or no colour: that of page.css. */
+/* Returns the colour for buttons in e-mail. If brand is NULL or has no colour, it is the default colour of page.css. */
 const char *brand_color(const Brand *brand);
-/* {"name", "logo", "style"} for a self-contained file, in which the logo is a data URL. */
+/* Returns the JSON object {"name", "logo", "style"} for a self-contained report file. The logo is a data URL. */
 Text brand_json(const Brand *brand, Arena *arena);

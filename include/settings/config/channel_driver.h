@@ -18,60 +18,74 @@ typedef enum ReplyRoute {
         REPLIES_NONE,
         REPLIES_BY_MAIL,
         REPLIES_BY_POLLING,  /* the daemon fetches button presses and texts; the service identifies the reader */
-        REPLIES_BY_CALLBACK, /* the service posts a press and shows the response */
+        REPLIES_BY_CALLBACK, /* the service posts a button press to the daemon, and shows the HTTP response */
         REPLIES_BY_EVENT,    /* the service sends a signed event and shows no response */
 } ReplyRoute;
 
 typedef struct ChannelDriver {
         const char *type;    /* the value of channel.type */
-        const char *options; /* which of the rows marked ONLY_BY_DRIVER it takes: "url|token" */
+        const char *options; /* The options marked ONLY_BY_DRIVER that this type accepts, such as "url|token". */
 
-        /* Reads those options into the channel and reports errors. */
+        /* Reads the type's own options into the channel, and reports errors. */
         void (*check)(struct Loader *l, struct Setting *group, struct Channel *channel);
-        /* Optional. Warnings for -t about a channel that several people use, each a line that starts with `place`. */
+        /* Optional. Writes the warnings of `closedloopd -t` about a channel that several people use, one per line,
+         * each starting with `place`. */
         void (*warn)(const struct Config *config, const struct Setting *group, const char *place, Buffer *b);
-        /* Optional. NULL, or why this delivery can never be sent. */
+        /* Optional. Returns why this delivery can never be sent, or NULL if it can. */
         const char *(*refuse)(const Delivery *d);
-        /* The message. `request` then adds the URL and headers or the envelope to x, whose body and time are set. */
+        /* render() returns the message's body. request() then adds the URL and headers, or the mail envelope, to x,
+         * whose body and time are already set. */
         Text (*render)(const Delivery *d, WallTime now, Arena *arena);
         void (*request)(const Delivery *d, struct Exchange *x);
-        /* Optional. The request for the reader's id at the service, and that id in the response. Ids are cached. */
+        /* Optional. lookup() builds the request for the recipient's ID at the service, and read_lookup() extracts
+         * that ID from the response. The IDs are cached. */
         void (*lookup)(const Delivery *d, struct Exchange *x);
         Text (*read_lookup)(Text body, Arena *arena);
-        /* Optional. Corrects what the HTTP status says. Returns the reason, or TEXT_NONE if it knows none. */
+        /* Optional. Reads the service's response and corrects *fate, which was derived from the HTTP status. Returns
+         * the reason for a failure, or TEXT_NONE if it knows none. */
         Text (*read_answer)(const struct Reply *reply, const struct Channel *channel, Arena *arena, Fate *fate);
-        /* Optional. Gives x a request with a body that needs the login and delivers nothing, if there is one.
-         * Returns advice for when the login is refused, or NULL. */
+        /* Optional. Fills x with a request that tests the login without delivering anything, if the service has such
+         * a request. Returns the advice to show if the login is refused, or NULL. */
         const char *(*probe)(const struct Channel *channel, struct Exchange *x);
 
         const struct Receiver *receiver;        /* for the functions of channels/receiver.h */
-        const struct KnownCodes *error_codes;   /* NULL: the service has no list of its own */
-        int blocking_statuses[2];               /* HTTP statuses that concern the account here, never one recipient */
-        const char *url_help;                   /* for init: where a team channel's URL comes from; NULL: an incoming webhook */
-        const char *oauth_scope, *scope_advice; /* a part of the scope that a token needs; NULL: it depends on the host */
+        const struct KnownCodes *error_codes;   /* The service's own error codes; NULL if it has none. */
+        /* HTTP statuses that, at this service, mean a problem with the account and never with one recipient. */
+        int blocking_statuses[2];
+        /* Advice for `init` on where to get a team channel's URL; NULL for an ordinary incoming webhook. */
+        const char *url_help;
+        /* oauth_scope is a substring that the OAuth scope must contain; NULL if that depends on the host. */
+        const char *oauth_scope, *scope_advice;
 
         /* Mentions in a team channel. Both pointers are NULL if the service has none. */
         bool (*can_mention)(Text chat_name); /* false for an empty name */
-        const char *chat_name_help;          /* what the service needs and where to find it: "the member ID, such as ..." */
-        bool mentions_by_email;              /* the person's email serves if their chat_name does not */
+        /* Explains which chat_name the service needs, and where to find it: "the member ID, such as ...". */
+        const char *chat_name_help;
+        bool mentions_by_email;              /* If a person's chat_name is unusable, their email address can mention them. */
 
         /* Capabilities. */
         ReplyRoute replies;
         bool is_mail;                    /* needs the reader's address, can bounce, and is the default channel */
-        bool is_system;                  /* read by a program: a list names all its cases, and it has its own way to respond */
+        /* The recipient is a program: a list names all its cases, and the program has its own way to record a
+         * response. */
+        bool is_system;
         bool has_full_layout;            /* shows the customer's whole text and a table: see message/layout.h */
         bool takes_digests;
-        bool has_incidents;              /* a pager: takes no lists of open cases, and pages until it is told to resolve */
-        bool routes_by_recipient;        /* the receiver may choose the destination, so no team channel is detected */
+        /* The service is a pager: it takes no lists of open cases, and keeps paging until it gets a request to
+         * resolve the incident. */
+        bool has_incidents;
+        /* The service may choose the destination by recipient, so the channel is never detected as a team channel. */
+        bool routes_by_recipient;
         bool edits_messages;
         bool has_threads;
-        bool has_mailto_links;           /* they are known to work */
-        bool has_url_tags;               /* its URL is a template */
-        int pace_ms;                     /* between two messages in one conversation; 0: no limit is documented */
-        int group_pace_ms;               /* instead, if `to` is a negative id */
+        bool has_mailto_links;           /* mailto: links are known to work in the service's clients. */
+        bool has_url_tags;               /* The channel's URL is a template. */
+        /* The minimum interval between two messages in one conversation; 0 if the service documents no limit. */
+        int pace_ms;
+        int group_pace_ms;               /* Replaces pace_ms if `to` is a negative ID, which denotes a group chat. */
         int rate_messages, rate_seconds; /* the default rate_limit if several people use the channel */
 } ChannelDriver;
 
-/* Ends with NULL. Defined in daemon/notify/channels/drivers.c. Below that folder only
- * config/load.c names it, and passes it on. */
+/* The table of all drivers, which ends with NULL. It is defined in daemon/notify/channels/drivers.c. In the layers
+ * below that folder, only config/load.c refers to it, and passes it on. */
 extern const ChannelDriver *const CHANNEL_DRIVERS[];

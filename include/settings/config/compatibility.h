@@ -6,6 +6,6 @@
 /* Sets Config.defaults; call it before the other parts are loaded. */
 void load_compatibility(Loader *l);
 
-/* One line on what the newest level would change in this configuration. Nothing if that is nothing, or if the
- * configuration names its level. */
+/* Writes a one-line notice of what the newest level would change in this configuration. Writes nothing if nothing
+ * would change, or if the configuration sets `compatibility` explicitly. */
 void compatibility_notice_write(const Config *config, Buffer *b);

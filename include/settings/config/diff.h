@@ -1,5 +1,6 @@
-/* diff.h - every difference between two configurations: settings, rows of the roster's tables, and other files.
- * It walks the checked settings, so a new row of the option table needs nothing here.
+/* diff.h - lists the differences between two configurations: in settings, rows of the roster's tables, and other
+ * files.
+ * It walks the tree of validated settings, so a new option needs no code here.
  * Owns:    nothing; results live in the arena and never contain a secret. */
 #pragma once
 
@@ -8,8 +9,8 @@
 typedef struct ConfigEdit {
         const char *option; /* "rule.when"; a table such as "people"; or "file" */
         Text path;          /* "rule[detractor].when", "people[ana].manager" */
-        Text old, new;      /* as they are written; absent: added, removed */
-        const char *note;   /* NULL: none */
+        Text old, new;      /* The values as written. old is absent for an addition, and new for a removal. */
+        const char *note;   /* A remark such as "needs a restart"; may be NULL. */
 } ConfigEdit;
 
 typedef struct ConfigDiff {
@@ -19,5 +20,5 @@ typedef struct ConfigDiff {
 
 ConfigDiff config_diff(const Config *before, const Config *next, Arena *arena);
 
-void config_diff_put(const ConfigDiff *diff, Buffer *b); /* a line each, marked +, - or ~ */
+void config_diff_put(const ConfigDiff *diff, Buffer *b); /* Writes one line per edit, marked +, - or ~. */
 void config_diff_write(const ConfigDiff *diff, JsonWriter *w);

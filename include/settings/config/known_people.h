@@ -1,7 +1,8 @@
-/* known_people.h - recognises the people of people.csv from one load to the next. A person keeps their key when their ID
- * changes, and their previous row when the new one is unusable.
- * Owns:    nothing. The record is Config.known_people, a JSON array; each load derives it from the previous one, and loading
- *          the same file again changes nothing. The database has the authoritative copy: see engine/renumbering.h. */
+/* known_people.h - recognises the people of people.csv from one load to the next. A person keeps their key when
+ * their ID changes, and their previous row when the new row is unusable.
+ * Owns:    nothing. The record is Config.known_people, a JSON array; each load derives it from the previous one, and
+ *          loading the same file again changes nothing. The database has the authoritative copy: see
+ *          engine/renumbering.h. */
 #pragma once
 
 #include "config/csv.h"
@@ -9,30 +10,39 @@
 
 typedef struct KnownPerson {
         Text key;
-        Text id; /* of a leaver whose ID has passed to somebody else: "KEY:former" */
+        Text id; /* For a leaver whose ID has passed to somebody else, this is "KEY:former". */
         Text name, email, manager, director;
         TextList former_ids;
         int64_t first_day, last_day;
-        int64_t dropped_day;  /* when their row disappeared; 0: it has not */
+        int64_t dropped_day;  /* The day on which their row disappeared from the file; 0 if it has not. */
         const JsonValue *row; /* cells by column name */
 
-        /* during one load */
+        /* These members are working state during one load. */
         bool has_row_today;
         const Person *match;
 } KnownPerson;
 
-/* In this order. */
+/* Loads the record of the previous load. Call this function and the following ones in the order of their
+ * declarations. */
 void known_people_load(Loader *l, const CsvColumn *columns);
-/* Whose row is this, by its ID, or else by an address among its cells? NULL: of nobody in the previous file. */
+/* Finds the known person to whom the row belongs, by email address or ID. If `raw` has the cells of a malformed row,
+ * the ID is tried first and then every cell as an address. Returns NULL if the person was not in the previous file. */
 KnownPerson *known_person_of_row(const RosterRow *row, TextList raw);
-void known_person_see(const RosterRow *row); /* for each usable row */
-/* Replaces an unusable row with that person's previous one. False: there is none, or another row applies today. */
+/* Records that the row's person has a row for today, if this row applies today. Call it for each usable row. */
+void known_person_see(const RosterRow *row);
+/* Replaces an unusable row with that person's previous row. Returns false if there is none, or if another row of
+ * theirs applies today. */
 bool known_row_restore(RosterRow *row, TextList raw);
-RosterRow *known_rows_recall(Loader *l, Text file, size_t *ret_count); /* everybody's previous row, by ID */
-/* Gives consecutive rows of one address the ID of the last of them. Reorders the rows. */
+/* Returns everybody's row from the previous load, sorted by ID. */
+RosterRow *known_rows_recall(Loader *l, Text file, size_t *ret_count);
+/* Gives rows with the same email address and consecutive periods the ID of the latest row, so that they count as one
+ * person. Reorders the rows. */
 void known_rows_join(RosterRow *rows, size_t count);
-void known_people_match(Loader *l, Person *persons); /* sets their keys and former IDs */
-void known_people_save(Loader *l);                   /* once the managers are resolved */
+/* Matches the persons with the previous record, and sets their keys and former IDs. */
+void known_people_match(Loader *l, Person *persons);
+/* Writes the new record to Config.known_people. Call it after the managers are resolved. */
+void known_people_save(Loader *l);
 
-/* By ID or address in the previous record, or by a leaver's name or former ID. NULL: nobody. */
+/* Finds a person in the previous record by ID or email address, or a leaver by name or former ID. Returns NULL if
+ * nobody matches. */
 const KnownPerson *known_person_named(const Loader *l, Text written);

@@ -7,14 +7,14 @@
 
 typedef struct LeaveCalendar {
         AbsenceList absences;
-        size_t strangers;     /* events that match nobody in the roster */
-        const Text *warnings; /* about events that were skipped; they never quote a title */
+        size_t strangers;     /* The number of events that match nobody in the roster. */
+        const Text *warnings; /* Warnings about skipped events. They never quote an event's title. */
         size_t warning_count;
 } LeaveCalendar;
 
-/* Returns NULL, or why the calendar as a whole cannot be read; *ret is then empty. */
+/* Returns NULL on success. Otherwise returns why the whole calendar cannot be read, and *ret is empty. */
 const char *leave_calendar_read(const Config *config, Text origin, Text content, WallTime now, Arena *arena,
                                 LeaveCalendar *ret) MUST_CHECK;
 
-/* Absences that ended before this time are of no interest. */
+/* Returns the cut-off time for reading absences: those that ended before it are ignored. */
 WallTime leave_horizon(const Config *config, WallTime now);

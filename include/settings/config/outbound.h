@@ -15,9 +15,11 @@ struct Proxy {
         bool carries_mail; /* SMTP and IMAP are tunnelled through it, too */
 };
 
-/* The proxy to use for this URL (http, https, smtp, imap, ...), or NULL to connect directly. Accepts NULL. */
+/* Returns the proxy to use for this URL (http, https, smtp, imap, ...), or NULL to connect directly. proxy may be
+ * NULL. */
 const Proxy *proxy_for(const Proxy *proxy, Text url);
-/* The address to which a request for the URL connects. False if that depends on DNS or on the proxy. */
+/* Finds the IP address to which a request for the URL connects. Returns false if that depends on DNS or on the
+ * proxy. */
 bool url_address(const Proxy *proxy, Text url, Network *ret);
 
 typedef enum OAuthGrant {
@@ -29,7 +31,7 @@ typedef enum OAuthGrant {
 } OAuthGrant;
 
 struct OAuthClient {
-        const Config *config; /* that holds it */
+        const Config *config; /* The configuration that owns this client. */
         Text name;
         OAuthGrant grant;
         Text token_url, client_id, scope, audience;
@@ -48,11 +50,14 @@ struct Setting;
 
 /* Reads the top-level "proxy" and "oauth" settings. Runs before everything that refers to them. */
 void load_outbound(struct Loader *l);
-/* The client that the group's "oauth" key names. NULL without that key, or after reporting an unknown name. */
+/* Returns the client that the group's "oauth" key names. Returns NULL if there is no such key, or after reporting an
+ * unknown name. */
 const OAuthClient *loader_oauth(struct Loader *l, const struct Setting *group);
-/* The group's "proxy" key (a URL, a group or "none"); without it, the top-level proxy. */
+/* Returns the proxy from the group's "proxy" key (a URL, a group or "none"), or the top-level proxy if there is no
+ * such key. */
 const Proxy *loader_proxy(struct Loader *l, const struct Setting *group);
-/* Defaults that depend on who uses each channel. Runs after the roster is loaded. */
+/* Sets the channel defaults that depend on who uses each channel. Runs after the roster is loaded. */
 void load_channel_usage(struct Loader *l);
-/* For -t: a line for each channel on which people cannot respond, or would read each other's messages. */
+/* Writes a warning for `closedloopd -t` about each channel on which people cannot respond, or would read each
+ * other's messages. */
 void channel_warnings_write(const Config *config, Buffer *b);

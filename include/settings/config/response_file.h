@@ -10,33 +10,37 @@
 #include "config/survey_csv.h"
 
 enum {
-        RESPONSE_FILE_LARGE_ARRAY = 20 /* one response hardly lists so many similar objects */
+        /* An array of this many similar objects is taken for a list of responses, because one response rarely has so
+         * many. */
+        RESPONSE_FILE_LARGE_ARRAY = 20
 };
 
 typedef struct ResponseFile {
         Arena *arena;
-        FILE *file;    /* to be read more than once, it must be seekable */
-        int64_t bytes; /* 0: unknown */
+        FILE *file;    /* The file must be seekable to be read more than once. */
+        int64_t bytes; /* The file's size; 0 if unknown. */
 
         /* Optional settings. */
         SurveyOptions options;
-        const Path *split;                             /* replaces the source's; pages are then records */
+        /* Overrides the source's `split`. With a split, pages are not detected, but passed on as whole records. */
+        const Path *split;
         void (*progress)(int64_t done, int64_t total);
 
         /* Results. */
-        Text sheet;                 /* of a workbook */
-        bool is_table;              /* the records are JSON made from rows, whatever format the source has */
-        const JsonValue *questions; /* of a table: survey_csv_questions() */
-        int64_t arrays, pages;      /* whose items were read; a page's array counts in both */
+        Text sheet;                 /* The sheet's name, if the file was converted from a workbook. */
+        /* The file is CSV, so the records are JSON made from its rows, whatever format the source has. */
+        bool is_table;
+        const JsonValue *questions; /* For a CSV file, the result of survey_csv_questions(). */
+        int64_t arrays, pages;      /* The numbers of arrays and pages whose items were read. A page's array counts in both. */
         bool has_unknown_encoding;
         TextList warnings;
         size_t warning_capacity;
 } ResponseFile;
 
-/* The record is valid during the call, and absent for a tombstone. */
+/* Receives one record, which is valid only during the call, and absent for a tombstone. */
 typedef void ResponseVisitor(void *userdata, Text record);
 
 ResponseFile response_file_from_bytes(Text bytes, Arena *arena);
 const char *response_file_read(ResponseFile *f, ResponseVisitor *visit, void *userdata) MUST_CHECK;
-void response_file_warn(ResponseFile *f, Text warning); /* ignores a repeat */
+void response_file_warn(ResponseFile *f, Text warning); /* Adds a warning, unless f already has the same one. */
 void response_file_close(ResponseFile *f);

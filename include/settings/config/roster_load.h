@@ -1,4 +1,4 @@
-/* roster_load.h - the checks of the rows of people.csv and groups.csv, and what they need to know. */
+/* roster_load.h - the columns of the roster's CSV tables, and the checks of their rows. */
 #pragma once
 
 #include "calendar/country.h"
@@ -37,26 +37,27 @@ enum {
 
 enum {
         DAY_MIN = 0,
-        DAY_MAX = 84006 /* 2200-01-01; exports that know no open end write 9999-12-31 */
+        DAY_MAX = 84006 /* 2200-01-01. Exports that cannot express an open end write 9999-12-31. */
 };
 
 #define TO_CATCH_ALL " (its cases go to a later route's owner)"
 
 CsvLayout roster_layout(ListId list);
 
-/* True if the person could use the default channel, but has no address for it. */
+/* Returns whether the person could use the default channel, but has no email address for it. */
 bool roster_row_lacks_email(const RosterRow *row);
 
 /* roster_overlap.c */
 
-/* Leaves one row in force per ID and day. rows: sorted by ID and first day. Returns how many remain. */
+/* Resolves overlapping rows, so that only one row applies per ID and day. The rows must be sorted by ID and first
+ * day. Returns the number of remaining rows. */
 size_t rows_separate(RosterRow *rows, size_t count);
 
 /* roster_check.c */
 
-void roster_check_managers(Loader *l); /* warns of loops */
+void roster_check_managers(Loader *l); /* Warns of cycles in the chain of managers. */
 
-/* Warns if the status is that of a leaver and the row has no last day. */
+/* Warns if the status says that the person has left, but the row has no last day. */
 void roster_check_status(const RosterRow *row, const Person *person, Text status);
 
 typedef struct ZoneCheck {
@@ -64,7 +65,7 @@ typedef struct ZoneCheck {
         size_t warnings;
 } ZoneCheck;
 
-/* Of a person or a group. */
+/* The working hours and time zone of a person or group, with the evidence for checking the zone. */
 typedef struct ZoneUse {
         const Hours *hours;
         const Zone *zone;
@@ -76,5 +77,5 @@ typedef struct ZoneUse {
 /* Warns if the working hours are probably read in the wrong time zone. */
 void roster_check_zone(ZoneCheck *check, const RosterRow *row, const ZoneUse *use);
 
-const char *territory_pattern_fault(Text pattern); /* NULL: it is valid */
+const char *territory_pattern_fault(Text pattern); /* Returns why the pattern is invalid, or NULL if it is valid. */
 void roster_check_territories(Loader *l);

@@ -1,4 +1,4 @@
-/* source_webhook.h - how a survey platform authenticates its POST /intake/SOURCE. */
+/* source_webhook.h - the settings for authenticating a survey platform's POST /intake/SOURCE. */
 #pragma once
 
 #include "config/config.h"
@@ -13,9 +13,9 @@ typedef enum WebhookScheme {
 
 typedef struct SourceWebhook {
         WebhookScheme scheme;
-        Text header;    /* of the signature or token; absent: the scheme's own */
+        Text header;    /* The HTTP header with the signature or token; if absent, the scheme's default. */
         Text algorithm; /* "sha256" */
-        Text keys[2];   /* the current and the previous secret; absent: none */
+        Text keys[2];   /* The current and the previous secret; either may be absent. */
 } SourceWebhook;
 
 struct Loader;

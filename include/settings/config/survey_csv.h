@@ -13,24 +13,27 @@
 
 typedef struct SurveyOptions {
         const Config *config;
-        const Source *source; /* NULL: the keys are the headings */
-        /* Headings that the user has named. Rows then keep their places: an empty one yields an empty object, and a
-         * faulty one only a warning. */
+        const Source *source; /* If NULL, the headings become the JSON keys. */
+        /* The headings that the user has named, or NULL. If they are set, rows keep their positions: an empty row
+         * yields an empty object, and a faulty row causes only a warning. */
         const TextList *wanted;
 } SurveyOptions;
 
-/* False for JSON. The beginning of the text, in UTF-8, is enough. */
+/* Returns whether the text looks like CSV and not JSON. The beginning of the file, in UTF-8, is enough. */
 bool survey_is_csv(Text text);
 
-/* The text comes in parts, each of which ends with a line; the first must hold the header. Both functions cut what they
- * have read off *text; the rest must come again before the next part. */
+/* The caller passes the text in parts that end at a line end; the first part must hold the header. survey_csv_open()
+ * and survey_csv_rows() remove what they have read from *text. The caller must put the remainder in front of the
+ * next part. */
 typedef struct SurveyReader SurveyReader;
 SurveyReader *survey_csv_open(const SurveyOptions *options, Text *text, Arena *arena);
-/* Calls visit() with the JSON of each row. Returns NULL, or the fault and its line. */
+/* Calls visit() with the JSON of each row. Returns NULL, or an error message with the line number. */
 const char *survey_csv_rows(SurveyReader *r, Text *text, bool is_last, void (*visit)(void *, Text), void *userdata);
 
-bool survey_csv_has_ambiguous_dates(const SurveyReader *r); /* the first part does not show the order of day and month */
-Text survey_csv_warning(const SurveyReader *r);             /* absent: none */
+/* Returns whether the dates in the first part leave the order of day and month open. */
+bool survey_csv_has_ambiguous_dates(const SurveyReader *r);
+Text survey_csv_warning(const SurveyReader *r);             /* Returns a warning about faulty rows, or an absent text. */
 
-/* An object with two texts for each heading, from the further header rows: the question, and its id or null. */
+/* Returns a JSON object that maps each heading to two texts from the extra header rows: the question, and its ID or
+ * null. */
 const JsonValue *survey_csv_questions(const SurveyReader *r, Arena *arena);

@@ -1,4 +1,5 @@
-/* team_channel.h - which channels a whole team reads, and who has no other.
+/* team_channel.h - detects team channels, which several people read, and finds the people who have no private
+ * channel.
  * Owns:    nothing. */
 #pragma once
 
@@ -7,17 +8,18 @@
 struct Loader;
 /* Reports options that contradict `team`, and detects team channels. Call it after the roster is loaded. */
 void load_team_channels(struct Loader *l);
-/* The detection alone, for a configuration that is not in use yet and whose roster has grown since. */
+/* Detects team channels without reporting errors. It is for a configuration that is not in use yet, and whose roster
+ * has grown since it was loaded. */
 void team_channels_detect(Config *config);
-/* Whether detection would find a channel that is no team channel now. */
+/* Returns whether detection would turn any further channel into a team channel. */
 bool team_channel_is_undetected(const Config *config);
-/* Warnings and notices for -t, one per line. */
+/* Writes the warnings and notices about team channels for `closedloopd -t`, one per line. */
 void team_warnings_write(const Config *config, WallTime now, Buffer *b);
 
-/* The name by which this service mentions the person; absent: it cannot. */
+/* Returns the name by which this service can @-mention the person, or an absent text if it cannot. */
 Text channel_mention(const ChannelDriver *driver, const Person *person);
 
 /* person may be NULL. */
 bool channel_has_person(const Channel *channel, const Person *person);
-/* The person has a team channel, and none that only they read. person may be NULL. */
+/* Returns whether the person has a team channel and no private channel. person may be NULL. */
 bool person_is_team_only(const Config *config, const Person *person);

@@ -9,11 +9,12 @@
 
 enum {
         PIECE_BYTES = 1 << 20,
-        JSON_LOOKAHEAD_BYTES = 4 << 20, /* tells a record that continues in the next piece from a broken one */
+        /* Unread bytes to keep, in order to distinguish a record that continues in the next piece from a broken one. */
+        JSON_LOOKAHEAD_BYTES = 4 << 20,
         RECORD_BYTES_MAX = 64 << 20,
         HELD_BYTES_MAX = 512 << 20,
         PAGE_DEPTH_MAX = 3,
-        LARGE_ARRAY_IN_STREAM = 100, /* RESPONSE_FILE_LARGE_ARRAY, if further records follow */
+        LARGE_ARRAY_IN_STREAM = 100, /* Replaces RESPONSE_FILE_LARGE_ARRAY if more records follow the object. */
 };
 
 static const char PAGE_KEYS[] = "responses|data|items|results|result|records|rows|value|elements|entries|submissions|"
@@ -35,12 +36,13 @@ typedef struct Pass {
         const Path *split;
         Layout layout;
         char *bytes;
-        size_t len, mark_bytes, unit_bytes; /* the byte order mark stays at the start, so that each piece has it */
-        Buffer held;                        /* what was decoded but not used yet */
-        size_t wanted_bytes;                /* to hold before the next attempt */
+        /* The byte order mark (mark_bytes long) stays at the start of `bytes`, so that each piece has it. */
+        size_t len, mark_bytes, unit_bytes;
+        Buffer held;         /* Decoded text that has not been consumed yet. */
+        size_t wanted_bytes; /* Parse again only when `held` exceeds this size. */
         SurveyReader *csv;
         bool is_in_array, has_plain_records;
-        unsigned page_depth; /* the objects that are open around the array */
+        unsigned page_depth; /* The number of open objects around the current array. */
         int64_t records;
 } Pass;
 
@@ -94,7 +96,7 @@ static bool value_take(Text *rest, Text *ret)
         return true;
 }
 
-/* Stops at the value. False at the end of the object. */
+/* Takes an object's next key, and leaves *rest at its value. Returns false at the end of the object. */
 static bool key_take(Text *rest, Text *ret)
 {
         blanks_skip(rest);
@@ -120,14 +122,16 @@ static bool is_score_key(const Pass *p, Text key)
                spelling_is_one_of(key, "score|rating");
 }
 
-/* An object with such a member is a response, unless it has a large array of responses. */
+/* Returns whether the key marks its object as a response. Such an object can still be a page, if it holds a large
+ * array of responses. */
 static bool is_response_key(const Pass *p, Text key)
 {
         return is_score_key(p, key) || is_field_key(p, FIELD_CUSTOMER, key) || is_field_key(p, FIELD_EMAIL, key) ||
                spelling_is_one_of(key, "comment");
 }
 
-/* The answers of one response name their questions, and do not repeat one many times. items: up to the array's end. */
+/* Returns whether an array may list responses, and not the answers within one response. Answers name their
+ * questions, and one response does not repeat a question many times. `items` is the text up to the array's end. */
 static bool lists_responses(Text items)
 {
         blanks_skip(&items);
@@ -147,7 +151,7 @@ static bool lists_responses(Text items)
         return true;
 }
 
-/* Also in its members' objects, such as "answers". */
+/* Returns whether the object, or an object nested in it such as "answers", has a key for a score. */
 static bool has_score_key(const Pass *p, Text object, unsigned depth)
 {
         blanks_skip(&object);
@@ -159,7 +163,7 @@ static bool has_score_key(const Pass *p, Text object, unsigned depth)
         return false;
 }
 
-/* Counts the objects that have the first key of the first one, as far as a large array needs. */
+/* Counts the array's objects that share the first object's first key, up to LARGE_ARRAY_IN_STREAM. */
 static size_t similar_count(Text items)
 {
         Text first = TEXT_NONE, item, key, value;
@@ -175,10 +179,10 @@ static size_t similar_count(Text items)
         return count;
 }
 
-/* What an object's members say about it. */
+/* The evidence from an object's members on whether it is a page of responses. */
 typedef struct PageScan {
-        Text items;     /* of the array that may hold the responses */
-        unsigned depth; /* the objects around that array; 0: there is none */
+        Text items;     /* The text from the first item of the array that may hold the responses. */
+        unsigned depth; /* The number of objects around that array; 0 if no array was found. */
         bool has_page_key, is_response;
 } PageScan;
 
@@ -190,7 +194,8 @@ static bool holds_large_array(const Pass *p, const PageScan *scan, Text object, 
                (has_score_key(p, scan->items, 1) || (scan->has_page_key && !has_score_key(p, object, 1)));
 }
 
-/* Moves to the first item of a page's array. Returns the number of objects around it; 0 if this is no page. */
+/* If *text begins with a page, advances it to the first item of the page's array. Returns the number of objects
+ * around the array, or 0 if this is not a page. */
 static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
 {
         Text rest = *text, key, value;
@@ -202,10 +207,10 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                 const bool may_hold = !scan.has_page_key && !is_score_key(p, key);
                 Text items = rest;
                 unsigned found = 0;
-                if (!value_take(&rest, &value)) /* the text ends within it */
+                if (!value_take(&rest, &value)) /* The text ends inside the value. */
                         value = TEXT_NONE;
                 const size_t after =
-                        text_ends(value, TEXT("]")) ? rest.len : 0; /* a long array ends in a later piece */
+                        text_ends(value, TEXT("]")) ? rest.len : 0; /* A long array may end only in a later piece. */
                 if (may_hold && text_scan(&items, "["))
                         found = depth * (lists_responses((Text){ items.data, items.len - after }) &&
                                          (is_page_key || similar_count(items) > similar_count(scan.items)));
@@ -293,7 +298,8 @@ static const char *encoded_records(Pass *p, Text bytes)
 
 /* ---- Recognising the file ---- */
 
-/* Shift JIS, say, which would be read as Windows-1252. */
+/* Returns whether over a tenth of the lines are in an unsupported encoding, such as Shift JIS, which would be
+ * misread as Windows-1252. */
 static bool has_unknown_encoding(Text bytes)
 {
         size_t lines = 0, undecodable = 0;
@@ -336,7 +342,8 @@ static void encoding_sniff(Pass *p, Text start)
                 response_file_warn(p->f, TEXT("cannot tell the encoding of the file; save it as UTF-8"));
 }
 
-/* A table may have a single column, or begin with a heading such as "[Q1]". */
+/* Decides between CSV, JSON and encoded records. CSV is the fallback, because a table may have a single column, or
+ * begin with a heading such as "[Q1]". */
 static Layout text_layout(const Pass *p, Text text)
 {
         Text start = text_trim(text);
@@ -346,15 +353,17 @@ static Layout text_layout(const Pass *p, Text text)
                 blanks_skip(&start);
         if (start.len == 0 || strchr("{[]", start.data[0]) || text_starts(start, TEXT("null")))
                 return LAYOUT_JSON;
-        if (p->source->format && p->source->format->schema) /* a record may lack control characters */
+        /* An encoded record can look like text, without control characters. */
+        if (p->source->format && p->source->format->schema)
                 return LAYOUT_ENCODED;
-        const char *object = memmem(text.data, text.len - 1, "\n{", 2); /* after a tool's messages */
+        const char *object = memmem(text.data, text.len - 1, "\n{", 2); /* JSON may follow a tool's log messages. */
         return object && strchr("\" \r\n", object[2]) ? LAYOUT_JSON : LAYOUT_CSV;
 }
 
 /* ---- Pieces ---- */
 
-/* The bytes up to the last line end, or else up to the last ASCII character, so that no character is cut. */
+/* Returns how many buffered bytes to decode: up to the last line end, or else up to the last JSON delimiter or
+ * space, so that no character is cut in two. */
 static size_t piece_bytes(const Pass *p)
 {
         static const char *const WANTED[] = { "\n", "\r", "}\", " };
@@ -372,7 +381,8 @@ static size_t piece_bytes(const Pass *p)
         return p->len;
 }
 
-/* False while later rows may settle the order of day and month. */
+/* Reads the CSV header. Returns false, and consumes nothing, if the order of day and month is ambiguous and later
+ * rows may settle it. */
 static bool csv_begin(Pass *p, Text *text, bool is_last)
 {
         Text rest = *text;
@@ -385,7 +395,7 @@ static bool csv_begin(Pass *p, Text *text, bool is_last)
         return true;
 }
 
-/* Cuts the records that it has passed on off the text. */
+/* Passes the complete records to the visitor, and removes them from *text. */
 static const char *records_take(Pass *p, Text *text, bool is_last)
 {
         if (p->layout == LAYOUT_UNKNOWN)
@@ -413,7 +423,8 @@ static const char *piece_take(Pass *p, bool is_last)
                 return NULL;
         Text text = buffer_text(&p->held);
         const char *fault = records_take(p, &text, is_last);
-        p->wanted_bytes = text.len == p->held.len ? text.len + text.len / 4 : 0; /* keeps the time linear */
+        /* If nothing was consumed, wait for a quarter more text, so that the total time stays linear. */
+        p->wanted_bytes = text.len == p->held.len ? text.len + text.len / 4 : 0;
         memmove(p->held.data, text.data, text.len);
         p->held.len = text.len;
         if (!fault && p->layout != LAYOUT_ENCODED && text.len > RECORD_BYTES_MAX)

@@ -10,9 +10,9 @@
 
 enum {
         HEADER_ROWS_MAX = 3,
-        SNIFF_BYTES = 1 << 20, /* the header row may end beyond this */
+        SNIFF_BYTES = 1 << 20, /* The bytes that survey_is_csv() examines; the header row may be longer. */
         PORTION_BYTES = 1 << 20,
-        /* How well a heading fits; field_guess() ranks below these. */
+        /* Ranks for how well a heading fits a field, worst first. All are above the results of field_guess(). */
         RANK_FIELD_NAME = 1000,
         RANK_PATH_PART,
         RANK_PATH,
@@ -21,8 +21,8 @@ enum {
 
 typedef struct SurveyColumn {
         Text headings[HEADER_ROWS_MAX];
-        const Zone *zone; /* NULL: the source's */
-        Text alias;       /* a second key */
+        const Zone *zone; /* The column's time zone; if NULL, the source's. */
+        Text alias;       /* An additional JSON key for the column. */
         bool is_used;
 } SurveyColumn;
 
@@ -30,7 +30,8 @@ typedef struct SurveyColumn {
 typedef struct ShapeNode {
         Segment segment;
         struct ShapeNode *first, *next;
-        const SurveyColumn *column; /* of a leaf; NULL: `constant`, or without that the line number */
+        /* The column that fills a leaf. If NULL, the leaf gets `constant`, or without that the line number. */
+        const SurveyColumn *column;
         Text constant;
         bool is_time, is_list;
 } ShapeNode;
@@ -47,7 +48,7 @@ struct SurveyReader {
         ShapeNode root;
         DateOrder date_order;
         const char *fault;
-        bool has_row; /* one that is scanned but not yet written */
+        bool has_row; /* A row has been scanned but not yet written. */
         bool is_footer, follows_gap, has_ambiguous_dates;
         size_t row_count, empty_rows, faulty_rows;
         Text first_fault;
@@ -72,7 +73,8 @@ bool survey_is_csv(Text text)
 
 /* ---- Finding the columns ---- */
 
-/* "nps" in answers.nps, answers[ref='nps'].number and nps.values[0]. */
+/* Returns the part of the path that names the field: "nps" for answers.nps, answers[ref='nps'].number and
+ * nps.values[0]. */
 static Text path_name(const Path *path)
 {
         size_t last = path->count - 1;
@@ -119,11 +121,13 @@ static bool is_wanted(const void *userdata, Text cell)
         const TextList *wanted = ((const SurveyReader *)userdata)->wanted;
         for (size_t i = 0; wanted && i < wanted->count; i++)
                 if (wanted->texts[i].data && csv_heading_equal(wanted->texts[i], cell))
-                        return !text_integer(cell, &(int64_t){ 0 }); /* the number of a column */
+                        /* A number denotes a column's position, not a heading. */
+                        return !text_integer(cell, &(int64_t){ 0 });
         return false;
 }
 
-/* NULL if none fits, or if two fit equally well. An earlier header row wins over a later one. */
+/* Returns the column whose heading best fits the path, or NULL if none fits or two fit equally well. An earlier
+ * header row wins over a later one. */
 static SurveyColumn *column_find(const SurveyReader *r, const FieldPlace *place, const Path *path, int rank_min)
 {
         SurveyColumn *found = NULL;
@@ -143,7 +147,7 @@ static SurveyColumn *column_find(const SurveyReader *r, const FieldPlace *place,
 
 /* ---- Header rows ---- */
 
-/* A path cannot hold the line breaks of a wrapped heading. */
+/* Replaces the line breaks of a wrapped heading with spaces, because a path cannot contain them. */
 static Text one_line(Arena *arena, Text heading)
 {
         Buffer b = buffer_in(arena);
@@ -165,7 +169,8 @@ static bool is_import_id(Text cell)
         return text_starts(cell, TEXT("{\"ImportId\"")) || text_starts(cell, TEXT("{'ImportId'"));
 }
 
-/* Qualtrics: {"ImportId":"recordedDate","timeZone":"America/Denver"}. */
+/* Reads the current row as Qualtrics' third header row, with cells like
+ * {"ImportId":"recordedDate","timeZone":"America/Denver"}. Returns false if it is not such a row. */
 static bool import_ids_take(SurveyReader *r)
 {
         ZoneCache *zones = zone_cache_new(r->arena, NULL);
@@ -188,13 +193,13 @@ static bool is_subheading_word(Text cell)
 }
 
 typedef struct RowSummary {
-        size_t used, filled, known;           /* cells */
-        bool has_time, has_number, has_value; /* a value is either */
+        size_t used, filled, known;           /* Cells up to the last filled one, filled cells, and known headings. */
+        bool has_time, has_number, has_value; /* has_value is has_time or has_number. */
         bool follows_gap, is_monkey;
-        bool has_data, has_responses; /* below it */
+        bool has_data, has_responses; /* Set on a header row if such rows were seen below it. */
 } RowSummary;
 
-/* Leaves `known` at 0: recognising headings is slow. */
+/* Leaves `known` at 0, because recognising headings is slow. */
 static RowSummary row_summarize(const CsvScanner *s)
 {
         RowSummary row = { s->used, .follows_gap = s->follows_gap,
@@ -204,7 +209,8 @@ static RowSummary row_summarize(const CsvScanner *s)
                 if (s->cells[i].len == 0)
                         continue;
                 row.filled++;
-                if (!char_is_letter(s->cells[i].data[0]) && number_parse(s->cells[i], &(Number){ 0 })) /* not "NPS 1" */
+                /* A heading such as "NPS 1" must not count as a number. */
+                if (!char_is_letter(s->cells[i].data[0]) && number_parse(s->cells[i], &(Number){ 0 }))
                         row.has_number = true;
                 else if (!row.has_time)
                         row.has_time = datetime_parse_any_zone(s->cells[i], DATE_ORDER_DAY_FIRST, &t) ||
@@ -219,7 +225,8 @@ static bool precedes_import_ids(const CsvScanner *s)
         return text_starts(s->rest, TEXT("\"{\"\"ImportId")) || is_import_id(s->rest);
 }
 
-/* SurveyMonkey leaves both the first cell of this row and some cells of the first row empty. */
+/* Returns whether the current row is a second header row below `first`. SurveyMonkey leaves the first cell of that
+ * row empty, and also some cells of the first row. */
 static bool is_second_header(const RowSummary *first, const CsvScanner *s)
 {
         const RowSummary row = row_summarize(s);
@@ -236,7 +243,8 @@ static bool is_second_header(const RowSummary *first, const CsvScanner *s)
         return first->used >= row.used && precedes_import_ids(s);
 }
 
-/* "Name" or "Customer number" says enough without its question. */
+/* Returns whether a subheading names a customer's detail, such as "Name" or "Customer number". It then identifies
+ * its column without the question above it. */
 static bool is_detail(Text part)
 {
         for (FieldId field = FIELD_CUSTOMER; field < (FieldId)FIELD_COMMENT; field++)
@@ -245,7 +253,8 @@ static bool is_detail(Text part)
         return false;
 }
 
-/* Qualtrics has the text of each question here. SurveyMonkey has its parts, and the question only above the first. */
+/* Reads the second header row. In it, Qualtrics has the text of each question. SurveyMonkey has the parts of a
+ * question, and the question itself only above the first part. */
 static void subheadings_take(SurveyReader *r)
 {
         Text question = TEXT("");
@@ -261,7 +270,7 @@ static void subheadings_take(SurveyReader *r)
         }
 }
 
-/* If no heading is known, the header is the first row with several cells. */
+/* Skips title rows, which have a single cell that is not a known heading. */
 static void titles_skip(SurveyReader *r)
 {
         CsvScanner at = r->scan;
@@ -278,27 +287,31 @@ static void titles_skip(SurveyReader *r)
         }
 }
 
-/* A row with a time and a number is a response wherever it is; one with either is a response if it fits the header. */
+/* A row with both a time and a number is always data. A row with only one of them is data if it fits under the
+ * header. */
 static bool row_is_data(const RowSummary *row, const RowSummary *header)
 {
         const bool is_in_table = header->used >= row->used && (header->known > 0 || !header->has_value);
         return (row->has_time && row->has_number) || (row->has_value && is_in_table);
 }
 
-/* Is the header so far only a title, or the header of a summary? */
+/* Returns whether the row should replace the header found so far, which is then only a title or the header of a
+ * summary table. */
 static bool row_is_better_header(const RowSummary *row, const RowSummary *header)
 {
         const bool is_wider = row->used > header->used && !row->has_value && !header->has_responses;
         const bool continues_table =
                 header->has_data && row->used == header->used && row->used > 2 && !row->follows_gap;
-        if (continues_table && row->known < 3) /* a response without a score */
+        if (continues_table && row->known < 3) /* The row is probably a response without a score. */
                 return false;
-        if (row->known > header->known) /* but a summary may also be below the responses */
+        /* More known headings win, unless the row begins a narrower summary below the responses. */
+        if (row->known > header->known)
                 return !header->has_responses || row->used >= header->used;
         return is_wider && (row->follows_gap || header->used <= 2 || header->known == 0);
 }
 
-/* The scanner has found the separator, but its choice of header goes by known words alone. */
+/* Moves the scanner to the best header row, judging also by the data below each row. csv_scan_begin() has found the
+ * separator, but chooses a header by known words alone. */
 static void header_find(SurveyReader *r, Text text)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -333,7 +346,7 @@ static void header_find(SurveyReader *r, Text text)
         }
 }
 
-/* False if no row has a heading that the user has named. */
+/* Moves the scanner to the row with the headings that the user has named. Returns false if there is no such row. */
 static bool wanted_header_find(SurveyReader *r, Text text)
 {
         r->scan = csv_scan_begin(r->arena, text, is_wanted, r);
@@ -345,7 +358,7 @@ static bool wanted_header_find(SurveyReader *r, Text text)
         return false;
 }
 
-/* Stops at the first response; false if there is none. */
+/* Reads all header rows, and scans the first response. Returns false if there is no response. */
 static bool header_read(SurveyReader *r)
 {
         if (!csv_scan_row(&r->scan))
@@ -357,7 +370,7 @@ static bool header_read(SurveyReader *r)
         for (size_t i = 0; i < r->width; i++)
                 r->columns[i].headings[0] = one_line(r->arena, r->scan.cells[i]);
         r->scan.keeps_empty_rows = r->wanted != NULL;
-        if (r->wanted && r->width == 1) /* a comma is then part of the comment */
+        if (r->wanted && r->width == 1) /* With a single column, a comma is part of the comment. */
                 r->scan.separator = '\n';
         bool has_row = csv_scan_row(&r->scan);
         if (has_row && r->scan.used > 0 && is_second_header(&header, &r->scan)) {
@@ -425,7 +438,8 @@ static void shape_add(SurveyReader *r, const FieldPlace *place, const Path *path
                 date_order_infer(r, (size_t)(column - r->columns));
 }
 
-/* Columns that a path names come first; the remaining fields guess among the remaining columns. */
+/* Assigns columns to the source's fields. Columns that a field's path names are assigned first; the remaining fields
+ * then guess among the remaining columns. */
 static void fields_place(SurveyReader *r)
 {
         const FieldPlace *end = r->source->places + r->source->place_count;
@@ -447,7 +461,7 @@ static void fields_place(SurveyReader *r)
         }
 }
 
-/* False if another column has the key. */
+/* Places an unused column under this top-level key. Returns false if another column already has the key. */
 static bool key_place(SurveyReader *r, SurveyColumn *column, Text key)
 {
         if (column->is_used || text_is_empty(key))
@@ -458,7 +472,8 @@ static bool key_place(SurveyReader *r, SurveyColumn *column, Text key)
         return node->column == column;
 }
 
-/* Under their headings, so that `map test` can list them. A repeated heading gets the number of its column. */
+/* Places the unused columns under their headings, so that `map test` can list them. A repeated heading gets the
+ * number of its column appended. */
 static void other_columns_place(SurveyReader *r)
 {
         for (size_t i = 0; i < r->width; i++) {
@@ -472,7 +487,8 @@ static void other_columns_place(SurveyReader *r)
 
 /* ---- Rows ---- */
 
-/* A row has no record time to fall back on, so a date without a time counts as noon. */
+/* Converts a cell's time to ISO 8601, or returns the cell unchanged if it cannot be parsed. A date without a time
+ * counts as noon, because a row has no record time to fall back on. */
 static Text time_text(SurveyReader *r, const SurveyColumn *column, Text cell, char buffer[static ISO8601_BYTES])
 {
         const Source *source = r->source;
@@ -601,7 +617,8 @@ SurveyReader *survey_csv_open(const SurveyOptions *options, Text *text, Arena *a
         return r;
 }
 
-/* False at the end of the text, or before a row whose quote may be closed in the next part. */
+/* Scans the next row. Returns false at the end of the text, or without consuming a row whose open quote may be
+ * closed in the next part. */
 static bool row_scan(SurveyReader *r, bool is_last)
 {
         const CsvScanner before = r->scan;

@@ -1,4 +1,4 @@
-/* brand.c - reads the group `company`. */
+/* brand.c - loads the configuration group `company`. */
 #include "config/brand.h"
 
 #include <math.h>
@@ -15,10 +15,10 @@ enum {
         DARK_CARD = 0x1c2221, /* --card of page.css */
 };
 
-/* WCAG 2.2 AA asks for 4.5. The margin covers the tinted backgrounds of page.css. */
+/* WCAG 2.2 AA requires a contrast of 4.5. The extra margin covers the tinted backgrounds of page.css. */
 static const double CONTRAST_MIN = 6;
 
-/* As WCAG 2.2 defines it. */
+/* Returns the relative luminance, as defined by WCAG 2.2. */
 static double luminance(unsigned rgb)
 {
         static const double WEIGHTS[] = { 0.0722, 0.7152, 0.2126 };
@@ -36,7 +36,7 @@ static double contrast(unsigned a, unsigned b)
         return MAX_OF(ratio, 1 / ratio);
 }
 
-/* The colour, mixed with as little black or white as makes it legible on the background. */
+/* Returns the colour, mixed with just enough black or white to be legible on the background. */
 static unsigned legible_shade(unsigned rgb, unsigned background)
 {
         const unsigned target = background == WHITE ? BLACK : WHITE;
@@ -65,7 +65,7 @@ static void color_read(Loader *l, const Setting *color, Brand *brand)
                                    rgb, brand->color.data, legible_shade(rgb, DARK_CARD));
 }
 
-/* NULL: not an image that every browser shows. */
+/* Returns the media type of a PNG, JPEG or SVG image, which every browser can show, or NULL for anything else. */
 static const char *image_type(Text bytes)
 {
         if (text_starts(bytes, TEXT("\x89PNG")))

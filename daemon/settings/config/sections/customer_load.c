@@ -1,4 +1,4 @@
-/* customer_load.c - the section customer_messages. */
+/* customer_load.c - loads the section customer_messages. */
 #include "config/loader.h"
 #include "values/contact_address.h"
 
@@ -31,7 +31,8 @@ static const Channel *channel_copy(Loader *l, const Channel *original)
 {
         Channel *copy = arena_new_of(l->arena, Channel);
         *copy = *original;
-        copy->name = arena_join(l->arena, original->name, TEXT(":customers")); /* no configured name has a colon */
+        /* The name is unique, because no configured name contains a colon. */
+        copy->name = arena_join(l->arena, original->name, TEXT(":customers"));
         copy->target = arena_join(l->arena, original->target, TEXT(" (customers)"));
         copy->original = original;
         copy->in_flight = 1;

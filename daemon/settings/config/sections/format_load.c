@@ -1,4 +1,5 @@
-/* format_load.c - how a source's records are encoded and split, and defaults for fields that they omit. */
+/* format_load.c - loads the options for how a source's records are encoded and split, and the defaults of its
+ * fields. */
 #include "config/kafka_access.h"
 #include "config/loader.h"
 #include "format/decode.h"
@@ -49,7 +50,8 @@ static bool source_uses_envelope(const Source *source)
         return false;
 }
 
-/* An id and a score in the same first item, as in "responses[0].id", show that the items are responses. */
+/* Warns if `split` is probably missing: the paths of the ID and of a score both lead into an array's first item, as
+ * in "responses[0].id", so the items are responses. */
 static void unsplit_array_check(Loader *l, const Setting *group, const Source *source)
 {
         const FieldPlace *id = source->place_of[source->place_of[FIELD_ID] ? FIELD_ID : FIELD_CUSTOMER];
@@ -94,7 +96,7 @@ void load_source_format(Loader *l, const Setting *group, Source *source)
                 source->format = format;
 }
 
-/* Writes the value as JSON. False if the field cannot have it. */
+/* Writes the default value as JSON. Returns false if it does not fit the field's type or scale. */
 static bool default_write(const Setting *value, FieldType type, const FieldPlace *place, JsonWriter *w)
 {
         double number = 0;

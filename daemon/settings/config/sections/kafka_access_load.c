@@ -1,8 +1,8 @@
-/* kafka_access_load.c - the OAuth login to Kafka, and the Schema Registry. */
+/* kafka_access_load.c - loads the settings of the OAuth login to Kafka, and of the Schema Registry. */
 #include "config/kafka_access.h"
 #include "config/loader.h"
 
-/* Splits "name=value" or "name: value". */
+/* Returns whether the text has the form "name=value" or "name: value", with the given separator. */
 static bool pair_is_valid(Text pair, char separator, const char *name_characters)
 {
         Text name;

@@ -1,4 +1,4 @@
-/* model_load.c - the text models that conditions can use. */
+/* model_load.c - loads the text models that conditions can use. */
 #include "config/loader.h"
 #include "model/model_file.h"
 #include "rules/threat.h"

@@ -21,7 +21,7 @@ bool loader_check_url(Loader *l, const Setting *where, const char *key, Text url
 
 /* ---- proxies ---------------------------------------------------------------------------------------------------- */
 
-/* Without the port, and without the brackets of an IPv6 address. */
+/* Returns the URL's host, without the port or the brackets of an IPv6 address. */
 static Text url_host(Text url)
 {
         Text rest = url_origin(url), host = TEXT("");
@@ -119,7 +119,8 @@ const Proxy *loader_proxy(Loader *l, const Setting *group)
                 proxy->url = setting->text;
         else
                 proxy_group_read(l, setting, proxy);
-        proxy->carries_mail |= group != l->tree->main; /* it was named for this very connection */
+        /* A proxy that is set for one connection also carries that connection's mail. */
+        proxy->carries_mail |= group != l->tree->main;
         const char *fault = proxy->url.data ? url_fault(proxy->url, "http|https", false, l->scratch) : NULL;
         if (fault)
                 setting_error(l, setting, "proxy %s", fault);
@@ -165,7 +166,8 @@ static Text key_file_member(const Loader *l, const JsonValue *root, const char *
         return value.data ? arena_text(l->arena, value) : fallback;
 }
 
-/* A Google key file (JSON), or a bare PEM key whose issuer is client_id. */
+/* Reads service_account, which is a Google key file (JSON) or a bare PEM key. With a bare key, client_id is the
+ * issuer. */
 static void service_account_read(Loader *l, const Setting *group, OAuthClient *client)
 {
         const JsonValue *root = NULL;

@@ -39,7 +39,7 @@ static void url_read(Loader *l, Setting *group, SourcePoll *poll)
         TextFault fault;
         http->url = arena_text(l->arena, is_secret ? http->url_secret.value : setting->text);
         setting_note_hidden(setting, http->url);
-        if (!is_secret) /* -T prints this text, and some platforms take a key in the query */
+        if (!is_secret) /* Mask the URL: -T prints this setting, and some platforms take a key in the query. */
                 setting->text = arena_textf(l->arena, TEXT_F "/***", TEXT_ARG(url_origin(http->url)));
         if (mustache_compile(l->arena, http->url, TAGS, COUNT_OF(TAGS), &template, &fault) < 0) {
                 setting_error(l, setting, "poll.url: " TEXT_F, TEXT_ARG(fault.message));

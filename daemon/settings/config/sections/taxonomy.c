@@ -3,12 +3,13 @@
 #include "config/loader.h"
 #include "text/fold.h"
 
-/* Beginnings of words in the five languages in Latin script; Arabic attaches its article, so those may stand anywhere.
- * The last alternative only saves time. */
+/* Builds a condition that matches keywords in the comment. `latin` covers the five languages in Latin script, and
+ * must match at the start of a word. `arabic` may match anywhere, because Arabic attaches its article to the word.
+ * The last alternative only speeds up the search. */
 #define WORDS(latin, arabic) "comment matches /(?<!\\pL)(" latin ")|" arabic "|[a-z]+\\W?(*SKIP)(*F)/i"
 
-/* An alternative for words with other common meanings: they count only if the comment also has one of the signs.
- * The last part makes the word itself the match. */
+/* Builds an alternative for words that have other common meanings: they match only if the comment also contains one
+ * of `signs`. The last part makes the word itself the reported match. */
 #define AMBIGUOUS(words, signs) "^(?s)(?=.*(?<!\\pL)(" words "))(?=.*(?<!\\pL)(" signs ")).*?(?<!\\pL)\\K(" words ")"
 
 static const struct {
@@ -149,7 +150,8 @@ Text cause_label(const Config *config, Text cause, const Language *language)
         return topic_label(found ? found : &(Category){ cause }, language);
 }
 
-/* How well it fits: 3 its exact name, 2 its name in other capitals, 1 a label in any language, 0 not at all. */
+/* Returns how well `written` matches the category: 3 for its exact name, 2 for its name in another case, 1 for a
+ * label in any language, and 0 for no match. */
 static int category_fit(const Category *category, Text written, Arena *scratch)
 {
         if (text_fold_equal(scratch, category->name, written))
@@ -189,7 +191,8 @@ Text cause_canonical(const Config *config, Text written, Arena *scratch)
         return category_canonical(causes, config->cause_count, written, scratch);
 }
 
-/* A model may be trained on an export, which has display names. */
+/* Finds the model's label for a cause, by name or by display name. The model may have been trained on an export,
+ * which has display names. */
 static bool cause_find_label(const Config *config, Text cause, const Model *model, Arena *scratch, size_t *ret)
 {
         bool is_found = model_label_find(model, cause, scratch, ret);
@@ -237,7 +240,7 @@ static Category *category_read(Loader *l, const Setting *group, Category *items,
         return c;
 }
 
-/* False: it is no topic of the starter set. */
+/* Gives the topic its built-in condition. Returns false if the name is not in STARTER_TOPICS. */
 static bool starter_compile(Loader *l, Category *topic)
 {
         const size_t i = starter_index(topic->name);

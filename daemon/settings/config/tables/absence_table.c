@@ -30,7 +30,7 @@ typedef struct AbsenceRow {
         unsigned line;
         const Text *cells;
         DateOrder date_order;
-        NameIndex *unknown_statuses; /* already reported for this file */
+        NameIndex *unknown_statuses; /* The unknown statuses that have already been reported for this file. */
 } AbsenceRow;
 
 static void row_skip(const AbsenceRow *row, const char *why)
@@ -40,7 +40,8 @@ static void row_skip(const AbsenceRow *row, const char *why)
                      "%s (the row is skipped)", why);
 }
 
-/* A whole day, of which the last is included, or an instant. Unset after reporting. */
+/* Parses the cell `from` or `until`. A date without a time means the whole day, so `until` includes it. Returns an
+ * unset time after reporting an error. */
 static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
 {
         Loader *l = row->l;
@@ -65,7 +66,8 @@ static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
         return datetime_instant(&t, zone);
 }
 
-/* Only a warning: an export that drops a person must not be refused because of their planned leave. */
+/* Resolves the cell to the ID of a person or group, or returns an absent text. An unknown name is only a warning: a
+ * roster export that drops a person must not be refused because of their planned leave. */
 static Text cell_party(const AbsenceRow *row, int column)
 {
         Loader *l = row->l;
@@ -83,7 +85,8 @@ static Text cell_party(const AbsenceRow *row, int column)
         return TEXT_NONE;
 }
 
-/* The row still counts: a substitute who is alerted needlessly does less harm than an alert to somebody on leave. */
+/* Warns of an unknown status. The row still counts as an absence: a needless alert to a substitute does less harm
+ * than an alert to somebody on leave. */
 static void status_check(const AbsenceRow *row)
 {
         static const char TAKEN[] = "approved|accepted|confirmed|taken|genehmigt|approuve|valide|aprobado|aprovado";

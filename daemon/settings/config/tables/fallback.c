@@ -1,4 +1,5 @@
-/* fallback.c - reports faults in imported data, and records those with a fallback so that they outlast the reload. */
+/* fallback.c - reports faults in imported data. Faults for which a fallback is used are also recorded in
+ * Config.faults, so that they remain visible after the reload. */
 #include "config/loader.h"
 
 static void fault_record(Loader *l, Text subject, Text detail)
@@ -10,7 +11,7 @@ static void fault_record(Loader *l, Text subject, Text detail)
                 if (text_equal(faults->first[i].subject, subject))
                         return;
         Text line = detail;
-        (void)text_split(&detail, '\n', &line); /* without the caret */
+        (void)text_split(&detail, '\n', &line); /* Keep only the first line, without the line with the caret. */
         if (faults->count < COUNT_OF(faults->first))
                 faults->first[faults->count++] =
                         (RowFault){ arena_text(l->arena, subject), arena_text(l->arena, line) };

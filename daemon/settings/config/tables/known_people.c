@@ -7,17 +7,18 @@
 
 enum {
         RECORD_BYTES_MAX = 256 << 20,
-        ENTRY_BYTES = 256,    /* of the record, without the cells */
-        RETURN_DAYS_MAX = 31, /* after a longer gap, an address may have gone to a namesake */
+        ENTRY_BYTES = 256,    /* The estimated size of one entry in the record, without its cells. */
+        RETURN_DAYS_MAX = 31, /* After a longer gap, an email address may belong to a namesake. */
 };
 
 typedef struct KnownPeople {
         const CsvColumn *columns;
         int64_t today;
-        KnownPerson *all; /* by ID */
+        KnownPerson *all; /* Sorted by ID. */
         size_t count;
         NameIndex *keys;
-        NameIndex *addresses, *named_addresses; /* to IDs; the latter with the name, for shared mailboxes */
+        /* Maps from email address to ID. named_addresses includes the name in its keys, for shared mailboxes. */
+        NameIndex *addresses, *named_addresses;
 } KnownPeople;
 
 /* ---- the previous record ---------------------------------------------------------------------------------------- */
@@ -144,7 +145,8 @@ static bool word_next(Text *rest, Text *ret)
         return end > start;
 }
 
-/* Counts the words of a that b has. ret_all: the number of words. */
+/* Counts the words of a that also occur in b, and stores the number of a's words in *ret_all. Single letters are
+ * ignored. */
 static size_t words_shared(Text a, Text b, size_t *ret_all)
 {
         size_t shared = 0, all = 0;
@@ -159,7 +161,8 @@ static size_t words_shared(Text a, Text b, size_t *ret_all)
         return shared;
 }
 
-/* They share no word. "LIMA, Ana" and "Ana Lima-Roth" do not differ, nor does a missing name. */
+/* Returns whether the names share no word. "LIMA, Ana" and "Ana Lima-Roth" do not differ, and a missing name differs
+ * from none. */
 static bool names_differ(Arena *arena, Text a, Text b)
 {
         size_t all;
@@ -175,7 +178,8 @@ static Text given_name(Text name)
         return word;
 }
 
-/* One has all the words of the other, as "LIMA, Ana" and "Ana Lima-Roth", or one is missing. */
+/* Returns whether one name contains all the words of the other, like "LIMA, Ana" and "Ana Lima-Roth", or either name
+ * is missing. */
 static bool names_agree(Arena *arena, Text first, Text second)
 {
         if (text_is_empty(first) || text_is_empty(second))
@@ -185,7 +189,8 @@ static bool names_agree(Arena *arena, Text first, Text second)
         return words_shared(a, b, &in_a) == in_a || words_shared(b, a, &in_b) == in_b;
 }
 
-/* For a changed address, where a shared surname is not enough: Ana Lima may become Ana Roth, but not Ivo Lima. */
+/* Returns whether both names may be the same person's, when the email address or ID has changed. A shared surname is
+ * not enough: Ana Lima may become Ana Roth, but not Ivo Lima. */
 static bool name_may_continue(Arena *arena, Text before, Text after)
 {
         return names_agree(arena, before, after) ||
@@ -259,7 +264,8 @@ static int address_order(const void *left, const void *right)
         return address_compare(a, b) ?: (a->first_day > b->first_day) - (a->first_day < b->first_day);
 }
 
-/* rows: those of one address. If any two overlap, it is a shared mailbox. */
+/* Joins the rows of one email address under the latest row's ID. If any two periods overlap, the address is a shared
+ * mailbox and nothing is joined. */
 static void address_rows_join(RosterRow *rows, size_t count)
 {
         for (size_t i = 1; i < count; i++)
@@ -289,9 +295,9 @@ void known_rows_join(RosterRow *rows, size_t count)
         }
 }
 
-/* ---- who is who ------------------------------------------------------------------------------------------------- */
+/* ---- matching people with the previous record ---- */
 
-/* Of a person's rows: that of today, else the next, else the last. */
+/* Returns whether p is the row that represents its person: today's row, or else the next one, or else the last. */
 static bool is_main_row(const Loader *l, const Person *p)
 {
         const Roster *roster = &l->config->roster;
@@ -307,7 +313,7 @@ typedef enum MatchBasis {
         MATCH_BASIS_MAX,
 } MatchBasis;
 
-/* addresses: of the new file. */
+/* Finds the previous entry of a person whose ID has changed, by email address. `addresses` indexes the new file. */
 static KnownPerson *renumbered_find(const Loader *l, const Person *p, const NameIndex *addresses)
 {
         const KnownPeople *known = l->known;
@@ -319,7 +325,8 @@ static KnownPerson *renumbered_find(const Loader *l, const Person *p, const Name
                                 name_index_find(known->named_addresses, named_address(l->scratch, p->email, p->name)));
         if (!k || names_differ(l->scratch, k->name, p->name))
                 return NULL;
-        /* If the old ID still has its name, only the addresses were mixed up. */
+        /* If the old ID is still in the file under the same name, nobody was renumbered: only the addresses were
+         * mixed up. */
         const Person *holder = roster_person_last(&l->config->roster, k->id, WALL_NEVER);
         return holder && names_match(holder->name, k->name) ? NULL : k;
 }
@@ -339,7 +346,8 @@ static KnownPerson *entry_find(const Loader *l, const Person *p, MatchBasis basi
         return basis == SAME_ADDRESS || has_no_address || name_may_continue(l->scratch, k->name, p->name) ? k : NULL;
 }
 
-/* An ID has no colon, so a suffixed key is no ID. */
+/* Returns the ID as the key, or "ID:2", "ID:3" and so on if that key is taken. No ID contains a colon, so such a key
+ * cannot clash with one. */
 static Text key_new(const Loader *l, Text id)
 {
         const bool is_taken = text_equal(name_index_find(l->known->keys, id), id) ||
@@ -356,7 +364,7 @@ static void former_add(const Loader *l, Text id, Text *ids, size_t *count)
                 ids[(*count)++] = arena_text(l->arena, id);
 }
 
-/* k: NULL for a new person. */
+/* Sets the key and the former IDs in all rows of the person. k is their previous entry, or NULL for a new person. */
 static void identity_set(Loader *l, Person *persons, const Person *main, const KnownPerson *k)
 {
         const size_t first = roster_first_row(&l->config->roster, main->id);
@@ -444,7 +452,8 @@ static void person_write(const Loader *l, const Person *p, JsonWriter *w)
         json_close(w, '}');
 }
 
-/* If their ID is reused, their cases and figures must not pass to its new holder. No row's ID has a colon. */
+/* Returns the leaver's ID, or "KEY:former" if the ID has been reused, so that their cases and statistics do not pass
+ * to its new holder. No row's ID has a colon. */
 static Text leaver_id(const Loader *l, const KnownPerson *k)
 {
         return roster_knows_person(l, k->id) ? arena_join(l->scratch, k->key, TEXT(":former")) : k->id;

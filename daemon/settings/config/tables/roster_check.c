@@ -1,5 +1,5 @@
-/* roster_check.c - warnings about rows of people.csv that load well but probably do not mean what they say. They change
- * nothing: a guessed zone would move everyone's alerts, and a guessed leaver could leave cases without an owner. */
+/* roster_check.c - warns about rows of people.csv that are valid but probably wrong. The checks correct nothing: a
+ * guessed time zone would shift everyone's alerts, and a guessed leaver could leave cases without an owner. */
 #include "config/roster_load.h"
 #include "values/spelling.h"
 
@@ -38,7 +38,8 @@ void roster_check_managers(Loader *l)
 {
         const Roster *roster = &l->config->roster;
         size_t *walk =
-                arena_array(l->scratch, size_t, roster->person_count + 1); /* that first came to each row, from 1 */
+                /* For each row, the number (from 1) of the walk up the managers that first reached it. */
+                arena_array(l->scratch, size_t, roster->person_count + 1);
         for (size_t i = 0; i < roster->person_count; i++) {
                 const Person *p = roster_person(roster, roster->persons[i].id, l->now);
                 for (; p && !walk[p - roster->persons]; p = roster_person(roster, p->manager, l->now))
@@ -56,13 +57,15 @@ static bool zone_is_utc(const Zone *zone)
         return text_ends(zone->name, TEXT("UTC")) || text_ends(zone->name, TEXT("Universal"));
 }
 
-/* Why the zone is in doubt, or absent. UTC always can be, because init takes it from the server. */
+/* Returns why the time zone is probably wrong, or an absent text. UTC is checked even if it was set explicitly,
+ * because init copies it from the server. */
 static Text zone_doubt(ZoneCheck *check, const Loader *l, const ZoneUse *use)
 {
         const bool is_utc = zone_is_utc(use->zone);
         Text name = use->country;
         Text code = country_code(&check->countries, name);
-        if (!code.data && text_split(&name, '-', &code)) /* the calendar of a region, such as de-by */
+        /* The name may be a region's holiday calendar, such as de-by. */
+        if (!code.data && text_split(&name, '-', &code))
                 code = country_code(&check->countries, code);
         if (code.data && (is_utc || (use->has_own_hours && !use->has_own_zone)))
                 return country_may_use_zone(&check->countries, code, use->zone, l->now)

@@ -8,7 +8,8 @@ static Text owner_of(const RosterRow *row)
         return roster_canonical_id(&row->l->config->roster, row->cells[TERRITORY_OWNER]);
 }
 
-/* Of two rows for the same days, one may be evidently the right one. */
+/* Returns whether other data supports the row: a territory's owner is in the roster, or a person's email address
+ * equals the previously known one. This decides between two rows for the same days. */
 static bool is_credible(const RosterRow *row)
 {
         if (row->list == LIST_TERRITORIES)
@@ -22,7 +23,7 @@ static void overlap_report(const RosterRow *faulty, const RosterRow *other, cons
         row_fault(faulty, "this row's dates overlap those of line %u%s", other->line, effect);
 }
 
-/* Both begin on the same day. `kept` becomes the one that applies. */
+/* Decides between two rows that begin on the same day, and leaves the winner in *kept. */
 static void rival_settle(RosterRow *kept, const RosterRow *row)
 {
         const bool is_territory = row->list == LIST_TERRITORIES, is_tie = is_credible(kept) == is_credible(row);
@@ -47,7 +48,8 @@ size_t rows_separate(RosterRow *rows, size_t count)
                         rows[kept++] = *row;
                 } else if (row->first_day == last->first_day) {
                         rival_settle(last, row);
-                } else if (row->last_day < last->last_day) { /* it would end what the other row continues */
+                        /* The row lies inside the previous one, and would end its period early. */
+                } else if (row->last_day < last->last_day) {
                         overlap_report(row, last, " (the row is skipped)");
                 } else {
                         overlap_report(last, row, " (it ends where that row begins)");

@@ -7,13 +7,15 @@
 #include "config/loader.h"
 
 enum {
-        SERVICE_THREADS = 9,           /* of an idle daemon, with librdkafka's */
-        SMALL_TABLES_BYTES = 64 << 10, /* less than this is not what leaves a service short of memory */
-        RECORD_COPIES = 6,             /* of Config.known_people, while the database stores or compares it */
-        ABSENCE_COPIES = 8,            /* each session has a list of its own, which grows by doubling */
+        SERVICE_THREADS = 9,           /* The threads of an idle daemon, including librdkafka's. */
+        SMALL_TABLES_BYTES = 64 << 10, /* Smaller tables are never the cause of a memory shortage. */
+        RECORD_COPIES = 6,             /* Copies of Config.known_people while the database stores or compares it. */
+        /* Each database session has its own list of absences, which grows by doubling. */
+        ABSENCE_COPIES = 8,
 };
 
-/* For the rest of the configuration, and for the responses that arrive meanwhile. */
+/* Returns the memory to keep free for the rest of the configuration, and for the responses that arrive during the
+ * load. */
 static size_t spare_bytes(void)
 {
         return (size_t)memory_share(24, 4 << 20, 64 << 20);
@@ -31,7 +33,7 @@ static void largest_choose(const Config *config, const Setting *file, Arena *are
         }
 }
 
-/* The largest table is named, because the one that was being read may be a small one. */
+/* Reports the memory shortage against the largest table, because the table that was being read may be a small one. */
 static void shortage_report(const Config *config, bool is_reload, Report *report)
 {
         const Setting *main = config->tree->main;

@@ -6,7 +6,8 @@
 
 enum {
         SCRATCH_BYTES = 1024,
-        WARNINGS_MAX = 5, /* of each kind; a table of codes such as "1000-001" would get one for each row */
+        /* The limit per kind of warning. A table of codes such as "1000-001" would otherwise get one for each row. */
+        WARNINGS_MAX = 5,
         NAMED_ROWS_MAX = 10,
         POSTCODE_DIGITS_MIN = 4,
 };
@@ -23,15 +24,15 @@ static void item_warn(Loader *l, const TerritoryPart *part, const char *doubt, s
                            *count == WARNINGS_MAX ? " (further rows are not checked for this)" : "");
 }
 
-/* Two numbers with more than letters between them: "1000-19999", "BD1-BD15", "40000 to 49999". In "N1 2AB" the second
- * number belongs to the postcode. */
+/* Returns whether the item has two numbers that a space or punctuation separates: "1000-19999", "BD1-BD15", "40000
+ * to 49999". In "N1 2AB" the second number is part of the postcode, and does not count. */
 static bool has_two_numbers(Text item)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
         const TerritoryCode code = territory_code_read(item, scratch);
         const Text key = code.key;
         const size_t sector = code.district + (code.district < key.len && char_is_letter(key.data[code.district]));
-        size_t words = 0; /* that contain digits */
+        size_t words = 0; /* Counts the words that contain digits. */
         bool is_counted = false;
         for (size_t i = 0; i < key.len; i++) {
                 const bool is_digit = char_is_digit(key.data[i]);
@@ -62,7 +63,8 @@ static bool are_concurrent(const Territory *a, const Territory *b)
         return wall_before(a->from, b->until) && wall_before(b->from, a->until);
 }
 
-/* `b` begins inside `a`. A part that lies within a wider one is an intended exception, and so is "N1" beside "N1*". */
+/* Returns whether two parts with different owners overlap in a way that is probably unintended. b must begin inside
+ * a. A part that lies within a wider one is an intended exception, and so is "N1" beside "N1*". */
 static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
 {
         const bool is_nested = a->width > b->width ? text_compare(b->high, a->high) <= 0
@@ -70,7 +72,8 @@ static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
         if (a->kind != PART_RANGE && b->kind != PART_RANGE &&
             (a->kind != b->kind || (territory_part_is_whole_row(a) && territory_part_is_whole_row(b))))
                 return false;
-        if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict) /* "Portland, OR" and "Salem, OR" */
+        /* Names such as "Portland, OR" and "Salem, OR" share an item by accident. */
+        if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict)
                 return false;
         return !is_nested && a->low.len == b->low.len && a->district == b->district &&
                !text_equal(a->row->owner, b->row->owner) && are_concurrent(a->row, b->row);
@@ -95,7 +98,8 @@ static void overlaps_check(Loader *l)
                 }
 }
 
-/* A code that is also the start of longer values: "Region 1" or "B1". A whole postcode is an intended exception to a prefix. */
+/* Returns whether the part is a short code that also matches the start of longer values, such as "Region 1" or "B1".
+ * A complete postcode does not count, because it is an intended exception to a prefix. */
 static bool is_short_code(const TerritoryPart *part, Arena *scratch)
 {
         if (part->kind != PART_AREA && part->kind != PART_CODE && part->kind != PART_NUMBER)
@@ -114,7 +118,8 @@ static bool is_prefix_of(const TerritoryPart *part, const TerritoryPart *code, A
         return text_starts(text_fold(scratch, code->written), text_fold(scratch, start));
 }
 
-/* The longest prefix that matches the code's longer values too. NULL if there is none, or if "CODE *" says who gets them. */
+/* Returns the longest prefix part that also matches values that begin with the code. Returns NULL if there is none,
+ * or if a row "CODE *" assigns those values explicitly. */
 static const TerritoryPart *prefix_find(const TerritoryIndex *index, const TerritoryPart *code, Arena *scratch)
 {
         const TerritoryPart *const parts = index->parts, *longest = NULL;
@@ -134,7 +139,7 @@ static const TerritoryPart *prefix_find(const TerritoryIndex *index, const Terri
         return longest;
 }
 
-/* A longer value that the code's row takes; absent if it takes none. */
+/* Returns an example of a longer value that is routed to the code's row, or an absent text if there is none. */
 static Text longer_value_find(const Roster *roster, const TerritoryPart *code, WallTime at, Arena *scratch)
 {
         static const char *const ENDINGS[] = { " North", "-North", " 1AA", "1 1AA" };
@@ -146,7 +151,8 @@ static Text longer_value_find(const Roster *roster, const TerritoryPart *code, W
         return TEXT_NONE;
 }
 
-/* "Region 1" wins "Region 1 North" over "Region 1*", which a reader of the table would not expect. */
+/* Warns if a code takes values from a prefix row. For example, "Region 1 North" goes to the row "Region 1" and not
+ * to "Region 1*", which a reader of the table would not expect. */
 static void shadowed_prefixes_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
@@ -173,7 +179,8 @@ static void shadowed_prefixes_check(Loader *l)
         }
 }
 
-/* A configuration below level 0.6 may have been written when every row was a name or a prefix. */
+/* Warns of rows that are now read as ranges or lists. A configuration below compatibility level 0.6 may date from
+ * when every row was a name or a prefix. */
 static void former_names_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
@@ -210,7 +217,8 @@ static bool is_pattern(const TerritoryIndex *index, Text pattern)
         return false;
 }
 
-/* A case stores the response's own territory, and not the row that it matched. */
+/* Warns of API tokens that are restricted to a range, prefix or list. Such a restriction does not match the row's
+ * cases, because a case stores the response's own territory. */
 static void token_scopes_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
