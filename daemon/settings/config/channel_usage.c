@@ -35,7 +35,7 @@ void load_channel_usage(Loader *l)
 
 /* Returns whether the channel's readers have a way to record a call. A webhook that does not send an SMS leads to
  * another system, which is assumed to have its own way. */
-static bool offers_response(const Config *config, const Channel *channel)
+static bool readers_can_respond(const Config *config, const Channel *channel)
 {
         return config->web.listen.data || (config->inbox.address.data && !channel->is_team) || channel->has_buttons ||
                (channel->driver->is_system && !channel->needs_phone);
@@ -59,10 +59,10 @@ void channel_warnings_write(const Config *config, Buffer *b)
                         continue;
                 Text place = arena_textf(b->arena, TEXT_F ":%u: warning: in channel \"" TEXT_F "\"",
                                          TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name));
-                if (!offers_response(config, channel) && channel->is_team)
+                if (!readers_can_respond(config, channel) && channel->is_team)
                         buffer_putf(b, "%s: people cannot respond from a team channel; add web (the case page)\n",
                                     place.data);
-                else if (!offers_response(config, channel))
+                else if (!readers_can_respond(config, channel))
                         buffer_putf(b,
                                     "%s: people cannot respond without a shell on this server; add %sinbox "
                                     "(replies by e-mail) or web (the case page)\n",

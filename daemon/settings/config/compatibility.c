@@ -24,7 +24,7 @@ void load_compatibility(Loader *l)
         };
 }
 
-static bool has_hidden_field(const Config *config)
+static bool has_label_without_in_alerts(const Config *config)
 {
         for (const Setting *source = config->tree->sections[SECTION_SOURCE]->first; source; source = source->next) {
                 const Setting *fields = setting_get(source, "fields");
@@ -40,7 +40,7 @@ static bool depends_on(const Expr *expr, ExprFlag flag)
         return expr && expr_depends_on(expr, flag);
 }
 
-static bool compares_text(const Config *config)
+static bool has_case_sensitive_comparison(const Config *config)
 {
         bool found = depends_on(config->signals.key_accounts, EXPR_IGNORES_CASE);
         for (size_t i = 0; i < config->rules.count; i++)
@@ -52,7 +52,7 @@ static bool compares_text(const Config *config)
         return found;
 }
 
-static bool excludes_text(const Config *config)
+static bool has_negated_text_test(const Config *config)
 {
         bool found = false;
         for (const Rule *rule = config->rules.rules; rule < config->rules.rules + config->rules.count; rule++)
@@ -70,12 +70,12 @@ static bool maps_contact_details(const Config *config)
         return false;
 }
 
-static bool has_next_route(const Config *config)
+static bool has_more_than_two_routes(const Config *config)
 {
         return config->routes.count > 2;
 }
 
-static bool has_unused_inform(const Config *config)
+static bool has_inform_without_step(const Config *config)
 {
         bool informs = false, lacks_step = false;
         for (size_t i = 0; i < config->routes.count; i++)
@@ -85,7 +85,7 @@ static bool has_unused_inform(const Config *config)
         return informs && lacks_step;
 }
 
-static bool has_step_to_overtake(const Config *config)
+static bool has_step_skipped_after_miss(const Config *config)
 {
         for (const Policy *p = config->policies; p < config->policies + config->policy_count; p++) {
                 bool has_earlier = false;
@@ -116,16 +116,17 @@ static const struct {
         bool (*applies)(const Config *config);
         const char *effect;
 } CHANGES[] = {
-        { compares_text, "=, != and in would ignore letter case" },
-        { excludes_text,
+        { has_case_sensitive_comparison, "=, != and in would ignore letter case" },
+        { has_negated_text_test,
           "tests such as != and not contains would hold for missing text in call rules and live routes" },
         { maps_contact_details, "a phone number or email address would stand in for an empty customer ID" },
-        { has_next_route, "the next matching route would replace an unknown owner" },
+        { has_more_than_two_routes, "the next matching route would replace an unknown owner" },
         { has_territory_code, "a territory such as 07-04 would match the rows 07 and 01-12" },
-        { has_unused_inform, "people in a route's inform would get the alert (now they get nothing)" },
-        { has_hidden_field, "alerts would show the fields that have a label" },
-        { team_channel_is_undetected, "a chat channel that several people list would be a team channel" },
-        { has_step_to_overtake, "a reminder or request for help would be skipped after the missed-deadline message" },
+        { has_inform_without_step, "people in a route's inform would get the alert (now they get nothing)" },
+        { has_label_without_in_alerts, "alerts would show the fields that have a label" },
+        { team_channel_would_be_detected, "a chat channel that several people list would be a team channel" },
+        { has_step_skipped_after_miss,
+          "a reminder or request for help would be skipped after the missed-deadline message" },
         { leaves_summary_unset, "daily repeats and most messages to managers would come as one daily summary" },
 };
 

@@ -20,7 +20,7 @@ static Text path_join(const Differ *d, Text path, Text name)
         return arena_join(d->arena, path, path.len > 0 ? TEXT(".") : TEXT(""), name);
 }
 
-static Text path_index(const Differ *d, Text path, Text key)
+static Text path_with_index(const Differ *d, Text path, Text key)
 {
         return arena_join(d->arena, path, TEXT("["), key, TEXT("]"));
 }
@@ -102,7 +102,7 @@ static bool all_have_names(Elements list)
 
 /* Compares list elements by name. Each search continues where the last one ended, so lists in the same order take
  * one pass. */
-static void named_compare(Differ *d, Text path, Elements was, Elements is)
+static void elements_compare_by_name(Differ *d, Text path, Elements was, Elements is)
 {
         Buffer old_order = buffer_in(d->arena), new_order = buffer_in(d->arena);
         bool *is_kept = arena_array(d->arena, bool, was.count + 1);
@@ -111,7 +111,8 @@ static void named_compare(Differ *d, Text path, Elements was, Elements is)
                 size_t tries = 0;
                 for (; tries < was.count && !text_equal(element_name(was.items[at]), name); tries++)
                         at = (at + 1) % was.count;
-                groups_compare(d, path_index(d, path, name), tries < was.count ? was.items[at] : NULL, is.items[i]);
+                groups_compare(d, path_with_index(d, path, name), tries < was.count ? was.items[at] : NULL,
+                               is.items[i]);
                 if (tries == was.count)
                         continue;
                 is_kept[at] = true;
@@ -122,7 +123,7 @@ static void named_compare(Differ *d, Text path, Elements was, Elements is)
                         buffer_putf(&old_order, "%s" TEXT_F, old_order.len > 0 ? ", " : "",
                                     TEXT_ARG(element_name(was.items[i])));
                 else
-                        groups_compare(d, path_index(d, path, element_name(was.items[i])), was.items[i], NULL);
+                        groups_compare(d, path_with_index(d, path, element_name(was.items[i])), was.items[i], NULL);
         if (!text_equal(buffer_text(&old_order), buffer_text(&new_order)))
                 edit_add(d, (ConfigEdit){ is.items[0]->option->path, path, buffer_text(&old_order),
                                           buffer_text(&new_order), "order" });
@@ -130,7 +131,7 @@ static void named_compare(Differ *d, Text path, Elements was, Elements is)
 
 /* Compares list elements by position, after dropping the equal elements at the end. So an inserted route or step
  * does not show all later ones as changed. */
-static void numbered_compare(Differ *d, Text path, Elements was, Elements is)
+static void elements_compare_by_position(Differ *d, Text path, Elements was, Elements is)
 {
         for (; was.count > 0 && is.count > 0; was.count--, is.count--) {
                 Differ trial = { d->arena };
@@ -139,7 +140,7 @@ static void numbered_compare(Differ *d, Text path, Elements was, Elements is)
                         break;
         }
         for (size_t i = 0; i < MAX_OF(was.count, is.count); i++)
-                groups_compare(d, path_index(d, path, arena_textf(d->arena, "%zu", i + 1)),
+                groups_compare(d, path_with_index(d, path, arena_textf(d->arena, "%zu", i + 1)),
                                i < was.count ? was.items[i] : NULL, i < is.count ? is.items[i] : NULL);
 }
 
@@ -149,12 +150,12 @@ static void lists_compare(Differ *d, Text path, const Setting *old_list, const S
         if (was.count + is.count == 0 && !old_list != !new_list)
                 values_compare(d, path, old_list, new_list);
         else if (all_have_names(was) && all_have_names(is))
-                named_compare(d, path, was, is);
+                elements_compare_by_name(d, path, was, is);
         else
-                numbered_compare(d, path, was, is);
+                elements_compare_by_position(d, path, was, is);
 }
 
-static bool has_options(const Setting *s)
+static bool is_option_group(const Setting *s)
 {
         return s && s->type == SETTING_GROUP &&
                (s->option->kind == OPTION_GROUP || s->option->kind == OPTION_TEXT_OR_GROUP);
@@ -165,10 +166,10 @@ static void settings_compare(Differ *d, Text path, const Setting *was, const Set
 {
         if ((is ? is : was)->option->kind == OPTION_GROUPS) {
                 lists_compare(d, path, was, is);
-        } else if (was && is && has_options(was) != has_options(is)) {
+        } else if (was && is && is_option_group(was) != is_option_group(is)) {
                 settings_compare(d, path, was, NULL);
                 settings_compare(d, path, NULL, is);
-        } else if (has_options(is ? is : was)) {
+        } else if (is_option_group(is ? is : was)) {
                 groups_compare(d, path, was, is);
         } else {
                 values_compare(d, path, was, is);
@@ -196,7 +197,7 @@ static Text row_text(const Differ *d, const ListTable *table, const Text *row)
 static void rows_compare(Differ *d, ListId list, const ListTable *table, const Text *was, const Text *is)
 {
         must(was || is);
-        const Text path = path_index(d, text_from(list_name(list)), is ? is[0] : was[0]);
+        const Text path = path_with_index(d, text_from(list_name(list)), is ? is[0] : was[0]);
         if (!was || !is)
                 edit_add(d, (ConfigEdit){ list_name(list), path, row_text(d, table, was), row_text(d, table, is) });
         for (size_t i = 1; was && is && i < table->column_count; i++)
@@ -259,13 +260,13 @@ static void files_compare(Differ *d, const ConfigFile *before, const ConfigFile 
         for (const ConfigFile *is = next; is; is = is->next) {
                 const ConfigFile *was = config_file_find(before, is->name);
                 if (!was || was->hash != is->hash)
-                        edit_add(d, (ConfigEdit){ "file", path_index(d, TEXT("file"), is->name), checksum_text(d, was),
-                                                  checksum_text(d, is) });
+                        edit_add(d, (ConfigEdit){ "file", path_with_index(d, TEXT("file"), is->name),
+                                                  checksum_text(d, was), checksum_text(d, is) });
         }
         for (const ConfigFile *was = before; was; was = was->next)
                 if (!config_file_find(next, was->name))
-                        edit_add(d,
-                                 (ConfigEdit){ "file", path_index(d, TEXT("file"), was->name), checksum_text(d, was) });
+                        edit_add(d, (ConfigEdit){ "file", path_with_index(d, TEXT("file"), was->name),
+                                                  checksum_text(d, was) });
 }
 
 ConfigDiff config_diff(const Config *before, const Config *next, Arena *arena)

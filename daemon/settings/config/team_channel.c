@@ -35,7 +35,7 @@ bool person_is_team_only(const Config *config, const Person *person)
 
 /* ---- detection --------------------------------------------------------------------------------------------------- */
 
-static const Setting *first_group(const Config *config)
+static const Setting *first_channel_setting(const Config *config)
 {
         return config->tree->sections[SECTION_CHANNEL]->first;
 }
@@ -46,7 +46,7 @@ static const Channel *channel_of(const Config *config, const Setting *group)
 }
 
 /* Returns why the channel cannot be a team channel, or NULL if it can. */
-static const char *obstacle_of(const Config *config, const Channel *channel)
+static const char *team_conflict_reason(const Config *config, const Channel *channel)
 {
         if (channel->is_shared)
                 return "shared; keep team if people get their own notifications there, or shared for anonymous news";
@@ -65,11 +65,11 @@ static const char *obstacle_of(const Config *config, const Channel *channel)
 
 /* Counts the people who list a channel with a fixed destination and no `team` option: 0, 1, or 2 for several.
  * Returns 0 for other channels. Past and future rows count, so that the result does not change with the date. */
-static int undeclared_readers(const Config *config, const Setting *group)
+static int implicit_team_reader_count(const Config *config, const Setting *group)
 {
         const Channel *channel = channel_of(config, group);
         const ChannelDriver *driver = channel->driver;
-        if (setting_child(group, "team") || obstacle_of(config, channel) || driver->is_system ||
+        if (setting_child(group, "team") || team_conflict_reason(config, channel) || driver->is_system ||
             driver->has_incidents || driver->routes_by_recipient)
                 return 0;
         const Person *first = NULL;
@@ -86,17 +86,18 @@ static int undeclared_readers(const Config *config, const Setting *group)
 
 void team_channels_detect(Config *config)
 {
-        for (const Setting *group = first_group(config); group; group = group->next) {
+        for (const Setting *group = first_channel_setting(config); group; group = group->next) {
                 Channel *channel = (Channel *)(uintptr_t)channel_of(config, group);
-                channel->is_team |= config->defaults.detects_team_channels && undeclared_readers(config, group) > 1;
+                channel->is_team |=
+                        config->defaults.detects_team_channels && implicit_team_reader_count(config, group) > 1;
                 channel->has_buttons &= !channel->is_team;
         }
 }
 
-bool team_channel_is_undetected(const Config *config)
+bool team_channel_would_be_detected(const Config *config)
 {
-        for (const Setting *group = first_group(config); group; group = group->next)
-                if (!channel_of(config, group)->is_team && undeclared_readers(config, group) > 1)
+        for (const Setting *group = first_channel_setting(config); group; group = group->next)
+                if (!channel_of(config, group)->is_team && implicit_team_reader_count(config, group) > 1)
                         return true;
         return false;
 }
@@ -106,9 +107,9 @@ void load_team_channels(Loader *l)
         if (l->report->errors > 0)
                 return;
         team_channels_detect(l->config);
-        for (const Setting *group = first_group(l->config); group; group = group->next) {
+        for (const Setting *group = first_channel_setting(l->config); group; group = group->next) {
                 const Channel *channel = channel_of(l->config, group);
-                const char *obstacle = obstacle_of(l->config, channel);
+                const char *obstacle = team_conflict_reason(l->config, channel);
                 if (channel->is_team && obstacle)
                         setting_error(l, setting_child(group, "team"), "team cannot be combined with %s", obstacle);
                 else if (channel->is_team && setting_child(group, "buttons") && setting_flag(group, "buttons"))
@@ -172,9 +173,9 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
 {
         const bool has_credentials = config->web.url.data || config->inbox.address.data;
         NoticeNames single = { 0 }, people = { 0 };
-        for (const Setting *group = first_group(config); group; group = group->next) {
+        for (const Setting *group = first_channel_setting(config); group; group = group->next) {
                 const Channel *channel = channel_of(config, group);
-                const int readers = undeclared_readers(config, group);
+                const int readers = implicit_team_reader_count(config, group);
                 if (readers > 1 && !channel->is_team)
                         buffer_putf(b,
                                     TEXT_F ":%u: warning: in channel \"" TEXT_F "\": several people read it, but its "

@@ -69,7 +69,7 @@ void response_file_close(ResponseFile *f)
         f->file = NULL;
 }
 
-static void record_put(Pass *p, Text record)
+static void record_visit(Pass *p, Text record)
 {
         p->records++;
         p->visit(p->userdata, record);
@@ -77,7 +77,7 @@ static void record_put(Pass *p, Text record)
 
 /* ---- JSON ---- */
 
-static void blanks_skip(Text *rest)
+static void blanks_and_separators_skip(Text *rest)
 {
         while (rest->len > 0 && strchr(" \t\r\n,:", rest->data[0]))
                 *rest = text_from_offset(*rest, 1);
@@ -99,11 +99,11 @@ static bool value_take(Text *rest, Text *ret)
 /* Takes an object's next key, and leaves *rest at its value. Returns false at the end of the object. */
 static bool key_take(Text *rest, Text *ret)
 {
-        blanks_skip(rest);
+        blanks_and_separators_skip(rest);
         if (!text_starts(*rest, TEXT("\"")) || !value_take(rest, ret) || ret->len < 2)
                 return false;
         *ret = (Text){ ret->data + 1, ret->len - 2 };
-        blanks_skip(rest);
+        blanks_and_separators_skip(rest);
         return true;
 }
 
@@ -132,9 +132,9 @@ static bool is_response_key(const Pass *p, Text key)
 
 /* Returns whether an array may list responses, and not the answers within one response. Answers name their
  * questions, and one response does not repeat a question many times. `items` is the text up to the array's end. */
-static bool lists_responses(Text items)
+static bool array_may_list_responses(Text items)
 {
-        blanks_skip(&items);
+        blanks_and_separators_skip(&items);
         if (!text_scan(&items, "{"))
                 return text_starts(items, TEXT("]"));
         for (Text key, value; key_take(&items, &key) && value_take(&items, &value);) {
@@ -154,7 +154,7 @@ static bool lists_responses(Text items)
 /* Returns whether the object, or an object nested in it such as "answers", has a key for a score. */
 static bool has_score_key(const Pass *p, Text object, unsigned depth)
 {
-        blanks_skip(&object);
+        blanks_and_separators_skip(&object);
         if (depth > PAGE_DEPTH_MAX || !text_scan(&object, "{"))
                 return false;
         for (Text key, value; key_take(&object, &key) && value_take(&object, &value);)
@@ -164,13 +164,13 @@ static bool has_score_key(const Pass *p, Text object, unsigned depth)
 }
 
 /* Counts the array's objects that share the first object's first key, up to LARGE_ARRAY_IN_STREAM. */
-static size_t similar_count(Text items)
+static size_t similar_objects_count(Text items)
 {
         Text first = TEXT_NONE, item, key, value;
         size_t count = 0;
-        for (blanks_skip(&items);
+        for (blanks_and_separators_skip(&items);
              count < LARGE_ARRAY_IN_STREAM && text_starts(items, TEXT("{")) && value_take(&items, &item);
-             blanks_skip(&items)) {
+             blanks_and_separators_skip(&items)) {
                 for (item = text_from_offset(item, 1); key_take(&item, &key) && value_take(&item, &value);) {
                         first = first.data ? first : key;
                         count += text_equal(key, first);
@@ -190,7 +190,7 @@ static bool holds_large_array(const Pass *p, const PageScan *scan, Text object, 
 {
         if (p->f->pages > 0) /* the last page may be short */
                 return scan->has_page_key || has_score_key(p, scan->items, 1);
-        return similar_count(scan->items) >= (is_alone ? RESPONSE_FILE_LARGE_ARRAY : LARGE_ARRAY_IN_STREAM) &&
+        return similar_objects_count(scan->items) >= (is_alone ? RESPONSE_FILE_LARGE_ARRAY : LARGE_ARRAY_IN_STREAM) &&
                (has_score_key(p, scan->items, 1) || (scan->has_page_key && !has_score_key(p, object, 1)));
 }
 
@@ -212,8 +212,9 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                 const size_t after =
                         text_ends(value, TEXT("]")) ? rest.len : 0; /* A long array may end only in a later piece. */
                 if (may_hold && text_scan(&items, "["))
-                        found = depth * (lists_responses((Text){ items.data, items.len - after }) &&
-                                         (is_page_key || similar_count(items) > similar_count(scan.items)));
+                        found = depth *
+                                (array_may_list_responses((Text){ items.data, items.len - after }) &&
+                                 (is_page_key || similar_objects_count(items) > similar_objects_count(scan.items)));
                 else if (may_hold && (is_page_key || !scan.depth))
                         found = page_enter(p, &items, depth + 1);
                 if (found)
@@ -253,15 +254,16 @@ static bool array_leave(Pass *p, Text *text)
         return true;
 }
 
-static void json_records(Pass *p, Text *text, bool is_last)
+static void json_records_take(Pass *p, Text *text, bool is_last)
 {
-        for (blanks_skip(text); text->len > (is_last ? 0 : JSON_LOOKAHEAD_BYTES); blanks_skip(text)) {
+        for (blanks_and_separators_skip(text); text->len > (is_last ? 0 : JSON_LOOKAHEAD_BYTES);
+             blanks_and_separators_skip(text)) {
                 if (array_leave(p, text) || (!p->is_in_array && array_enter(p, text)))
                         continue;
                 Text rest = *text, record;
                 if (!(p->is_in_array ? value_take : messages_next)(&rest, &record) || (rest.len == 0 && !is_last))
                         return;
-                record_put(p, record);
+                record_visit(p, record);
                 *text = rest;
         }
         if (is_last && p->is_in_array)
@@ -270,14 +272,14 @@ static void json_records(Pass *p, Text *text, bool is_last)
 
 /* ---- CSV and encoded records ---- */
 
-static void row_put(void *pass, Text json)
+static void csv_row_visit(void *pass, Text json)
 {
-        record_put(pass, json);
+        record_visit(pass, json);
 }
 
-static const char *csv_records(Pass *p, Text *text, bool is_last)
+static const char *csv_records_take(Pass *p, Text *text, bool is_last)
 {
-        const char *fault = survey_csv_rows(p->csv, text, is_last, row_put, p);
+        const char *fault = survey_csv_rows(p->csv, text, is_last, csv_row_visit, p);
         if (fault)
                 return arena_text(p->f->arena, text_from(fault)).data;
         if (is_last)
@@ -285,14 +287,14 @@ static const char *csv_records(Pass *p, Text *text, bool is_last)
         return NULL;
 }
 
-static const char *encoded_records(Pass *p, Text bytes)
+static const char *encoded_records_take(Pass *p, Text bytes)
 {
         RecordFile records = record_file_open(p->source, bytes);
         if (records.layout == RECORD_FILE_SINGLE && !p->source->format && bytes.data[0] != '\0')
                 return "it is neither CSV nor JSON; for Avro or Protobuf, the source needs a schema registry or a "
                        "schema_file";
         for (Text record; record_file_next(&records, &record);)
-                record_put(p, record);
+                record_visit(p, record);
         return NULL;
 }
 
@@ -310,7 +312,7 @@ static bool has_unknown_encoding(Text bytes)
         return undecodable * 10 > lines;
 }
 
-static const char *foreign_format(Text start)
+static const char *unsupported_format_error(Text start)
 {
         static const char *const FORMATS[][2] = {
                 { "\xd0\xcf\x11\xe0",
@@ -344,13 +346,13 @@ static void encoding_sniff(Pass *p, Text start)
 
 /* Decides between CSV, JSON and encoded records. CSV is the fallback, because a table may have a single column, or
  * begin with a heading such as "[Q1]". */
-static Layout text_layout(const Pass *p, Text text)
+static Layout layout_detect(const Pass *p, Text text)
 {
         Text start = text_trim(text);
         if (survey_is_csv(text))
                 return LAYOUT_CSV;
         if (text_scan(&start, "["))
-                blanks_skip(&start);
+                blanks_and_separators_skip(&start);
         if (start.len == 0 || strchr("{[]", start.data[0]) || text_starts(start, TEXT("null")))
                 return LAYOUT_JSON;
         /* An encoded record can look like text, without control characters. */
@@ -364,7 +366,7 @@ static Layout text_layout(const Pass *p, Text text)
 
 /* Returns how many buffered bytes to decode: up to the last line end, or else up to the last JSON delimiter or
  * space, so that no character is cut in two. */
-static size_t piece_bytes(const Pass *p)
+static size_t decodable_byte_count(const Pass *p)
 {
         static const char *const WANTED[] = { "\n", "\r", "}\", " };
         for (size_t choice = 0; choice < COUNT_OF(WANTED); choice++) {
@@ -399,21 +401,21 @@ static bool csv_begin(Pass *p, Text *text, bool is_last)
 static const char *records_take(Pass *p, Text *text, bool is_last)
 {
         if (p->layout == LAYOUT_UNKNOWN)
-                p->layout = text_layout(p, *text);
+                p->layout = layout_detect(p, *text);
         p->f->is_table = p->layout == LAYOUT_CSV;
         if (p->layout == LAYOUT_ENCODED)
-                return is_last ? encoded_records(p, *text) : NULL;
+                return is_last ? encoded_records_take(p, *text) : NULL;
         if (p->layout == LAYOUT_JSON)
-                json_records(p, text, is_last);
+                json_records_take(p, text, is_last);
         else if ((is_last || strchr("\r\n", text->data[text->len - 1])) && (p->csv || csv_begin(p, text, is_last)))
-                return csv_records(p, text, is_last);
+                return csv_records_take(p, text, is_last);
         return NULL;
 }
 
 static const char *piece_take(Pass *p, bool is_last)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        const Text bytes = { p->bytes, is_last || p->layout == LAYOUT_ENCODED ? p->len : piece_bytes(p) };
+        const Text bytes = { p->bytes, is_last || p->layout == LAYOUT_ENCODED ? p->len : decodable_byte_count(p) };
         buffer_put(&p->held, p->layout == LAYOUT_ENCODED ? bytes : text_decode(scratch, bytes));
         memmove(p->bytes + p->mark_bytes, p->bytes + bytes.len, p->len - bytes.len);
         p->len = p->mark_bytes + p->len - bytes.len;
@@ -447,7 +449,9 @@ const char *response_file_read(ResponseFile *f, ResponseVisitor *visit, void *us
                 p.len += fread(p.bytes + p.len, 1, PIECE_BYTES - p.len, f->file);
                 is_last = p.len < PIECE_BYTES;
                 const Text start = { p.bytes, p.len };
-                const char *fault = ferror(f->file) ? strerror(errno) : is_first ? foreign_format(start) : NULL;
+                const char *fault = ferror(f->file) ? strerror(errno)
+                                    : is_first      ? unsupported_format_error(start)
+                                                    : NULL;
                 if (is_first && !fault)
                         encoding_sniff(&p, start);
                 fault = fault ? fault : piece_take(&p, is_last);

@@ -75,7 +75,7 @@ bool survey_is_csv(Text text)
 
 /* Returns the part of the path that names the field: "nps" for answers.nps, answers[ref='nps'].number and
  * nps.values[0]. */
-static Text path_name(const Path *path)
+static Text path_field_name(const Path *path)
 {
         size_t last = path->count - 1;
         for (size_t i = last; i > 0; i--)
@@ -89,7 +89,7 @@ static Text path_name(const Path *path)
 
 static int heading_rank(const SurveyReader *r, const FieldPlace *place, const Path *path, Text heading)
 {
-        Text name = path_name(path);
+        Text name = path_field_name(path);
         if (text_is_empty(heading))
                 return 0;
         if (path->count == 1 && text_equal(heading, name))
@@ -104,7 +104,7 @@ static int heading_rank(const SurveyReader *r, const FieldPlace *place, const Pa
         return field_guess(place->field, heading);
 }
 
-static bool is_heading(const void *userdata, Text cell)
+static bool is_known_heading(const void *userdata, Text cell)
 {
         const SurveyReader *r = userdata;
         for (size_t i = 0; r->source && i < r->source->place_count; i++)
@@ -116,7 +116,7 @@ static bool is_heading(const void *userdata, Text cell)
         return false;
 }
 
-static bool is_wanted(const void *userdata, Text cell)
+static bool is_wanted_heading(const void *userdata, Text cell)
 {
         const TextList *wanted = ((const SurveyReader *)userdata)->wanted;
         for (size_t i = 0; wanted && i < wanted->count; i++)
@@ -148,7 +148,7 @@ static SurveyColumn *column_find(const SurveyReader *r, const FieldPlace *place,
 /* ---- Header rows ---- */
 
 /* Replaces the line breaks of a wrapped heading with spaces, because a path cannot contain them. */
-static Text one_line(Arena *arena, Text heading)
+static Text heading_unwrap(Arena *arena, Text heading)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < heading.len; i++) {
@@ -187,7 +187,7 @@ static bool import_ids_take(SurveyReader *r)
         return true;
 }
 
-static bool is_subheading_word(Text cell)
+static bool is_generic_subheading(Text cell)
 {
         return spelling_is_one_of(cell, "response|open-ended response");
 }
@@ -195,7 +195,7 @@ static bool is_subheading_word(Text cell)
 typedef struct RowSummary {
         size_t used, filled, known;           /* Cells up to the last filled one, filled cells, and known headings. */
         bool has_time, has_number, has_value; /* has_value is has_time or has_number. */
-        bool follows_gap, is_monkey;
+        bool follows_gap, is_survey_monkey;
         bool has_data, has_responses; /* Set on a header row if such rows were seen below it. */
 } RowSummary;
 
@@ -203,7 +203,7 @@ typedef struct RowSummary {
 static RowSummary row_summarize(const CsvScanner *s)
 {
         RowSummary row = { s->used, .follows_gap = s->follows_gap,
-                           .is_monkey = csv_heading_equal(s->cells[0], TEXT("respondent id")) };
+                           .is_survey_monkey = csv_heading_equal(s->cells[0], TEXT("respondent id")) };
         for (size_t i = 0; i < s->used; i++) {
                 DateTime t;
                 if (s->cells[i].len == 0)
@@ -230,12 +230,12 @@ static bool precedes_import_ids(const CsvScanner *s)
 static bool is_second_header(const RowSummary *first, const CsvScanner *s)
 {
         const RowSummary row = row_summarize(s);
-        if (text_is_empty(s->cells[0]) && (first->is_monkey || (!row.has_value && first->filled > 2 &&
-                                                                first->filled < MAX_OF(first->used, row.used))))
+        if (text_is_empty(s->cells[0]) && (first->is_survey_monkey || (!row.has_value && first->filled > 2 &&
+                                                                       first->filled < MAX_OF(first->used, row.used))))
                 return true;
         for (size_t i = 0; i < s->used && first->filled > 1; i++)
                 if (text_is_empty(s->cells[0])
-                            ? is_subheading_word(s->cells[i])
+                            ? is_generic_subheading(s->cells[i])
                             : first->used >= row.used &&
                                       spelling_is_one_of(s->cells[i],
                                                          "response id|responseid|start date|recorded date"))
@@ -245,7 +245,7 @@ static bool is_second_header(const RowSummary *first, const CsvScanner *s)
 
 /* Returns whether a subheading names a customer's detail, such as "Name" or "Customer number". It then identifies
  * its column without the question above it. */
-static bool is_detail(Text part)
+static bool is_customer_detail_heading(Text part)
 {
         for (FieldId field = FIELD_CUSTOMER; field < (FieldId)FIELD_COMMENT; field++)
                 if (field_guess(field, part) > 1)
@@ -259,12 +259,12 @@ static void subheadings_take(SurveyReader *r)
 {
         Text question = TEXT("");
         for (size_t i = 0; i < MIN_OF(r->width, r->scan.count); i++) {
-                Text *headings = r->columns[i].headings, part = one_line(r->arena, r->scan.cells[i]);
+                Text *headings = r->columns[i].headings, part = heading_unwrap(r->arena, r->scan.cells[i]);
                 question = headings[0].len > 0 ? headings[0] : question;
-                if (text_is_empty(part) || is_subheading_word(part))
+                if (text_is_empty(part) || is_generic_subheading(part))
                         continue;
                 headings[1] = part;
-                if (text_is_empty(r->scan.cells[0]) && is_detail(part))
+                if (text_is_empty(r->scan.cells[0]) && is_customer_detail_heading(part))
                         r->columns[i].alias = part;
                 headings[headings[0].len > 0 ? 2 : 0] = arena_join(r->arena, question, TEXT(" - "), part);
         }
@@ -278,11 +278,11 @@ static void titles_skip(SurveyReader *r)
                 CsvScanner ahead = at;
                 if (!csv_scan_row(&ahead))
                         return;
-                if (ahead.used > 1 || is_heading(r, ahead.cells[0])) {
+                if (ahead.used > 1 || is_known_heading(r, ahead.cells[0])) {
                         r->scan = at;
                         return;
                 }
-                at = csv_scan_begin(r->arena, ahead.rest, is_heading, r);
+                at = csv_scan_begin(r->arena, ahead.rest, is_known_heading, r);
                 at.line += ahead.line - 1;
         }
 }
@@ -336,7 +336,7 @@ static void header_find(SurveyReader *r, Text text)
                         continue;
                 }
                 for (size_t j = 0; j < s.used; j++)
-                        row.known += s.cells[j].len > 0 && is_heading(r, s.cells[j]);
+                        row.known += s.cells[j].len > 0 && is_known_heading(r, s.cells[j]);
                 if (header.used == 0 ? row.used > 1 || row.known > 0 : row_is_better_header(&row, &header)) {
                         header = row;
                         rows_below = 0;
@@ -349,11 +349,11 @@ static void header_find(SurveyReader *r, Text text)
 /* Moves the scanner to the row with the headings that the user has named. Returns false if there is no such row. */
 static bool wanted_header_find(SurveyReader *r, Text text)
 {
-        r->scan = csv_scan_begin(r->arena, text, is_wanted, r);
+        r->scan = csv_scan_begin(r->arena, text, is_wanted_heading, r);
         CsvScanner ahead = r->scan;
         (void)csv_scan_row(&ahead);
         for (size_t i = 0; i < ahead.used; i++)
-                if (is_wanted(r, ahead.cells[i]))
+                if (is_wanted_heading(r, ahead.cells[i]))
                         return true;
         return false;
 }
@@ -368,7 +368,7 @@ static bool header_read(SurveyReader *r)
         r->width = r->scan.count;
         r->columns = arena_array(r->arena, SurveyColumn, r->width);
         for (size_t i = 0; i < r->width; i++)
-                r->columns[i].headings[0] = one_line(r->arena, r->scan.cells[i]);
+                r->columns[i].headings[0] = heading_unwrap(r->arena, r->scan.cells[i]);
         r->scan.keeps_empty_rows = r->wanted != NULL;
         if (r->wanted && r->width == 1) /* With a single column, a comma is part of the comment. */
                 r->scan.separator = '\n';
@@ -382,7 +382,7 @@ static bool header_read(SurveyReader *r)
 
 /* ---- The shape of the document ---- */
 
-static ShapeNode *shape_child(SurveyReader *r, ShapeNode *parent, Segment segment)
+static ShapeNode *shape_child_ensure(SurveyReader *r, ShapeNode *parent, Segment segment)
 {
         ShapeNode **link = &parent->first;
         for (; *link; link = &(*link)->next) {
@@ -397,9 +397,9 @@ static ShapeNode *shape_child(SurveyReader *r, ShapeNode *parent, Segment segmen
         *node = (ShapeNode){ .segment = segment, .next = *link };
         *link = node;
         if (segment.kind == SEGMENT_SEARCH) {
-                ShapeNode *member = shape_child(r, node, (Segment){ .key = segment.key });
+                ShapeNode *member = shape_child_ensure(r, node, (Segment){ .key = segment.key });
                 for (size_t i = 0; i < segment.inner_count; i++)
-                        member = shape_child(r, member, (Segment){ .key = segment.inner[i] });
+                        member = shape_child_ensure(r, member, (Segment){ .key = segment.inner[i] });
                 member->constant = segment.wanted;
         }
         return node;
@@ -423,11 +423,11 @@ static void date_order_infer(SurveyReader *r, size_t column)
         r->has_ambiguous_dates = is_ambiguous && r->date_order == DATE_ORDER_UNKNOWN;
 }
 
-static void shape_add(SurveyReader *r, const FieldPlace *place, const Path *path, SurveyColumn *column)
+static void shape_add_field(SurveyReader *r, const FieldPlace *place, const Path *path, SurveyColumn *column)
 {
         ShapeNode *node = &r->root;
         for (size_t i = 0; i < path->count; i++)
-                node = shape_child(r, node, path->segments[i]);
+                node = shape_child_ensure(r, node, path->segments[i]);
         if (!column)
                 return;
         node->column = column;
@@ -448,7 +448,7 @@ static void fields_place(SurveyReader *r)
                 for (const Path *path = place->paths; path < place->paths + place->path_count; path++) {
                         SurveyColumn *column = column_find(r, place, path, RANK_PATH_PART);
                         if (column)
-                                shape_add(r, place, path, column);
+                                shape_add_field(r, place, path, column);
                         is_placed[place->field] |= column != NULL;
                 }
         }
@@ -457,16 +457,16 @@ static void fields_place(SurveyReader *r)
                         continue;
                 SurveyColumn *column = column_find(r, place, place->paths, 1);
                 if (column || place->field == FIELD_ID)
-                        shape_add(r, place, place->paths, column);
+                        shape_add_field(r, place, place->paths, column);
         }
 }
 
 /* Places an unused column under this top-level key. Returns false if another column already has the key. */
-static bool key_place(SurveyReader *r, SurveyColumn *column, Text key)
+static bool column_place_under_key(SurveyReader *r, SurveyColumn *column, Text key)
 {
         if (column->is_used || text_is_empty(key))
                 return true;
-        ShapeNode *node = shape_child(r, &r->root, (Segment){ .key = key });
+        ShapeNode *node = shape_child_ensure(r, &r->root, (Segment){ .key = key });
         if (!node->column)
                 node->column = column;
         return node->column == column;
@@ -478,11 +478,12 @@ static void other_columns_place(SurveyReader *r)
 {
         for (size_t i = 0; i < r->width; i++) {
                 const Text heading = r->columns[i].headings[0];
-                if (!key_place(r, &r->columns[i], heading))
-                        (void)key_place(r, &r->columns[i], arena_textf(r->arena, "%s (%zu)", heading.data, i + 1));
+                if (!column_place_under_key(r, &r->columns[i], heading))
+                        (void)column_place_under_key(r, &r->columns[i],
+                                                     arena_textf(r->arena, "%s (%zu)", heading.data, i + 1));
         }
         for (size_t i = 0; i < r->width; i++)
-                (void)key_place(r, &r->columns[i], r->columns[i].alias);
+                (void)column_place_under_key(r, &r->columns[i], r->columns[i].alias);
 }
 
 /* ---- Rows ---- */
@@ -553,7 +554,7 @@ static void shape_write(SurveyReader *r, const ShapeNode *node, JsonWriter *w)
         json_close(w, is_object ? '}' : ']');
 }
 
-static void row_reject(SurveyReader *r, const char *fault)
+static void row_fault_record(SurveyReader *r, const char *fault)
 {
         if (!r->wanted)
                 r->fault = fault;
@@ -566,13 +567,14 @@ static void row_write(SurveyReader *r, Buffer *b)
         const CsvScanner *s = &r->scan;
         JsonWriter w = json_writer(b);
         if (s->used > r->width)
-                row_reject(r, arena_textf(s->arena,
-                                          "the row has more cells than the header in line %u; put cells that contain "
-                                          "the separator in quotes",
-                                          r->header_line)
-                                      .data);
+                row_fault_record(
+                        r, arena_textf(s->arena,
+                                       "the row has more cells than the header in line %u; put cells that contain "
+                                       "the separator in quotes",
+                                       r->header_line)
+                                   .data);
         else if (s->count < r->width && !s->has_line_end)
-                row_reject(r, "the last row is incomplete; the file seems to be truncated");
+                row_fault_record(r, "the last row is incomplete; the file seems to be truncated");
         for (; r->empty_rows > 0; r->empty_rows--)
                 buffer_put_literal(b, "{}\n");
         shape_write(r, &r->root, &w);
@@ -585,11 +587,11 @@ static void row_write(SurveyReader *r, Buffer *b)
 }
 
 /* Empty rows are written only when a response follows. In a single column, a blank line is an empty comment. */
-static void row_take(SurveyReader *r, Buffer *b)
+static void row_write_or_skip(SurveyReader *r, Buffer *b)
 {
         const CsvScanner *s = &r->scan;
         const bool is_comment =
-                s->used <= 1 && is_wanted(r, r->columns->headings[0]) && (s->used == 1 || r->width == 1);
+                s->used <= 1 && is_wanted_heading(r, r->columns->headings[0]) && (s->used == 1 || r->width == 1);
         if (s->used > 0)
                 r->is_footer = s->used == 1 && r->width > 1 && (r->is_footer || r->follows_gap || s->follows_gap);
         r->follows_gap = s->used == 0;
@@ -604,7 +606,7 @@ SurveyReader *survey_csv_open(const SurveyOptions *options, Text *text, Arena *a
         SurveyReader *r = arena_new_of(arena, SurveyReader);
         *r = (SurveyReader){ arena, options->config, options->source, options->wanted };
         if (!r->wanted || !wanted_header_find(r, *text)) {
-                r->scan = csv_scan_begin(arena, *text, is_heading, r);
+                r->scan = csv_scan_begin(arena, *text, is_known_heading, r);
                 titles_skip(r);
                 header_find(r, *text);
         }
@@ -647,10 +649,10 @@ const char *survey_csv_rows(SurveyReader *r, Text *text, bool is_last, void (*vi
         for (; !r->fault && (r->has_row || row_scan(r, is_last)); r->has_row = false) {
                 if (json.len > PORTION_BYTES)
                         rows_flush(&json, visit, userdata);
-                row_take(r, &json);
+                row_write_or_skip(r, &json);
         }
         if (!r->fault && !s->fault && r->row_count == 0 && is_last)
-                row_reject(r, "no responses after the header");
+                row_fault_record(r, "no responses after the header");
         *text = s->rest;
         s->cells = NULL; /* they may be in the scratch arena */
         s->capacity = 0;

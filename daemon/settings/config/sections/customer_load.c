@@ -6,7 +6,7 @@ enum {
         RATE_SHARE = 4 /* customers take at most a quarter of a channel's rate limit, so that alerts find room */
 };
 
-static void kinds_read(Loader *l, const Setting *group, CustomerPlan *plan)
+static void message_kinds_read(Loader *l, const Setting *group, CustomerPlan *plan)
 {
         size_t count;
         const Text *names = setting_texts(l->arena, group, "send", &count);
@@ -27,7 +27,7 @@ static void kinds_read(Loader *l, const Setting *group, CustomerPlan *plan)
         plan->sends[MESSAGE_CUSTOMER_MESSAGE] = true;
 }
 
-static const Channel *channel_copy(Loader *l, const Channel *original)
+static const Channel *customer_channel_derive(Loader *l, const Channel *original)
 {
         Channel *copy = arena_new_of(l->arena, Channel);
         *copy = *original;
@@ -57,7 +57,7 @@ static void channel_read(Loader *l, const Setting *name, CustomerPlan *plan)
                 return;
         }
 
-        plan->channel = channel_copy(l, channel);
+        plan->channel = customer_channel_derive(l, channel);
         const FieldId field = channel_addresses_by_email(channel) ? FIELD_EMAIL : FIELD_PHONE;
         bool has_address = l->is_incomplete[SECTION_SOURCE];
         for (size_t i = 0; i < l->config->source_count; i++)
@@ -117,7 +117,7 @@ void load_customer_messages(Loader *l)
                 setting_error(l, setting_get(group, "calling_code"),
                               "customer_messages.calling_code %s is not a country's calling code, such as \"+44\"",
                               quoted(l, plan->calling_code));
-        kinds_read(l, group, plan);
+        message_kinds_read(l, group, plan);
         urls_read(l, group, plan);
         channel_read(l, channel, plan);
 }

@@ -109,7 +109,7 @@ static const struct {
 static const char *const DEFAULT_CAUSES[] = { PHRASE("product"),  PHRASE("implementation"), PHRASE("billing"),
                                               PHRASE("delivery"), PHRASE("people"),         PHRASE("expectation") };
 
-static size_t starter_index(Text name)
+static size_t starter_topic_index(Text name)
 {
         size_t i = 0;
         while (i < COUNT_OF(STARTER_TOPICS) && !text_is(name, STARTER_TOPICS[i].name))
@@ -139,7 +139,7 @@ Text topic_label(const Category *topic, const Language *language)
         for (size_t i = 0; i < COUNT_OF(DEFAULT_CAUSES); i++)
                 if (text_is(topic->name, DEFAULT_CAUSES[i]))
                         return text_from(phrase(language, DEFAULT_CAUSES[i]));
-        const size_t i = starter_index(topic->name);
+        const size_t i = starter_topic_index(topic->name);
         return i < COUNT_OF(STARTER_TOPICS) ? text_from(phrase(language, STARTER_TOPICS[i].name)) : topic->name;
 }
 
@@ -152,7 +152,7 @@ Text cause_label(const Config *config, Text cause, const Language *language)
 
 /* Returns how well `written` matches the category: 3 for its exact name, 2 for its name in another case, 1 for a
  * label in any language, and 0 for no match. */
-static int category_fit(const Category *category, Text written, Arena *scratch)
+static int category_match_rank(const Category *category, Text written, Arena *scratch)
 {
         if (text_fold_equal(scratch, category->name, written))
                 return text_equal(category->name, written) ? 3 : 2;
@@ -167,7 +167,7 @@ static Text category_canonical(const Category *items, size_t count, Text written
         Text name = written;
         int best = 0;
         for (size_t i = 0; i < count; i++) {
-                const int fit = category_fit(&items[i], written, scratch);
+                const int fit = category_match_rank(&items[i], written, scratch);
                 name = fit > best ? items[i].name : name;
                 best = MAX_OF(best, fit);
         }
@@ -241,9 +241,9 @@ static Category *category_read(Loader *l, const Setting *group, Category *items,
 }
 
 /* Gives the topic its built-in condition. Returns false if the name is not in STARTER_TOPICS. */
-static bool starter_compile(Loader *l, Category *topic)
+static bool starter_topic_compile(Loader *l, Category *topic)
 {
-        const size_t i = starter_index(topic->name);
+        const size_t i = starter_topic_index(topic->name);
         if (i == COUNT_OF(STARTER_TOPICS))
                 return false;
         topic->when_text = text_from(STARTER_TOPICS[i].when);
@@ -257,14 +257,14 @@ static void topics_read(Loader *l, Taxonomy *t)
         t->topics = arena_array(l->arena, Category, (list ? setting_count(list) : COUNT_OF(STARTER_TOPICS)) + 1);
         for (size_t i = 0; !list && i < COUNT_OF(STARTER_TOPICS); i++) {
                 t->topics[t->topic_count].name = text_from(STARTER_TOPICS[i].name);
-                t->topic_count += starter_compile(l, &t->topics[t->topic_count]);
+                t->topic_count += starter_topic_compile(l, &t->topics[t->topic_count]);
         }
         for (const Setting *group = NULL; list && (group = setting_item(list, group));) {
                 Category *topic = category_read(l, group, t->topics, &t->topic_count);
                 if (topic && setting_child(group, "when")) {
                         topic->when = loader_condition(l, group, 0);
                         topic->when_text = setting_text(group, "when");
-                } else if (topic && !starter_compile(l, topic)) {
+                } else if (topic && !starter_topic_compile(l, topic)) {
                         setting_error(l, group, "key \"when\" is missing; only topics of the starter set can omit it");
                 }
         }

@@ -68,7 +68,7 @@ static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
 
 /* Resolves the cell to the ID of a person or group, or returns an absent text. An unknown name is only a warning: a
  * roster export that drops a person must not be refused because of their planned leave. */
-static Text cell_party(const AbsenceRow *row, int column)
+static Text cell_resolve_person_or_group(const AbsenceRow *row, int column)
 {
         Loader *l = row->l;
         Text written = row->cells[column], id = roster_resolve(&l->config->roster, written);
@@ -115,11 +115,11 @@ static void row_read(const AbsenceRow *row, WallTime since)
                 row_skip(row, "until is before from");
                 return;
         }
-        a.person = wall_before(a.until, since) ? TEXT_NONE : cell_party(row, AWAY_PERSON);
+        a.person = wall_before(a.until, since) ? TEXT_NONE : cell_resolve_person_or_group(row, AWAY_PERSON);
         if (!a.person.data)
                 return;
         if (row->cells[AWAY_DELEGATE].len > 0)
-                a.delegate = cell_party(row, AWAY_DELEGATE);
+                a.delegate = cell_resolve_person_or_group(row, AWAY_DELEGATE);
         status_check(row);
         absences_add(&l->config->absences, &a, l->arena);
 }
@@ -130,7 +130,7 @@ typedef struct AbsenceFile {
         WallTime since;
 } AbsenceFile;
 
-static void file_take(void *userdata)
+static void absence_file_parse(void *userdata)
 {
         const AbsenceFile *file = userdata;
         Loader *l = file->l;
@@ -154,5 +154,5 @@ static void file_take(void *userdata)
 
 void absence_table_read(Loader *l, Text file, Text content, WallTime since)
 {
-        (void)loader_run_bounded(l, file_take, &(AbsenceFile){ l, file, content, since });
+        (void)loader_run_bounded(l, absence_file_parse, &(AbsenceFile){ l, file, content, since });
 }

@@ -28,7 +28,7 @@ static Text member_text(const JsonValue *object, const char *name)
         return json_text(json_get(object, text_from(name)));
 }
 
-static int64_t member_day(const JsonValue *object, const char *name)
+static int64_t member_day_number(const JsonValue *object, const char *name)
 {
         int64_t day;
         return json_integer(json_get(object, text_from(name)), &day) ? MIN_OF(MAX_OF(day, INT64_C(0)), (int64_t)DAY_MAX)
@@ -49,9 +49,9 @@ static KnownPerson entry_read(const JsonValue *o, Arena *arena)
                               member_text(o, "manager"),
                               member_text(o, "director"),
                               { ids, count },
-                              member_day(o, "first_day"),
-                              member_day(o, "last_day"),
-                              member_day(o, "dropped_day"),
+                              member_day_number(o, "first_day"),
+                              member_day_number(o, "last_day"),
+                              member_day_number(o, "dropped_day"),
                               json_get(o, TEXT("row")) };
 }
 
@@ -61,12 +61,12 @@ static int entry_order(const void *left, const void *right)
         return text_compare(a->id, b->id) ?: text_compare(a->key, b->key);
 }
 
-static Text named_address(Arena *arena, Text email, Text name)
+static Text address_and_name_key(Arena *arena, Text email, Text name)
 {
         return email.len > 0 && name.len > 0 ? arena_join(arena, email, TEXT(","), name) : TEXT_NONE;
 }
 
-static bool is_recent(const KnownPeople *known, const KnownPerson *k)
+static bool is_present_or_recently_dropped(const KnownPeople *known, const KnownPerson *k)
 {
         return k->id.data && (k->dropped_day == 0 || known->today - k->dropped_day <= RETURN_DAYS_MAX);
 }
@@ -96,13 +96,13 @@ void known_people_load(Loader *l, const CsvColumn *columns)
                         continue;
                 known->all[known->count++] = k;
                 name_index_add(known->keys, k.key, k.key);
-                if (!is_recent(known, &k))
+                if (!is_present_or_recently_dropped(known, &k))
                         continue;
                 const int rank = k.dropped_day > 0 || k.last_day < known->today ? EMPLOYMENT_PAST
                                  : k.first_day > known->today                   ? EMPLOYMENT_FUTURE
                                                                                 : EMPLOYMENT_CURRENT;
                 name_index_add(known->addresses, k.email, k.id);
-                name_index_add_ranked(known->named_addresses, named_address(arena, k.email, k.name), k.id, rank);
+                name_index_add_ranked(known->named_addresses, address_and_name_key(arena, k.email, k.name), k.id, rank);
         }
         qsort(known->all, known->count, sizeof(KnownPerson), entry_order);
 }
@@ -147,7 +147,7 @@ static bool word_next(Text *rest, Text *ret)
 
 /* Counts the words of a that also occur in b, and stores the number of a's words in *ret_all. Single letters are
  * ignored. */
-static size_t words_shared(Text a, Text b, size_t *ret_all)
+static size_t shared_words_count(Text a, Text b, size_t *ret_all)
 {
         size_t shared = 0, all = 0;
         for (Text word; word_next(&a, &word);) {
@@ -167,7 +167,7 @@ static bool names_differ(Arena *arena, Text a, Text b)
 {
         size_t all;
         return !text_is_empty(a) && !text_is_empty(b) && !text_equal(a, b) &&
-               words_shared(name_normalize(arena, a), name_normalize(arena, b), &all) == 0;
+               shared_words_count(name_normalize(arena, a), name_normalize(arena, b), &all) == 0;
 }
 
 static Text given_name(Text name)
@@ -186,12 +186,12 @@ static bool names_agree(Arena *arena, Text first, Text second)
                 return true;
         const Text a = name_normalize(arena, first), b = name_normalize(arena, second);
         size_t in_a, in_b;
-        return words_shared(a, b, &in_a) == in_a || words_shared(b, a, &in_b) == in_b;
+        return shared_words_count(a, b, &in_a) == in_a || shared_words_count(b, a, &in_b) == in_b;
 }
 
 /* Returns whether both names may be the same person's, when the email address or ID has changed. A shared surname is
  * not enough: Ana Lima may become Ana Roth, but not Ivo Lima. */
-static bool name_may_continue(Arena *arena, Text before, Text after)
+static bool names_may_be_same_person(Arena *arena, Text before, Text after)
 {
         return names_agree(arena, before, after) ||
                text_equal(given_name(name_normalize(arena, before)), given_name(name_normalize(arena, after)));
@@ -216,7 +216,7 @@ void known_person_see(const RosterRow *row)
                 k->has_row_today = true;
 }
 
-static void row_recall(RosterRow *row, KnownPerson *k)
+static void row_fill_from_record(RosterRow *row, KnownPerson *k)
 {
         Loader *l = row->l;
         Text *cells = arena_array(l->arena, Text, PERSON_COLUMNS);
@@ -234,7 +234,7 @@ bool known_row_restore(RosterRow *row, TextList raw)
         KnownPerson *k = known_person_of_row(row, raw);
         if (!k || k->has_row_today)
                 return false;
-        row_recall(row, k);
+        row_fill_from_record(row, k);
         return true;
 }
 
@@ -246,7 +246,7 @@ RosterRow *known_rows_recall(Loader *l, Text file, size_t *ret_count)
                 if (!k->row)
                         continue;
                 rows[count] = (RosterRow){ l, LIST_PEOPLE, file };
-                row_recall(&rows[count++], k);
+                row_fill_from_record(&rows[count++], k);
         }
         *ret_count = count;
         return rows;
@@ -266,7 +266,7 @@ static int address_order(const void *left, const void *right)
 
 /* Joins the rows of one email address under the latest row's ID. If any two periods overlap, the address is a shared
  * mailbox and nothing is joined. */
-static void address_rows_join(RosterRow *rows, size_t count)
+static void same_address_rows_unify_ids(RosterRow *rows, size_t count)
 {
         for (size_t i = 1; i < count; i++)
                 if (rows[i].first_day <= rows[i - 1].last_day)
@@ -277,7 +277,7 @@ static void address_rows_join(RosterRow *rows, size_t count)
                 if (text_equal(row->id, next->id) ||
                     (!has_same_id &&
                      (next->first_day - row->last_day > RETURN_DAYS_MAX ||
-                      !name_may_continue(row->l->scratch, row->cells[PERSON_NAME], next->cells[PERSON_NAME]))))
+                      !names_may_be_same_person(row->l->scratch, row->cells[PERSON_NAME], next->cells[PERSON_NAME]))))
                         continue;
                 row->written_id = row->id;
                 row->id = next->id;
@@ -291,7 +291,7 @@ void known_rows_join(RosterRow *rows, size_t count)
                 while (next < count && address_compare(&rows[first], &rows[next]) == 0)
                         next++;
                 if (rows[first].cells[PERSON_EMAIL].len > 0)
-                        address_rows_join(&rows[first], next - first);
+                        same_address_rows_unify_ids(&rows[first], next - first);
         }
 }
 
@@ -321,8 +321,8 @@ static KnownPerson *renumbered_find(const Loader *l, const Person *p, const Name
                 return NULL;
         KnownPerson *k = name_index_find(addresses, p->email).data ? entry_of_address(known, p->email) : NULL;
         if (!k && p->name.len > 0)
-                k = entry_of_id(known,
-                                name_index_find(known->named_addresses, named_address(l->scratch, p->email, p->name)));
+                k = entry_of_id(known, name_index_find(known->named_addresses,
+                                                       address_and_name_key(l->scratch, p->email, p->name)));
         if (!k || names_differ(l->scratch, k->name, p->name))
                 return NULL;
         /* If the old ID is still in the file under the same name, nobody was renumbered: only the addresses were
@@ -343,7 +343,8 @@ static KnownPerson *entry_find(const Loader *l, const Person *p, MatchBasis basi
         if (has_left && p->until.us > l->now.us && !names_agree(l->scratch, k->name, p->name))
                 return NULL;
         const bool has_no_address = text_is_empty(k->email) && text_is_empty(p->email);
-        return basis == SAME_ADDRESS || has_no_address || name_may_continue(l->scratch, k->name, p->name) ? k : NULL;
+        return basis == SAME_ADDRESS || has_no_address || names_may_be_same_person(l->scratch, k->name, p->name) ? k
+                                                                                                                 : NULL;
 }
 
 /* Returns the ID as the key, or "ID:2", "ID:3" and so on if that key is taken. No ID contains a colon, so such a key
@@ -358,7 +359,7 @@ static Text key_new(const Loader *l, Text id)
         return key;
 }
 
-static void former_add(const Loader *l, Text id, Text *ids, size_t *count)
+static void former_id_add(const Loader *l, Text id, Text *ids, size_t *count)
 {
         if (id.len > 0 && !roster_knows_person(l, id) && !text_is_among(id, ids, *count))
                 ids[(*count)++] = arena_text(l->arena, id);
@@ -373,9 +374,9 @@ static void identity_set(Loader *l, Person *persons, const Person *main, const K
                 end++;
         Text *former = arena_array(l->arena, Text, (k ? k->former_ids.count : 0) + end - first + 1);
         for (size_t i = 0; k && i <= k->former_ids.count; i++)
-                former_add(l, i < k->former_ids.count ? k->former_ids.texts[i] : k->id, former, &count);
+                former_id_add(l, i < k->former_ids.count ? k->former_ids.texts[i] : k->id, former, &count);
         for (size_t i = first; i < end; i++)
-                former_add(l, l->person_rows[i].written_id, former, &count);
+                former_id_add(l, l->person_rows[i].written_id, former, &count);
         const Text key = k ? arena_text(l->arena, k->key) : key_new(l, main->id);
         for (size_t i = first; i < end; i++) {
                 persons[i].key = key;
@@ -426,7 +427,7 @@ void known_people_match(Loader *l, Person *persons)
 
 /* ---- the next record -------------------------------------------------------------------------------------------- */
 
-static void entry_begin(JsonWriter *w, const KnownPerson *k)
+static void entry_write_open(JsonWriter *w, const KnownPerson *k)
 {
         json_open(w, '{');
         json_members(w, J_TEXT("key", k->key), J_TEXT("id", k->id), J_TEXT("name", k->name), J_TEXT("email", k->email),
@@ -442,8 +443,8 @@ static void entry_begin(JsonWriter *w, const KnownPerson *k)
 static void person_write(const Loader *l, const Person *p, JsonWriter *w)
 {
         const RosterRow *row = &l->person_rows[p - l->config->roster.persons];
-        entry_begin(w, &(KnownPerson){ p->key, p->id, p->name, p->email, p->manager, p->director, p->former_ids,
-                                       row->first_day, row->last_day });
+        entry_write_open(w, &(KnownPerson){ p->key, p->id, p->name, p->email, p->manager, p->director, p->former_ids,
+                                            row->first_day, row->last_day });
         json_field_open(w, "row", '{');
         for (size_t i = PERSON_ID + 1; i < PERSON_COLUMNS; i++)
                 if (row->cells[i].data)
@@ -464,11 +465,11 @@ static void leaver_write(const Loader *l, KnownPerson k, JsonWriter *w)
 {
         k.dropped_day = k.dropped_day ?: l->known->today;
         k.id = leaver_id(l, &k);
-        entry_begin(w, &k);
+        entry_write_open(w, &k);
         json_close(w, '}');
 }
 
-static const Roster *leavers_list(const Loader *l)
+static const Roster *leavers_roster_build(const Loader *l)
 {
         Roster *leavers = arena_new_of(l->arena, Roster);
         Person *persons = NULL;
@@ -506,5 +507,5 @@ void known_people_save(Loader *l)
                         leaver_write(l, *k, &w);
         json_close(&w, ']');
         l->config->known_people = arena_text(l->arena, buffer_text(&b));
-        l->config->roster.leavers = leavers_list(l);
+        l->config->roster.leavers = leavers_roster_build(l);
 }

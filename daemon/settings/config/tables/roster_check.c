@@ -59,7 +59,7 @@ static bool zone_is_utc(const Zone *zone)
 
 /* Returns why the time zone is probably wrong, or an absent text. UTC is checked even if it was set explicitly,
  * because init copies it from the server. */
-static Text zone_doubt(ZoneCheck *check, const Loader *l, const ZoneUse *use)
+static Text zone_suspicion_reason(ZoneCheck *check, const Loader *l, const ZoneUse *use)
 {
         const bool is_utc = zone_is_utc(use->zone);
         Text name = use->country;
@@ -83,7 +83,7 @@ void roster_check_zone(ZoneCheck *check, const RosterRow *row, const ZoneUse *us
 {
         if (use->hours->is_always || check->warnings > ZONE_WARNINGS_MAX)
                 return;
-        const Text doubt = zone_doubt(check, row->l, use);
+        const Text doubt = zone_suspicion_reason(check, row->l, use);
         if (!doubt.data)
                 return;
         const bool is_last = ++check->warnings > ZONE_WARNINGS_MAX;

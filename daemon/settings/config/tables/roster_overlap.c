@@ -10,7 +10,7 @@ static Text owner_of(const RosterRow *row)
 
 /* Returns whether other data supports the row: a territory's owner is in the roster, or a person's email address
  * equals the previously known one. This decides between two rows for the same days. */
-static bool is_credible(const RosterRow *row)
+static bool row_is_corroborated(const RosterRow *row)
 {
         if (row->list == LIST_TERRITORIES)
                 return roster_has(&row->l->config->roster, owner_of(row), row->l->now);
@@ -24,15 +24,16 @@ static void overlap_report(const RosterRow *faulty, const RosterRow *other, cons
 }
 
 /* Decides between two rows that begin on the same day, and leaves the winner in *kept. */
-static void rival_settle(RosterRow *kept, const RosterRow *row)
+static void same_start_conflict_resolve(RosterRow *kept, const RosterRow *row)
 {
-        const bool is_territory = row->list == LIST_TERRITORIES, is_tie = is_credible(kept) == is_credible(row);
+        const bool is_territory = row->list == LIST_TERRITORIES,
+                   is_tie = row_is_corroborated(kept) == row_is_corroborated(row);
         if (is_territory && is_tie && kept->last_day == row->last_day && !text_equal(owner_of(kept), owner_of(row))) {
                 row_fault(row, "line %u names another owner for the same days" TO_CATCH_ALL, kept->line);
                 kept->fault = "several owners";
                 return;
         }
-        const bool replaces = !kept->fault && (is_tie ? row->last_day > kept->last_day : is_credible(row));
+        const bool replaces = !kept->fault && (is_tie ? row->last_day > kept->last_day : row_is_corroborated(row));
         overlap_report(replaces ? kept : row, replaces ? row : kept, " (the row is skipped)");
         if (replaces)
                 *kept = *row;
@@ -47,7 +48,7 @@ size_t rows_separate(RosterRow *rows, size_t count)
                 if (!text_equal(last->id, row->id) || row->first_day > last->last_day) {
                         rows[kept++] = *row;
                 } else if (row->first_day == last->first_day) {
-                        rival_settle(last, row);
+                        same_start_conflict_resolve(last, row);
                         /* The row lies inside the previous one, and would end its period early. */
                 } else if (row->last_day < last->last_day) {
                         overlap_report(row, last, " (the row is skipped)");

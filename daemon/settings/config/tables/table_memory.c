@@ -21,7 +21,7 @@ static size_t spare_bytes(void)
         return (size_t)memory_share(24, 4 << 20, 64 << 20);
 }
 
-static void largest_choose(const Config *config, const Setting *file, Arena *arena, Text *largest, off_t *bytes)
+static void largest_file_update(const Config *config, const Setting *file, Arena *arena, Text *largest, off_t *bytes)
 {
         struct stat info;
         if (!file || file->is_bad)
@@ -40,9 +40,9 @@ static void shortage_report(const Config *config, bool is_reload, Report *report
         Text largest = main->file;
         off_t bytes = 0;
         for (ListId i = 0; i < LIST_MAX; i++)
-                largest_choose(config, setting_get(main, list_name(i)), report->arena, &largest, &bytes);
+                largest_file_update(config, setting_get(main, list_name(i)), report->arena, &largest, &bytes);
         for (const Setting *item = NULL; (item = setting_item(setting_get(main, "absences"), item));)
-                largest_choose(config, item, report->arena, &largest, &bytes);
+                largest_file_update(config, item, report->arena, &largest, &bytes);
         report_error(report, largest, 0,
                      "the table is too large for the memory limit of %lld MiB; raise the limit, or remove rows%s",
                      (long long)(memory_limit() >> 20),
@@ -54,7 +54,7 @@ static _Thread_local struct {
         jmp_buf abandon;
 } bounded;
 
-static void growth_check(const Arena *arena, size_t block_bytes)
+static void abandon_if_memory_is_short(const Arena *arena, size_t block_bytes)
 {
         if ((arena == bounded.l->arena || arena == bounded.l->scratch) &&
             memory_available() < block_bytes + spare_bytes())
@@ -67,7 +67,7 @@ bool loader_run_bounded(Loader *l, void (*work)(void *userdata), void *userdata)
                 return false;
         bounded.l = l;
         if (setjmp(bounded.abandon) == 0) {
-                arena_watch(growth_check);
+                arena_watch(abandon_if_memory_is_short);
                 work(userdata);
                 arena_watch(NULL);
                 return true;

@@ -45,7 +45,7 @@ static bool has_two_numbers(Text item)
         return words > 1;
 }
 
-static void false_ranges_check(Loader *l)
+static void malformed_ranges_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
         const TerritoryIndex *index = roster->territory_index;
@@ -58,14 +58,14 @@ static void false_ranges_check(Loader *l)
                                   &warnings);
 }
 
-static bool are_concurrent(const Territory *a, const Territory *b)
+static bool periods_overlap(const Territory *a, const Territory *b)
 {
         return wall_before(a->from, b->until) && wall_before(b->from, a->until);
 }
 
 /* Returns whether two parts with different owners overlap in a way that is probably unintended. b must begin inside
  * a. A part that lies within a wider one is an intended exception, and so is "N1" beside "N1*". */
-static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
+static bool parts_conflict(const TerritoryPart *a, const TerritoryPart *b)
 {
         const bool is_nested = a->width > b->width ? text_compare(b->high, a->high) <= 0
                                                    : a->width < b->width && text_equal(a->low, b->low);
@@ -76,7 +76,7 @@ static bool are_rivals(const TerritoryPart *a, const TerritoryPart *b)
         if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict)
                 return false;
         return !is_nested && a->low.len == b->low.len && a->district == b->district &&
-               !text_equal(a->row->owner, b->row->owner) && are_concurrent(a->row, b->row);
+               !text_equal(a->row->owner, b->row->owner) && periods_overlap(a->row, b->row);
 }
 
 static void overlaps_check(Loader *l)
@@ -87,7 +87,7 @@ static void overlaps_check(Loader *l)
         for (const TerritoryPart *a = index->parts; a < end; a++)
                 for (const TerritoryPart *b = a + 1;
                      b < end && warnings < WARNINGS_MAX && text_compare(b->low, a->high) <= 0; b++) {
-                        if (!are_rivals(a, b))
+                        if (!parts_conflict(a, b))
                                 continue;
                         const Text owner = (territory_part_precedence(a, b) < 0 ? a : b)->row->owner;
                         item_warn(l, b,
@@ -112,7 +112,7 @@ static bool is_short_code(const TerritoryPart *part, Arena *scratch)
 static bool is_prefix_of(const TerritoryPart *part, const TerritoryPart *code, Arena *scratch)
 {
         const bool has_star = part->kind == PART_PREFIX || part->kind == PART_WORD;
-        if (!has_star || part->low.len == 0 || !are_concurrent(part->row, code->row))
+        if (!has_star || part->low.len == 0 || !periods_overlap(part->row, code->row))
                 return false;
         const Text start = text_trim(text_cut(part->written, part->written.len - 1));
         return text_starts(text_fold(scratch, code->written), text_fold(scratch, start));
@@ -181,7 +181,7 @@ static void shadowed_prefixes_check(Loader *l)
 
 /* Warns of rows that are now read as ranges or lists. A configuration below compatibility level 0.6 may date from
  * when every row was a name or a prefix. */
-static void former_names_check(Loader *l)
+static void names_now_read_as_ranges_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
         const TerritoryIndex *index = roster->territory_index;
@@ -208,7 +208,7 @@ static void former_names_check(Loader *l)
                         buffer_text(&names).data);
 }
 
-static bool is_pattern(const TerritoryIndex *index, Text pattern)
+static bool is_range_prefix_or_list(const TerritoryIndex *index, Text pattern)
 {
         for (const TerritoryPart *part = index->parts; part < index->parts + index->count; part++)
                 if (text_equal(part->row->pattern, pattern))
@@ -225,7 +225,8 @@ static void token_scopes_check(Loader *l)
         const Setting *tokens = setting_get(setting_get(l->config->tree->main, "api"), "tokens");
         for (const Setting *token = NULL; (token = setting_item(tokens, token));) {
                 const Setting *scope = setting_get(token, "territory");
-                if (scope && is_pattern(roster->territory_index, roster_canonical_territory(roster, scope->text)))
+                if (scope &&
+                    is_range_prefix_or_list(roster->territory_index, roster_canonical_territory(roster, scope->text)))
                         setting_warning(l, scope,
                                         "territory %s is a range, prefix or list, but a token sees only cases whose "
                                         "territory is written exactly so; restrict it with person instead",
@@ -238,8 +239,8 @@ void roster_check_territories(Loader *l)
         token_scopes_check(l);
         overlaps_check(l);
         shadowed_prefixes_check(l);
-        false_ranges_check(l);
-        former_names_check(l);
+        malformed_ranges_check(l);
+        names_now_read_as_ranges_check(l);
 }
 
 const char *territory_pattern_fault(Text pattern)
