@@ -122,7 +122,8 @@ static void blocks_decode(AvroReader *r, const AvroType *type, unsigned depth)
         json_close(r->out, is_map ? '}' : ']');
 }
 
-/* A value may take no input, but it always produces output: the size limit bounds the work. */
+/* A value may consume no input, but it always produces output. So the limit on the output's size also bounds the
+ * work. */
 static void value_decode(AvroReader *r, const AvroType *type, unsigned depth)
 {
         if (depth > r->limits.depth_max || r->out->buffer->len > r->limits.bytes_max) {

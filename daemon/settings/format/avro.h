@@ -1,6 +1,8 @@
-/* avro.h - Avro's binary encoding to JSON, by the writer's schema. Unions are unwrapped and logical types applied.
- * Apache's libavro (1.11) is not used because its reader has no depth limit: with a recursive schema, one record overflows
- * the stack. It also drops logical types and cannot resolve references, so the schema would have to be parsed here anyway.
+/* avro.h - converts Avro's binary encoding to JSON, using the writer's schema. Unions are unwrapped, and logical
+ * types are applied.
+ * Apache's libavro (1.11) is not used because its reader has no depth limit: with a recursive schema, one record
+ * overflows the stack. It also drops logical types and cannot resolve references, so the schema would have to be
+ * parsed here anyway.
  * Source:  Apache Avro 1.12 specification. */
 #pragma once
 
@@ -38,24 +40,26 @@ typedef struct AvroType AvroType;
 
 /* A record's field, an enum's symbol or a union's branch. */
 typedef struct AvroMember {
-        Text name; /* of a field: escaped for JSON */
+        Text name; /* A field's name is already escaped for JSON. */
         const AvroType *type;
 } AvroMember;
 
 struct AvroType {
         AvroKind kind;
         AvroLogical logical;
-        int64_t scale; /* decimal places, or ticks per second */
-        uint64_t size; /* of a fixed */
+        int64_t scale; /* For a decimal, its decimal places; for a time, its ticks per second. */
+        uint64_t size; /* The size of an AVRO_FIXED in bytes. */
         const AvroType *items;
         AvroMember *members;
         size_t member_count;
         Text name;
-        const AvroType *previous; /* named type */
+        const AvroType *previous; /* The named type that was defined before this one; the parser searches this list. */
 };
 
-/* The type of the last text, which may use names from the earlier ones. NULL on error. */
+/* Parses the schemas, and returns the type of the last one, which may use names from the earlier ones. Returns NULL
+ * on error. */
 const AvroType *avro_schema_parse(const Text *texts, size_t count, Arena *arena, const char **reterr_message);
 
-/* NULL, or why the data is not exactly one value of this type. The limits apply to the JSON. */
+/* Writes the data to w as JSON. Returns NULL, or why the data is not exactly one value of this type. The limits
+ * apply to the JSON. */
 const char *avro_decode(const AvroType *type, Text data, JsonLimits limits, JsonWriter *w) MUST_CHECK;

@@ -13,7 +13,7 @@ static const struct {
         AvroKind kind;
         AvroLogical logical;
         int64_t ticks_per_second;
-        uint64_t size; /* 0: any */
+        uint64_t size; /* The required size of an AVRO_FIXED; 0 allows any. */
 } LOGICAL_TYPES[] = {
         { "decimal", AVRO_BYTES, AVRO_DECIMAL },
         { "decimal", AVRO_FIXED, AVRO_DECIMAL },
@@ -32,7 +32,7 @@ static const struct {
 
 typedef struct AvroParser {
         Arena *arena;
-        const AvroType *named; /* the newest; see AvroType.previous */
+        const AvroType *named; /* The most recently defined named type; see AvroType.previous. */
         const char *error;
 } AvroParser;
 
@@ -62,7 +62,7 @@ static const AvroType *name_resolve(AvroParser *p, Text name, Text space)
         return NULL;
 }
 
-/* Returns the namespace of the types nested in it. */
+/* Registers the type under its full name. Returns the namespace for the types nested in it. */
 static Text name_define(AvroParser *p, const JsonValue *json, Text space, AvroType *type)
 {
         const Text name = json_text(json_get(json, TEXT("name"))), own = json_text(json_get(json, TEXT("namespace")));

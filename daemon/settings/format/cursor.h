@@ -1,5 +1,5 @@
 /* cursor.h - bounds-checked reading of binary data.
- * Errors:  the first one is kept and empties the cursor, so callers can check once after a run of reads. */
+ * Errors:  the cursor keeps the first error and becomes empty, so callers can check once after a series of reads. */
 #pragma once
 
 #include "base/text.h"

@@ -47,7 +47,7 @@ Text record_missing_schema(const Source *source, Text value, SchemaHeader header
         return cached.schema || cached.error ? TEXT_NONE : url;
 }
 
-/* These return NULL, or why the record is unreadable. */
+/* The following static functions return NULL, or why the record is unreadable. */
 
 static const char *payload_decode(const Source *source, const RecordSchema *schema, RecordFrame frame, Arena *arena,
                                   Text *ret_json)
@@ -61,7 +61,7 @@ static const char *payload_decode(const Source *source, const RecordSchema *sche
         if (frame.payload.len > source->limits.bytes_max)
                 return json_fault_text(JSON_FAULT_TOO_LONG);
         Buffer json = buffer_in(arena);
-        (void)buffer_room(&json, 3 * frame.payload.len); /* usually enough */
+        (void)buffer_room(&json, 3 * frame.payload.len); /* Three times the payload is usually enough. */
         JsonWriter w = json_writer(&json);
         const char *error;
         if (schema->avro) {
@@ -134,7 +134,7 @@ static const char *value_decode(const Source *source, Text value, SchemaHeader h
 
 DecodedRecord record_decode(const Source *source, Text value, SchemaHeader header, Arena *arena)
 {
-        if (!value.data || record_is_plain_json(source, value)) /* returning d would copy it, for every record */
+        if (!value.data || record_is_plain_json(source, value)) /* This fast path avoids copying d for every record. */
                 return (DecodedRecord){ .json = value, .count = 1, .item = -1 };
         DecodedRecord d = { .json = value, .count = 1, .item = -1 };
         d.error = value_decode(source, value, header, arena, &d);

@@ -61,7 +61,8 @@ static RecordFrame header_parse(Text value, SchemaHeader header, Arena *arena)
         return frame;
 }
 
-/* Ids start at 1, so four zero bytes are the upper half of a long one. */
+/* Parses the schema ID after the magic byte. IDs start at 1, so four zero bytes must be the upper half of an 8-byte
+ * ID. */
 static RecordFrame prefix_parse(Text value, Arena *arena)
 {
         ByteCursor in = { text_from_offset(value, 1) };
@@ -85,7 +86,7 @@ static RecordFrame glue_inflate(Text packed, size_t bytes_max, Arena *arena)
         }
 }
 
-/* Headers come first: bare Avro can begin like any prefix. */
+/* Headers take precedence, because Avro without a prefix can begin with the same bytes as any prefix. */
 static RecordFrame frame_detect(Text value, SchemaHeader header, size_t bytes_max, Arena *arena)
 {
         if (header.confluent.len > 0 || header.global_id.len > 0 || header.content_id.len > 0)
@@ -113,7 +114,8 @@ static const ProtoType *nested_at(const ProtoType *scope, int64_t index)
         return (uint64_t)index < scope->nested_count ? scope->nested[index] : NULL;
 }
 
-/* Confluent: a count, then the position at each level of nesting. A count of 0 means the first message. */
+/* Reads Confluent's message selector: a count, then the message's index at each level of nesting. A count of 0 means
+ * the first message. */
 static const ProtoType *message_by_indexes(ByteCursor *in, const ProtoSchema *schema)
 {
         uint64_t count = (uint64_t)cursor_zigzag(in);
@@ -123,7 +125,8 @@ static const ProtoType *message_by_indexes(ByteCursor *in, const ProtoSchema *sc
         return in->error ? NULL : type;
 }
 
-/* Apicurio: a length-delimited message whose only field is the name. Consumes nothing if there is none. */
+/* Reads Apicurio's message selector: a length-delimited message whose only field is the type's name. Returns NULL
+ * and consumes nothing if there is none. */
 static const ProtoType *message_by_reference(ByteCursor *in, const ProtoSchema *schema)
 {
         ByteCursor after = *in;

@@ -1,4 +1,5 @@
-/* protobuf.c - fields come in any order and may repeat, so each message is first sorted into one slot per field. */
+/* protobuf.c - decodes Protobuf messages to JSON. Fields come in any order and may repeat, so each message is first
+ * sorted into one slot per field. */
 #include "protobuf.h"
 
 #include <inttypes.h>
@@ -24,7 +25,7 @@ static const ProtoValue ZERO = { .bytes = { "", 0 } };
 
 typedef struct ProtoSlot {
         ProtoValue *first, *last;
-        struct ProtoSlot *chosen; /* in slot N: the member of oneof N + 1 that is set */
+        struct ProtoSlot *chosen; /* In slot N, this points to the slot of the member of oneof N + 1 that is set. */
 } ProtoSlot;
 
 typedef struct ProtoReader {
@@ -109,7 +110,8 @@ static void slot_add(ProtoReader *r, const ProtoType *type, const ProtoValue *v,
         const ProtoField *field = field_by_number(type, v->number);
         if (!field)
                 return;
-        /* Other readers skip such a field. Here that would turn a score into 0. */
+        /* Other decoders skip a field with the wrong wire type. Here that would turn a score into 0, so it is an
+         * error. */
         if (v->wire != WIRE_OF[field->kind] && field->kind != PROTO_OPAQUE &&
             !(field->is_repeated && v->wire == PROTO_WIRE_BYTES))
                 reader_fail(r, "a field's type differs from the schema");
@@ -129,7 +131,7 @@ static void slot_add(ProtoReader *r, const ProtoType *type, const ProtoValue *v,
         slot->last = copy;
 }
 
-/* Several parts of one message are merged. */
+/* Sorts a message's fields into one slot each. If the message occurs in several parts, they are merged. */
 static const ProtoSlot *slots_fill(ProtoReader *r, const ProtoType *type, const ProtoValue *parts)
 {
         ProtoSlot *slots = arena_array(r->arena, ProtoSlot, type->field_count);
@@ -236,7 +238,7 @@ static Text key_text(ProtoKind kind, const ProtoValue *key, Arena *arena)
         return buffer_text(&b);
 }
 
-/* Of entries with the same key, the last one counts. */
+/* If several entries have the same key, the last one wins. */
 static void map_put(ProtoReader *r, const ProtoType *type, const ProtoValue *v)
 {
         ProtoMapEntry *entries = NULL;

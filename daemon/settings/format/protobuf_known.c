@@ -5,7 +5,7 @@
         (const ProtoField[]){ __VA_ARGS__ }, sizeof((const ProtoField[]){ __VA_ARGS__ }) / sizeof(ProtoField)
 #define WRAPPER(kind) PROTO_AS_WRAPPER, FIELDS({ "value", 1, kind })
 
-/* These refer to each other. */
+/* Indexes in KNOWN of the types that refer to each other. */
 enum {
         KNOWN_STRUCT,
         KNOWN_ENTRY,

@@ -33,13 +33,13 @@ enum {
 };
 
 enum {
-        NAME_BYTES_MAX = 512 /* of a full name; this also bounds the nesting */
+        NAME_BYTES_MAX = 512 /* The limit for a full name, which also bounds the depth of nesting. */
 };
 
 typedef struct ProtoDeclaration {
         ProtoType type;
         Text descriptor;
-        bool has_presence; /* the file's default */
+        bool has_presence; /* The default field presence of the type's file. */
         struct ProtoDeclaration *previous;
 } ProtoDeclaration;
 
@@ -47,7 +47,7 @@ typedef struct ProtoParser {
         Arena *arena;
         ProtoDeclaration *last;
         size_t message_count;
-        bool has_presence; /* the default of the current file */
+        bool has_presence; /* The default field presence of the current file. */
         const char *error;
 } ProtoParser;
 
@@ -67,7 +67,7 @@ static bool member_next(ProtoParser *p, ByteCursor *in, int32_t number, ProtoVal
         return false;
 }
 
-/* Its number is 0 if it is absent. */
+/* Returns the descriptor's first field with this number. If there is none, the result's `number` is 0. */
 static ProtoValue member_get(ProtoParser *p, Text descriptor, int32_t number)
 {
         ProtoValue value;
@@ -183,7 +183,8 @@ static ProtoField map_member(ProtoParser *p, int32_t number, Text type_name, Tex
         return field;
 }
 
-/* Karapace writes a map as a single field of the type "map<KEY, VALUE>", without an entry message. NULL for other types. */
+/* Builds the entry message for a type name "map<KEY, VALUE>", or returns NULL for any other name. Karapace writes a
+ * map as a single field of such a type, without an entry message. */
 static const ProtoType *map_entry_define(ProtoParser *p, Text type_name, Text scope)
 {
         if (!text_starts(type_name, TEXT("map<")) || !text_ends(type_name, TEXT(">")))

@@ -6,7 +6,8 @@ enum {
         SNIFFED_BYTES = 256
 };
 
-/* Where the first value of the text ends; 0: it does not, or a line ends in the middle of a string. */
+/* Returns the offset after the text's first JSON object or array. Returns 0 if it is not closed, or a line ends
+ * inside a string. */
 static size_t value_end(Text text)
 {
         static const bool MATTERS[256] = {
@@ -32,7 +33,7 @@ static size_t value_end(Text text)
         return 0;
 }
 
-/* A message that is broken goes on to where a line begins with the next. */
+/* A malformed value extends to the next line that begins with "{". */
 bool messages_next(Text *rest, Text *ret)
 {
         while (rest->len > 0 && strchr(" \t\r\n,]", rest->data[0]))
@@ -57,7 +58,7 @@ static Text messages_begin(Text input)
         return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
 }
 
-/* UTF-16 without a byte order mark: characters and NUL bytes alternate. */
+/* Recognises UTF-16 without a byte order mark by its alternating characters and NUL bytes. */
 static bool starts_as_utf16(Text bytes)
 {
         enum {
@@ -70,7 +71,8 @@ static bool starts_as_utf16(Text bytes)
         return true;
 }
 
-/* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip have those, too. */
+/* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip contain such bytes too, so they
+ * are excluded. */
 bool record_file_is_binary(Text bytes)
 {
         static const char *const OTHER_STARTS[] = { "{", "[", "\xff\xfe", "\xfe\xff", "\xef\xbb\xbf", "\x1f\x8b" };
@@ -83,7 +85,8 @@ bool record_file_is_binary(Text bytes)
         return false;
 }
 
-/* kcat gives a tombstone the length -1. Zero is refused, because Confluent's prefix begins like that. */
+/* Takes one record that is preceded by its length. kcat gives a tombstone the length -1. The length 0 is refused,
+ * because Confluent's prefix can begin with the same bytes. */
 static bool sized_next(Text *rest, Text *ret)
 {
         ByteCursor in = { *rest };

@@ -22,7 +22,7 @@ void scalar_put_bytes(JsonWriter *w, Text bytes)
         json_put_text(w, bytes);
 }
 
-/* The shortest decimal form: a rating of 3.7 must not compare as 3.7000000477. */
+/* Writes the shortest decimal form, so that a rating of 3.7 does not compare as 3.7000000477. */
 void scalar_put_float(JsonWriter *w, uint32_t bits)
 {
         float value;
@@ -51,7 +51,8 @@ static int64_t divide_down(int64_t value, int64_t divisor)
         return value / divisor - (value % divisor < 0);
 }
 
-/* "2026-12-21T09:01:07.250Z", or absent. Ticks are milliseconds or finer. */
+/* Formats a time like "2026-12-21T09:01:07.250Z", or returns an absent text if it is out of range. Ticks must be
+ * milliseconds or finer. */
 static Text instant_format(int64_t ticks, int64_t ticks_per_second, char buffer[static ISO8601_BYTES])
 {
         const int64_t ms = divide_down(ticks, ticks_per_second / 1000), day = divide_down(ms, DAY_SECONDS * 1000);

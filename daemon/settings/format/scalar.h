@@ -1,14 +1,15 @@
-/* scalar.h - the JSON form of values that Avro and Protobuf have and JSON lacks. Values out of range become null. */
+/* scalar.h - writes JSON for the Avro and Protobuf types that JSON lacks. Values that are out of range become null. */
 #pragma once
 
 #include "base/json.h"
 
-void scalar_put_bytes(JsonWriter *w, Text bytes); /* as text if they are UTF-8, else base64 */
+void scalar_put_bytes(JsonWriter *w, Text bytes); /* Writes valid UTF-8 as text, and anything else as base64. */
 void scalar_put_float(JsonWriter *w, uint32_t bits);
 void scalar_put_double(JsonWriter *w, uint64_t bits);
 void scalar_put_date(JsonWriter *w, int64_t days);
 void scalar_put_time(JsonWriter *w, int64_t ticks, int64_t ticks_per_second);
-void scalar_put_timestamp(JsonWriter *w, int64_t ticks, int64_t ticks_per_second, bool is_utc); /* to the millisecond */
+/* Writes an ISO 8601 text with milliseconds, which ends in "Z" if is_utc. */
+void scalar_put_timestamp(JsonWriter *w, int64_t ticks, int64_t ticks_per_second, bool is_utc);
 
 enum {
         UUID_BYTES = 16

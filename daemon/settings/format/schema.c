@@ -38,7 +38,8 @@ const RecordSchema *schema_from_bundle(Text bundle, Arena *arena, const char **r
         return schema_compile(type, texts, count, arena, reterr_message);
 }
 
-/* A FileDescriptorSet is nothing but field 1, repeated. Returns 0 for anything else. */
+/* Splits a FileDescriptorSet, which consists only of field 1 repeated, into its files. Returns their number, or 0 if
+ * the data is anything else. */
 static size_t descriptors_split(Text set, Arena *arena, Text **ret_files)
 {
         ByteCursor in = { set };

@@ -3,12 +3,12 @@
 #include <pthread.h>
 
 enum {
-        FAILURES_MAX = 256 /* corrupt records can name any number of ids */
+        FAILURES_MAX = 256 /* Cached failures are bounded, because corrupt records can name any number of IDs. */
 };
 
 typedef struct SchemaEntry {
-        struct SchemaEntry *next; /* an entry hides later ones with the same URL */
-        Arena *arena;             /* holds this */
+        struct SchemaEntry *next; /* An entry hides those further down the list that have the same URL. */
+        Arena *arena;             /* The arena that owns this entry. */
         Text url, bundle;
         CachedSchema cached;
 } SchemaEntry;

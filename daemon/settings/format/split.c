@@ -3,8 +3,8 @@
 #include "rules/connect.h"
 
 enum {
-        ITEMS_MAX = 10000,              /* they all go into one transaction */
-        ENVELOPES_BYTES_MAX = 64 << 20, /* each item gets a copy */
+        ITEMS_MAX = 10000,              /* All items of a record go into one transaction. */
+        ENVELOPES_BYTES_MAX = 64 << 20, /* The total size of the envelope's copies, one per item. */
 };
 
 static void value_write(JsonWriter *w, const JsonValue *value, const JsonValue *omitted);
@@ -40,7 +40,7 @@ static void value_write(JsonWriter *w, const JsonValue *value, const JsonValue *
         }
 }
 
-/* Whether the value is, or holds, an array whose first item has a score where the source expects one. */
+/* Returns whether the value is, or contains, an array whose first item has a score where the source expects one. */
 static bool holds_responses(const Source *source, const JsonValue *value)
 {
         const JsonValue *first = json_type(value) == JSON_ARRAY ? json_at(value, 0) : NULL;
@@ -62,7 +62,7 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
         if (fault != JSON_FAULT_NONE)
                 return json_fault_text(fault);
         if (connect_is_deletion(root))
-                return NULL; /* passed on whole, to be ignored */
+                return NULL; /* A deletion is passed on whole, and ignored later. */
         const JsonValue *list = format->split->count > 0 ? path_find(format->split, root) : root;
         d->unsplit = list ? NULL : root;
         if (json_type(list) != JSON_ARRAY && json_type(list) != JSON_OBJECT)

@@ -1,6 +1,6 @@
 /* decode.h - turns a Kafka record of any supported format into JSON responses. The daemon and all commands use it.
  * Owns:    nothing; results are in the caller's arena or point into the record.
- * Errors:  an unreadable record is a result. JSON that needs no splitting is passed on unparsed.
+ * Errors:  an unreadable record sets DecodedRecord.error. JSON that needs no splitting is passed on unparsed.
  * Called:  from any thread. It does no I/O: registry schemas come from schema_cache.h. */
 #pragma once
 
@@ -13,37 +13,38 @@ typedef enum Framing {
         FRAMING_PREFIX,
 } Framing;
 
-/* In a response that was split off, this key leads to the rest of the record. */
+/* In a response that was split from a record, this key holds the rest of that record. */
 #define ENVELOPE_KEY "_record"
 /* The error to cache for an id that the registry does not have. */
 #define SCHEMA_UNKNOWN "not in the Schema Registry"
 
 /* Apicurio numbers each version of a schema (global id) and each distinct text (content id). */
 typedef enum SchemaIdKind {
-        SCHEMA_ID_PLAIN, /* whatever the Confluent-compatible API means by it */
+        SCHEMA_ID_PLAIN, /* an ID for the registry's Confluent-compatible API */
         SCHEMA_ID_GUID,
         SCHEMA_ID_GLOBAL,
         SCHEMA_ID_CONTENT,
         SCHEMA_ID_LONG, /* an 8-byte prefix: global by default, but producers can write either */
 } SchemaIdKind;
 
-/* A schema's URL is its key in the caches, so it holds all that the meaning of an id depends on:
- *     REGISTRY/schemas/ids/7?subject=TOPIC-value      ids are unique only within a Confluent context
+/* A schema's URL is its key in the caches, so the URL includes everything that the meaning of an ID depends on:
+ *     REGISTRY/schemas/ids/7?subject=TOPIC-value      IDs are unique only within a Confluent context
  *     REGISTRY/schemas/guids/GUID
- *     APICURIO/apis/registry/v2/ids/globalIds/7       or contentIds; then SCHEMA_ASSUMED for SCHEMA_ID_LONG */
+ *     APICURIO/apis/registry/v2/ids/globalIds/7       or contentIds; SCHEMA_ID_LONG appends SCHEMA_ASSUMED */
 #define SCHEMA_SUBJECT "?subject="
 #define SCHEMA_ASSUMED "#assumed"
 
-/* The URL of Apicurio's own API, given that of its Confluent-compatible one. Absent for any other registry. */
+/* Derives the URL of Apicurio's native API from the URL of its Confluent-compatible API. The result is absent for
+ * any other registry. */
 Text apicurio_url(Text registry_url, Arena *arena);
 
 typedef struct RecordFormat {
         Text registry_url;
-        SchemaIdKind prefix_ids;    /* global or content if configured */
-        const RecordSchema *schema; /* from a file; takes precedence over the registry */
-        Text message_type;          /* Protobuf, for records that name none */
+        SchemaIdKind prefix_ids;    /* The meaning of IDs in prefixes, from the option apicurio_ids. */
+        const RecordSchema *schema; /* The schema from schema_file, which takes precedence over the registry. */
+        Text message_type;          /* The Protobuf message type of records that do not name one. */
         Framing framing;
-        const Path *split; /* to an array of responses; without segments, the record itself */
+        const Path *split; /* The path to an array of responses; an empty path means the record itself. */
         bool uses_envelope;
 } RecordFormat;
 
@@ -53,18 +54,20 @@ typedef struct SchemaHeader {
         Text message_type;
 } SchemaHeader;
 
-void schema_header_add(SchemaHeader *header, Text name, Text value); /* ignores other headers */
+/* Stores a Kafka header in *header if it identifies a schema, and ignores it otherwise. */
+void schema_header_add(SchemaHeader *header, Text name, Text value);
+/* Extracts the schema headers from a dead letter's stored headers, a JSON array of pairs with base64 values. */
 SchemaHeader schema_header_of_letter(Text headers_json, Arena *arena);
 
 typedef struct DecodedRecord {
-        const char *error; /* why it is unreadable; holds no record data */
+        const char *error; /* Why the record is unreadable, or NULL. It contains no record data. */
         Text json;         /* the whole record; absent for a tombstone */
-        int32_t count;     /* responses */
-        int32_t item;      /* index of the one that decoded_next() returned last */
+        int32_t count;     /* The number of responses in the record. */
+        int32_t item;      /* The index of the response that decoded_next() returned last. */
 
         const JsonValue *unsplit; /* the parsed record, if it lacks the split path */
 
-        Text schema_url; /* absent: no registry schema is involved */
+        Text schema_url; /* Absent if no registry schema is involved. */
         Text schema_id;
         bool has_schema;
         WallTime schema_checked_at;
@@ -75,7 +78,8 @@ typedef struct DecodedRecord {
         Buffer response;
 } DecodedRecord;
 
-/* True if the headers are irrelevant. Parsing them costs about as much as classifying a response. */
+/* Returns whether the record is plain JSON, so that the caller can skip its headers. Parsing them costs about as
+ * much as classifying a response. */
 static inline bool record_is_plain_json(const Source *source, Text value)
 {
         return !source->format && text_starts(value, TEXT("{"));
@@ -83,18 +87,21 @@ static inline bool record_is_plain_json(const Source *source, Text value)
 
 DecodedRecord record_decode(const Source *source, Text value, SchemaHeader header, Arena *arena);
 
-/* The next response, valid until the following call. A tombstone yields one absent text. */
+/* Yields the next response, which is valid until the following call, or returns false at the end. A tombstone yields
+ * one absent text. */
 bool decoded_next(DecodedRecord *d, Text *ret_json);
 
-/* The URL of the record's registry schema if that was never looked up. Does not touch the payload. */
+/* Returns the URL of the record's registry schema if that has never been looked up, and otherwise an absent text. It
+ * does not decode the payload. */
 Text record_missing_schema(const Source *source, Text value, SchemaHeader header, Arena *arena);
 
-/* For a reason that names no number, the limit that was exceeded: "limits.depth is 64". Otherwise absent. */
+/* If `reason` says that the record is too long or too deep, returns the configured limit, such as "limits.depth is
+ * 64". Otherwise the result is absent. */
 Text record_limit_text(const Source *source, const char *reason, Arena *arena);
 
 #define SCHEMA_EVER ((WallTime){ 1 })
 
-/* True if decoding failed and the registry has not been asked about the schema since that time. */
+/* Returns whether decoding failed, and the schema has not been looked up in the registry since that time. */
 static inline bool decoded_needs_lookup(const DecodedRecord *d, WallTime since)
 {
         return d->error && d->schema_url.data && wall_before(d->schema_checked_at, since);

@@ -1,7 +1,7 @@
-/* record_file.h - divides a file of sample records. It may hold
- *   - JSON: one value, one per line, or an array of them, each with or without Confluent's prefix;
- *   - records of any format, each after its length in four bytes, as `kcat -f '%R%s'` writes them;
- *   - one binary record. Those contain line feeds anywhere, so they cannot be listed by line.
+/* record_file.h - splits a file of sample records into single records. The file may hold
+ * - JSON: one value, one per line, or an array of them, each with or without Confluent's prefix;
+ * - records of any format, each after its length in four bytes, as `kcat -f '%R%s'` writes them;
+ * - one binary record. Binary records may contain line feeds, so they cannot be listed one per line.
  * Owns:    nothing; records point into the file's bytes. */
 #pragma once
 
@@ -17,11 +17,12 @@ typedef struct RecordFile {
         Text rest;
 } RecordFile;
 
-/* Whether it holds encoded records rather than text in some character set. Its beginning is enough. */
+/* Returns whether the file holds encoded records, and not text in some character set. The file's beginning is
+ * enough. */
 bool record_file_is_binary(Text bytes);
 
 RecordFile record_file_open(const Source *source, Text bytes);
 bool record_file_next(RecordFile *file, Text *ret_value);
 
-/* Cuts the next value off JSON text. */
+/* Takes the next JSON value from the front of *rest, without validating it. Returns false if there is none left. */
 bool messages_next(Text *rest, Text *ret);

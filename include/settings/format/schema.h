@@ -1,5 +1,5 @@
 /* schema.h - a compiled Avro, Protobuf or JSON schema. It is immutable and lives in the given arena.
- * Errors:  NULL, and a message. */
+ * Errors:  a function returns NULL, and sets *reterr_message. */
 #pragma once
 
 #include "base/json.h"
@@ -10,12 +10,12 @@ typedef struct RecordSchema {
         const struct ProtoSchema *protobuf;
 } RecordSchema;
 
-/* A bundle is a registry's schema with all its references, as one text that can be stored:
+/* Compiles a bundle, which is a registry's schema with all its references in one text that can be stored:
  *     { "type": "AVRO", "schemas": [ REFERENCE, ..., SCHEMA ] }
  * Protobuf schemas are FileDescriptorProtos in base64. */
 const RecordSchema *schema_from_bundle(Text bundle, Arena *arena, const char **reterr_message);
 
-/* From the contents of Avro schema files or Protobuf descriptor sets, the main one last. */
+/* Compiles the contents of Avro schema files or Protobuf descriptor sets. The main file comes last. */
 const RecordSchema *schema_from_files(const Text *files, size_t count, Arena *arena, const char **reterr_message);
 
 bool schema_has_message(const RecordSchema *schema, Text name);

@@ -1,4 +1,4 @@
-/* schema_cache.h - the registry schemas that this process knows, by URL, and the lookups that found none.
+/* schema_cache.h - a process-wide cache of registry schemas and of failed lookups, by URL.
  * Owns:    the schemas, until the process ends: decoders use them without holding a lock.
  * Called:  from any thread, and from a forked child. */
 #pragma once
@@ -7,12 +7,13 @@
 
 typedef struct CachedSchema {
         const RecordSchema *schema;
-        const char *error;   /* why there is none; both are NULL if it was never looked up */
-        WallTime checked_at; /* with the registry; unset if it came from the database */
+        const char *error;   /* Why there is no schema. Both members are NULL if it was never looked up. */
+        WallTime checked_at; /* The time of the last lookup in the registry; unset if the schema came from the database. */
 } CachedSchema;
 
 CachedSchema schema_cache_get(Text url, Arena *arena);
-/* False if the bundle does not compile, which is then recorded as by schema_cache_fail(). */
+/* Compiles and caches the bundle. Returns false if it does not compile; the error is then cached as by
+ * schema_cache_fail(). */
 bool schema_cache_put(Text url, Text bundle, WallTime checked_at);
-/* A schema that is already known stays in use. */
+/* Caches a failed lookup. If a schema is already cached for the URL, it stays in use. */
 void schema_cache_fail(Text url, const char *error, WallTime checked_at);
