@@ -74,7 +74,7 @@ static void bytes_decode(AvroReader *r, const AvroType *type)
                 scalar_put_bytes(r->out, bytes);
 }
 
-static void choice_decode(AvroReader *r, const AvroType *type, unsigned depth)
+static void enum_or_union_decode(AvroReader *r, const AvroType *type, unsigned depth)
 {
         const uint64_t index = (uint64_t)cursor_zigzag(&r->in);
         if (index >= type->member_count)
@@ -101,7 +101,7 @@ static void fields_decode(AvroReader *r, const AvroType *type, unsigned depth)
         json_close(r->out, '}');
 }
 
-static uint64_t block_begin(AvroReader *r)
+static uint64_t block_item_count_read(AvroReader *r)
 {
         const int64_t count = cursor_zigzag(&r->in);
         if (count >= 0)
@@ -110,11 +110,12 @@ static uint64_t block_begin(AvroReader *r)
         return -(uint64_t)count;
 }
 
-static void blocks_decode(AvroReader *r, const AvroType *type, unsigned depth)
+static void array_or_map_decode(AvroReader *r, const AvroType *type, unsigned depth)
 {
         const bool is_map = type->kind == AVRO_MAP;
         json_open(r->out, is_map ? '{' : '[');
-        for (uint64_t left = block_begin(r); left > 0 && !r->in.error; left = left > 1 ? left - 1 : block_begin(r)) {
+        for (uint64_t left = block_item_count_read(r); left > 0 && !r->in.error;
+             left = left > 1 ? left - 1 : block_item_count_read(r)) {
                 if (is_map)
                         json_key_text(r->out, string_read(r));
                 value_decode(r, type->items, depth + 1);
@@ -160,11 +161,11 @@ static void value_decode(AvroReader *r, const AvroType *type, unsigned depth)
                 break;
         case AVRO_ENUM:
         case AVRO_UNION:
-                choice_decode(r, type, depth);
+                enum_or_union_decode(r, type, depth);
                 break;
         case AVRO_ARRAY:
         case AVRO_MAP:
-                blocks_decode(r, type, depth);
+                array_or_map_decode(r, type, depth);
                 break;
         }
 }

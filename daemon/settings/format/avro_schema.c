@@ -101,7 +101,7 @@ static void members_parse(AvroParser *p, const JsonValue *list, Text space, Avro
 }
 
 /* The specification has readers ignore logical types that are unknown or do not fit. */
-static void logical_parse(const JsonValue *json, AvroType *type)
+static void logical_type_parse(const JsonValue *json, AvroType *type)
 {
         const Text name = json_text(json_get(json, TEXT("logicalType")));
         for (size_t i = 0; i < COUNT_OF(LOGICAL_TYPES); i++)
@@ -128,7 +128,7 @@ static const AvroType *type_build(AvroParser *p, AvroKind kind, const JsonValue 
                 type->items = type_parse(p, json_get(json, kind == AVRO_ARRAY ? TEXT("items") : TEXT("values")), space);
         else if (kind == AVRO_FIXED && !json_unsigned(json_get(json, TEXT("size")), &type->size))
                 parser_fail(p, "missing size in", type->name);
-        logical_parse(json, type);
+        logical_type_parse(json, type);
         if (!p->error && kind == AVRO_RECORD && text_ends(type->name, TEXT(CONNECT_DECIMAL_TYPE)) &&
             type->member_count == 2 && type->members[0].type->kind == AVRO_INT &&
             type->members[1].type->kind == AVRO_BYTES)

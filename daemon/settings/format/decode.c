@@ -67,7 +67,7 @@ static const char *payload_decode(const Source *source, const RecordSchema *sche
         if (schema->avro) {
                 error = avro_decode(schema->avro, frame.payload, source->limits, &w);
         } else {
-                const ProtoType *type = frame_message(&frame, schema->protobuf, source->format->message_type);
+                const ProtoType *type = frame_take_message_type(&frame, schema->protobuf, source->format->message_type);
                 error = type ? proto_decode(type, frame.payload, source->limits, &w)
                              : "message type is not in the schema";
         }
@@ -78,7 +78,8 @@ static const char *payload_decode(const Source *source, const RecordSchema *sche
         return arena_textf(arena, "corrupt %s record: %s", schema->avro ? "Avro" : "Protobuf", error).data;
 }
 
-static const char *decode_by_file(const Source *source, Text value, RecordFrame frame, Arena *arena, Text *ret_json)
+static const char *decode_with_schema_file(const Source *source, Text value, RecordFrame frame, Arena *arena,
+                                           Text *ret_json)
 {
         const RecordFormat *format = source->format;
         const RecordFrame bare = { FRAME_NONE, value, .message_type = frame.message_type };
@@ -98,7 +99,7 @@ static const char *decode_by_file(const Source *source, Text value, RecordFrame 
         return error;
 }
 
-static const char *decode_by_registry(const Source *source, RecordFrame frame, Arena *arena, DecodedRecord *d)
+static const char *decode_with_registry_schema(const Source *source, RecordFrame frame, Arena *arena, DecodedRecord *d)
 {
         d->schema_url = schema_url(source, frame, arena);
         d->schema_id = frame.id;
@@ -121,11 +122,11 @@ static const char *value_decode(const Source *source, Text value, SchemaHeader h
         if (value.len == 0)
                 return json_fault_text(JSON_FAULT_EMPTY);
         if (format && format->schema)
-                return decode_by_file(source, value, frame, arena, &d->json);
+                return decode_with_schema_file(source, value, frame, arena, &d->json);
         if (frame.error)
                 return frame.error;
         if (format && format->registry_url.data && frame.id.data)
-                return decode_by_registry(source, frame, arena, d);
+                return decode_with_registry_schema(source, frame, arena, d);
         if (!begins_like_json(frame.payload) && (frame.kind != FRAME_NONE || record_file_is_binary(value)))
                 return frame.id.data ? NEEDS_REGISTRY : NEEDS_FILE;
         d->json = frame.payload;

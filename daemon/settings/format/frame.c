@@ -109,7 +109,7 @@ RecordFrame frame_parse(Text value, SchemaHeader header, size_t bytes_max, Arena
         return frame;
 }
 
-static const ProtoType *nested_at(const ProtoType *scope, int64_t index)
+static const ProtoType *nested_message_at(const ProtoType *scope, int64_t index)
 {
         return (uint64_t)index < scope->nested_count ? scope->nested[index] : NULL;
 }
@@ -119,9 +119,9 @@ static const ProtoType *nested_at(const ProtoType *scope, int64_t index)
 static const ProtoType *message_by_indexes(ByteCursor *in, const ProtoSchema *schema)
 {
         uint64_t count = (uint64_t)cursor_zigzag(in);
-        const ProtoType *type = count == 0 ? nested_at(&schema->file, 0) : &schema->file;
+        const ProtoType *type = count == 0 ? nested_message_at(&schema->file, 0) : &schema->file;
         for (; count > 0 && type; count--)
-                type = nested_at(type, cursor_zigzag(in));
+                type = nested_message_at(type, cursor_zigzag(in));
         return in->error ? NULL : type;
 }
 
@@ -144,7 +144,7 @@ static const ProtoType *message_by_reference(ByteCursor *in, const ProtoSchema *
         return type;
 }
 
-const ProtoType *frame_message(RecordFrame *frame, const ProtoSchema *schema, Text default_name)
+const ProtoType *frame_take_message_type(RecordFrame *frame, const ProtoSchema *schema, Text default_name)
 {
         ByteCursor in = { frame->payload };
         const ProtoType *type;
@@ -163,7 +163,8 @@ const ProtoType *frame_message(RecordFrame *frame, const ProtoSchema *schema, Te
                 if (message_by_reference(&after, schema) == type)
                         in = after;
         } else {
-                type = default_name.data ? proto_message_find(schema, default_name) : nested_at(&schema->file, 0);
+                type = default_name.data ? proto_message_find(schema, default_name)
+                                         : nested_message_at(&schema->file, 0);
         }
         frame->payload = in.rest;
         return type;

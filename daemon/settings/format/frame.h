@@ -41,4 +41,4 @@ RecordFrame frame_parse(Text value, SchemaHeader header, size_t bytes_max, Arena
 
 /* Returns the Protobuf message type that the frame selects, or NULL if the schema has no such type. Removes the
  * selector from the start of frame->payload. */
-const ProtoType *frame_message(RecordFrame *frame, const ProtoSchema *schema, Text default_name);
+const ProtoType *frame_take_message_type(RecordFrame *frame, const ProtoSchema *schema, Text default_name);

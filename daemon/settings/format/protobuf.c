@@ -38,13 +38,13 @@ typedef struct ProtoReader {
 
 /* ---- wire format ------------------------------------------------------------------------------------------------ */
 
-static uint64_t bits_read(ByteCursor *in, ProtoWire wire)
+static uint64_t numeric_value_read(ByteCursor *in, ProtoWire wire)
 {
         return wire == PROTO_WIRE_VARINT ? cursor_varint(in)
                                          : cursor_little_endian(in, wire == PROTO_WIRE_FIXED32 ? 4 : 8);
 }
 
-static inline ProtoValue token_read(ByteCursor *in)
+static inline ProtoValue tag_and_value_read(ByteCursor *in)
 {
         const uint64_t tag = cursor_varint(in), number = tag >> 3;
         ProtoValue v = { .number = (int32_t)number, .wire = (ProtoWire)(tag & 7), .bytes = TEXT("") };
@@ -53,7 +53,7 @@ static inline ProtoValue token_read(ByteCursor *in)
         else if (v.wire == PROTO_WIRE_BYTES)
                 v.bytes = cursor_bytes(in, cursor_varint(in));
         else if (v.wire != PROTO_WIRE_GROUP && v.wire != PROTO_WIRE_GROUP_END)
-                v.bits = bits_read(in, v.wire);
+                v.bits = numeric_value_read(in, v.wire);
         return v;
 }
 
@@ -62,7 +62,7 @@ static Text group_read(ByteCursor *in, int32_t number)
         const Text start = in->rest;
         for (size_t open = 1; !in->error;) {
                 const size_t length = start.len - in->rest.len;
-                const ProtoValue v = token_read(in);
+                const ProtoValue v = tag_and_value_read(in);
                 open += v.wire == PROTO_WIRE_GROUP;
                 if (v.wire != PROTO_WIRE_GROUP_END || --open > 0)
                         continue;
@@ -77,7 +77,7 @@ bool proto_next(ByteCursor *in, ProtoValue *ret)
 {
         if (in->rest.len == 0)
                 return false;
-        *ret = token_read(in);
+        *ret = tag_and_value_read(in);
         if (ret->wire == PROTO_WIRE_GROUP_END)
                 cursor_fail(in, "unmatched end of group");
         if (ret->wire == PROTO_WIRE_GROUP) {
@@ -176,7 +176,7 @@ static void number_put(JsonWriter *w, ProtoKind kind, uint64_t bits)
                 json_put_raw(w, arena_textf(w->buffer->arena, "%" PRIu64, bits));
 }
 
-static void single_put(ProtoReader *r, const ProtoField *field, const ProtoValue *v)
+static void single_value_put(ProtoReader *r, const ProtoField *field, const ProtoValue *v)
 {
         const ProtoField *symbol = field->kind == PROTO_ENUM ? field_by_number(field->type, (int32_t)v->bits) : NULL;
         if (r->out->buffer->len > r->limits.bytes_max)
@@ -203,13 +203,13 @@ static void list_put(ProtoReader *r, const ProtoField *field, const ProtoValue *
         for (; v && !r->error; v = v->next) {
                 ProtoValue item = { .bits = v->bits, .bytes = v->bytes };
                 if (v->wire == WIRE_OF[field->kind] || field->kind == PROTO_OPAQUE) {
-                        single_put(r, field, &item);
+                        single_value_put(r, field, &item);
                         continue;
                 }
                 for (ByteCursor packed = { v->bytes }; packed.rest.len > 0 && !r->error;) {
-                        item.bits = bits_read(&packed, WIRE_OF[field->kind]);
+                        item.bits = numeric_value_read(&packed, WIRE_OF[field->kind]);
                         reader_fail(r, packed.error);
-                        single_put(r, field, &item);
+                        single_value_put(r, field, &item);
                 }
         }
         json_close(r->out, ']');
@@ -228,7 +228,7 @@ static int entry_order(const void *left, const void *right)
         return order != 0 ? order : (a->position > b->position) - (a->position < b->position);
 }
 
-static Text key_text(ProtoKind kind, const ProtoValue *key, Arena *arena)
+static Text map_key_text(ProtoKind kind, const ProtoValue *key, Arena *arena)
 {
         if (kind == PROTO_STRING)
                 return key->bytes;
@@ -245,7 +245,7 @@ static void map_put(ProtoReader *r, const ProtoType *type, const ProtoValue *v)
         size_t count = 0, capacity = 0;
         for (; v; v = v->next, count++) {
                 const ProtoSlot *slots = slots_fill(r, type, &(ProtoValue){ .bytes = v->bytes });
-                const Text key = key_text(type->fields[0].kind, slot_value(&slots[0]), r->arena);
+                const Text key = map_key_text(type->fields[0].kind, slot_value(&slots[0]), r->arena);
                 entries = arena_grow(r->arena, entries, count, &capacity, sizeof(*entries));
                 entries[count] = (ProtoMapEntry){ key, count, slot_value(&slots[1]) };
         }
@@ -256,7 +256,7 @@ static void map_put(ProtoReader *r, const ProtoType *type, const ProtoValue *v)
                 if (i + 1 < count && text_equal(entries[i].key, entries[i + 1].key))
                         continue;
                 json_key_text(r->out, entries[i].key);
-                single_put(r, &type->fields[1], entries[i].value);
+                single_value_put(r, &type->fields[1], entries[i].value);
         }
         json_close(r->out, '}');
 }
@@ -270,7 +270,7 @@ static void field_put(ProtoReader *r, const ProtoField *field, const ProtoSlot *
         else if (field->has_presence && !slot->first)
                 json_put_null(r->out);
         else
-                single_put(r, field, slot_value(slot));
+                single_value_put(r, field, slot_value(slot));
 }
 
 static void object_put(ProtoReader *r, const ProtoType *type, const ProtoSlot *slots)

@@ -74,7 +74,7 @@ static ProtoValue member_get(ProtoParser *p, Text descriptor, int32_t number)
         return member_next(p, &(ByteCursor){ descriptor }, number, &value) ? value : (ProtoValue){ .bytes = TEXT("") };
 }
 
-static const char *name_get(ProtoParser *p, Text descriptor, int32_t number, const char *scope)
+static const char *qualified_name_get(ProtoParser *p, Text descriptor, int32_t number, const char *scope)
 {
         const Text own = member_get(p, descriptor, number).bytes;
         const Text name = arena_join(p->arena, text_from(scope), scope[0] ? TEXT(".") : TEXT(""), own);
@@ -94,7 +94,7 @@ static ProtoType *type_declare(ProtoParser *p, Text descriptor, const char *scop
 {
         ProtoDeclaration *d = arena_new_of(p->arena, ProtoDeclaration);
         *d = (ProtoDeclaration){
-                { name_get(p, descriptor, ANY_NAME, scope), form }, descriptor, p->has_presence, p->last
+                { qualified_name_get(p, descriptor, ANY_NAME, scope), form }, descriptor, p->has_presence, p->last
         };
         p->last = d;
         p->message_count += form != PROTO_AS_ENUM;
@@ -121,7 +121,7 @@ static void scope_declare(ProtoParser *p, Text descriptor, int32_t messages, int
 
 static ProtoType file_declare(ProtoParser *p, Text descriptor)
 {
-        ProtoType file = { name_get(p, descriptor, FILE_PACKAGE, "") };
+        ProtoType file = { qualified_name_get(p, descriptor, FILE_PACKAGE, "") };
         const bool is_proto3 = text_is(member_get(p, descriptor, FILE_SYNTAX).bytes, "proto3");
         p->has_presence =
                 presence_get(p, member_get(p, descriptor, FILE_OPTIONS).bytes, FILE_OPTION_FEATURES, !is_proto3);
@@ -162,12 +162,12 @@ static const ProtoType *type_resolve(ProtoParser *p, Text name, Text scope)
         return type;
 }
 
-static ProtoKind kind_of(const ProtoType *type)
+static ProtoKind kind_of_named_type(const ProtoType *type)
 {
         return !type ? PROTO_OPAQUE : type->form == PROTO_AS_ENUM ? PROTO_ENUM : PROTO_MESSAGE;
 }
 
-static ProtoField map_member(ProtoParser *p, int32_t number, Text type_name, Text scope)
+static ProtoField map_entry_field_define(ProtoParser *p, int32_t number, Text type_name, Text scope)
 {
         static const char *const SCALARS[PROTO_KIND_MAX] = {
                 "", "double", "float", "int64",  "uint64", "int32",    "fixed64",  "fixed32", "bool",   "string",
@@ -179,7 +179,7 @@ static ProtoField map_member(ProtoParser *p, int32_t number, Text type_name, Tex
         else if (field.kind == PROTO_KIND_MAX)
                 field.type = type_resolve(p, type_name, scope);
         if (field.kind == PROTO_KIND_MAX)
-                field.kind = kind_of(field.type);
+                field.kind = kind_of_named_type(field.type);
         return field;
 }
 
@@ -192,8 +192,8 @@ static const ProtoType *map_entry_define(ProtoParser *p, Text type_name, Text sc
         Text value = { type_name.data + strlen("map<"), type_name.len - strlen("map<>") }, key = TEXT("");
         (void)text_split(&value, ',', &key);
         ProtoField *fields = arena_array(p->arena, ProtoField, 2);
-        fields[0] = map_member(p, 1, text_trim(key), scope);
-        fields[1] = map_member(p, 2, text_trim(value), scope);
+        fields[0] = map_entry_field_define(p, 1, text_trim(key), scope);
+        fields[1] = map_entry_field_define(p, 2, text_trim(value), scope);
         if (fields[0].type)
                 parser_fail(p, "invalid map in descriptor");
         ProtoType *entry = arena_new_of(p->arena, ProtoType);
@@ -203,14 +203,14 @@ static const ProtoType *map_entry_define(ProtoParser *p, Text type_name, Text sc
 
 static ProtoField field_define(ProtoParser *p, const ProtoDeclaration *owner, Text descriptor)
 {
-        ProtoField field = { name_get(p, descriptor, ANY_NAME, "") };
+        ProtoField field = { qualified_name_get(p, descriptor, ANY_NAME, "") };
         if (owner->type.form == PROTO_AS_ENUM) {
                 field.number = (int32_t)member_get(p, descriptor, ENUM_VALUE_NUMBER).bits;
                 return field;
         }
         const Text scope = text_from(owner->type.name);
         const ProtoType *entry = map_entry_define(p, member_get(p, descriptor, FIELD_TYPE_NAME).bytes, scope);
-        const Text type_name = entry ? TEXT_NONE : text_from(name_get(p, descriptor, FIELD_TYPE_NAME, ""));
+        const Text type_name = entry ? TEXT_NONE : text_from(qualified_name_get(p, descriptor, FIELD_TYPE_NAME, ""));
         const uint64_t kind = member_get(p, descriptor, FIELD_TYPE).bits;
         if (entry)
                 field.type = entry;
@@ -221,7 +221,7 @@ static ProtoField field_define(ProtoParser *p, const ProtoDeclaration *owner, Te
         else
                 field.kind = (ProtoKind)kind;
         if (field.type)
-                field.kind = kind_of(field.type);
+                field.kind = kind_of_named_type(field.type);
 
         const ProtoValue oneof = member_get(p, descriptor, FIELD_ONEOF);
         const Text options = member_get(p, descriptor, FIELD_OPTIONS).bytes;

@@ -34,7 +34,7 @@ static size_t value_end(Text text)
 }
 
 /* A malformed value extends to the next line that begins with "{". */
-bool messages_next(Text *rest, Text *ret)
+bool json_text_next_value(Text *rest, Text *ret)
 {
         while (rest->len > 0 && strchr(" \t\r\n,]", rest->data[0]))
                 *rest = text_from_offset(*rest, 1);
@@ -51,7 +51,7 @@ bool messages_next(Text *rest, Text *ret)
         return true;
 }
 
-static Text messages_begin(Text input)
+static Text bom_and_opening_bracket_skip(Text input)
 {
         input = text_without_bom(input);
         Text inner = text_trim(input);
@@ -87,7 +87,7 @@ bool record_file_is_binary(Text bytes)
 
 /* Takes one record that is preceded by its length. kcat gives a tombstone the length -1. The length 0 is refused,
  * because Confluent's prefix can begin with the same bytes. */
-static bool sized_next(Text *rest, Text *ret)
+static bool length_prefixed_next(Text *rest, Text *ret)
 {
         ByteCursor in = { *rest };
         const uint64_t length = cursor_big_endian(&in, 4);
@@ -124,10 +124,12 @@ RecordFile record_file_open(const Source *source, Text bytes)
         const bool has_schema = format && format->schema,
                    is_array = format && format->split && format->split->count == 0;
         if (!record_file_is_binary(bytes) && (!has_schema || begins_like_json(text_without_bom(bytes))))
-                return (RecordFile){ RECORD_FILE_JSON, is_array ? text_without_bom(bytes) : messages_begin(bytes) };
+                return (RecordFile){ RECORD_FILE_JSON,
+                                     is_array ? text_without_bom(bytes) : bom_and_opening_bracket_skip(bytes) };
         if (consists_of(bytes, prefixed_json_next))
                 return (RecordFile){ RECORD_FILE_PREFIXED_JSON, bytes };
-        return (RecordFile){ consists_of(bytes, sized_next) ? RECORD_FILE_LENGTHS : RECORD_FILE_SINGLE, bytes };
+        return (RecordFile){ consists_of(bytes, length_prefixed_next) ? RECORD_FILE_LENGTHS : RECORD_FILE_SINGLE,
+                             bytes };
 }
 
 bool record_file_next(RecordFile *file, Text *ret_value)
@@ -135,11 +137,11 @@ bool record_file_next(RecordFile *file, Text *ret_value)
         if (file->rest.len == 0)
                 return false;
         if (file->layout == RECORD_FILE_JSON)
-                return messages_next(&file->rest, ret_value);
+                return json_text_next_value(&file->rest, ret_value);
         if (file->layout == RECORD_FILE_PREFIXED_JSON)
                 return prefixed_json_next(&file->rest, ret_value);
         if (file->layout == RECORD_FILE_LENGTHS)
-                return sized_next(&file->rest, ret_value);
+                return length_prefixed_next(&file->rest, ret_value);
         *ret_value = file->rest;
         file->rest.len = 0;
         return true;

@@ -46,7 +46,7 @@ void scalar_put_double(JsonWriter *w, uint64_t bits)
         json_put_number(w, value);
 }
 
-static int64_t divide_down(int64_t value, int64_t divisor)
+static int64_t floor_divide(int64_t value, int64_t divisor)
 {
         return value / divisor - (value % divisor < 0);
 }
@@ -55,7 +55,7 @@ static int64_t divide_down(int64_t value, int64_t divisor)
  * milliseconds or finer. */
 static Text instant_format(int64_t ticks, int64_t ticks_per_second, char buffer[static ISO8601_BYTES])
 {
-        const int64_t ms = divide_down(ticks, ticks_per_second / 1000), day = divide_down(ms, DAY_SECONDS * 1000);
+        const int64_t ms = floor_divide(ticks, ticks_per_second / 1000), day = floor_divide(ms, DAY_SECONDS * 1000);
         return day < FIRST_DAY || day > LAST_DAY ? TEXT_NONE : wall_format((WallTime){ ms * 1000 }, buffer);
 }
 

@@ -26,7 +26,7 @@ static void cache_unlock(void)
         must(pthread_mutex_unlock(&mutex) == 0);
 }
 
-static void fork_protect(void)
+static void fork_handlers_register(void)
 {
         must(pthread_atfork(mutex_lock, cache_unlock, cache_unlock) == 0);
 }
@@ -34,11 +34,11 @@ static void fork_protect(void)
 static void cache_lock(void)
 {
         static pthread_once_t once = PTHREAD_ONCE_INIT;
-        must(pthread_once(&once, fork_protect) == 0);
+        must(pthread_once(&once, fork_handlers_register) == 0);
         mutex_lock();
 }
 
-static SchemaEntry *entry_find(Text url)
+static SchemaEntry *entry_find_and_move_to_front(Text url)
 {
         for (SchemaEntry **link = &entries; *link; link = &(*link)->next) {
                 SchemaEntry *entry = *link;
@@ -79,7 +79,7 @@ static SchemaEntry *entry_new(Text url, Text bundle, WallTime checked_at)
 static void entry_insert(SchemaEntry *entry)
 {
         cache_lock();
-        SchemaEntry *known = entry_find(entry->url);
+        SchemaEntry *known = entry_find_and_move_to_front(entry->url);
         if (known && known->cached.schema && (!entry->cached.schema || text_equal(known->bundle, entry->bundle))) {
                 known->cached.checked_at = wall_later(known->cached.checked_at, entry->cached.checked_at);
                 (void)arena_free(entry->arena);
@@ -94,7 +94,7 @@ static void entry_insert(SchemaEntry *entry)
 CachedSchema schema_cache_get(Text url, Arena *arena)
 {
         cache_lock();
-        const SchemaEntry *entry = entry_find(url);
+        const SchemaEntry *entry = entry_find_and_move_to_front(url);
         CachedSchema cached = entry ? entry->cached : (CachedSchema){ 0 };
         cached.error = arena_text(arena, text_from(cached.error)).data;
         cache_unlock();

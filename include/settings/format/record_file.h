@@ -25,4 +25,4 @@ RecordFile record_file_open(const Source *source, Text bytes);
 bool record_file_next(RecordFile *file, Text *ret_value);
 
 /* Takes the next JSON value from the front of *rest, without validating it. Returns false if there is none left. */
-bool messages_next(Text *rest, Text *ret);
+bool json_text_next_value(Text *rest, Text *ret);

@@ -87,7 +87,7 @@ static bool value_take(Text *rest, Text *ret)
 {
         size_t len = 1;
         if (rest->len == 0 || strchr("{[", rest->data[0]))
-                return messages_next(rest, ret);
+                return json_text_next_value(rest, ret);
         const bool is_string = rest->data[0] == '"';
         while (len < rest->len && !strchr(is_string ? "\"\n" : ",]}\n", rest->data[len]))
                 len += rest->data[len] == '\\' ? 2 : 1;
@@ -261,7 +261,8 @@ static void json_records_take(Pass *p, Text *text, bool is_last)
                 if (array_leave(p, text) || (!p->is_in_array && array_enter(p, text)))
                         continue;
                 Text rest = *text, record;
-                if (!(p->is_in_array ? value_take : messages_next)(&rest, &record) || (rest.len == 0 && !is_last))
+                if (!(p->is_in_array ? value_take : json_text_next_value)(&rest, &record) ||
+                    (rest.len == 0 && !is_last))
                         return;
                 record_visit(p, record);
                 *text = rest;
