@@ -37,8 +37,10 @@ void load_channel_usage(Loader *l)
  * another system, which is assumed to have its own way. */
 static bool readers_can_respond(const Config *config, const Channel *channel)
 {
-        return config->web.listen.data || (config->inbox.address.data && !channel->is_team) || channel->has_buttons ||
-               (channel->driver->is_system && !channel->needs_phone);
+        const bool can_reply_by_mail = config->inbox.address.data && !channel->is_team;
+        if (config->web.listen.data || can_reply_by_mail || channel->has_buttons)
+                return true;
+        return channel->driver->is_system && !channel->needs_phone;
 }
 
 static bool has_live_route(const Config *config)

@@ -55,6 +55,11 @@ static void values_compare(Differ *d, Text path, const Setting *was, const Setti
         edit_add(d, edit);
 }
 
+static bool member_is_skipped(const Setting *s, bool skips_defaults, bool skips_name)
+{
+        return (skips_defaults && s->is_default) || (skips_name && text_is(s->name, "name"));
+}
+
 static void groups_compare(Differ *d, Text path, const Setting *was, const Setting *is)
 {
         must(was || is);
@@ -63,11 +68,10 @@ static void groups_compare(Differ *d, Text path, const Setting *was, const Setti
          * they would bury what the user wrote. */
         const bool has_name = text_ends(path, TEXT("]")), skips_defaults = !was || !is;
         for (const Setting *s = is ? is->first : NULL; s; s = s->next)
-                if (!(skips_defaults && s->is_default) && !(has_name && text_is(s->name, "name")))
+                if (!member_is_skipped(s, skips_defaults, has_name))
                         settings_compare(d, path_join(d, path, s->name), setting_child(was, s->name.data), s);
         for (const Setting *s = was ? was->first : NULL; s; s = s->next)
-                if (!(skips_defaults && s->is_default) && !(has_name && text_is(s->name, "name")) &&
-                    !setting_child(is, s->name.data))
+                if (!member_is_skipped(s, skips_defaults, has_name) && !setting_child(is, s->name.data))
                         settings_compare(d, path_join(d, path, s->name), s, NULL);
         if (skips_defaults && d->diff.count == count)
                 edit_add(d, (ConfigEdit){ (is ? is : was)->option->path, path, was ? TEXT("{ }") : TEXT_NONE,

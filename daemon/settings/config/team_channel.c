@@ -69,8 +69,9 @@ static int implicit_team_reader_count(const Config *config, const Setting *group
 {
         const Channel *channel = channel_of(config, group);
         const ChannelDriver *driver = channel->driver;
-        if (setting_child(group, "team") || team_conflict_reason(config, channel) || driver->is_system ||
-            driver->has_incidents || driver->routes_by_recipient)
+        if (setting_child(group, "team") || team_conflict_reason(config, channel))
+                return 0;
+        if (driver->is_system || driver->has_incidents || driver->routes_by_recipient)
                 return 0;
         const Person *first = NULL;
         for (size_t i = 0; i < config->roster.person_count; i++) {

@@ -114,6 +114,14 @@ static void logical_type_parse(const JsonValue *json, AvroType *type)
                 (void)json_integer(json_get(json, TEXT("scale")), &type->scale);
 }
 
+static bool is_debezium_decimal(const AvroType *type)
+{
+        if (type->kind != AVRO_RECORD || !text_ends(type->name, TEXT(CONNECT_DECIMAL_TYPE)))
+                return false;
+        return type->member_count == 2 && type->members[0].type->kind == AVRO_INT &&
+               type->members[1].type->kind == AVRO_BYTES;
+}
+
 static const AvroType *type_build(AvroParser *p, AvroKind kind, const JsonValue *json, Text space)
 {
         AvroType *type = arena_new_of(p->arena, AvroType);
@@ -129,9 +137,7 @@ static const AvroType *type_build(AvroParser *p, AvroKind kind, const JsonValue 
         else if (kind == AVRO_FIXED && !json_unsigned(json_get(json, TEXT("size")), &type->size))
                 parser_fail(p, "missing size in", type->name);
         logical_type_parse(json, type);
-        if (!p->error && kind == AVRO_RECORD && text_ends(type->name, TEXT(CONNECT_DECIMAL_TYPE)) &&
-            type->member_count == 2 && type->members[0].type->kind == AVRO_INT &&
-            type->members[1].type->kind == AVRO_BYTES)
+        if (!p->error && is_debezium_decimal(type))
                 type->logical = AVRO_DECIMAL;
         return type;
 }

@@ -40,7 +40,8 @@ Text record_missing_schema(const Source *source, Text value, SchemaHeader header
 {
         const RecordFormat *format = source->format;
         const RecordFrame frame = frame_parse(value, header, 0, arena);
-        if (!format || format->schema || !format->registry_url.data || frame.error || !frame.id.data)
+        const bool uses_registry = format && !format->schema && format->registry_url.data;
+        if (!uses_registry || frame.error || !frame.id.data)
                 return TEXT_NONE;
         const Text url = schema_url(source, frame, arena);
         const CachedSchema cached = schema_cache_get(url, arena);

@@ -190,8 +190,10 @@ static bool holds_large_array(const Pass *p, const PageScan *scan, Text object, 
 {
         if (p->f->pages > 0) /* the last page may be short */
                 return scan->has_page_key || has_score_key(p, scan->items, 1);
-        return similar_objects_count(scan->items) >= (is_alone ? RESPONSE_FILE_LARGE_ARRAY : LARGE_ARRAY_IN_STREAM) &&
-               (has_score_key(p, scan->items, 1) || (scan->has_page_key && !has_score_key(p, object, 1)));
+        const size_t count_min = is_alone ? RESPONSE_FILE_LARGE_ARRAY : LARGE_ARRAY_IN_STREAM;
+        if (similar_objects_count(scan->items) < count_min)
+                return false;
+        return has_score_key(p, scan->items, 1) || (scan->has_page_key && !has_score_key(p, object, 1));
 }
 
 /* If *text begins with a page, advances it to the first item of the page's array. Returns the number of objects

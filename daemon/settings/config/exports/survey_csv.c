@@ -64,8 +64,9 @@ bool survey_is_csv(Text text)
                 is_quoted ^= start.data[i] == '"';
                 /* JSON after a tool's messages. Qualtrics' third header row may be unquoted JSON too. */
                 Text rest = text_from_offset(start, i);
-                if (!is_quoted && text_starts(rest, TEXT("\n{")) && !text_starts(rest, TEXT("\n{\"ImportId")) &&
-                    rest.len > 2 && strchr("\" \r\n", rest.data[2]))
+                const bool begins_object =
+                        text_starts(rest, TEXT("\n{")) && rest.len > 2 && strchr("\" \r\n", rest.data[2]);
+                if (!is_quoted && begins_object && !text_starts(rest, TEXT("\n{\"ImportId")))
                         return false;
         }
         return has_separator && has_rows && !strchr("{[<", start.data[0]);
@@ -230,8 +231,9 @@ static bool precedes_import_ids(const CsvScanner *s)
 static bool is_second_header(const RowSummary *first, const CsvScanner *s)
 {
         const RowSummary row = row_summarize(s);
-        if (text_is_empty(s->cells[0]) && (first->is_survey_monkey || (!row.has_value && first->filled > 2 &&
-                                                                       first->filled < MAX_OF(first->used, row.used))))
+        const bool first_has_gaps = first->filled > 2 && first->filled < MAX_OF(first->used, row.used);
+        const bool fills_gaps = !row.has_value && first_has_gaps;
+        if (text_is_empty(s->cells[0]) && (first->is_survey_monkey || fills_gaps))
                 return true;
         for (size_t i = 0; i < s->used && first->filled > 1; i++)
                 if (text_is_empty(s->cells[0])
@@ -324,9 +326,11 @@ static void header_find(SurveyReader *r, Text text)
                 if (!csv_scan_row(&s))
                         return;
                 RowSummary row = row_summarize(&s);
-                if (++rows_below == 1 && (!row.follows_gap || text_is_empty(s.cells[0])) &&
-                    (header.known > 0 || row.filled < row.used || precedes_import_ids(&s)) &&
-                    is_second_header(&header, &s)) {
+                rows_below++;
+                const bool adjoins_header = rows_below == 1 && (!row.follows_gap || text_is_empty(s.cells[0]));
+                const bool may_be_second_header =
+                        adjoins_header && (header.known > 0 || row.filled < row.used || precedes_import_ids(&s));
+                if (may_be_second_header && is_second_header(&header, &s)) {
                         header.used = MAX_OF(header.used, row.used);
                         continue;
                 }
@@ -592,8 +596,9 @@ static void row_write_or_skip(SurveyReader *r, Buffer *b)
         const CsvScanner *s = &r->scan;
         const bool is_comment =
                 s->used <= 1 && is_wanted_heading(r, r->columns->headings[0]) && (s->used == 1 || r->width == 1);
+        const bool is_detached = r->is_footer || r->follows_gap || s->follows_gap;
         if (s->used > 0)
-                r->is_footer = s->used == 1 && r->width > 1 && (r->is_footer || r->follows_gap || s->follows_gap);
+                r->is_footer = s->used == 1 && r->width > 1 && is_detached;
         r->follows_gap = s->used == 0;
         if (is_comment || (s->used > 0 && !r->is_footer && !csv_row_is_total(s)))
                 row_write(r, b);

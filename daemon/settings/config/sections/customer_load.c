@@ -80,7 +80,8 @@ static void urls_read(Loader *l, const Setting *group, CustomerPlan *plan)
                 plan->url = arena_text(l->arena, l->purpose.running->customers.url);
         while (text_ends(plan->url, TEXT("/")))
                 plan->url.len--;
-        if (url && !fault && l->config->web.user_header.data && !l->config->web.checks_host &&
+        const bool trusts_header_on_any_host = l->config->web.user_header.data && !l->config->web.checks_host;
+        if (url && !fault && trusts_header_on_any_host &&
             !text_equal(url_origin(plan->url), url_origin(l->config->web.url)))
                 setting_warning(l, url,
                                 "if the proxy of this host replaces the Host header, as nginx does by default, anybody "

@@ -70,6 +70,13 @@ static void unsplit_array_check(Loader *l, const Setting *group, const Source *s
                 }
 }
 
+static Framing framing_parse(Text framing)
+{
+        if (text_is(framing, "none"))
+                return FRAMING_NONE;
+        return text_is(framing, "prefix") ? FRAMING_PREFIX : FRAMING_AUTO;
+}
+
 void load_source_format(Loader *l, const Setting *group, Source *source)
 {
         const RegistryConfig *registry = l->config->kafka.registry;
@@ -81,9 +88,7 @@ void load_source_format(Loader *l, const Setting *group, Source *source)
                 .prefix_ids = registry ? registry->prefix_ids : SCHEMA_ID_PLAIN,
                 .schema = schema_read(l, group),
                 .message_type = setting_text(group, "message_type"),
-                .framing = text_is(framing, "none")     ? FRAMING_NONE
-                           : text_is(framing, "prefix") ? FRAMING_PREFIX
-                                                        : FRAMING_AUTO,
+                .framing = framing_parse(framing),
                 .uses_envelope = source_uses_envelope(source),
         };
         if (message && format->schema && !schema_has_message(format->schema, message->text))

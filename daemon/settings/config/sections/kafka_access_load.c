@@ -6,8 +6,9 @@
 static bool pair_is_valid(Text pair, char separator, const char *name_characters)
 {
         Text name;
-        return !text_has_control(pair) && text_split(&pair, separator, &name) && name.len > 0 &&
-               text_is_word(name, name_characters) && pair.len > 0;
+        if (text_has_control(pair) || !text_split(&pair, separator, &name))
+                return false;
+        return name.len > 0 && text_is_word(name, name_characters) && pair.len > 0;
 }
 
 static Text url_read(Loader *l, const Setting *group)

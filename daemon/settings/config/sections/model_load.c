@@ -41,6 +41,15 @@ static bool file_load(Loader *l, const Setting *file, Model *ret)
         return !error;
 }
 
+static bool named_model_load(Loader *l, const Setting *group, NamedModel *named)
+{
+        const Setting *file = setting_get(group, "file");
+        if (!named->name.data || !file)
+                return false;
+        return name_check(l, group, named->name) && field_read(l, group, &named->field) &&
+               file_load(l, file, &named->model);
+}
+
 void load_models(Loader *l)
 {
         const Setting *list = setting_get(l->tree->main, "models");
@@ -50,12 +59,10 @@ void load_models(Loader *l)
         NamedModel *models = arena_array(l->arena, NamedModel, MODELS_MAX);
         fields->models = models;
         for (const Setting *group = NULL; (group = setting_item(list, group));) {
-                const Setting *file = setting_get(group, "file");
                 NamedModel named = { .name = setting_text(group, "name") };
                 if (fields->model_count == MODELS_MAX)
                         setting_error(l, group, "too many models (limit: %d)", MODELS_MAX);
-                else if (named.name.data && file && name_check(l, group, named.name) &&
-                         field_read(l, group, &named.field) && file_load(l, file, &named.model))
+                else if (named_model_load(l, group, &named))
                         models[fields->model_count++] = named;
                 else
                         l->has_unusable_model = true;

@@ -118,15 +118,19 @@ static KnownPerson *entry_of_address(const KnownPeople *known, Text address)
         return address.len > 0 ? entry_of_id(known, name_index_find(known->addresses, address)) : NULL;
 }
 
+static bool former_id_name_or_email_matches(const KnownPerson *k, Text written)
+{
+        return text_is_among(written, k->former_ids.texts, k->former_ids.count) || names_match(written, k->name) ||
+               names_match(written, k->email);
+}
+
 const KnownPerson *known_person_named(const Loader *l, Text written)
 {
         if (!l->known) /* people.csv did not fit into memory */
                 return NULL;
         const KnownPerson *found = entry_of_id(l->known, written) ?: entry_of_address(l->known, written);
         for (const KnownPerson *k = l->known->all; !found && k < l->known->all + l->known->count; k++)
-                if (!k->match && written.len > 0 &&
-                    (text_is_among(written, k->former_ids.texts, k->former_ids.count) ||
-                     names_match(written, k->name) || names_match(written, k->email)))
+                if (!k->match && written.len > 0 && former_id_name_or_email_matches(k, written))
                         found = k;
         return found;
 }
@@ -399,6 +403,12 @@ static void entries_match(Loader *l, Person *persons, MatchBasis basis, Employme
         }
 }
 
+static bool name_and_address_have_changed(const KnownPerson *previous, const Person *p)
+{
+        const bool has_both_names = p->name.len > 0 && previous->name.len > 0;
+        return has_both_names && !names_match(previous->name, p->name) && !names_match(previous->email, p->email);
+}
+
 void known_people_match(Loader *l, Person *persons)
 {
         const Person *end = persons + l->config->roster.person_count;
@@ -416,8 +426,7 @@ void known_people_match(Loader *l, Person *persons)
                         row_fault(
                                 &l->person_rows[p - persons],
                                 "this id was somebody else's (settings and tables that name it now mean this person)");
-                else if (previous && p->name.len > 0 && previous->name.len > 0 &&
-                         !names_match(previous->name, p->name) && !names_match(previous->email, p->email))
+                else if (previous && name_and_address_have_changed(previous, p))
                         row_report(&l->person_rows[p - persons], true,
                                    "name and address have both changed (%s keeps their cases and links under the new "
                                    "name)",

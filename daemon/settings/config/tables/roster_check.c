@@ -67,12 +67,14 @@ static Text zone_suspicion_reason(ZoneCheck *check, const Loader *l, const ZoneU
         /* The name may be a region's holiday calendar, such as de-by. */
         if (!code.data && text_split(&name, '-', &code))
                 code = country_code(&check->countries, code);
-        if (code.data && (is_utc || (use->has_own_hours && !use->has_own_zone)))
+        const bool has_hours_without_zone = use->has_own_hours && !use->has_own_zone;
+        if (code.data && (is_utc || has_hours_without_zone))
                 return country_may_use_zone(&check->countries, code, use->zone, l->now)
                                ? TEXT_NONE
                                : arena_textf(l->scratch, "but the country is %s", quoted(l, use->country));
         const Setting *global = setting_get(l->config->tree->main, "time_zone");
-        if (is_utc && !use->has_own_zone && !use->unit->has_own_zone && (!global || global->is_default))
+        const bool has_global_zone = global && !global->is_default;
+        if (is_utc && !use->has_own_zone && !use->unit->has_own_zone && !has_global_zone)
                 return TEXT("because no time zone is set");
         if (is_utc && phone_is_outside_utc(use->phone, l->scratch))
                 return TEXT("but the phone number suggests another zone");

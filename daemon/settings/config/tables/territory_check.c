@@ -69,14 +69,16 @@ static bool parts_conflict(const TerritoryPart *a, const TerritoryPart *b)
 {
         const bool is_nested = a->width > b->width ? text_compare(b->high, a->high) <= 0
                                                    : a->width < b->width && text_equal(a->low, b->low);
-        if (a->kind != PART_RANGE && b->kind != PART_RANGE &&
-            (a->kind != b->kind || (territory_part_is_whole_row(a) && territory_part_is_whole_row(b))))
+        const bool has_range = a->kind == PART_RANGE || b->kind == PART_RANGE;
+        const bool are_whole_rows = territory_part_is_whole_row(a) && territory_part_is_whole_row(b);
+        if (!has_range && (a->kind != b->kind || are_whole_rows))
                 return false;
         /* Names such as "Portland, OR" and "Salem, OR" share an item by accident. */
         if ((a->kind == PART_NAME || a->kind == PART_AREA) && a->row->is_strict)
                 return false;
-        return !is_nested && a->low.len == b->low.len && a->district == b->district &&
-               !text_equal(a->row->owner, b->row->owner) && periods_overlap(a->row, b->row);
+        const bool have_same_format = a->low.len == b->low.len && a->district == b->district;
+        return !is_nested && have_same_format && !text_equal(a->row->owner, b->row->owner) &&
+               periods_overlap(a->row, b->row);
 }
 
 static void overlaps_check(Loader *l)
