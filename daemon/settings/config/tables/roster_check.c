@@ -37,9 +37,8 @@ void roster_check_status(const RosterRow *row, const Person *person, Text status
 void roster_check_managers(Loader *l)
 {
         const Roster *roster = &l->config->roster;
-        size_t *walk =
-                /* For each row, the number (from 1) of the walk up the managers that first reached it. */
-                arena_array(l->scratch, size_t, roster->person_count + 1);
+        /* For each row, the number (from 1) of the walk up the managers that first reached it. */
+        size_t *walk = arena_array(l->scratch, size_t, roster->person_count + 1);
         for (size_t i = 0; i < roster->person_count; i++) {
                 const Person *p = roster_person(roster, roster->persons[i].id, l->now);
                 for (; p && !walk[p - roster->persons]; p = roster_person(roster, p->manager, l->now))

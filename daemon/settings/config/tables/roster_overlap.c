@@ -49,8 +49,8 @@ size_t rows_separate(RosterRow *rows, size_t count)
                         rows[kept++] = *row;
                 } else if (row->first_day == last->first_day) {
                         same_start_conflict_resolve(last, row);
-                        /* The row lies inside the previous one, and would end its period early. */
                 } else if (row->last_day < last->last_day) {
+                        /* The row lies inside the previous one, and would end its period early. */
                         overlap_report(row, last, " (the row is skipped)");
                 } else {
                         overlap_report(last, row, " (it ends where that row begins)");
