@@ -146,7 +146,7 @@ void command_account(Request *q, const AccountArgs *a, Session *session, WallTim
         const size_t limit = limit_of(a->limit);
         AccountDetails details;
         int r = account_details(session_store(session), &query, q->arena, &details);
-        if (r == -ENOENT) { /* the same whether or not others can see one */
+        if (r == -ENOENT) { /* The error does not reveal whether the account exists for other users. */
                 (void)request_fail(q, ERROR_NOT_FOUND, "found no case of an account with this name");
                 return;
         }

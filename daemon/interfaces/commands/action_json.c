@@ -41,7 +41,7 @@ static bool action_read(Request *q, int64_t number, const JsonValue *body)
         const JsonValue *named = json_get(body, TEXT("case"));
         const Command *command = command_find(json_text(json_get(body, TEXT("act"))), q->interface);
         const bool has_id = id_parse(json_text(named), &q->case_id);
-        int64_t named_number = 1; /* with an id, the engine looks the number up */
+        int64_t named_number = 1; /* A placeholder if the case is given by ID; the engine then looks up the number. */
         const bool is_named = has_id || (json_integer(named, &named_number) && named_number > 0);
         if (number == 0 && !is_named)
                 return request_fail(q, ERROR_USAGE, "case is required: its number or ID");
@@ -68,7 +68,7 @@ void action_json_read(Request *q, int64_t number, Text json)
 {
         const JsonValue *body;
         const JsonFault fault = json_read(q->arena, json, BODY_LIMITS, &body);
-        /* Every action needs the same permission, so any one can stand for an unreadable one. */
+        /* Every action needs the same permission, so `note` can stand in for an action that cannot be parsed. */
         ((ActionArgs *)arguments_begin(q, command_get(COMMAND_NOTE)))->number = number;
         if (fault != JSON_FAULT_NONE)
                 (void)request_fail(q, ERROR_MALFORMED, "%s%s", number > 0 ? "the body: " : "", json_fault_text(fault));

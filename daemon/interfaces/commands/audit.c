@@ -1,4 +1,4 @@
-/* audit.c - `closedloopctl audit`. */
+/* audit.c - implements `closedloopctl audit`, which runs an audit or dismisses earlier findings. */
 #include "answers.h"
 #include "base/clock.h"
 
@@ -9,7 +9,7 @@ typedef struct AuditCommand {
 
 typedef struct Dismissal {
         Text source;
-        int live; /* warnings that the feed has dismissed */
+        int live; /* The number of in-memory warnings that feed_dismiss() has dismissed. */
 } Dismissal;
 
 static void audit_answer(void *userdata)

@@ -1,4 +1,4 @@
-/* command.c - the one way from an interface to a handler. */
+/* command.c - checks access and arguments, and dispatches a request from any interface to its handler. */
 #include "commands/command.h"
 
 #include <errno.h>
@@ -7,7 +7,7 @@
 #include "base/clock.h"
 #include "store/cases.h"
 
-/* Only tokens get to read these; a page answers "not found". */
+/* Returns the error text for a denied operation. Only API clients see these texts; a page shows "not found" instead. */
 static const char *denial(Operation operation)
 {
         return operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND ||
@@ -21,6 +21,7 @@ static const char *denial(Operation operation)
                        : "permission denied";
 }
 
+/* Fails the request with "there is no case" if its case does not exist or the principal has no access to it. */
 static void case_check(Request *q, Session *session, WallTime now UNUSED)
 {
         Case c;
@@ -55,6 +56,7 @@ bool request_fail_stranger(Request *q, RequestError error, const char *option, c
                             suggestion_text(&nearest, q->arena));
 }
 
+/* Defaults the ACTOR argument to the principal's own person, and checks that the principal may act as that person. */
 static bool actor_check(Request *q, const Roster *roster)
 {
         Text *actor = arguments_find(q, PARAMETER_ACTOR);
@@ -76,7 +78,8 @@ static bool actor_check(Request *q, const Roster *roster)
                 request_fail(q, ERROR_USAGE, "--by: nobody in people.csv has this id"));
 }
 
-/* Only a principal with full access can choose a viewer, so this never widens access. */
+/* Replaces the principal with the person given by --for. Only a principal with full access may use --for, so this
+ * never widens access. */
 static bool viewer_apply(Request *q, Session *session, WallTime now)
 {
         const Text *id = arguments_find(q, PARAMETER_VIEWER);
@@ -108,6 +111,7 @@ COMMAND_ROWS(CALL)
 #define START(id, name, group, interfaces, operation, where, handler, ...) START_##where(id, handler)
 /* clang-format on */
 
+/* Returns true if the handler will call request_end() later, and false if the caller must end the request. */
 static bool handler_start(Request *q)
 {
         switch ((int)q->command->id) {
@@ -118,7 +122,8 @@ static bool handler_start(Request *q)
         }
 }
 
-/* Any other may read many cases, so a new command cannot hold up the case pages by mistake. */
+/* Returns whether the command is known to read only a few rows. Commands that are not listed count as long queries,
+ * so that a new command cannot delay the case pages by mistake. */
 static bool reads_little(const Request *q)
 {
         enum {
@@ -170,7 +175,8 @@ void command_run(const Principal *principal, Request *q)
                 (void)request_fail(q, ERROR_FORBIDDEN, "%s", denial(command->operation));
                 request_end(q);
         } else if (names_case && (level == ACCESS_PARTIAL || q->interface == INTERFACE_API)) {
-                q->then = command_start; /* the API answers 404 for an unknown case, whatever else is wrong */
+                /* The API returns 404 for an unknown case, even if the request has other errors. */
+                q->then = command_start;
                 request_query(q, case_check);
         } else {
                 command_start(q);

@@ -11,7 +11,8 @@
 
 enum {
         RANKED_MAX = 6,
-        IMPROVEMENTS_MAX = 2 /* open ones, and as many completed ones: what fits on the printed page */
+        /* The printed page has room for this many open improvements, and as many completed ones. */
+        IMPROVEMENTS_MAX = 2
 };
 
 typedef struct Dashboard {
@@ -19,8 +20,8 @@ typedef struct Dashboard {
         const ReportRequest *request;
         const FigureQuery *query;
         JsonWriter *w;
-        Text unit;                 /* absent: the report is not about one unit */
-        Improvement *improvements; /* open ones by due date, then the latest completed */
+        Text unit;                 /* The report's unit; absent if the report is not limited to one. */
+        Improvement *improvements; /* Open improvements by due date, then completed ones, latest first. */
         size_t improvement_count;
 } Dashboard;
 
@@ -58,7 +59,8 @@ static int top_improvements_write(const Dashboard *d)
         return 0;
 }
 
-/* Opens a row of a ranking. filter: "cause" or "topic". share: of the longest bar. */
+/* Opens the JSON object for one row of a ranking; the caller closes it. `filter` is "cause" or "topic". `share` is
+ * the length of the row's bar, as a fraction of the longest bar. */
 static void row_open(const Dashboard *d, const char *filter, Text name, Text label, int64_t count, double share)
 {
         json_open(d->w, '{');
@@ -98,7 +100,7 @@ static int frequency_order(const void *a, const void *b)
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : text_compare(x->name, y->name);
 }
 
-/* The ranking, and then the cases without a cause. */
+/* Writes the top causes, followed by a row for the cases without a cause. */
 static int causes_write(const Dashboard *d, const Summary *summary)
 {
         const Figures *top = summary->causes.items, *rest = summary->no_cause;
@@ -112,7 +114,8 @@ static int causes_write(const Dashboard *d, const Summary *summary)
         for (size_t i = 0; i < count; i++)
                 cause_write(d, &top[i], has_costs, longest);
         if (count > 0 && rest)
-                cause_write(d, rest, has_costs, INFINITY); /* no bar, as it would dwarf the named causes */
+                /* This row gets no bar, which would dwarf those of the named causes. */
+                cause_write(d, rest, has_costs, INFINITY);
         json_close(d->w, ']');
         const int r = count > 0 && d->request->reach.has_comments
                               ? reach_has_comment(d->request->store, d->view->config, d->query, summary->table.numbers,
@@ -172,7 +175,7 @@ static bool reps_have_pages(const Dashboard *d, FigureGroups reps)
         return has_pages;
 }
 
-/* 1 if a breakdown by account would not be empty for this reader. */
+/* Returns 1 if a breakdown by account would have rows for this user, 0 if not, or a negative errno. */
 static int accounts_are_offered(const Dashboard *d)
 {
         const FigureQuery *q = d->query;

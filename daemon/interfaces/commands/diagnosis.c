@@ -49,7 +49,7 @@ static Text who_of(Response *r, Arena *arena)
         return name.data || !id.data ? name : arena_join(arena, TEXT("customer "), sink_log(arena, id));
 }
 
-/* ---- A case ---- */
+/* ---- Diagnosing a case ---- */
 
 int case_response_load(Session *session, const Case *c, bool is_corrected, Arena *arena, Response *ret)
 {
@@ -102,6 +102,8 @@ static void mode_explain(const Diagnoser *x, const Case *c)
                "contact %lld --by %s", (long long)c->number, c->owner_is_group ? "PERSON" : shell_word(x, c->owner));
 }
 
+/* Explains why an alert has not arrived. `carrier` is the grouped notification that contains the alert, or else the
+ * alert itself. */
 static void delivery_explain(const Diagnoser *x, const Case *c, const Delivery *alert, const Delivery *carrier)
 {
         const char *to = alert->recipient.data, *detail = sink_log(x->arena, carrier->detail).data;
@@ -127,7 +129,8 @@ static void delivery_explain(const Diagnoser *x, const Case *c, const Delivery *
         }
 }
 
-/* The newest alert that is still tried, or else the newest that failed. 0: there is none. */
+/* Explains the state of the owner's newest pending alert, or else of the newest alert that was not dropped. Returns
+ * 1 if there is such an alert, 0 if not, or a negative errno. */
 static int alert_explain(const Diagnoser *x, const Case *c)
 {
         Delivery *rows = NULL, *lists = NULL;
@@ -232,7 +235,7 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
         return d;
 }
 
-/* ---- A record without a case ---- */
+/* ---- Diagnosing a record that has no case ---- */
 
 static void replay_advise(const Diagnoser *x, const Source *source, const Place *place, const char *first)
 {
@@ -244,7 +247,8 @@ static void replay_advise(const Diagnoser *x, const Source *source, const Place 
                (long long)place->offset, (long long)place->offset + 1);
 }
 
-/* "nps = 9", or for the missing ones "nps: not in the message at answers.nps". */
+/* Lists the response's scores in parentheses, as in " (nps = 9)". With are_missing, lists the unreadable scores
+ * instead, as in " (nps: not in the message at answers.nps)". */
 static const char *scores_text(const Diagnoser *x, Response *r, bool are_missing)
 {
         Buffer b = buffer_in(x->arena);
@@ -263,7 +267,7 @@ static const char *scores_text(const Diagnoser *x, Response *r, bool are_missing
         return buffer_text(&b).data;
 }
 
-/* Adds to the reason, if the response is on a review list. */
+/* If the response is on a review list, appends that fact to the reason and advises `review open`. */
 static int review_explain(const Diagnoser *x, const Response *r)
 {
         ReviewRow row;
@@ -350,7 +354,7 @@ static int item_explain(const Diagnoser *x, Session *session, const AuditItem *i
                 conclude(x, "erased", "the customer's data was erased, so the response is not processed again");
                 return 0;
         }
-        /* Also of a response that today's rules would not flag, and of a duplicate. */
+        /* Look for a stored response even if the current rules would not flag this one, or if it is a duplicate. */
         const int error = item->reason == MISSING_ID_CONFLICT || item->case_number > 0
                                   ? -ENOENT
                                   : store_response_find(x->store, r->source->name, r->id, x->arena, &row);
@@ -398,7 +402,8 @@ int diagnose_record(Session *session, const Source *source, const Place *place, 
         if (!error)
                 error = fault ? json_fault_text(fault)
                               : response_read(source, &x.config->fields, root, place, arena, &r);
-        if (error && json_type(root) == JSON_OBJECT && response_is_ignored(&r)) { /* previews may lack an id */
+        /* An ignored record, such as a survey preview, may lack an ID. */
+        if (error && json_type(root) == JSON_OBJECT && response_is_ignored(&r)) {
                 unflagged_explain(&x, AUDIT_IGNORED, &r);
                 return 0;
         }

@@ -14,12 +14,15 @@ enum {
 };
 
 typedef struct ImprovementEdit {
-        ImprovementUpdateArgs fields; /* number 0: a new one. An absent text stays as it is; an empty one is cleared. */
-        ImprovementState closes_as;   /* IMPROVEMENT_OPEN: it is not closed */
+        /* The new values. Number 0 adds an improvement. An absent text leaves its field unchanged, and an empty text
+         * clears it. */
+        ImprovementUpdateArgs fields;
+        ImprovementState closes_as; /* The state to close with; IMPROVEMENT_OPEN if the edit does not close it. */
         Text done_on;
 } ImprovementEdit;
 
-/* reason: a phrase, which a form shows beside the field. */
+/* Fails the request because of one field, and returns false. `reason` is a PHRASE, which a form shows beside the
+ * field. */
 static bool reject(const PageView *p, const char *field, Text value, const char *reason)
 {
         (void)act_reject(&p->q->act, field, reason);
@@ -65,7 +68,8 @@ static bool done_read(const PageView *p, Text written, int64_t *day)
         return day_check(p, "on", written, is_read, *day);
 }
 
-/* Old cases may have a cause or a unit that the configuration no longer has. */
+/* Accepts a cause or unit that is not in the configuration if stored cases still have it. Otherwise rejects the
+ * field. */
 static bool name_has_cases(const PageView *p, const char *field, Text name, CaseFilter filter, const char *reason)
 {
         int64_t count = 0;
@@ -101,7 +105,8 @@ static bool subject_read(const PageView *p, Text cause, Text topic, Improvement 
         return !p->q->error;
 }
 
-/* An owner or unit that has gone since does not prevent other changes. */
+/* Validates the given fields and copies them to *m. An unchanged owner or unit is not checked, so that its removal
+ * from the roster does not block other changes. */
 static bool fields_read(const PageView *p, const ImprovementUpdateArgs *a, Improvement *m)
 {
         const Roster *roster = &p->config->roster;
@@ -152,7 +157,8 @@ static bool is_same(const Improvement *a, const Improvement *b)
                text_equal(a->topic, b->topic) && text_equal(a->unit, b->unit);
 }
 
-/* A repeated request, such as a double click, gets the improvement that the first one added. */
+/* Adds the improvement, unless an identical one exists. A repeated request, such as a double click, gets the
+ * existing improvement in *m. */
 static int add_once(Txn *tx, Improvement *m)
 {
         Improvement *rows;
@@ -165,6 +171,7 @@ static int add_once(Txn *tx, Improvement *m)
         return count < 0 ? count : improvement_save(tx, m->created_by, &(Improvement){ 0 }, m);
 }
 
+/* Checks that the user may make the edit, and loads the improvement unless it is new (number 0). */
 static bool edit_begin(const PageView *p, int64_t number, Improvement *m)
 {
         if (number == 0)
@@ -175,7 +182,8 @@ static bool edit_begin(const PageView *p, int64_t number, Improvement *m)
                 request_fail(p->q, ERROR_FORBIDDEN, "this improvement belongs to another team"));
 }
 
-/* An edit that is refused fails the request, writes nothing and returns 0. */
+/* Validates and saves the edit. Returns a negative errno only for store errors: a refused edit fails the request,
+ * writes nothing and returns 0. */
 static int edit_apply(const PageView *p, Txn *tx, const ImprovementEdit *edit, Improvement *m)
 {
         if (!arguments_are_storable(p->q) || !edit_begin(p, edit->fields.number, m))

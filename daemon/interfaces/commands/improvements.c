@@ -9,7 +9,8 @@
 #include "stats/improvement.h"
 
 enum {
-        LIST_EFFECTS_MAX = 20 /* each reads up to half a year of cases */
+        /* A list shows at most this many effects, because computing one reads up to half a year of cases. */
+        LIST_EFFECTS_MAX = 20
 };
 
 static const char *const FINDINGS[RATE_FINDING_MAX] = {
@@ -27,7 +28,7 @@ bool improvement_may_start(const Principal *principal)
         return access_decide(principal, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE;
 }
 
-/* Whoever started it has the rights of its owner. */
+/* The person who created the improvement has the same rights as its owner. */
 bool improvement_allows(const Improvement *m, const Principal *principal, Operation operation)
 {
         return access_decide(principal, operation, &(Case){ .owner = m->owner }) != ACCESS_NONE ||
@@ -48,7 +49,8 @@ bool improvement_find(const PageView *p, int64_t number, Improvement *ret)
         return store_answered(p->q, p->session, r);
 }
 
-/* The first of a month: two costs that are one day apart would reveal that day's few cases. */
+/* The day is rounded down to the first of a month. Otherwise, comparing the costs of two periods that differ by one
+ * day would reveal that day's few cases. */
 int64_t improvement_first_day(const PageView *p, const Improvement *m)
 {
         const int64_t created = zone_day(p->config->zone, m->created_at);
@@ -56,7 +58,7 @@ int64_t improvement_first_day(const PageView *p, const Improvement *m)
         return civil_days(first.year, first.month, 1);
 }
 
-/* KEY for programs and KEY_text for people; both are null for day 0. */
+/* Writes a date twice: machine-readable as KEY, and localized as KEY_text. Both are null if `day` is 0. */
 static void day_write(const PageView *p, const char *key, int64_t day)
 {
         Arena *arena = p->q->arena;

@@ -5,7 +5,7 @@
 enum {
         LIMIT_DEFAULT = 50,
         LIMIT_MAX = 10000,
-        CSV_ROWS_PER_REPLY = 1000 /* a reply takes some 5 kB of memory per row */
+        CSV_ROWS_PER_REPLY = 1000 /* A reply needs about 5 kB of memory per row. */
 };
 
 static int json_rows_write(const Listing *l)
@@ -27,7 +27,8 @@ static int json_rows_write(const Listing *l)
         return 0;
 }
 
-/* {"header", "rows", "next": the option that fetches the rest} */
+/* Writes one chunk of a CSV export as {"header", "rows", "next"}. "next" is the command-line option that fetches the
+ * following chunk. */
 static int csv_piece_write(const Listing *l, bool wants_all)
 {
         Request *q = l->view.q;

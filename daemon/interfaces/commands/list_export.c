@@ -1,4 +1,4 @@
-/* list_export.c - a list of cases or comments as a spreadsheet. */
+/* list_export.c - exports a list of cases or comments as CSV for a spreadsheet. */
 #include <errno.h>
 #include <math.h>
 
@@ -8,7 +8,7 @@
 #include "message/details.h"
 #include "render/spreadsheet.h"
 
-/* In the order of response_cells() and case_cells(). */
+/* The headings are in the order in which response_cells() and case_cells() write their cells. */
 static const char *const RESPONSE_HEADINGS[] = {
         PHRASE("Case"),
         PHRASE("Submitted"),

@@ -13,7 +13,7 @@ enum {
         VALUE_BYTES_MAX = 1000
 };
 
-/* These three are in the order of their enums. */
+/* SCOPES, STATES and SEVERITIES must be in the order of ScopeFilter, StateFilter and Severity. */
 static const FilterChoice SCOPES[] = {
         { "mine", PHRASE("My cases") },
         { "team", PHRASE("Team") },
@@ -86,7 +86,8 @@ bool listing_reject(const Listing *l, Text name, Text value)
         return request_fail(q, ERROR_USAGE, TEXT_F, TEXT_ARG(message));
 }
 
-/* expected: the valid values, or an example; may be empty. */
+/* Fails the request because the filter's value is invalid, and returns false. `expected` lists the valid values or
+ * gives an example, and may be empty. */
 static bool reject(const Listing *l, FilterId id, Text expected)
 {
         Request *q = l->view.q;
@@ -98,7 +99,8 @@ static bool reject(const Listing *l, FilterId id, Text expected)
         return false;
 }
 
-/* *ret: the position of the value among the choices, from 1; 0: none was given. */
+/* Validates a filter that has fixed choices. Sets *ret to the value's 1-based position among them, or to 0 if the
+ * filter has no value or no fixed choices. */
 static bool choice_read(const Listing *l, FilterId id, unsigned *ret)
 {
         const FilterChoice *choices = FILTER_KINDS[id].choices;
@@ -125,7 +127,7 @@ static WallTime day_start(const Listing *l, int64_t day)
         return day > 0 ? zone_day_begins(l->view.eyes.zone, day) : WALL_NONE;
 }
 
-/* Dates override a named period, because the form always sends one. */
+/* Sets the query's time range. Explicit dates override a named period, because the form always sends a period. */
 static bool period_read(Listing *l)
 {
         const int64_t today = zone_day(l->view.eyes.zone, l->view.now);
@@ -174,7 +176,8 @@ Text listing_state(Text state, bool is_open, bool is_overdue)
         return is_overdue ? TEXT("overdue") : is_open && state.len == 0 ? TEXT("open") : state;
 }
 
-/* An empty value is no filter, since a form sends its empty fields too. */
+/* Normalizes and validates the filter values, and fills the query. Empty values are ignored, because a form also
+ * sends its empty fields. */
 static bool filters_read(Listing *l)
 {
         const Roster *roster = &l->view.config->roster;
@@ -213,7 +216,8 @@ static bool filters_read(Listing *l)
         if (chosen[FILTER_SORT] > 0)
                 filter->is_urgent_first = text_is(values[FILTER_SORT], "urgent");
         filter->is_by_value = text_is(values[FILTER_SORT], "value") && !l->query.lists_comments;
-        if (values[FILTER_ACCOUNT].data && l->query.lists_comments) /* it would tell whose a masked comment is */
+        /* Filtering by account would reveal who wrote a masked comment. */
+        if (values[FILTER_ACCOUNT].data && l->query.lists_comments)
                 return reject(l, FILTER_ACCOUNT, TEXT_NONE);
         if (values[FILTER_ACCOUNT].data)
                 filter->account = account_key(values[FILTER_ACCOUNT], l->view.q->arena) ?: -1;
@@ -230,7 +234,8 @@ static bool customer_resolve(Listing *l)
         return store_answered(p->q, p->session, r);
 }
 
-/* A program that asks for an owner or territory beyond its token is told so; a page just shows no cases. */
+/* Fails the request if an API token filters by an owner or territory that it may not see. A page shows an empty list
+ * instead. */
 static bool token_reaches(const Listing *l)
 {
         const Principal *p = &l->query.principal;
@@ -242,7 +247,8 @@ static bool token_reaches(const Listing *l)
                request_fail(l->view.q, ERROR_FORBIDDEN, "this token does not see the cases of this owner or territory");
 }
 
-/* A misspelt name must not look like an empty list. Old cases may have a name that the roster no longer has. */
+/* Checks an owner, unit or cause that the configuration does not have. The name is accepted if a stored case has it;
+ * otherwise it is reported, so that a typo does not look like an empty list. */
 static bool name_exists(const Listing *l, FilterId id, CaseFilter only_by_name)
 {
         const PageView *p = &l->view;
@@ -283,7 +289,7 @@ static bool fact_is_listed(const Fact *f, const void *userdata)
                               f);
 }
 
-/* Without access to reports, the filter must say nothing new about a colleague's performance. */
+/* Fails the request if the user has no access to reports and the filter would reveal a colleague's performance. */
 static bool is_figure_allowed(const Listing *l, const FigureQuery *query, Subset subset)
 {
         const Principal *p = &l->view.principal;
@@ -329,7 +335,8 @@ static void amounts_attach(Listing *l)
         }
 }
 
-/* The report's own code selects the cases, so the list cannot disagree with it. */
+/* Restricts the list to the cases behind a report's metric or row. The report's own code selects them, so that the
+ * list always agrees with the report. */
 static bool figure_read(Listing *l)
 {
         const PageView *p = &l->view;
@@ -361,12 +368,13 @@ static bool figure_read(Listing *l)
         if (!is_figure_allowed(l, &query, subset) ||
             !store_answered(p->q, p->session, figure_select(l, &query, subset)))
                 return false;
-        /* The figure has applied team, unit and period in its own way. Responses are still selected by their dates. */
+        /* figure_select() has already applied team, unit and period by the report's rules, so remove those filters.
+         * Lists of comments or of a topic still need the period to select responses. */
         l->query.reads_fields = query.scope == BY_FIELD;
         l->query.principal.has_counted_cases = l->view.principal.has_counted_cases =
                 l->query.scope != SCOPE_FILTER_MINE;
         l->query.scope = l->query.scope == SCOPE_FILTER_MINE ? SCOPE_FILTER_MINE : SCOPE_FILTER_ANY;
-        l->query.previous_until = WALL_NONE; /* the figure has no cases of the previous period */
+        l->query.previous_until = WALL_NONE; /* The selected cases do not cover the previous period. */
         filter->unit = TEXT_NONE;
         if (!l->query.lists_comments && !l->query.topic)
                 filter->from = filter->until = WALL_NONE;

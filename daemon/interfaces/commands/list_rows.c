@@ -58,7 +58,8 @@ static void status_describe(const PageView *p, ListRow *row)
                 row->outcome = text_from(phrase(p->eyes.language, outcome_words(outcome)));
 }
 
-/* As in digests and stories: the customer is named only with consent. */
+/* Masks personal data in the row's comment. As in digests and case stories, the customer is named only if they have
+ * consented. */
 static int comment_mask(const PageView *p, Arena *arena, ListRow *row)
 {
         Deeds deeds;
@@ -67,7 +68,8 @@ static int comment_mask(const PageView *p, Arena *arena, ListRow *row)
                 return r;
         Mask mask = deeds_mask(&deeds, p->config, !deeds.may_quote, arena);
         row->may_quote = deeds.may_quote;
-        if (!deeds.may_quote) { /* of very many responses, the deeds have only the latest */
+        /* If a case has many responses, `deeds` holds only the latest, so add this response's names. */
+        if (!deeds.may_quote) {
                 mask_add(&mask, row->customer, arena);
                 mask_add(&mask, row->account, arena);
                 row->customer = row->account = TEXT_NONE;
@@ -85,7 +87,7 @@ int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *
                 r = page_response_load(p, c, hit->response, arena, &row.response);
         if (r < 0)
                 return r;
-        /* Decided for each row, since an export reads its rows some time after selecting them. */
+        /* Check access again for each row, because an export reads its rows some time after selecting them. */
         const AccessLevel level =
                 access_decide(&p->principal, hit->response > 0 ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES, c);
         if (level == ACCESS_NONE)

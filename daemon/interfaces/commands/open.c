@@ -4,7 +4,8 @@
 #include "cases/manual_case.h"
 #include "store/id.h"
 
-/* Without access, the author learns the owner only of a case that they have opened. A complaint leaves any case open. */
+/* Writes the case as JSON. A user who may not read it gets only its identifiers and state, and the owner only if the
+ * case is new. The state reveals nothing, because any case is open after a complaint. */
 static void opened_case_write(Request *q, const Case *c, bool may_read)
 {
         char id[ID_TEXT_BYTES];

@@ -85,7 +85,8 @@ static bool number_read(Request *q, const Parameter *p, Text value, int64_t *ret
                                           parameter_name(p, '-', q->arena).data, (long long)p->max);
 }
 
-/* By the machine's clock, since some commands run without a configuration. */
+/* Returns today's date (days since 1970) in the machine's time zone, because some commands run without a
+ * configuration. */
 static int64_t local_today(void)
 {
         const time_t now = clock_wall().us / SPAN_SECOND.us;
@@ -94,7 +95,8 @@ static int64_t local_today(void)
         return civil_days(t.tm_year + 1900, t.tm_mon + 1, t.tm_mday);
 }
 
-/* A time without an offset is read in the earliest time zone: reading more records than were asked for is harmless. */
+/* Parses a duration before now, a day or a timestamp. A time without a UTC offset is read as UTC+14, its earliest
+ * possible meaning, because reading more records than requested is harmless. */
 static bool since_parse(Text since, WallTime *ret)
 {
         Delay ago;

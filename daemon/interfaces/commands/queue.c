@@ -62,7 +62,8 @@ static int review_write(const PageView *p, const ReviewItem *review)
         return 0;
 }
 
-/* Reviews are not among the items, because clients rely on every item having a case. */
+/* Writes the responses that wait for the person's review as "reviews". They are kept out of "items", because clients
+ * rely on every item having a case. */
 static int reviews_write(const PageView *p, Text person)
 {
         ReviewItem *reviews;
@@ -80,7 +81,7 @@ static void queue_filter(WorkQueue *queue, const Principal *principal)
         WorkQueue kept = { .items = queue->items };
         for (size_t i = 0; i < queue->count; i++) {
                 const WorkItem item = queue->items[i];
-                /* A keeper sees their task in anybody's case, so only the territory counts. */
+                /* A person may see a task assigned to them whoever owns the case, so check only the territory. */
                 const Case example = { .owner = principal->person, .territory = item.territory };
                 if (item.section == WORK_REFERRED ||
                     access_decide(principal, OPERATION_READ_CASES, &example) == ACCESS_NONE)

@@ -18,12 +18,13 @@ static const char *const RESULTS[BULK_RESULT_MAX] = { "reassigned", "unchanged",
 typedef struct BulkRequest {
         Request *q;
         Reassignment request;
-        const ActionArgs *args; /* of assign --from-owner */
-        bool has_more;          /* the owner has further cases */
+        const ActionArgs *args; /* The arguments of `assign --from-owner` or `--territory`, or NULL. */
+        bool has_more;          /* More than REASSIGN_CASES_MAX cases matched. */
         Act *acts;
 } BulkRequest;
 
-/* Called for the last action; all of them were in the same transaction. */
+/* Writes the results and ends the request. It is the callback of the last action only, because all actions are in
+ * one transaction. `last` is NULL if there were no cases. */
 static void bulk_done(void *userdata, Act *last)
 {
         const BulkRequest *bulk = userdata;
@@ -102,9 +103,10 @@ void cases_reassign(Request *q, const Reassignment *request)
                 bulk_submit(bulk);
 }
 
-/* ---- all cases of an owner or territory ------------------------------------------------------------------------ */
+/* ---- Reassigning all cases of an owner or territory ---- */
 
-/* Checked beforehand, so that --plan fails where the real run would. A leaver is known by their cases. */
+/* Checks --from-owner, --to and --by in advance, so that --plan fails whenever the real run would. A former owner
+ * who is no longer in the roster is accepted if they still have cases. */
 static bool people_check(Request *q, const Staff *staff, Text from, const Reassignment *request, bool has_cases)
 {
         const Party to = roster_party(staff->roster, request->to, staff->now);

@@ -31,7 +31,7 @@ static void on_source_done(Reread *reread)
         recent->read += reread->read;
         if (reread->error < 0)
                 recent->error = reread->words;
-        /* If Kafka does not answer, every further source would wait as long. */
+        /* After a Kafka timeout, skip the remaining sources, which would each time out too. */
         recent->source = reread->error == -ETIMEDOUT ? SIZE_MAX : recent->source + 1;
         reread->error = 0;
         sources_continue(recent);

@@ -6,8 +6,11 @@
 #include "rehearsal/findings.h"
 
 enum {
-        SIMULATED_MAX = 1000, /* flagged responses; the simulation uses the daemon's memory and its reader thread */
-        FOLLOW_UP_DAYS = 3,   /* so that today's cases get their reminders too */
+        /* The approximate limit on flagged responses to simulate per configuration. The simulation uses the daemon's
+         * memory and its reader thread. */
+        SIMULATED_MAX = 1000,
+        /* The simulation runs this far into the future, so that today's cases get their reminders too. */
+        FOLLOW_UP_DAYS = 3,
         MOVES_MAX = 20,
 };
 
@@ -17,16 +20,16 @@ enum {
         SIDES
 };
 
-/* What one configuration makes of one response. */
+/* The result of classifying and routing one response with one configuration. */
 typedef struct Treatment {
-        const Rule *rule; /* NULL: not flagged */
-        Text owner;       /* absent: no case */
+        const Rule *rule; /* The rule that flagged the response, or NULL. */
+        Text owner;       /* The case's owner; absent if no case would open. */
         bool alerts;
 } Treatment;
 
 typedef struct Side {
         Config *config;
-        Config copy; /* a rehearsal changes its configuration */
+        Config copy; /* A shallow copy for the simulation, which modifies its configuration. */
         Rehearsal *rehearsal;
         int64_t flagged, unclassified, anonymous, silent, informed, reviews;
 } Side;
@@ -46,11 +49,12 @@ typedef struct Effect {
         Move moves[MOVES_MAX];
         size_t move_count;
         bool is_sample, is_decoded_differently;
-        Text simulation; /* JSON */
+        Text simulation; /* The simulation's findings as JSON. */
         Text fault;
 } Effect;
 
-/* A renamed source is recognised by its topic. */
+/* Returns the source in `config` that corresponds to a source of the running configuration, or NULL. A renamed
+ * source is recognised by its topic. */
 static const Source *source_in(const Config *config, const Source *running)
 {
         const Source *source = config_source(config, running->name);
@@ -215,7 +219,8 @@ static void side_init(Side *side, const Config *config)
         side->copy.customers = config->customers;
 }
 
-/* The records are fetched and decoded by the running configuration, so these edits do not show in the result. */
+/* Returns whether the change affects how records are fetched or decoded. The preview cannot show the effect of such
+ * a change, because it reads the records with the running configuration. */
 static bool changes_decoding(const Change *change)
 {
         static const char *const OPTIONS[] = {

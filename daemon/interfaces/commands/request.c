@@ -84,7 +84,8 @@ void request_update(Request *q, RequestRun run)
         call_done(q);
 }
 
-/* Pending delivery results are stored first, so that whoever has just received a notification finds it accepted. */
+/* Pending delivery results are committed before the query runs, so that somebody who has just received a
+ * notification sees it recorded as accepted. */
 void request_query(Request *q, RequestRun run)
 {
         q->run = run;

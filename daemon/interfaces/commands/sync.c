@@ -13,7 +13,8 @@ static int case_resend(Txn *tx, int64_t number, const Channel *only)
         return r < 0 ? r : sync_resend(tx, &c, only);
 }
 
-/* Returns on how many channels the one case is queued. */
+/* Queues one case, or starts a pass over many, in a transaction. For one case, returns the number of channels on
+ * which it was queued. Returns a negative errno on failure. */
 static int sync_request(Txn *tx, const SyncArgs *a, const Channel *only)
 {
         int queued = cluster_begin(tx);

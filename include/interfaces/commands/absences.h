@@ -3,5 +3,6 @@
 
 #include "commands/command.h"
 
-/* The person must be in the roster. Returns NULL, or fails the request and returns the name of the invalid argument. */
+/* Converts the arguments of `away` to an Absence. args->person must be in the roster. Returns NULL on success;
+ * otherwise fails the request and returns the name of the invalid argument. */
 const char *absence_parse(Request *q, const AwayArgs *args, const Roster *roster, WallTime now, Absence *ret);

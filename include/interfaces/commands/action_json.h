@@ -5,13 +5,17 @@
 #include "commands/command.h"
 #include "store/dead_letters.h"
 
-/* Fills the request, or fails it; it has a command either way. number: of the case; 0: the JSON names it. */
+/* Sets the request's command and arguments from the JSON, or fails the request. q->command is set even on failure.
+ * `number` is the case number from the URL, or 0 if the JSON must name the case. */
 void action_json_read(Request *q, int64_t number, Text json);
 
-/* Likewise the arguments of another command, after arguments_begin(). An empty text gives none. */
+/* Reads the arguments of any command from a JSON object, or fails the request. Call arguments_begin() first. An
+ * empty text sets no arguments. */
 void arguments_json_read(Request *q, Text json);
 
-/* Returns NULL, or why the record is not a valid action. Without a key, its offset keeps it from being applied twice. */
+/* Converts a Kafka record to an action. Returns NULL on success, or the reason why the record is not a valid action.
+ * If the record has no idempotency key, its topic, partition and offset serve as the key. */
 const char *action_record_read(const Backend *backend, const DeadLetterRow *record, Arena *arena, Act *ret);
 
-const Parameter *api_parameter(const Request *q, Text key); /* NULL: the command has none of that name */
+/* Returns the command's parameter for a JSON or query key, such as "may_quote", or NULL if there is none. */
+const Parameter *api_parameter(const Request *q, Text key);

@@ -11,15 +11,16 @@
 
 #include "commands/parameter.h"
 
-const Command *command_get(CommandId id); /* NULL: COMMAND_MAX */
+const Command *command_get(CommandId id); /* Returns NULL for COMMAND_MAX. */
 #define EACH_COMMAND(c) for (const Command *c = command_get(0); c; c = command_get(c->id + 1))
 #define EACH_ACTION(c) for (const Command *c = command_get(0); c->is_action; c = command_get(c->id + 1))
-const Command *command_find(Text name, unsigned interfaces); /* NULL: none of these interfaces has it */
-Text command_summary(const Command *command);                /* the first sentence of its description */
+/* Returns the command of that name, or NULL if none of the given interfaces offers it. */
+const Command *command_find(Text name, unsigned interfaces);
+Text command_summary(const Command *command);                /* Returns the first sentence of the command's description. */
 
-/* Checks interface and permission, resolves names, checks access to the case and then the arguments, and runs the
- * handler. q->answered() is called when it is done, possibly at once. Call it also if reading the arguments has failed:
- * a denial takes precedence over that error. */
+/* Checks the interface, the permission and access to the case, resolves names, checks the arguments, and runs the
+ * handler. q->answered() is called when the request ends, possibly before this function returns. Call command_run()
+ * even if reading the arguments has failed, because a denial takes precedence over that error. */
 void command_run(const Principal *principal, Request *q);
 
 typedef struct ActionArgs {
@@ -27,13 +28,13 @@ typedef struct ActionArgs {
         Text by, key, note, channel, result, at, what, due, to, outcome, cause, amount, reference, credit, from_owner, territory;
         Text name, phone, email, text, as;
         bool may_quote, plan;
-        int64_t unread_from; /* these two as in Act; only pages and replies set them */
+        int64_t unread_from; /* unread_from and has_meaning are described in Act. Only pages and replies set them. */
         bool has_meaning;
 } ActionArgs;
 bool command_action(Request *q, const ActionArgs *a);
 
 typedef struct ClientOptions {
-        const char *socket; /* NULL: the default */
+        const char *socket; /* The control socket's path; NULL selects the default. */
         bool wants_json;
 } ClientOptions;
 

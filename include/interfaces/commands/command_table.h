@@ -18,7 +18,8 @@
  * A .view names a template in daemon/interfaces/commands/views.h; without one, closedloopctl prints JSON. */
 #pragma once
 
-#define KAFKA_ONLY .unused_with = "number|reason|all" /* of replay */
+/* Marks the options of `replay` that apply only when Kafka is read again, not to dead letters. */
+#define KAFKA_ONLY .unused_with = "number|reason|all"
 #define ARG_CASE ARG(CASE, number, "NUMBER", OPERAND, REQUIRED)
 #define ARG_BY ARG(ACTOR, by, "PERSON", .about = "who did it; default: the token's person, or the administrator")
 #define ARG_BY_REQUIRED ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: who did it", .about = "who did it")

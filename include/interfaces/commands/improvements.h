@@ -1,5 +1,6 @@
-/* improvements.h - improvements as JSON, for the commands and the pages, within the reader's rights.
- * Errors:  false, after request_fail(). */
+/* improvements.h - checks access to improvements and writes them as JSON, for the commands and the pages. An
+ * improvement is a project that addresses a root cause or a comment topic.
+ * Errors:  functions that read the database return false after request_fail(). */
 #pragma once
 
 #include "commands/page_view.h"
@@ -7,13 +8,17 @@
 
 bool improvement_may_start(const Principal *principal);
 bool improvement_allows(const Improvement *m, const Principal *principal, Operation operation);
-/* Its owner sees the count, the cost and the latest masked comments of all matching cases. */
+/* Returns whether the principal is the improvement's owner. The owner may see the number, the cost and the latest
+ * masked comments of all matching cases. */
 bool improvement_is_own(const Improvement *m, const Principal *principal);
+/* Loads an improvement. Fails with ERROR_NOT_FOUND if it does not exist or the user may not read it. */
 bool improvement_find(const PageView *p, int64_t number, Improvement *ret);
-/* The first day of the matching cases that are shown with it. */
+/* Returns the first day (since 1970) of the period whose matching cases are shown with the improvement. */
 int64_t improvement_first_day(const PageView *p, const Improvement *m);
 
-/* These two write members of an open object. The second adds effect and cost, and belongs on a reader connection. */
+/* Adds the improvement's own fields to the open JSON object. */
 void improvement_write(const PageView *p, const Improvement *m);
+/* Adds the same fields, and also the measured effect and the cost. Call it on a reader connection. */
 bool improvement_write_in_full(const PageView *p, const Improvement *m);
-bool improvements_write(const PageView *p, Text state); /* an array; state absent: all */
+/* Writes a JSON array of the improvements in `state` that the user may read. An absent state selects all. */
+bool improvements_write(const PageView *p, Text state);

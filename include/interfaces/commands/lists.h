@@ -1,4 +1,4 @@
-/* lists.h - filters and rows of case lists, shared by the pages, the export and the `cases` command. */
+/* lists.h - filters, loads and exports lists of cases and comments, for the pages and the `cases` command. */
 #pragma once
 
 #include "commands/page_view.h"
@@ -23,8 +23,8 @@ typedef enum FilterId {
         FILTER_CAUSE,
         FILTER_ACCOUNT,
         FILTER_SOURCE,
-        FILTER_FIGURE, /* the cases behind a figure of the reader's report ... */
-        FILTER_GROUP,  /* ... and behind one of its rows: "rep=ana" */
+        FILTER_FIGURE, /* Selects the cases that a metric in the user's report counts. */
+        FILTER_GROUP,  /* Selects the cases of one report row, such as "rep=ana". */
         FILTER_MAX,
 } FilterId;
 
@@ -34,53 +34,62 @@ typedef struct FilterChoice {
 
 typedef struct FilterKind {
         const char *name, *title;
-        const FilterChoice *choices; /* up to one without a value; NULL: the values depend on the data */
+        /* The allowed values, ended by an entry whose value is NULL. The pointer is NULL if the values depend on the
+         * data. */
+        const FilterChoice *choices;
 } FilterKind;
 
 extern const FilterKind FILTER_KINDS[FILTER_MAX];
 
 typedef struct Listing {
-        PageView view;           /* without a reader: the administrator's */
-        Text values[FILTER_MAX]; /* absent: not filtered by */
+        PageView view;           /* The user for whom the list is made. view.reader is NULL for the administrator or a token. */
+        Text values[FILTER_MAX]; /* Each filter's value; absent if the filter is not used. */
         CaseQuery query;
         CaseResults results;
-        CaseAmount *amounts; /* of the cases behind a sum of money, by number */
+        CaseAmount *amounts; /* Each case's share of a reported sum of money, sorted by case number. */
         size_t amount_count;
-        bool shows_case, shows_open_case; /* on the page that was written */
+        bool shows_case, shows_open_case; /* Whether the written page has any case, and any unclosed case. */
         bool is_period_reversed;
 } Listing;
 
-/* list_filters.c. False: the request has failed. */
-/* The caller has set the view, the values as they were written, and the query's paging and default order. */
+/* Defined in list_filters.c. A result of false means that the request has failed. */
+/* Validates the filters, runs the query and fills l->results. The caller must have set l->view, the raw filter
+ * values, and the query's paging and default order. */
 bool listing_run(Listing *l);
-Text listing_state(Text state, bool is_open, bool is_overdue); /* the flags "open" and "overdue" as a state filter */
+/* Returns the state filter that results from `state` and the flags "open" and "overdue". */
+Text listing_state(Text state, bool is_open, bool is_overdue);
+/* Fails the request because `value` is invalid for the filter `name`. Returns false. */
 bool listing_reject(const Listing *l, Text name, Text value);
 
-/* list_rows.c. A case or comment, without whatever its reader may not see. */
+/* One case or comment of a list, reduced to what the user may see. list_rows.c loads it. */
 typedef struct ListRow {
         Case c;
         Response response;
-        bool is_full;   /* all of the response may be shown */
-        bool is_masked; /* nothing may lead to the case */
+        bool is_full;   /* The user may see the whole response. */
+        bool is_masked; /* The comment is masked, and the row must not identify or link to its case. */
         bool may_quote;
         Text customer, account, comment, status, outcome, unit;
         WallTime submitted_at;
-        Real counted; /* see CaseHit */
+        Real counted; /* The amount that the case adds to a reported sum; unknown if zero or hidden. */
 } ListRow;
 
-/* -ENOENT: it is gone, or no longer the reader's. */
+/* Loads the row for a query hit. Returns -ENOENT if the case no longer exists or the user may no longer see it. */
 int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *ret) MUST_CHECK;
-TextList list_row_topics(const PageView *p, ListRow *row, Arena *arena); /* their labels */
+/* Returns the labels of the topics that match the row's comment. */
+TextList list_row_topics(const PageView *p, ListRow *row, Arena *arena);
 
-/* list_export.c. An export selects its rows once and then reads them in short transactions, so other readers do not wait for it. */
+/* The state of a CSV export (list_export.c). An export selects its rows once and then reads them in short
+ * transactions, so that other readers do not have to wait for it. */
 typedef struct ListExport {
         bool lists_comments, has_amounts;
-        bool has_counted_cases; /* as in Principal */
-        const CaseHit *hits; /* in the arena of the first request */
+        bool has_counted_cases; /* A copy of Principal.has_counted_cases. */
+        const CaseHit *hits; /* The selected rows, in the arena of the request that began the export. */
         size_t count, written;
-        Text *labels; /* of the extra fields' columns, which a reload must not change */
+        Text *labels; /* The headings of the custom fields' columns, copied so that a reload cannot change them. */
         size_t label_count;
 } ListExport;
 
+/* Initializes *ret from the listing's results, and writes the CSV header row. */
 void list_export_header(const Listing *l, Buffer *out, ListExport *ret);
+/* Appends up to `max` further CSV rows. Skips cases that have been deleted or are no longer visible. */
 int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *out) MUST_CHECK;

@@ -1,6 +1,7 @@
-/* page_view.h - a request's reader, with their time zone and language; and what both commands and pages show to them.
- * Errors:  those of the store.
- * Called:  where the database is. */
+/* page_view.h - describes the user who made a request, with their time zone and language, and loads data that both
+ * commands and pages show.
+ * Errors:  negative errno from the store.
+ * Called:  on a thread that has a database connection. */
 #pragma once
 
 #include "deliver/link.h"
@@ -10,18 +11,22 @@ typedef struct PageView {
         Request *q;
         Session *session;
         const Config *config;
-        const Person *reader; /* NULL: the administrator or a token */
+        const Person *reader; /* The user; NULL for the administrator or a token. */
+        /* The time zone and language in which the output is written. */
         Reader eyes;
         Principal principal;
         WallTime now;
-        Link link;  /* that opened the page; links on the page expire with it */
-        Text query; /* of the page's URL */
+        Link link;  /* The signed link that opened the page. Links on the page expire at the same time. */
+        Text query; /* The query string of the page's URL. */
 } PageView;
 
-PageView page_view(Request *q, Session *session, WallTime now); /* for q->principal */
-Text page_name(const PageView *p, Text id);                 /* of a person or group */
+PageView page_view(Request *q, Session *session, WallTime now); /* Returns the view for q->principal. */
+Text page_name(const PageView *p, Text id);                 /* Returns the display name of a person or group. */
 
-/* row 0: the case's latest response. Where there is none, all fields are unknown. */
+/* Loads the case's response with this row number, or its latest response if `row` is 0. If there is no such
+ * response, the call succeeds and all fields are unknown. */
 int page_response_load(const PageView *p, const Case *c, int64_t row, Arena *arena, Response *ret) MUST_CHECK;
+/* Writes a JSON object that shows how the case's working time was counted, in at most `max` spans. */
 int clock_write(Request *q, Session *session, int64_t number, const Language *language, size_t max, WallTime now) MUST_CHECK;
-void absences_write(Request *q, Session *session, Text person, const Language *language, WallTime now); /* absent: of all */
+/* Writes a JSON array of the person's current and future absences, or everybody's if `person` is absent. */
+void absences_write(Request *q, Session *session, Text person, const Language *language, WallTime now);

@@ -1,6 +1,6 @@
-/* parameter.h - the description of a command and its parameters, and the conversion of text to typed arguments.
+/* parameter.h - describes commands and their parameters, and converts text to typed arguments.
  * An argument that was not given is all zero bits.
- * Errors:  false, after request_fail(). */
+ * Errors:  the arguments_ functions that parse or check return false after request_fail(). */
 #pragma once
 
 #include "commands/command_table.h"
@@ -13,23 +13,23 @@ typedef struct OptionalInteger {
 
 #define PARAMETER_TYPES(X) \
         X(FLAG, bool) \
-        X(HTML, bool)              /* flags that select closedloopctl's output format */ \
+        X(HTML, bool)              /* HTML and CSV are flags that select closedloopctl's output format. */ \
         X(CSV, bool) \
         X(TEXT, Text) \
-        X(CHOICE, Text)            /* one of .choices */ \
-        X(CONFIG, Text)            /* a configuration to use in place of the daemon */ \
-        X(AMOUNT, Text)            /* a number, as it was written */ \
-        X(UNIT, Text)              /* command_run() replaces another spelling with the roster's */ \
-        X(PERSON, Text)            /* likewise: the id of a person or group, also for a name or e-mail address */ \
-        X(ACTOR, Text)             /* a PERSON whom the principal may act as; default: the principal's own */ \
-        X(VIEWER, Text)            /* a PERSON who replaces the principal for a READ or WRITE handler */ \
-        X(LIST, TextList)          /* may be repeated; of any other parameter the first value counts */ \
-        X(NUMBER, int64_t)         /* from 1 */ \
-        X(CASE, int64_t)           /* the NUMBER of a case; command_run() checks access to it */ \
-        X(LIMIT, int64_t)          /* a NUMBER of rows */ \
-        X(OFFSET, OptionalInteger) /* from 0 */ \
-        X(DAY, OptionalInteger)    /* days since 1970 */ \
-        X(SINCE, WallTime)         /* a time, or how long ago */
+        X(CHOICE, Text)            /* One of the words in Parameter.choices. */ \
+        X(CONFIG, Text)            /* The path of a configuration to use instead of asking the daemon. */ \
+        X(AMOUNT, Text)            /* A decimal number, kept as text. */ \
+        X(UNIT, Text)              /* A unit's name; command_run() converts it to the roster's spelling. */ \
+        X(PERSON, Text)            /* A person or group; command_run() converts a name or address to the ID. */ \
+        X(ACTOR, Text)             /* A PERSON whom the principal may act as; default: the principal. */ \
+        X(VIEWER, Text)            /* A PERSON whose rights a READ or WRITE handler uses instead. */ \
+        X(LIST, TextList)          /* A repeatable option. Other types keep only their first value. */ \
+        X(NUMBER, int64_t)         /* An integer of at least 1. */ \
+        X(CASE, int64_t)           /* A case number; command_run() checks access to the case. */ \
+        X(LIMIT, int64_t)          /* A maximum number of rows. */ \
+        X(OFFSET, OptionalInteger) /* An integer of at least 0. */ \
+        X(DAY, OptionalInteger)    /* A date, in days since 1970. */ \
+        X(SINCE, WallTime)         /* A past time, given as a date or as a duration before now. */
 
 #define PARAMETER_ENUM(name, type) PARAMETER_##name,
 #define PARAMETER_TYPEDEF(name, type) typedef type Argument##name;
@@ -38,16 +38,19 @@ PARAMETER_TYPES(PARAMETER_TYPEDEF)
 
 typedef struct Parameter {
         ParameterType type;
-        size_t offset, size; /* of its member in the argument struct */
-        const char *member;  /* NULL: end of the list */
-        const char *placeholder;     /* NULL: the usage shows the choices */
-        const char *name, *api_name; /* NULL: the member's */
-        const char *choices;         /* "a|b" */
-        const char *missing;         /* follows the name in the error for a required one; NULL: "is required" */
-        const char *about;           /* for help, the man page and OpenAPI */
-        const char *unused_with;     /* "a|b": with one of these members, a wrong value is only a warning */
-        int64_t max;                 /* 0: none */
-        unsigned excluded;           /* Interface bits that may not set it */
+        size_t offset, size; /* The offset and size of the member in the argument struct. */
+        const char *member;  /* The member's name; NULL ends the parameter list. */
+        const char *placeholder;     /* The value's name in the usage; if NULL, the choices are shown. */
+        const char *name, *api_name; /* The option's name (NULL: the member's name), and an additional name that the API accepts. */
+        const char *choices;         /* The allowed values, as "a|b". */
+        /* The error text after the option's name when a required option is missing; NULL gives "is required". */
+        const char *missing;
+        const char *about;           /* The description for help, the man page and OpenAPI. */
+        /* Members, as "a|b", that make this option unused. If one of them is given, an invalid value is only a
+         * warning. */
+        const char *unused_with;
+        int64_t max;                 /* The largest allowed number; 0 means no limit. */
+        unsigned excluded;           /* The Interface bits of the interfaces that may not set it. */
         bool is_operand, is_required, is_expected, is_alternative;
 } Parameter;
 
@@ -62,37 +65,52 @@ struct Command {
         CommandId id;
         const char *name;
         CommandGroup group;
-        unsigned interfaces; /* Interface bits */
+        unsigned interfaces; /* The Interface bits of the interfaces that offer the command. */
         Operation operation;
         const Parameter *parameters;
         size_t arguments_size;
         const char *description;
         bool is_action;
-        EventKind event;  /* of an action */
-        bool is_filtered; /* the handler limits itself to q->principal; others need full access, or access to their CASE */
-        /* Output: the text template; the page for --html and /report/; the list in the result that --csv prints. */
+        EventKind event;  /* The event that an action records. */
+        /* The handler itself restricts its result to what q->principal may see. Other commands need full access, or
+         * access to the case in their CASE parameter. */
+        bool is_filtered;
+        /* view is the template for text output, html the template for --html and /report/, and csv the name of the
+         * array in the result that --csv prints. */
         const char *view, *html, *csv;
-        const char *example;   /* the words after its name */
-        const char *progress;  /* label of the progress bar */
-        bool reports_failures; /* its result goes to standard output whatever the exit code */
+        const char *example;   /* Example arguments, without the command's name. */
+        const char *progress;  /* The label of the progress bar. */
+        bool reports_failures; /* The result goes to standard output even if the exit code is not 0. */
         struct {
-                const char *path, *operation_id, *schema; /* /v1/PATH; a schema of daemon/interfaces/pages/html/api-schemas.json */
+                /* path follows /v1/ in the URL. schema names an entry of
+                 * daemon/interfaces/pages/html/api-schemas.json. */
+                const char *path, *operation_id, *schema;
                 bool is_list;
-                bool is_post; /* the arguments are a JSON object; otherwise GET with a query */
+                bool is_post; /* True for POST with a JSON object, false for GET with a query string. */
         } route;
 };
 
-Text parameter_name(const Parameter *p, char separator, Arena *arena); /* "may-quote" or "may_quote" */
-Text parameter_choices(const Parameter *p, Arena *arena);              /* "a, b" */
+/* Returns the parameter's name with this separator between words: "may-quote" or "may_quote". */
+Text parameter_name(const Parameter *p, char separator, Arena *arena);
+Text parameter_choices(const Parameter *p, Arena *arena);              /* Returns the allowed values as "a, b". */
 bool parameter_is_flag(const Parameter *p);
+/* Returns whether `word` is in a list of the form "a|b". */
 bool choices_have(const char *choices, Text word);
 
-void *arguments_begin(Request *q, const Command *command); /* returns q->arguments, zeroed */
-const Parameter *arguments_option(const Request *q, Text name); /* by its name with hyphens; NULL: there is none */
+/* Sets the request's command, and allocates its zeroed argument struct. Returns q->arguments. */
+void *arguments_begin(Request *q, const Command *command);
+/* Finds an option by its hyphenated name, or in the API also by its api_name. Returns NULL if there is none. */
+const Parameter *arguments_option(const Request *q, Text name);
+/* Returns the address of the parameter's member in q->arguments. */
 void *arguments_value(const Request *q, const Parameter *p);
-void *arguments_find(const Request *q, ParameterType type); /* the first of that type; NULL: the command has none */
+/* Returns the address of the first argument of that type, or NULL if the command has no such parameter. */
+void *arguments_find(const Request *q, ParameterType type);
+/* Parses `value` and stores it. An argument that is already set keeps its value, except that a LIST grows. */
 bool arguments_set(Request *q, const Parameter *p, Text value);
-bool arguments_parse(Request *q, const void *member, Text value); /* the same, by its member; an empty value is skipped */
-bool arguments_have_any(const Request *q, const char *members); /* "a|b" */
-bool arguments_check(Request *q);        /* required parameters and choices */
-bool arguments_are_storable(Request *q); /* all texts are UTF-8 and short enough */
+/* Calls arguments_set() for the parameter whose member is at this address. Ignores an empty value. */
+bool arguments_parse(Request *q, const void *member, Text value);
+/* Returns whether any of the arguments in `members`, a list of the form "a|b", was given. */
+bool arguments_have_any(const Request *q, const char *members);
+bool arguments_check(Request *q);        /* Checks that required arguments are present and that choices are valid. */
+/* Fails the request unless every text argument is UTF-8 of at most REQUEST_TEXT_BYTES_MAX bytes. */
+bool arguments_are_storable(Request *q);
