@@ -60,7 +60,7 @@ int account_commitments_find(const PageView *p, const AccountDetails *d, Account
         return (int)count;
 }
 
-static size_t limit_of(int64_t given)
+static size_t row_limit_clamp(int64_t given)
 {
         return given > 0 ? (size_t)MIN_OF(given, (int64_t)STORE_LIST_MAX) : LIMIT_DEFAULT;
 }
@@ -74,7 +74,7 @@ void command_accounts(Request *q, const AccountsArgs *a, Session *session, WallT
         int r = account_list(session_store(session), &(CaseQuery){ p.principal, p.config, { .now = now } }, lists,
                              &list);
         const size_t first = MIN_OF((size_t)a->skip, list.count);
-        const size_t end = first + MIN_OF(limit_of(a->limit), list.count - first);
+        const size_t end = first + MIN_OF(row_limit_clamp(a->limit), list.count - first);
         json_open(&q->json, '[');
         for (size_t i = first; i < end && r >= 0; i++) {
                 arena_reset(scratch);
@@ -143,7 +143,7 @@ void command_account(Request *q, const AccountArgs *a, Session *session, WallTim
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         const PageView p = page_view(q, session, now);
         const CaseQuery query = { p.principal, p.config, { .now = now, .account = account_key(a->name, scratch) } };
-        const size_t limit = limit_of(a->limit);
+        const size_t limit = row_limit_clamp(a->limit);
         AccountDetails details;
         int r = account_details(session_store(session), &query, q->arena, &details);
         if (r == -ENOENT) { /* The error does not reveal whether the account exists for other users. */

@@ -13,7 +13,7 @@ const Parameter *api_parameter(const Request *q, Text key)
         return arguments_option(q, buffer_text(&b));
 }
 
-static bool field_read(Request *q, Text key, const JsonValue *value)
+static bool argument_set_from_json(Request *q, Text key, const JsonValue *value)
 {
         const Parameter *p = api_parameter(q, key);
         Buffer b = buffer_in(q->arena);
@@ -59,7 +59,7 @@ static bool action_read(Request *q, int64_t number, const JsonValue *body)
                 return request_fail(q, ERROR_USAGE, "case is not the one of the address");
         for (JsonWalk field = json_walk(body); json_next(&field);)
                 if (!text_is(field.key, "case") && !text_is(field.key, "act") && json_type(field.value) != JSON_NULL &&
-                    !field_read(q, field.key, field.value))
+                    !argument_set_from_json(q, field.key, field.value))
                         return false;
         return true;
 }
@@ -87,7 +87,7 @@ void arguments_json_read(Request *q, Text json)
         else
                 for (JsonWalk field = json_walk(body); !q->error && json_next(&field);)
                         if (json_type(field.value) != JSON_NULL)
-                                (void)field_read(q, field.key, field.value);
+                                (void)argument_set_from_json(q, field.key, field.value);
 }
 
 const char *action_record_read(const Backend *backend, const DeadLetterRow *record, Arena *arena, Act *ret)

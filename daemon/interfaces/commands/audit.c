@@ -12,7 +12,7 @@ typedef struct Dismissal {
         int live; /* The number of in-memory warnings that feed_dismiss() has dismissed. */
 } Dismissal;
 
-static void audit_answer(void *userdata)
+static void on_audit_done(void *userdata)
 {
         Request *q = ((AuditCommand *)userdata)->q;
         const AuditRequest *request = &((AuditCommand *)userdata)->request;
@@ -25,7 +25,7 @@ static void audit_answer(void *userdata)
         request_end(q);
 }
 
-static void dismiss_run(Request *q, Session *session, WallTime now)
+static void findings_dismiss(Request *q, Session *session, WallTime now)
 {
         const Text source = ((const Dismissal *)q->arguments)->source;
         const int count = audit_dismiss(session, source, now), live = ((const Dismissal *)q->arguments)->live;
@@ -38,14 +38,14 @@ static void dismiss_run(Request *q, Session *session, WallTime now)
                 json_object(&q->json, J_INTEGER("dismissed", MAX_OF(count, live)));
 }
 
-static void dismiss_answer(void *userdata)
+static void on_dismissal_published(void *userdata)
 {
         request_end(userdata);
 }
 
-static void dismiss_publish(Request *q)
+static void audit_state_publish(Request *q)
 {
-        auditor_publish(q->backend->auditor, dismiss_answer, q);
+        auditor_publish(q->backend->auditor, on_dismissal_published, q);
 }
 
 bool command_audit(Request *q, const AuditArgs *a)
@@ -60,12 +60,12 @@ bool command_audit(Request *q, const AuditArgs *a)
                         return request_misused(q, TEXT("--dismiss cannot be combined with --repair or --since"));
                 Dismissal *d = q->arguments = arena_new_of(q->arena, Dismissal);
                 *d = (Dismissal){ p.source, feed_dismiss(q->backend->feed, p.source) };
-                q->then = dismiss_publish;
-                request_update(q, dismiss_run);
+                q->then = audit_state_publish;
+                request_update(q, findings_dismiss);
                 return true;
         }
         AuditCommand *c = arena_new_of(q->arena, AuditCommand);
-        *c = (AuditCommand){ q, { .parameters = p, .arena = q->arena, .done = audit_answer, .userdata = c } };
+        *c = (AuditCommand){ q, { .parameters = p, .arena = q->arena, .done = on_audit_done, .userdata = c } };
         q->progress = &c->request.progress;
         auditor_submit(q->backend->auditor, &c->request);
         return true;

@@ -8,7 +8,7 @@
 #include "store/cases.h"
 
 /* Returns the error text for a denied operation. Only API clients see these texts; a page shows "not found" instead. */
-static const char *denial(Operation operation)
+static const char *denial_message(Operation operation)
 {
         return operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND ||
                                operation == OPERATION_OPEN_CASE
@@ -32,7 +32,7 @@ static void case_check(Request *q, Session *session, WallTime now UNUSED)
         (void)store_answered(q, session, r);
 }
 
-static void names_resolve(const Request *q, const Roster *roster)
+static void argument_names_canonicalize(const Request *q, const Roster *roster)
 {
         for (const Parameter *p = q->command->parameters; p->member; p++) {
                 Text *value = arguments_value(q, p);
@@ -80,7 +80,7 @@ static bool actor_check(Request *q, const Roster *roster)
 
 /* Replaces the principal with the person given by --for. Only a principal with full access may use --for, so this
  * never widens access. */
-static bool viewer_apply(Request *q, Session *session, WallTime now)
+static bool principal_switch_to_viewer(Request *q, Session *session, WallTime now)
 {
         const Text *id = arguments_find(q, PARAMETER_VIEWER);
         if (!id || !id->data)
@@ -97,7 +97,7 @@ static bool viewer_apply(Request *q, Session *session, WallTime now)
 /* clang-format off */
 #define CALL_READ(id, handler) \
         static void run_##id(Request *q, Session *session, WallTime now) \
-        { if (viewer_apply(q, session, now)) handler(q, q->arguments, session, now); }
+        { if (principal_switch_to_viewer(q, session, now)) handler(q, q->arguments, session, now); }
 #define CALL_WRITE(id, handler) CALL_READ(id, handler)
 #define CALL_TASK(id, handler)
 #define CALL_CLIENT(id, handler)
@@ -124,7 +124,7 @@ static bool handler_start(Request *q)
 
 /* Returns whether the command is known to read only a few rows. Commands that are not listed count as long queries,
  * so that a new command cannot delay the case pages by mistake. */
-static bool reads_little(const Request *q)
+static bool command_is_short_query(const Request *q)
 {
         enum {
                 PAGE_ROWS = 200
@@ -154,8 +154,8 @@ static void command_start(Request *q)
 {
         const Roster *roster = &(*q->backend->config)->roster;
         q->then = NULL;
-        q->is_long = !reads_little(q);
-        names_resolve(q, roster);
+        q->is_long = !command_is_short_query(q);
+        argument_names_canonicalize(q, roster);
         if (q->error || !actor_check(q, roster) || !arguments_check(q) || !handler_start(q))
                 request_end(q);
 }
@@ -172,7 +172,7 @@ void command_run(const Principal *principal, Request *q)
                 request_end(q);
         } else if (!(command->interfaces & q->interface & ~(unsigned)INTERFACE_LOCAL) || level == ACCESS_NONE ||
                    (level == ACCESS_PARTIAL && !names_case && !command->is_filtered)) {
-                (void)request_fail(q, ERROR_FORBIDDEN, "%s", denial(command->operation));
+                (void)request_fail(q, ERROR_FORBIDDEN, "%s", denial_message(command->operation));
                 request_end(q);
         } else if (names_case && (level == ACCESS_PARTIAL || q->interface == INTERFACE_API)) {
                 /* The API returns 404 for an unknown case, even if the request has other errors. */

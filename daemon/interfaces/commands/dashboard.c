@@ -61,7 +61,7 @@ static int top_improvements_write(const Dashboard *d)
 
 /* Opens the JSON object for one row of a ranking; the caller closes it. `filter` is "cause" or "topic". `share` is
  * the length of the row's bar, as a fraction of the longest bar. */
-static void row_open(const Dashboard *d, const char *filter, Text name, Text label, int64_t count, double share)
+static void ranking_row_open(const Dashboard *d, const char *filter, Text name, Text label, int64_t count, double share)
 {
         json_open(d->w, '{');
         json_members(d->w, J_WORD("filter", filter), J_TEXT("name", name), J_TEXT("label", label),
@@ -77,7 +77,7 @@ static void row_open(const Dashboard *d, const char *filter, Text name, Text lab
         }
 }
 
-static double cost_of(const Figures *f)
+static double cost_estimate_or_nan(const Figures *f)
 {
         return f->of[FIGURE_COST].is_enough ? f->of[FIGURE_COST].estimate.value : NAN;
 }
@@ -85,16 +85,16 @@ static double cost_of(const Figures *f)
 static void cause_write(const Dashboard *d, const Figures *f, bool has_costs, double longest)
 {
         const Language *language = d->view->eyes.language;
-        row_open(d, "cause", f->name,
-                 f->name.data ? cause_label(d->view->config, f->name, language)
-                              : text_from(phrase(language, PHRASE("No cause recorded"))),
-                 f->cases, (has_costs ? cost_of(f) : (double)f->cases) / longest);
-        json_field_number(d->w, "cost", cost_of(f));
-        json_field_bool(d->w, "has_cost", !isnan(cost_of(f)));
+        ranking_row_open(d, "cause", f->name,
+                         f->name.data ? cause_label(d->view->config, f->name, language)
+                                      : text_from(phrase(language, PHRASE("No cause recorded"))),
+                         f->cases, (has_costs ? cost_estimate_or_nan(f) : (double)f->cases) / longest);
+        json_field_number(d->w, "cost", cost_estimate_or_nan(f));
+        json_field_bool(d->w, "has_cost", !isnan(cost_estimate_or_nan(f)));
         json_close(d->w, '}');
 }
 
-static int frequency_order(const void *a, const void *b)
+static int figures_compare_by_case_count(const void *a, const void *b)
 {
         const Figures *x = a, *y = b;
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : text_compare(x->name, y->name);
@@ -107,8 +107,8 @@ static int causes_write(const Dashboard *d, const Summary *summary)
         const size_t count = MIN_OF(summary->causes.count, (size_t)RANKED_MAX);
         const bool has_costs = summary_ranks_by_cost(summary->causes);
         if (!has_costs && count > 1)
-                qsort(summary->causes.items, summary->causes.count, sizeof(Figures), frequency_order);
-        const double longest = count == 0 ? 1 : has_costs ? cost_of(top) : (double)top->cases;
+                qsort(summary->causes.items, summary->causes.count, sizeof(Figures), figures_compare_by_case_count);
+        const double longest = count == 0 ? 1 : has_costs ? cost_estimate_or_nan(top) : (double)top->cases;
         json_field_bool(d->w, "has_costs", has_costs);
         json_field_open(d->w, "top_causes", '[');
         for (size_t i = 0; i < count; i++)
@@ -147,8 +147,8 @@ static int top_topics_write(const Dashboard *d, Text numbers)
                 if (count == 0)
                         break;
                 most = MAX_OF(most, count);
-                row_open(d, "topic", topic->name, topic_label(topic, d->view->eyes.language), count,
-                         (double)count / (double)most);
+                ranking_row_open(d, "topic", topic->name, topic_label(topic, d->view->eyes.language), count,
+                                 (double)count / (double)most);
                 json_close(d->w, '}');
                 found.topics[next].current = 0;
         }
@@ -166,7 +166,7 @@ static void units_write(const Dashboard *d)
         json_close(d->w, ']');
 }
 
-static bool reps_have_pages(const Dashboard *d, FigureGroups reps)
+static bool rep_pages_are_accessible(const Dashboard *d, FigureGroups reps)
 {
         bool has_pages = d->request->reach.has_cases && d->query->by[0] == BY_REP;
         for (size_t i = 0; i < reps.count && has_pages; i++)
@@ -176,7 +176,7 @@ static bool reps_have_pages(const Dashboard *d, FigureGroups reps)
 }
 
 /* Returns 1 if a breakdown by account would have rows for this user, 0 if not, or a negative errno. */
-static int accounts_are_offered(const Dashboard *d)
+static int account_breakdown_is_available(const Dashboard *d)
 {
         const FigureQuery *q = d->query;
         const CaseQuery in_full = { d->view->principal,
@@ -202,13 +202,13 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         if (r >= 0)
                 r = top_improvements_write(&d);
         if (r >= 0)
-                r = accounts_are_offered(&d);
+                r = account_breakdown_is_available(&d);
         if (r < 0)
                 return r;
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
-                     J_BOOL("has_rep_pages", reps_have_pages(&d, summary->table.by[0])), J_BOOL("has_accounts", r > 0),
-                     J_INTEGER("missed", summary_missed(&summary->table.all)));
+                     J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])),
+                     J_BOOL("has_accounts", r > 0), J_INTEGER("missed", summary_missed(&summary->table.all)));
         units_write(&d);
         r = causes_write(&d, summary);
         if (r >= 0 && (!query->scope || score_grouping_parse(scope, &selection.scope)))

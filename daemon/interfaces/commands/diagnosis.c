@@ -27,22 +27,24 @@ typedef struct Diagnoser {
         CallDiagnosis *d;
 } Diagnoser;
 
-#define conclude(x, name, ...) ((x)->d->code = (name), (x)->d->reason = arena_textf((x)->arena, __VA_ARGS__))
-#define advise(x, text, ...) ((x)->d->advice = text_from(text), (x)->d->command = arena_textf((x)->arena, __VA_ARGS__))
+#define diagnosis_reason_set(x, name, ...) \
+        ((x)->d->code = (name), (x)->d->reason = arena_textf((x)->arena, __VA_ARGS__))
+#define diagnosis_advice_set(x, text, ...) \
+        ((x)->d->advice = text_from(text), (x)->d->command = arena_textf((x)->arena, __VA_ARGS__))
 
-static const char *time_of(const Diagnoser *x, WallTime t)
+static const char *time_format(const Diagnoser *x, WallTime t)
 {
         return wording_time(x->arena, &(Reader){ x->config->zone, NULL, true }, x->now, t, DAY_NEAR).data;
 }
 
-static const char *shell_word(const Diagnoser *x, Text word)
+static const char *shell_quote(const Diagnoser *x, Text word)
 {
         Buffer b = buffer_in(x->arena);
         buffer_put_shell_word(&b, word);
         return buffer_text(&b).data;
 }
 
-static Text who_of(Response *r, Arena *arena)
+static Text customer_label(Response *r, Arena *arena)
 {
         const Text name = outside_name(arena, response_text(r, FIELD_NAME), NAME_CHARACTERS);
         const Text id = response_text(r, FIELD_CUSTOMER);
@@ -60,46 +62,50 @@ int case_response_load(Session *session, const Case *c, bool is_corrected, Arena
         return MIN_OF(r, 0);
 }
 
-static void closed_explain(const Diagnoser *x, const Case *c)
+static void contacted_or_closed_explain(const Diagnoser *x, const Case *c)
 {
         const bool is_cooldown = text_is(c->outcome, outcome_text(OUTCOME_REACHED_BEFORE));
         x->d->is_settled = !is_cooldown;
         if (wall_is_set(c->contacted_at)) {
-                conclude(x, "contacted", "a contact was recorded %s", time_of(x, c->contacted_at));
+                diagnosis_reason_set(x, "contacted", "a contact was recorded %s", time_format(x, c->contacted_at));
                 return;
         }
         if (case_is_forgotten(c)) {
-                conclude(x, "erased", "the case was closed without a contact, and the customer's data is erased");
+                diagnosis_reason_set(x, "erased",
+                                     "the case was closed without a contact, and the customer's data is erased");
                 return;
         }
         if (is_cooldown)
-                conclude(x, "cooldown",
-                         "no alert was sent, because the customer was contacted in another case within "
-                         "the contact cooldown (quiet.quarantine)");
+                diagnosis_reason_set(x, "cooldown",
+                                     "no alert was sent, because the customer was contacted in another case within "
+                                     "the contact cooldown (quiet.quarantine)");
         else if (text_is(c->outcome, outcome_text(OUTCOME_WITHDRAWN)))
-                conclude(x, "withdrawn", "the customer changed the response, and it no longer needs a call");
+                diagnosis_reason_set(x, "withdrawn",
+                                     "the customer changed the response, and it no longer needs a call");
         else
-                conclude(x, "closed", "the case was closed without a contact %s, as " TEXT_F, time_of(x, c->closed_at),
-                         TEXT_ARG(c->outcome));
-        advise(x, "To have them called anyway:", "reopen %lld --note WHY", (long long)c->number);
+                diagnosis_reason_set(x, "closed", "the case was closed without a contact %s, as " TEXT_F,
+                                     time_format(x, c->closed_at), TEXT_ARG(c->outcome));
+        diagnosis_advice_set(x, "To have them called anyway:", "reopen %lld --note WHY", (long long)c->number);
 }
 
-static void mode_explain(const Diagnoser *x, const Case *c)
+static void non_live_mode_explain(const Diagnoser *x, const Case *c)
 {
         if (c->mode == MODE_UNIT) {
-                conclude(x, "unit", "the case is about a unit's scores, and has no customer to call");
+                diagnosis_reason_set(x, "unit", "the case is about a unit's scores, and has no customer to call");
                 return;
         }
         if (c->mode == MODE_TOO_OLD)
-                conclude(x, "too_old",
-                         "no alert was sent, because the response of %s was older than source.max_age when "
-                         "it was read; the case is only listed for the catch-all owner",
-                         time_of(x, c->submitted_at));
+                diagnosis_reason_set(x, "too_old",
+                                     "no alert was sent, because the response of %s was older than source.max_age when "
+                                     "it was read; the case is only listed for the catch-all owner",
+                                     time_format(x, c->submitted_at));
         else
-                conclude(x, case_mode_text(c->mode), "nobody was notified, because the route had mode = \"%s\"",
-                         case_mode_text(c->mode));
-        advise(x, "Changing that setting affects only later responses. Call this customer, then record it:",
-               "contact %lld --by %s", (long long)c->number, c->owner_is_group ? "PERSON" : shell_word(x, c->owner));
+                diagnosis_reason_set(x, case_mode_text(c->mode),
+                                     "nobody was notified, because the route had mode = \"%s\"",
+                                     case_mode_text(c->mode));
+        diagnosis_advice_set(
+                x, "Changing that setting affects only later responses. Call this customer, then record it:",
+                "contact %lld --by %s", (long long)c->number, c->owner_is_group ? "PERSON" : shell_quote(x, c->owner));
 }
 
 /* Explains why an alert has not arrived. `carrier` is the grouped notification that contains the alert, or else the
@@ -108,24 +114,28 @@ static void delivery_explain(const Diagnoser *x, const Case *c, const Delivery *
 {
         const char *to = alert->recipient.data, *detail = sink_log(x->arena, carrier->detail).data;
         if (carrier->state == DELIVERY_FAILED && carrier->channel.len == 0) {
-                conclude(x, "undelivered", "the alert could not be sent, because %s has no usable channel", to);
-                advise(x, "Give them a channel in people.csv, reload, then:", "retry %lld", (long long)carrier->row);
+                diagnosis_reason_set(x, "undelivered", "the alert could not be sent, because %s has no usable channel",
+                                     to);
+                diagnosis_advice_set(x, "Give them a channel in people.csv, reload, then:", "retry %lld",
+                                     (long long)carrier->row);
         } else if (carrier->state == DELIVERY_FAILED) {
-                conclude(x, "undelivered", "the alert to %s failed on channel %s: %s", to, carrier->channel.data,
-                         detail);
-                advise(x, "Fix the channel or the address, then:", "retry %lld", (long long)carrier->row);
+                diagnosis_reason_set(x, "undelivered", "the alert to %s failed on channel %s: %s", to,
+                                     carrier->channel.data, detail);
+                diagnosis_advice_set(x, "Fix the channel or the address, then:", "retry %lld", (long long)carrier->row);
         } else if (carrier->attempts > 0) {
-                conclude(x, "retrying", "the alert to %s is failing on channel %s, and is retried %s: %s", to,
-                         carrier->channel.data, time_of(x, carrier->next_at), detail);
-                advise(x, "Fix the channel, and test it:", "notify test %s %s", shell_word(x, carrier->channel),
-                       shell_word(x, alert->recipient));
+                diagnosis_reason_set(x, "retrying", "the alert to %s is failing on channel %s, and is retried %s: %s",
+                                     to, carrier->channel.data, time_format(x, carrier->next_at), detail);
+                diagnosis_advice_set(x, "Fix the channel, and test it:", "notify test %s %s",
+                                     shell_quote(x, carrier->channel), shell_quote(x, alert->recipient));
         } else if (wall_before(x->now, carrier->next_at)) {
-                conclude(x, "held", "the alert to %s waits until %s, because of %s", to, time_of(x, carrier->next_at),
-                         alert->list > 0 ? "grouping or a rate limit (quiet)" : "working hours or the channel's pace");
-                advise(x, "To see its state:", "deliveries --case %lld", (long long)c->number);
+                diagnosis_reason_set(x, "held", "the alert to %s waits until %s, because of %s", to,
+                                     time_format(x, carrier->next_at),
+                                     alert->list > 0 ? "grouping or a rate limit (quiet)"
+                                                     : "working hours or the channel's pace");
+                diagnosis_advice_set(x, "To see its state:", "deliveries --case %lld", (long long)c->number);
         } else {
-                conclude(x, "queued", "the alert to %s is queued on channel %s", to, carrier->channel.data);
-                advise(x, "If it stays there, look for a failing channel:", "status");
+                diagnosis_reason_set(x, "queued", "the alert to %s is queued on channel %s", to, carrier->channel.data);
+                diagnosis_advice_set(x, "If it stays there, look for a failing channel:", "status");
         }
 }
 
@@ -157,20 +167,20 @@ static int unalerted_explain(const Diagnoser *x, const CaseOutlook *o)
         if (r != 0)
                 return MIN_OF(r, 0);
         if (o->silence) {
-                conclude(x, "silenced", "the alert is held by silence %lld of %s until %s: %s",
-                         (long long)o->silence->number, o->silence->author.data, time_of(x, o->silence->until),
-                         sink_log(x->arena, o->silence->reason).data);
-                advise(x, "To release all that it holds:", "silence end %lld --by %s", (long long)o->silence->number,
-                       shell_word(x, o->silence->author));
+                diagnosis_reason_set(x, "silenced", "the alert is held by silence %lld of %s until %s: %s",
+                                     (long long)o->silence->number, o->silence->author.data,
+                                     time_format(x, o->silence->until), sink_log(x->arena, o->silence->reason).data);
+                diagnosis_advice_set(x, "To release all that it holds:", "silence end %lld --by %s",
+                                     (long long)o->silence->number, shell_quote(x, o->silence->author));
         } else if (o->said.count > 0) {
-                conclude(x, "scheduled",
-                         "the first notification, to %s, waits until %s, because of working hours, the "
-                         "policy or quiet.budget",
-                         o->said.items->recipient.data, time_of(x, o->said.items->due_at));
-                advise(x, "To see the schedule:", "when %lld", (long long)c->number);
+                diagnosis_reason_set(x, "scheduled",
+                                     "the first notification, to %s, waits until %s, because of working hours, the "
+                                     "policy or quiet.budget",
+                                     o->said.items->recipient.data, time_format(x, o->said.items->due_at));
+                diagnosis_advice_set(x, "To see the schedule:", "when %lld", (long long)c->number);
         } else {
-                conclude(x, "no_person", "no notification to a person was sent or is scheduled");
-                advise(x, "To alert somebody:", "assign %lld --to PERSON", (long long)c->number);
+                diagnosis_reason_set(x, "no_person", "no notification to a person was sent or is scheduled");
+                diagnosis_advice_set(x, "To alert somebody:", "assign %lld --to PERSON", (long long)c->number);
         }
         return 0;
 }
@@ -183,24 +193,27 @@ static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL && wall_before(x->now, c->follow_ups.items[i].due_at))
                         plan = &c->follow_ups.items[i];
         if (plan)
-                conclude(x, "planned", "%s has planned the call for %s", plan->who.data, time_of(x, plan->due_at));
+                diagnosis_reason_set(x, "planned", "%s has planned the call for %s", plan->who.data,
+                                     time_format(x, plan->due_at));
         else if (c->attempts > 0)
-                conclude(x, "attempted", "the customer has not been reached; attempt %d was %s (" TEXT_F ")",
-                         c->attempts, time_of(x, c->last_attempt_at), TEXT_ARG(c->last_attempt_result));
+                diagnosis_reason_set(x, "attempted",
+                                     "the customer has not been reached; attempt %d was %s (" TEXT_F ")", c->attempts,
+                                     time_format(x, c->last_attempt_at), TEXT_ARG(c->last_attempt_result));
         else
-                conclude(x, "alerted", "%s was alerted %s, but %s", c->owner.data, time_of(x, c->told_at),
-                         c->owner_is_group ? "no member has claimed the case" : "has not recorded a call");
+                diagnosis_reason_set(x, "alerted", "%s was alerted %s, but %s", c->owner.data,
+                                     time_format(x, c->told_at),
+                                     c->owner_is_group ? "no member has claimed the case" : "has not recorded a call");
         if (wall_before(x->now, c->paused_until))
                 x->d->reason = arena_textf(x->arena, "%s; escalation is paused until %s", x->d->reason.data,
-                                           time_of(x, c->paused_until));
+                                           time_format(x, c->paused_until));
         if (o->silence)
                 x->d->reason = arena_textf(x->arena, "%s; silence %lld holds the reminders until %s", x->d->reason.data,
-                                           (long long)o->silence->number, time_of(x, o->silence->until));
-        advise(x,
-               arena_textf(x->arena, "The deadline %s %s. To have somebody else call:",
-                           case_is_overdue(c, x->now) ? "was" : "is", time_of(x, c->window_ends_at))
-                       .data,
-               "assign %lld --to PERSON", (long long)c->number);
+                                           (long long)o->silence->number, time_format(x, o->silence->until));
+        diagnosis_advice_set(x,
+                             arena_textf(x->arena, "The deadline %s %s. To have somebody else call:",
+                                         case_is_overdue(c, x->now) ? "was" : "is", time_format(x, c->window_ends_at))
+                                     .data,
+                             "assign %lld --to PERSON", (long long)c->number);
 }
 
 int diagnose_case(Session *session, int64_t number, WallTime now, Arena *arena, CallDiagnosis *ret)
@@ -213,11 +226,13 @@ int diagnose_case(Session *session, int64_t number, WallTime now, Arena *arena, 
                 r = case_response_load(session, &o.c, true, arena, &response);
         if (r < 0)
                 return r;
-        *ret = (CallDiagnosis){ .who = who_of(&response, arena), .case_number = number, .at = o.c.submitted_at };
+        *ret = (CallDiagnosis){ .who = customer_label(&response, arena),
+                                .case_number = number,
+                                .at = o.c.submitted_at };
         if (o.c.state != CASE_OPEN)
-                closed_explain(&x, &o.c);
+                contacted_or_closed_explain(&x, &o.c);
         else if (o.c.mode != MODE_LIVE)
-                mode_explain(&x, &o.c);
+                non_live_mode_explain(&x, &o.c);
         else if (o.alert == ALERT_ACCEPTED || o.c.attempts > 0)
                 alerted_explain(&x, &o);
         else
@@ -230,8 +245,9 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
         CallDiagnosis d = { .who = arena_join(arena, TEXT("response "), sink_log(arena, row->id)),
                             .at = row->submitted_at };
         const Diagnoser x = { session_config(session), NULL, now, arena, &d };
-        conclude(&x, "settling", "the response waits for further parts until %s (source.settle, source.complete)",
-                 time_of(&x, row->settles_at));
+        diagnosis_reason_set(&x, "settling",
+                             "the response waits for further parts until %s (source.settle, source.complete)",
+                             time_format(&x, row->settles_at));
         return d;
 }
 
@@ -240,11 +256,12 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
 static void replay_advise(const Diagnoser *x, const Source *source, const Place *place, const char *first)
 {
         const bool is_too_old = wall_since(x->now, x->d->at).us > source->max_age.us;
-        advise(x,
-               arena_textf(x->arena, "%s%s:", first, is_too_old ? " (for an alert, first raise source.max_age)" : "")
-                       .data,
-               "replay --source %s --partition %d --from %lld --to %lld", shell_word(x, source->name), place->partition,
-               (long long)place->offset, (long long)place->offset + 1);
+        diagnosis_advice_set(
+                x,
+                arena_textf(x->arena, "%s%s:", first, is_too_old ? " (for an alert, first raise source.max_age)" : "")
+                        .data,
+                "replay --source %s --partition %d --from %lld --to %lld", shell_quote(x, source->name),
+                place->partition, (long long)place->offset, (long long)place->offset + 1);
 }
 
 /* Lists the response's scores in parentheses, as in " (nps = 9)". With are_missing, lists the unreadable scores
@@ -282,7 +299,7 @@ static int review_explain(const Diagnoser *x, const Response *r)
                                    : request.state == DELIVERY_PENDING ? "is on the next"
                                                                        : "could not be sent on the",
                                    request.recipient.data);
-        advise(x, "To open its case:", "review open %lld", (long long)row.response.row);
+        diagnosis_advice_set(x, "To open its case:", "review open %lld", (long long)row.response.row);
         return 0;
 }
 
@@ -290,7 +307,8 @@ static void unflagged_explain(const Diagnoser *x, AuditOutcome outcome, Response
 {
         x->d->is_settled = outcome != AUDIT_UNCLASSIFIED;
         if (outcome == AUDIT_IGNORED) {
-                conclude(x, "ignored", "the record is ignored: it matches source.ignore, or is a deleted row");
+                diagnosis_reason_set(x, "ignored",
+                                     "the record is ignored: it matches source.ignore, or is a deleted row");
                 return;
         }
         Verdict verdict;
@@ -299,24 +317,26 @@ static void unflagged_explain(const Diagnoser *x, AuditOutcome outcome, Response
         const char *code = outcome == AUDIT_UNCLASSIFIED ? "unclassified" : "not_flagged";
         const char *advice = "To call such customers, change the rules, reload, then replay it";
         if (near_miss.data) {
-                conclude(x, code, "no rule asks for a call%s; %s", scores_text(x, r, false), near_miss.data);
+                diagnosis_reason_set(x, code, "no rule asks for a call%s; %s", scores_text(x, r, false),
+                                     near_miss.data);
         } else if (outcome == AUDIT_UNCLASSIFIED) {
-                conclude(x, code, "no score that the rules use could be read%s", scores_text(x, r, true));
+                diagnosis_reason_set(x, code, "no score that the rules use could be read%s", scores_text(x, r, true));
                 advice = "If the record has a score, correct source.fields, reload, then replay it";
         } else if (verdict.rule && verdict.rule->overrides) {
-                conclude(x, code, "rule \"%s\" overrides the others, and asks for no call%s", verdict.rule->name.data,
-                         scores_text(x, r, false));
+                diagnosis_reason_set(x, code, "rule \"%s\" overrides the others, and asks for no call%s",
+                                     verdict.rule->name.data, scores_text(x, r, false));
         } else {
-                conclude(x, code, "no rule asks for a call%s", scores_text(x, r, false));
+                diagnosis_reason_set(x, code, "no rule asks for a call%s", scores_text(x, r, false));
         }
         replay_advise(x, r->source, &r->place, advice);
 }
 
 static void anonymous_explain(const Diagnoser *x, Response *r)
 {
-        conclude(x, "anonymous", "the response is flagged, but was only counted because it has no customer ID (%s)",
-                 r->source->place_of[FIELD_CUSTOMER] ? response_explain_unknown(r, FIELD_CUSTOMER, x->arena).data
-                                                     : "the source maps none");
+        diagnosis_reason_set(
+                x, "anonymous", "the response is flagged, but was only counted because it has no customer ID (%s)",
+                r->source->place_of[FIELD_CUSTOMER] ? response_explain_unknown(r, FIELD_CUSTOMER, x->arena).data
+                                                    : "the source maps none");
         replay_advise(x, r->source, &r->place,
                       "Correct the mapping of source.fields.customer, or set source.anonymous = \"case\". Reload, then "
                       "replay it");
@@ -326,32 +346,34 @@ static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response
 {
         const char *advice = "To open its case";
         if (item->outcome == AUDIT_BEFORE_START)
-                conclude(x, "before_start",
-                         "the response was never processed, because it was in Kafka before the source's "
-                         "start (source.start)");
+                diagnosis_reason_set(x, "before_start",
+                                     "the response was never processed, because it was in Kafka before the source's "
+                                     "start (source.start)");
         else if (item->outcome == AUDIT_RULE_CHANGED)
-                conclude(x, "rule_changed", "the rules of that time did not flag the response; today's do");
+                diagnosis_reason_set(x, "rule_changed", "the rules of that time did not flag the response; today's do");
         else if (item->outcome == AUDIT_ANONYMOUS)
-                conclude(x, "anonymous",
-                         "the response was only counted, because it has no customer ID and %s at that time",
-                         r->lacks_customer_id ? "the compatibility level was below 0.6"
-                                              : "source.anonymous was \"count\"");
+                diagnosis_reason_set(x, "anonymous",
+                                     "the response was only counted, because it has no customer ID and %s at that time",
+                                     r->lacks_customer_id ? "the compatibility level was below 0.6"
+                                                          : "source.anonymous was \"count\"");
         else
-                conclude(x, audit_reason_name(item->reason), "the response is flagged, but has no case: %s",
-                         audit_reason_cause(item->outcome == AUDIT_DISMISSED ? MISSING_DEAD_LETTER : item->reason));
+                diagnosis_reason_set(
+                        x, audit_reason_name(item->reason), "the response is flagged, but has no case: %s",
+                        audit_reason_cause(item->outcome == AUDIT_DISMISSED ? MISSING_DEAD_LETTER : item->reason));
         if (item->reason == MISSING_ID_CONFLICT)
                 advice = "Make source.fields.id unique, reload, then replay it";
         if (item->reason == MISSING_UNREAD)
-                advise(x, "To see the backlog, or why reading has stopped:", "status");
+                diagnosis_advice_set(x, "To see the backlog, or why reading has stopped:", "status");
         else
                 replay_advise(x, r->source, &r->place, advice);
 }
 
-static int item_explain(const Diagnoser *x, Session *session, const AuditItem *item, Response *r)
+static int audit_item_explain(const Diagnoser *x, Session *session, const AuditItem *item, Response *r)
 {
         ResponseRow row;
         if (item->outcome == AUDIT_ERASED) {
-                conclude(x, "erased", "the customer's data was erased, so the response is not processed again");
+                diagnosis_reason_set(x, "erased",
+                                     "the customer's data was erased, so the response is not processed again");
                 return 0;
         }
         /* Look for a stored response even if the current rules would not flag this one, or if it is a duplicate. */
@@ -369,7 +391,8 @@ static int item_explain(const Diagnoser *x, Session *session, const AuditItem *i
         else if (response_is_anonymous(r))
                 anonymous_explain(x, r);
         else if (item->outcome == AUDIT_UPDATED)
-                conclude(x, "withdrawn", "a later part of the response replaced this one, and needs no call");
+                diagnosis_reason_set(x, "withdrawn",
+                                     "a later part of the response replaced this one, and needs no call");
         else
                 unstored_explain(x, item, r);
         return error < 0 && item->unchecked == AUDIT_UNCLASSIFIED ? review_explain(x, r) : 0;
@@ -386,7 +409,7 @@ static int response_explain(const Diagnoser *x, Session *session, Response *r, T
         if (error >= 0)
                 error = audit_check(&audit, &batch, session);
         if (error >= 0)
-                error = item_explain(x, session, batch.items, r);
+                error = audit_item_explain(x, session, batch.items, r);
         audit_batch_clear(&batch);
         return error;
 }
@@ -408,7 +431,7 @@ int diagnose_record(Session *session, const Source *source, const Place *place, 
                 return 0;
         }
         if (error) {
-                conclude(&x, "unreadable", "the record cannot be read: %s", error);
+                diagnosis_reason_set(&x, "unreadable", "the record cannot be read: %s", error);
                 replay_advise(
                         &x, source, place,
                         "Have it sent again; or correct the source's format or fields.id, reload, then replay it");
@@ -416,13 +439,13 @@ int diagnose_record(Session *session, const Source *source, const Place *place, 
         }
         response_date(&r);
         ret->at = r.submitted;
-        ret->who = who_of(&r, arena);
+        ret->who = customer_label(&r, arena);
         return response_explain(&x, session, &r, json);
 }
 
 /* ---- Output ---- */
 
-static int diagnosis_order(const void *left, const void *right)
+static int diagnosis_compare(const void *left, const void *right)
 {
         const CallDiagnosis *a = left, *b = right;
         return a->is_settled != b->is_settled ? a->is_settled - b->is_settled
@@ -432,7 +455,7 @@ static int diagnosis_order(const void *left, const void *right)
 void diagnoses_write(JsonWriter *w, CallDiagnosis *list, size_t count)
 {
         if (count > 0) /* An empty list may be NULL, which qsort() does not allow. */
-                qsort(list, count, sizeof(*list), diagnosis_order);
+                qsort(list, count, sizeof(*list), diagnosis_compare);
         json_field_open(w, "reasons", '[');
         for (const CallDiagnosis *d = list; d < list + count; d++)
                 json_object(w, J_WORD("code", d->code), J_TEXT("who", d->who), J_INTEGER("case", d->case_number),

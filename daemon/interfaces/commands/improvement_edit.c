@@ -23,33 +23,33 @@ typedef struct ImprovementEdit {
 
 /* Fails the request because of one field, and returns false. `reason` is a PHRASE, which a form shows beside the
  * field. */
-static bool reject(const PageView *p, const char *field, Text value, const char *reason)
+static bool field_reject(const PageView *p, const char *field, Text value, const char *reason)
 {
         (void)act_reject(&p->q->act, field, reason);
         return request_fail(p->q, ERROR_USAGE, "--%s \"" TEXT_F "\": %s", field, TEXT_ARG(text_cut(value, 40)), reason);
 }
 
-static Text optional(Text written)
+static Text trimmed_or_absent(Text written)
 {
         return text_trim(written).len > 0 ? text_trim(written) : TEXT_NONE;
 }
 
-static bool line_read(const PageView *p, const char *field, Text written, Text *line)
+static bool short_text_read(const PageView *p, const char *field, Text written, Text *line)
 {
         if (!written.data)
                 return true;
         *line = grapheme_clean(p->q->arena, written, REQUEST_TEXT_BYTES_MAX);
         return grapheme_count(p->q->arena, *line) <= LINE_CHARACTERS_MAX ||
-               reject(p, field, written, PHRASE("Enter 120 characters or fewer"));
+               field_reject(p, field, written, PHRASE("Enter 120 characters or fewer"));
 }
 
 static bool day_check(const PageView *p, const char *field, Text written, bool is_read, int64_t day)
 {
         return (is_read && day >= civil_days(2000, 1, 1) && day < civil_days(2100, 1, 1)) ||
-               reject(p, field, written, PHRASE("Enter a date such as 2027-03-31"));
+               field_reject(p, field, written, PHRASE("Enter a date such as 2027-03-31"));
 }
 
-static bool due_read(const PageView *p, Text written, int64_t *day)
+static bool due_day_parse(const PageView *p, Text written, int64_t *day)
 {
         FutureTime t = { 0 };
         if (!written.data)
@@ -59,7 +59,7 @@ static bool due_read(const PageView *p, Text written, int64_t *day)
         return day_check(p, "due", written, !fault && !t.warning.data, *day);
 }
 
-static bool done_read(const PageView *p, Text written, int64_t *day)
+static bool done_day_parse(const PageView *p, Text written, int64_t *day)
 {
         if (!written.data)
                 return true;
@@ -70,14 +70,15 @@ static bool done_read(const PageView *p, Text written, int64_t *day)
 
 /* Accepts a cause or unit that is not in the configuration if stored cases still have it. Otherwise rejects the
  * field. */
-static bool name_has_cases(const PageView *p, const char *field, Text name, CaseFilter filter, const char *reason)
+static bool name_check_used_by_cases(const PageView *p, const char *field, Text name, CaseFilter filter,
+                                     const char *reason)
 {
         int64_t count = 0;
         return store_answered(p->q, p->session, store_case_count(session_store(p->session), &filter, &count)) &&
-               ((count > 0 && !text_is(name, FILTER_UNSET)) || reject(p, field, name, reason));
+               ((count > 0 && !text_is(name, FILTER_UNSET)) || field_reject(p, field, name, reason));
 }
 
-static void choices_append(const PageView *p, bool of_causes)
+static void error_append_choices(const PageView *p, bool of_causes)
 {
         const Taxonomy *taxonomy = p->config->reports.taxonomy;
         for (size_t i = 0; i < (of_causes ? p->config->cause_count : taxonomy->topic_count); i++)
@@ -85,7 +86,7 @@ static void choices_append(const PageView *p, bool of_causes)
                                           of_causes ? p->config->causes[i] : taxonomy->topics[i].name);
 }
 
-static bool subject_read(const PageView *p, Text cause, Text topic, Improvement *m)
+static bool cause_or_topic_set(const PageView *p, Text cause, Text topic, Improvement *m)
 {
         const char *unknown = PHRASE("This cause or topic does not exist");
         const Config *config = p->config;
@@ -97,36 +98,39 @@ static bool subject_read(const PageView *p, Text cause, Text topic, Improvement 
         m->cause = cause.data ? cause_canonical(config, cause, p->q->arena) : TEXT_NONE;
         m->topic = topic.data ? topic_canonical(config, topic, p->q->arena) : TEXT_NONE;
         if (topic.data && !topic_find(config, m->topic))
-                (void)reject(p, "topic", topic, unknown);
+                (void)field_reject(p, "topic", topic, unknown);
         if (cause.data && config->cause_count > 0 && !text_is_among(m->cause, config->causes, config->cause_count))
-                (void)name_has_cases(p, "cause", cause, (CaseFilter){ .cause = cause }, unknown);
+                (void)name_check_used_by_cases(p, "cause", cause, (CaseFilter){ .cause = cause }, unknown);
         if (p->q->error == ERROR_USAGE)
-                choices_append(p, cause.data != NULL);
+                error_append_choices(p, cause.data != NULL);
         return !p->q->error;
 }
 
 /* Validates the given fields and copies them to *m. An unchanged owner or unit is not checked, so that its removal
  * from the roster does not block other changes. */
-static bool fields_read(const PageView *p, const ImprovementUpdateArgs *a, Improvement *m)
+static bool fields_apply(const PageView *p, const ImprovementUpdateArgs *a, Improvement *m)
 {
         const Roster *roster = &p->config->roster;
-        const Text unit = a->unit.data ? optional(a->unit) : m->unit;
-        if (!line_read(p, "title", a->title, &m->title) || !line_read(p, "department", a->department, &m->department))
+        const Text unit = a->unit.data ? trimmed_or_absent(a->unit) : m->unit;
+        if (!short_text_read(p, "title", a->title, &m->title) ||
+            !short_text_read(p, "department", a->department, &m->department))
                 return false;
         if (!m->title.data)
-                return reject(p, "title", a->title, PHRASE("Enter a title"));
+                return field_reject(p, "title", a->title, PHRASE("Enter a title"));
         if (a->owner.data && !text_equal(a->owner, m->owner) && !roster_person(roster, a->owner, p->now))
-                return reject(p, "owner", a->owner, PHRASE("The owner must be a current member of staff"));
+                return field_reject(p, "owner", a->owner, PHRASE("The owner must be a current member of staff"));
         if (unit.data && !text_equal(unit, m->unit) && !roster_has_unit(roster, unit) &&
-            !name_has_cases(p, "unit", unit, (CaseFilter){ .unit = unit }, PHRASE("This unit does not exist")))
+            !name_check_used_by_cases(p, "unit", unit, (CaseFilter){ .unit = unit },
+                                      PHRASE("This unit does not exist")))
                 return false;
         m->unit = unit;
         m->owner = a->owner.data ? a->owner : m->owner;
-        m->notes = a->notes.data ? optional(a->notes) : m->notes;
-        return due_read(p, a->due, &m->due_day) && subject_read(p, optional(a->cause), optional(a->topic), m);
+        m->notes = a->notes.data ? trimmed_or_absent(a->notes) : m->notes;
+        return due_day_parse(p, a->due, &m->due_day) &&
+               cause_or_topic_set(p, trimmed_or_absent(a->cause), trimmed_or_absent(a->topic), m);
 }
 
-static bool state_read(const PageView *p, const ImprovementEdit *edit, Improvement *m)
+static bool state_change_apply(const PageView *p, const ImprovementEdit *edit, Improvement *m)
 {
         const int64_t today = zone_day(p->config->zone, p->now);
         if (edit->fields.reopen) {
@@ -144,12 +148,12 @@ static bool state_read(const PageView *p, const ImprovementEdit *edit, Improveme
         if (m->state != edit->closes_as)
                 return request_fail(p->q, ERROR_REFUSED, "%s",
                                     PHRASE("this improvement is already closed; reopen it first"));
-        return done_read(p, edit->done_on, &m->done_day) &&
+        return done_day_parse(p, edit->done_on, &m->done_day) &&
                (!edit->done_on.data || m->done_day <= MAX_OF(today, zone_day(p->eyes.zone, p->now)) ||
-                reject(p, "on", edit->done_on, PHRASE("The completion date cannot be in the future")));
+                field_reject(p, "on", edit->done_on, PHRASE("The completion date cannot be in the future")));
 }
 
-static bool is_same(const Improvement *a, const Improvement *b)
+static bool improvements_are_equal(const Improvement *a, const Improvement *b)
 {
         return a->state == b->state && a->due_day == b->due_day && a->done_day == b->done_day &&
                text_equal(a->title, b->title) && text_equal(a->owner, b->owner) && text_equal(a->notes, b->notes) &&
@@ -159,12 +163,12 @@ static bool is_same(const Improvement *a, const Improvement *b)
 
 /* Adds the improvement, unless an identical one exists. A repeated request, such as a double click, gets the
  * existing improvement in *m. */
-static int add_once(Txn *tx, Improvement *m)
+static int improvement_add_unless_duplicate(Txn *tx, Improvement *m)
 {
         Improvement *rows;
         const int count = store_improvements(tx->store, tx->arena, &rows);
         for (int i = 0; i < count; i++)
-                if (is_same(&rows[i], m)) {
+                if (improvements_are_equal(&rows[i], m)) {
                         *m = rows[i];
                         return 0;
                 }
@@ -172,10 +176,10 @@ static int add_once(Txn *tx, Improvement *m)
 }
 
 /* Checks that the user may make the edit, and loads the improvement unless it is new (number 0). */
-static bool edit_begin(const PageView *p, int64_t number, Improvement *m)
+static bool edit_authorize_and_load(const PageView *p, int64_t number, Improvement *m)
 {
         if (number == 0)
-                return improvement_may_start(&p->principal) ||
+                return improvement_may_create(&p->principal) ||
                        request_fail(p->q, ERROR_FORBIDDEN, "starting an improvement needs access to reports");
         return improvement_find(p, number, m) &&
                (improvement_allows(m, &p->principal, OPERATION_EDIT_IMPROVEMENTS) ||
@@ -186,17 +190,18 @@ static bool edit_begin(const PageView *p, int64_t number, Improvement *m)
  * writes nothing and returns 0. */
 static int edit_apply(const PageView *p, Txn *tx, const ImprovementEdit *edit, Improvement *m)
 {
-        if (!arguments_are_storable(p->q) || !edit_begin(p, edit->fields.number, m))
+        if (!arguments_are_storable(p->q) || !edit_authorize_and_load(p, edit->fields.number, m))
                 return 0;
         const Improvement before = *m;
-        if (!fields_read(p, &edit->fields, m) || !state_read(p, edit, m) || is_same(&before, m))
+        if (!fields_apply(p, &edit->fields, m) || !state_change_apply(p, edit, m) || improvements_are_equal(&before, m))
                 return 0;
         if (edit->fields.if_version > 0 && edit->fields.if_version != before.version) {
                 (void)request_fail(p->q, ERROR_REFUSED, "%s",
                                    PHRASE("someone else has changed this improvement; check it and save again"));
                 return 0;
         }
-        return m->number == 0 ? add_once(tx, m) : improvement_save(tx, p->principal.person, &before, m);
+        return m->number == 0 ? improvement_add_unless_duplicate(tx, m)
+                              : improvement_save(tx, p->principal.person, &before, m);
 }
 
 static void edit_run(Request *q, const ImprovementEdit *edit, Session *session, WallTime now)

@@ -23,7 +23,7 @@ static const char *const FINDINGS[RATE_FINDING_MAX] = {
         [RATE_WORSE] = PHRASE("Matching cases have become more frequent."),
 };
 
-bool improvement_may_start(const Principal *principal)
+bool improvement_may_create(const Principal *principal)
 {
         return access_decide(principal, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE;
 }

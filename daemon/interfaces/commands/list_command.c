@@ -29,14 +29,14 @@ static int json_rows_write(const Listing *l)
 
 /* Writes one chunk of a CSV export as {"header", "rows", "next"}. "next" is the command-line option that fetches the
  * following chunk. */
-static int csv_piece_write(const Listing *l, bool wants_all)
+static int csv_chunk_write(const Listing *l, bool wants_all)
 {
         Request *q = l->view.q;
         const CaseFilter *filter = &l->query.filter;
         Buffer header = buffer_in(q->arena), rows = buffer_in(q->arena);
         ListExport export;
         Text next = TEXT_NONE;
-        list_export_header(l, &header, &export);
+        list_export_begin(l, &header, &export);
         const int r = list_export_rows(&l->view, &export, export.count, &rows);
         if (wants_all && l->results.has_more)
                 next = !filter->is_urgent_first && !filter->is_by_value && filter->skip == 0
@@ -72,5 +72,5 @@ void command_cases(Request *q, const CasesArgs *a, Session *session, WallTime no
                                : a->csv     ? CSV_ROWS_PER_REPLY
                                             : LIMIT_DEFAULT;
         if (listing_run(&l))
-                (void)store_answered(q, session, a->csv ? csv_piece_write(&l, a->limit == 0) : json_rows_write(&l));
+                (void)store_answered(q, session, a->csv ? csv_chunk_write(&l, a->limit == 0) : json_rows_write(&l));
 }

@@ -8,7 +8,7 @@
 #include "message/details.h"
 #include "render/spreadsheet.h"
 
-/* The headings are in the order in which response_cells() and case_cells() write their cells. */
+/* The headings are in the order in which response_cells_write() and case_cells_write() write their cells. */
 static const char *const RESPONSE_HEADINGS[] = {
         PHRASE("Case"),
         PHRASE("Submitted"),
@@ -29,7 +29,7 @@ static const char *const CASE_HEADINGS[] = {
         PHRASE("Closed"), PHRASE("Outcome"),  PHRASE("Cause"),
 };
 
-static void response_cells(Spreadsheet *s, const PageView *p, ListRow *row, Arena *scratch)
+static void response_cells_write(Spreadsheet *s, const PageView *p, ListRow *row, Arena *scratch)
 {
         const TextList topics = list_row_topics(p, row, scratch);
         Buffer joined = buffer_in(scratch);
@@ -50,7 +50,7 @@ static void response_cells(Spreadsheet *s, const PageView *p, ListRow *row, Aren
         spreadsheet_text(s, buffer_text(&joined));
 }
 
-static void case_cells(Spreadsheet *s, const PageView *p, ListRow *row)
+static void case_cells_write(Spreadsheet *s, const PageView *p, ListRow *row)
 {
         const Case *c = &row->c;
         const Span wait = wall_since(c->contacted_at, c->submitted_at);
@@ -68,7 +68,7 @@ static void case_cells(Spreadsheet *s, const PageView *p, ListRow *row)
         spreadsheet_text(s, cause.data ? cause_label(p->config, cause, p->eyes.language) : TEXT_NONE);
 }
 
-static void detail_cells(Spreadsheet *s, const ListExport *export, ListRow *row, Arena *scratch)
+static void custom_field_cells_write(Spreadsheet *s, const ListExport *export, ListRow *row, Arena *scratch)
 {
         const Details details = details_of(row->is_full ? &row->response : NULL, s->language, scratch);
         for (size_t column = 0; column < export->label_count; column++) {
@@ -83,7 +83,7 @@ static void detail_cells(Spreadsheet *s, const ListExport *export, ListRow *row,
         }
 }
 
-static void labels_collect(const Config *config, Arena *arena, ListExport *export)
+static void custom_field_labels_collect(const Config *config, Arena *arena, ListExport *export)
 {
         export->labels = arena_array(arena, Text, config->source_count * FIELDS_MAX);
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
@@ -94,7 +94,7 @@ static void labels_collect(const Config *config, Arena *arena, ListExport *expor
                 }
 }
 
-void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
+void list_export_begin(const Listing *l, Buffer *out, ListExport *ret)
 {
         Spreadsheet s = { .out = out, .language = l->view.eyes.language };
         *ret = (ListExport){ .lists_comments = l->query.lists_comments,
@@ -102,7 +102,7 @@ void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
                              .has_counted_cases = l->view.principal.has_counted_cases,
                              .hits = l->results.hits,
                              .count = l->results.count };
-        labels_collect(l->view.config, l->view.q->arena, ret);
+        custom_field_labels_collect(l->view.config, l->view.q->arena, ret);
         buffer_put_literal(out, SPREADSHEET_BOM);
         for (size_t i = 0; i < COUNT_OF(RESPONSE_HEADINGS); i++)
                 spreadsheet_phrase(&s, RESPONSE_HEADINGS[i]);
@@ -129,10 +129,10 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
                         continue;
                 if (r < 0)
                         return r;
-                response_cells(&s, p, &row, scratch);
+                response_cells_write(&s, p, &row, scratch);
                 if (!export->lists_comments)
-                        case_cells(&s, p, &row);
-                detail_cells(&s, export, &row, scratch);
+                        case_cells_write(&s, p, &row);
+                custom_field_cells_write(&s, export, &row, scratch);
                 spreadsheet_text(&s, export->lists_comments && row.response.source->name.len > 0
                                              ? row.response.source->name
                                              : row.c.source);

@@ -88,7 +88,7 @@ bool listing_reject(const Listing *l, Text name, Text value)
 
 /* Fails the request because the filter's value is invalid, and returns false. `expected` lists the valid values or
  * gives an example, and may be empty. */
-static bool reject(const Listing *l, FilterId id, Text expected)
+static bool filter_reject(const Listing *l, FilterId id, Text expected)
 {
         Request *q = l->view.q;
         (void)listing_reject(l, text_from(FILTER_KINDS[id].name), l->values[id]);
@@ -113,13 +113,13 @@ static bool choice_read(const Listing *l, FilterId id, unsigned *ret)
                         *ret = i + 1;
                 buffer_putf(&valid, "%s%s", i > 0 ? ", " : "", choices[i].value);
         }
-        return *ret > 0 || reject(l, id, buffer_text(&valid));
+        return *ret > 0 || filter_reject(l, id, buffer_text(&valid));
 }
 
 static bool day_read(const Listing *l, FilterId id, int64_t *day)
 {
         return !l->values[id].data || !date_parse(l->values[id], l->view.q->arena, day) ||
-               reject(l, id, TEXT("YYYY-MM-DD"));
+               filter_reject(l, id, TEXT("YYYY-MM-DD"));
 }
 
 static WallTime day_start(const Listing *l, int64_t day)
@@ -128,7 +128,7 @@ static WallTime day_start(const Listing *l, int64_t day)
 }
 
 /* Sets the query's time range. Explicit dates override a named period, because the form always sends a period. */
-static bool period_read(Listing *l)
+static bool period_filter_apply(Listing *l)
 {
         const int64_t today = zone_day(l->view.eyes.zone, l->view.now);
         Text *name = &l->values[FILTER_PERIOD];
@@ -148,7 +148,7 @@ static bool period_read(Listing *l)
                 *name = TEXT("30-days");
         }
         if (name->data && !text_is(*name, "all") && !report_period_named(*name, today, &period))
-                return reject(l, FILTER_PERIOD, TEXT_NONE);
+                return filter_reject(l, FILTER_PERIOD, TEXT_NONE);
         l->query.filter.from = day_start(l, period.from);
         l->query.filter.until = day_start(l, period.until);
         if (l->query.lists_comments && period.from > 0) {
@@ -158,7 +158,7 @@ static bool period_read(Listing *l)
         return true;
 }
 
-static bool topic_read(Listing *l)
+static bool topic_filter_apply(Listing *l)
 {
         const Config *config = l->view.config;
         Buffer valid = buffer_in(l->view.q->arena);
@@ -168,7 +168,7 @@ static bool topic_read(Listing *l)
         l->query.topic = topic ? topic->when : NULL;
         for (size_t i = 0; !topic && i < config->reports.taxonomy->topic_count; i++)
                 buffer_putf(&valid, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(config->reports.taxonomy->topics[i].name));
-        return topic || reject(l, FILTER_TOPIC, buffer_text(&valid));
+        return topic || filter_reject(l, FILTER_TOPIC, buffer_text(&valid));
 }
 
 Text listing_state(Text state, bool is_open, bool is_overdue)
@@ -196,7 +196,7 @@ static bool filters_read(Listing *l)
                              : id == FILTER_TOPIC ? topic_canonical(l->view.config, value, l->view.q->arena)
                                                   : value;
                 if (value.len > VALUE_BYTES_MAX && id != FILTER_CUSTOMER)
-                        return reject(l, id, TEXT_NONE);
+                        return filter_reject(l, id, TEXT_NONE);
                 if (!choice_read(l, id, &chosen[id]))
                         return false;
         }
@@ -218,13 +218,13 @@ static bool filters_read(Listing *l)
         filter->is_by_value = text_is(values[FILTER_SORT], "value") && !l->query.lists_comments;
         /* Filtering by account would reveal who wrote a masked comment. */
         if (values[FILTER_ACCOUNT].data && l->query.lists_comments)
-                return reject(l, FILTER_ACCOUNT, TEXT_NONE);
+                return filter_reject(l, FILTER_ACCOUNT, TEXT_NONE);
         if (values[FILTER_ACCOUNT].data)
                 filter->account = account_key(values[FILTER_ACCOUNT], l->view.q->arena) ?: -1;
-        return period_read(l) && topic_read(l);
+        return period_filter_apply(l) && topic_filter_apply(l);
 }
 
-static bool customer_resolve(Listing *l)
+static bool customer_id_resolve(Listing *l)
 {
         const PageView *p = &l->view;
         Text *customer = &l->query.filter.customer;
@@ -236,7 +236,7 @@ static bool customer_resolve(Listing *l)
 
 /* Fails the request if an API token filters by an owner or territory that it may not see. A page shows an empty list
  * instead. */
-static bool token_reaches(const Listing *l)
+static bool token_scope_check(const Listing *l)
 {
         const Principal *p = &l->query.principal;
         const CaseFilter *f = &l->query.filter;
@@ -249,7 +249,7 @@ static bool token_reaches(const Listing *l)
 
 /* Checks an owner, unit or cause that the configuration does not have. The name is accepted if a stored case has it;
  * otherwise it is reported, so that a typo does not look like an empty list. */
-static bool name_exists(const Listing *l, FilterId id, CaseFilter only_by_name)
+static bool unknown_name_check(const Listing *l, FilterId id, CaseFilter only_by_name)
 {
         const PageView *p = &l->view;
         const CaseQuery query = { p->principal, p->config, only_by_name, .lists_comments = l->query.lists_comments };
@@ -258,7 +258,7 @@ static bool name_exists(const Listing *l, FilterId id, CaseFilter only_by_name)
         if (!store_answered(p->q, p->session, count))
                 return false;
         if (count > 0 || id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
-                return count > 0 || reject(l, id, TEXT_NONE);
+                return count > 0 || filter_reject(l, id, TEXT_NONE);
         /* Programs rely on an empty list for an unknown owner. */
         p->q->warning =
                 arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the id \"" TEXT_F "\"",
@@ -266,21 +266,21 @@ static bool name_exists(const Listing *l, FilterId id, CaseFilter only_by_name)
         return true;
 }
 
-static bool names_exist(const Listing *l)
+static bool filter_names_check(const Listing *l)
 {
         const Config *config = l->view.config;
         const Roster *roster = &config->roster;
         const Text owner = l->query.filter.owner, unit = l->query.filter.unit, cause = l->query.filter.cause;
         return (!owner.data || roster_person_last(roster, owner, WALL_NEVER) || roster_group(roster, owner) ||
-                name_exists(l, FILTER_OWNER, (CaseFilter){ .owner = owner })) &&
+                unknown_name_check(l, FILTER_OWNER, (CaseFilter){ .owner = owner })) &&
                (!unit.data || text_is(unit, FILTER_UNSET) || roster_has_unit(roster, unit) ||
-                name_exists(l, FILTER_UNIT, (CaseFilter){ .unit = unit })) &&
+                unknown_name_check(l, FILTER_UNIT, (CaseFilter){ .unit = unit })) &&
                (!cause.data || text_is(cause, FILTER_UNSET) ||
                 text_is_among(cause, config->causes, config->cause_count) ||
-                name_exists(l, FILTER_CAUSE, (CaseFilter){ .cause = cause }));
+                unknown_name_check(l, FILTER_CAUSE, (CaseFilter){ .cause = cause }));
 }
 
-static bool fact_is_listed(const Fact *f, const void *userdata)
+static bool fact_matches_unit_and_access(const Fact *f, const void *userdata)
 {
         const CaseQuery *query = userdata;
         const Text unit = query->filter.unit;
@@ -290,7 +290,7 @@ static bool fact_is_listed(const Fact *f, const void *userdata)
 }
 
 /* Fails the request if the user has no access to reports and the filter would reveal a colleague's performance. */
-static bool is_figure_allowed(const Listing *l, const FigureQuery *query, Subset subset)
+static bool figure_access_check(const Listing *l, const FigureQuery *query, Subset subset)
 {
         const Principal *p = &l->view.principal;
         return access_decide(p, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE || p->is_case_reader ||
@@ -299,13 +299,13 @@ static bool is_figure_allowed(const Listing *l, const FigureQuery *query, Subset
                request_fail(l->view.q, ERROR_FORBIDDEN, "this filter needs access to reports");
 }
 
-static int amount_order(const void *a, const void *b)
+static int amount_compare_by_case_number(const void *a, const void *b)
 {
         const CaseAmount *x = a, *y = b;
         return (x->number > y->number) - (x->number < y->number);
 }
 
-static int figure_select(Listing *l, const FigureQuery *query, Subset subset)
+static int figure_cases_select(Listing *l, const FigureQuery *query, Subset subset)
 {
         const PageView *p = &l->view;
         Store *store = session_store(p->session);
@@ -316,7 +316,7 @@ static int figure_select(Listing *l, const FigureQuery *query, Subset subset)
         JsonWriter w = json_writer(&b);
         l->amount_count = (size_t)MAX_OF(count, 0);
         if (count > 1)
-                qsort(l->amounts, l->amount_count, sizeof(CaseAmount), amount_order);
+                qsort(l->amounts, l->amount_count, sizeof(CaseAmount), amount_compare_by_case_number);
         json_open(&w, '[');
         for (int i = 0; i < count; i++)
                 json_put_integer(&w, l->amounts[i].number);
@@ -330,14 +330,14 @@ static void amounts_attach(Listing *l)
         for (size_t i = 0; i < l->results.count && l->amount_count > 0; i++) {
                 CaseHit *hit = &l->results.hits[i];
                 const CaseAmount *found = bsearch(&(CaseAmount){ hit->number }, l->amounts, l->amount_count,
-                                                  sizeof(CaseAmount), amount_order);
+                                                  sizeof(CaseAmount), amount_compare_by_case_number);
                 hit->counted = found && !l->query.lists_comments ? found->amount : 0;
         }
 }
 
 /* Restricts the list to the cases behind a report's metric or row. The report's own code selects them, so that the
  * list always agrees with the report. */
-static bool figure_read(Listing *l)
+static bool figure_filter_apply(Listing *l)
 {
         const PageView *p = &l->view;
         CaseFilter *filter = &l->query.filter;
@@ -348,27 +348,27 @@ static bool figure_read(Listing *l)
                               p->now,
                               .zone = p->eyes.zone,
                               .name = l->values[FILTER_GROUP],
-                              .includes = fact_is_listed,
+                              .includes = fact_matches_unit_and_access,
                               .userdata = &l->query };
         Subset subset = SUBSET_CASES;
         Text grouping = TEXT_NONE;
         if (!key.data && !query.name.data)
                 return true;
         if (key.data && !is_of_comments && !subset_parse(key, &subset))
-                return reject(l, FILTER_FIGURE, TEXT_NONE);
+                return filter_reject(l, FILTER_FIGURE, TEXT_NONE);
         if (text_split(&query.name, '=', &grouping) &&
             (grouping.len == l->values[FILTER_GROUP].len || !summary_grouping_parse(p->config, grouping, &query.scope)))
-                return reject(l, FILTER_GROUP, TEXT("unit=South"));
+                return filter_reject(l, FILTER_GROUP, TEXT("unit=South"));
         if (l->query.scope == SCOPE_FILTER_TEAM ||
             (l->query.scope != SCOPE_FILTER_ALL &&
              access_decide(&p->principal, OPERATION_READ_REPORTS, NULL) == ACCESS_PARTIAL))
                 query.under = p->principal.teams;
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
         (void)reach_restrict(&p->principal, &query);
-        if (!is_figure_allowed(l, &query, subset) ||
-            !store_answered(p->q, p->session, figure_select(l, &query, subset)))
+        if (!figure_access_check(l, &query, subset) ||
+            !store_answered(p->q, p->session, figure_cases_select(l, &query, subset)))
                 return false;
-        /* figure_select() has already applied team, unit and period by the report's rules, so remove those filters.
+        /* figure_cases_select() has already applied team, unit and period by the report's rules, so remove those filters.
          * Lists of comments or of a topic still need the period to select responses. */
         l->query.reads_fields = query.scope == BY_FIELD;
         l->query.principal.has_counted_cases = l->view.principal.has_counted_cases =
@@ -390,7 +390,8 @@ bool listing_run(Listing *l)
         if (l->query.lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE)
                 return request_fail(p->q, ERROR_NOT_FOUND,
                                     "they manage nobody and are not among reports.feedback_readers");
-        if (!filters_read(l) || !customer_resolve(l) || !token_reaches(l) || !names_exist(l) || !figure_read(l) ||
+        if (!filters_read(l) || !customer_id_resolve(l) || !token_scope_check(l) || !filter_names_check(l) ||
+            !figure_filter_apply(l) ||
             !store_answered(p->q, p->session,
                             case_list(session_store(p->session), &l->query, p->q->arena, &l->results)))
                 return false;

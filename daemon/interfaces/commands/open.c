@@ -19,7 +19,7 @@ static void opened_case_write(Request *q, const Case *c, bool may_read)
                             J_BOOL("owner_is_group", is_new && c->owner_is_group));
 }
 
-static void opened_write(Request *q, const Act *act)
+static void open_result_write(Request *q, const Act *act)
 {
         JsonWriter *w = &q->json;
         const Text owner = act->complaint ? act->complaint->values[COMPLAINT_OWNER] : TEXT_NONE;
@@ -37,11 +37,11 @@ static void opened_write(Request *q, const Act *act)
         json_close(w, '}');
 }
 
-static void on_opened(void *userdata, Act *act)
+static void on_open_done(void *userdata, Act *act)
 {
         Request *q = userdata;
         if (act->is_done)
-                opened_write(q, act);
+                open_result_write(q, act);
         else if (act->is_put_off)
                 (void)request_fail(q, ERROR_TEMPORARY, "%s: %s",
                                    act->is_in_doubt ? "the case may have been saved; look for it before you try again"
@@ -52,12 +52,12 @@ static void on_opened(void *userdata, Act *act)
         request_end(q);
 }
 
-static bool act_submit(Request *q, Act act)
+static bool open_action_submit(Request *q, Act act)
 {
         act.kind = EVENT_FLAGGED;
         act.door = q->door;
         act.caller = q->caller;
-        act.done = on_opened;
+        act.done = on_open_done;
         act.userdata = q;
         q->act = act;
         q->is_quick = true;
@@ -67,7 +67,7 @@ static bool act_submit(Request *q, Act act)
 
 bool command_review_open(Request *q, const ReviewOpenArgs *a)
 {
-        return act_submit(q, (Act){ .review = a->number, .by = a->by.len > 0 ? a->by : TEXT("administrator") });
+        return open_action_submit(q, (Act){ .review = a->number, .by = a->by.len > 0 ? a->by : TEXT("administrator") });
 }
 
 bool command_open(Request *q, const OpenArgs *a)
@@ -91,5 +91,5 @@ bool command_open(Request *q, const OpenArgs *a)
         if (access_decide(&q->principal, OPERATION_OPEN_CASE, &(Case){ .territory = values[COMPLAINT_TERRITORY] }) ==
             ACCESS_NONE)
                 return request_fail(q, ERROR_FORBIDDEN, "this token may only open cases in its own territory");
-        return act_submit(q, (Act){ .complaint = complaint, .by = a->by });
+        return open_action_submit(q, (Act){ .complaint = complaint, .by = a->by });
 }

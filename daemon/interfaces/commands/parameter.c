@@ -27,7 +27,7 @@ bool parameter_is_flag(const Parameter *p)
         return p->type <= PARAMETER_CSV;
 }
 
-static bool is_text(const Parameter *p)
+static bool parameter_is_text(const Parameter *p)
 {
         return p->type >= PARAMETER_TEXT && p->type <= PARAMETER_VIEWER;
 }
@@ -61,19 +61,19 @@ void *arguments_find(const Request *q, ParameterType type)
         return NULL;
 }
 
-static bool is_given(const Request *q, const Parameter *p)
+static bool argument_is_given(const Request *q, const Parameter *p)
 {
         static const char zero[sizeof(Text) + sizeof(OptionalInteger)];
         return memcmp(arguments_value(q, p), zero, p->size) != 0;
 }
 
-static bool reject(Request *q, const Parameter *p, const char *expected, Text value)
+static bool argument_reject(Request *q, const Parameter *p, const char *expected, Text value)
 {
         const Text given = value.data ? arena_textf(q->arena, ", not \"" TEXT_F "\"", TEXT_ARG(value)) : TEXT("");
         return request_fail(q, ERROR_USAGE, "--%s %s%s", parameter_name(p, '-', q->arena).data, expected, given.data);
 }
 
-static bool number_read(Request *q, const Parameter *p, Text value, int64_t *ret)
+static bool positive_number_parse(Request *q, const Parameter *p, Text value, int64_t *ret)
 {
         int64_t number;
         if (text_integer(value, &number) && number > 0 && (p->max == 0 || number <= p->max)) {
@@ -114,12 +114,12 @@ static bool since_parse(Text since, WallTime *ret)
         return true;
 }
 
-static bool optional_read(Request *q, const Parameter *p, Text value, OptionalInteger *ret)
+static bool offset_or_day_parse(Request *q, const Parameter *p, Text value, OptionalInteger *ret)
 {
         ret->is_given = true;
         if (p->type == PARAMETER_OFFSET)
                 return (text_integer(value, &ret->value) && ret->value >= 0 && (p->max == 0 || ret->value <= p->max)) ||
-                       reject(q, p, "takes a number from 0 on", value);
+                       argument_reject(q, p, "takes a number from 0 on", value);
         const char *fault =
                 day_said(value, local_today(), false, &ret->value) ? NULL : date_parse(value, q->arena, &ret->value);
         return !fault || request_fail(q, ERROR_USAGE, "--%s \"" TEXT_F "\" %s", parameter_name(p, '-', q->arena).data,
@@ -137,18 +137,18 @@ bool arguments_set(Request *q, const Parameter *p, Text value)
                 size_t capacity = list->count;
                 list->texts = arena_grow(q->arena, list->texts, list->count, &capacity, sizeof(Text));
                 list->texts[list->count++] = value;
-        } else if (is_given(q, p))
+        } else if (argument_is_given(q, p))
                 return true;
         else if (parameter_is_flag(p))
                 *(bool *)member = true;
-        else if (is_text(p))
+        else if (parameter_is_text(p))
                 *(Text *)member = value;
         else if (p->type == PARAMETER_SINCE)
                 return since_parse(value, member) ||
-                       reject(q, p, "takes a time, such as \"2026-11-20 15:10\" or \"2 days\"", value);
+                       argument_reject(q, p, "takes a time, such as \"2026-11-20 15:10\" or \"2 days\"", value);
         else
-                return p->type >= PARAMETER_OFFSET ? optional_read(q, p, value, member)
-                                                   : number_read(q, p, value, member);
+                return p->type >= PARAMETER_OFFSET ? offset_or_day_parse(q, p, value, member)
+                                                   : positive_number_parse(q, p, value, member);
         return true;
 }
 
@@ -171,7 +171,7 @@ bool choices_have(const char *choices, Text word)
 bool arguments_have_any(const Request *q, const char *members)
 {
         for (const Parameter *p = q->command->parameters; p->member; p++)
-                if (choices_have(members, text_from(p->member)) && is_given(q, p))
+                if (choices_have(members, text_from(p->member)) && argument_is_given(q, p))
                         return true;
         return false;
 }
@@ -179,14 +179,15 @@ bool arguments_have_any(const Request *q, const char *members)
 bool arguments_check(Request *q)
 {
         for (const Parameter *p = q->command->parameters; p->member; p++) {
-                const Text text = is_text(p) ? *(Text *)arguments_value(q, p) : TEXT_NONE;
+                const Text text = parameter_is_text(p) ? *(Text *)arguments_value(q, p) : TEXT_NONE;
                 if (p->type == PARAMETER_CHOICE && (text.data || p->is_required) && !choices_have(p->choices, text))
-                        return reject(q, p,
-                                      arena_join(q->arena, TEXT("is one of "), parameter_choices(p, q->arena)).data,
-                                      text);
-                if (p->is_required && p->is_operand && !is_given(q, p))
+                        return argument_reject(
+                                q, p, arena_join(q->arena, TEXT("is one of "), parameter_choices(p, q->arena)).data,
+                                text);
+                if (p->is_required && p->is_operand && !argument_is_given(q, p))
                         return request_misused(q, TEXT(""));
-                if (p->is_required && !p->is_operand && (is_text(p) ? text_trim(text).len == 0 : !is_given(q, p)))
+                if (p->is_required && !p->is_operand &&
+                    (parameter_is_text(p) ? text_trim(text).len == 0 : !argument_is_given(q, p)))
                         return request_misused(q,
                                                arena_textf(q->arena, "--%s %s", parameter_name(p, '-', q->arena).data,
                                                            p->missing ? p->missing : "is required"));
@@ -198,7 +199,7 @@ bool arguments_are_storable(Request *q)
 {
         for (const Parameter *p = q->command->parameters; p->member; p++) {
                 const Text *text = arguments_value(q, p);
-                if (is_text(p) && (text->len > REQUEST_TEXT_BYTES_MAX || !text_is_utf8(*text)))
+                if (parameter_is_text(p) && (text->len > REQUEST_TEXT_BYTES_MAX || !text_is_utf8(*text)))
                         return request_fail(q, ERROR_USAGE, "--%s takes UTF-8 text of at most %d bytes",
                                             parameter_name(p, '-', q->arena).data, REQUEST_TEXT_BYTES_MAX);
         }

@@ -76,7 +76,7 @@ static int reviews_write(const PageView *p, Text person)
         return r;
 }
 
-static void queue_filter(WorkQueue *queue, const Principal *principal)
+static void queue_keep_visible(WorkQueue *queue, const Principal *principal)
 {
         WorkQueue kept = { .items = queue->items };
         for (size_t i = 0; i < queue->count; i++) {
@@ -92,7 +92,7 @@ static void queue_filter(WorkQueue *queue, const Principal *principal)
         *queue = kept;
 }
 
-static bool person_check(Request *q, const Config *config, Text person, WallTime now)
+static bool queue_person_check(Request *q, const Config *config, Text person, WallTime now)
 {
         if (person.len == 0)
                 return request_misused(q, TEXT("person is required: whose queue to show"));
@@ -110,10 +110,10 @@ void command_queue(Request *q, const QueueArgs *a, Session *session, WallTime no
         const PageView p = page_view(q, session, now);
         Text person = a->person.len > 0 ? a->person : q->principal.person;
         WorkQueue *queue = NULL;
-        if (!person_check(q, p.config, person, now) ||
+        if (!queue_person_check(q, p.config, person, now) ||
             !store_answered(q, session, work_queues(session, (TextList){ &person, 1 }, now, q->arena, &queue)))
                 return;
-        queue_filter(queue, &q->principal);
+        queue_keep_visible(queue, &q->principal);
         const size_t first = MIN_OF((size_t)a->skip, queue->count);
         const size_t end = first + MIN_OF(a->limit > 0 ? (size_t)a->limit : LIMIT_DEFAULT, queue->count - first);
         json_open(&q->json, '{');

@@ -25,7 +25,7 @@ typedef struct BulkRequest {
 
 /* Writes the results and ends the request. It is the callback of the last action only, because all actions are in
  * one transaction. `last` is NULL if there were no cases. */
-static void bulk_done(void *userdata, Act *last)
+static void on_bulk_done(void *userdata, Act *last)
 {
         const BulkRequest *bulk = userdata;
         Request *q = bulk->q;
@@ -77,7 +77,7 @@ static void bulk_submit(BulkRequest *bulk)
                         .note = request->note,
                         .door = q->door,
                         .caller = q->caller,
-                        .done = i + 1 == request->count ? bulk_done : NULL,
+                        .done = i + 1 == request->count ? on_bulk_done : NULL,
                         .userdata = bulk,
                 };
                 committer_add(q->backend->committer, INPUT_ACT)->act = &bulk->acts[i];
@@ -85,7 +85,7 @@ static void bulk_submit(BulkRequest *bulk)
         if (request->count > 0)
                 committer_submit(q->backend->committer);
         else
-                bulk_done(bulk, NULL);
+                on_bulk_done(bulk, NULL);
 }
 
 void cases_reassign(Request *q, const Reassignment *request)
@@ -127,7 +127,7 @@ static bool people_check(Request *q, const Staff *staff, Text from, const Reassi
                request_fail(q, ERROR_REFUSED, TEXT_F " is away; choose somebody else", TEXT_ARG(request->to));
 }
 
-static void plan_write(const BulkRequest *bulk, const Case *cases, WallTime now)
+static void dry_run_write(const BulkRequest *bulk, const Case *cases, WallTime now)
 {
         JsonWriter *w = &bulk->q->json;
         json_open(w, '{');
@@ -149,7 +149,7 @@ typedef struct TerritoryCases {
         int count;
 } TerritoryCases;
 
-static int territory_case_visit(const void *row, void *userdata)
+static int territory_case_collect(const void *row, void *userdata)
 {
         const Case *c = row;
         TerritoryCases *found = userdata;
@@ -165,12 +165,12 @@ static int territory_cases_find(const BulkRequest *bulk, Store *store, const Sta
 {
         TerritoryCases found = { bulk, staff, arena_array(bulk->q->arena, Case, REASSIGN_CASES_MAX + 1) };
         const CaseFilter filter = { STATE_FILTER_OPEN, .owner = bulk->args->from_owner };
-        const int r = store_cases_visit(store, filter, territory_case_visit, &found);
+        const int r = store_cases_visit(store, filter, territory_case_collect, &found);
         *ret = found.cases;
         return r < 0 ? r : found.count;
 }
 
-static void owner_cases_select(void *userdata, Session *session, WallTime now)
+static void bulk_cases_select(void *userdata, Session *session, WallTime now)
 {
         BulkRequest *bulk = userdata;
         Request *q = bulk->q;
@@ -196,10 +196,10 @@ static void owner_cases_select(void *userdata, Session *session, WallTime now)
         bulk->request.cases = selected;
         bulk->request.count = (size_t)count - bulk->has_more;
         if (bulk->args->plan)
-                plan_write(bulk, cases, now);
+                dry_run_write(bulk, cases, now);
 }
 
-static void owner_cases_selected(void *userdata)
+static void on_bulk_cases_selected(void *userdata)
 {
         BulkRequest *bulk = userdata;
         if (bulk->q->reason.data || bulk->args->plan)
@@ -221,6 +221,6 @@ bool reassign_owner(Request *q, const ActionArgs *a)
                 return request_misused(q, TEXT("--from-owner and --to are the same"));
         if (a->key.data)
                 return request_misused(q, TEXT("--key needs a case number; --from-owner is safe to repeat without it"));
-        viewer_ask(q->backend->viewer, *q->backend->config, (Call){ owner_cases_select, owner_cases_selected, bulk });
+        viewer_ask(q->backend->viewer, *q->backend->config, (Call){ bulk_cases_select, on_bulk_cases_selected, bulk });
         return true;
 }

@@ -4,7 +4,7 @@
 
 #include "base/clock.h"
 
-static void sources_continue(RecentScan *recent)
+static void next_source_read(RecentScan *recent)
 {
         Request *q = recent->q;
         const Config *config = *q->backend->config;
@@ -34,7 +34,7 @@ static void on_source_done(Reread *reread)
         /* After a Kafka timeout, skip the remaining sources, which would each time out too. */
         recent->source = reread->error == -ETIMEDOUT ? SIZE_MAX : recent->source + 1;
         reread->error = 0;
-        sources_continue(recent);
+        next_source_read(recent);
 }
 
 void recent_read(RecentScan *recent)
@@ -50,5 +50,5 @@ void recent_read(RecentScan *recent)
                                    .look = on_record,
                                    .done = on_source_done,
                                    .userdata = recent };
-        sources_continue(recent);
+        next_source_read(recent);
 }

@@ -55,7 +55,7 @@ typedef struct Effect {
 
 /* Returns the source in `config` that corresponds to a source of the running configuration, or NULL. A renamed
  * source is recognised by its topic. */
-static const Source *source_in(const Config *config, const Source *running)
+static const Source *source_find_counterpart(const Config *config, const Source *running)
 {
         const Source *source = config_source(config, running->name);
         if (!source)
@@ -63,7 +63,7 @@ static const Source *source_in(const Config *config, const Source *running)
         return source == config->acts ? NULL : source;
 }
 
-static Treatment side_treat(Effect *e, Side *side, const Source *source, const Record *record)
+static Treatment side_classify_and_route(Effect *e, Side *side, const Source *source, const Record *record)
 {
         Treatment t = { 0 };
         KeptResponse answer;
@@ -91,7 +91,7 @@ static Treatment side_treat(Effect *e, Side *side, const Source *source, const R
         return t;
 }
 
-static void side_keep(Effect *e, Side *side, const Source *source, const Record *record)
+static void side_add_to_simulation(Effect *e, Side *side, const Source *source, const Record *record)
 {
         Place place = record->place;
         const Sifted sifted = judge_sift(e->classifier, side->config, source, &place, record->value);
@@ -100,7 +100,7 @@ static void side_keep(Effect *e, Side *side, const Source *source, const Record 
                 past_add(&side->rehearsal->past, source, &place, record->value, sifted);
 }
 
-static void move_count(Effect *e, Text from, Text to)
+static void owner_change_record(Effect *e, Text from, Text to)
 {
         size_t i = 0;
         while (i < e->move_count && !(text_equal(e->moves[i].from, from) && text_equal(e->moves[i].to, to)))
@@ -124,11 +124,11 @@ static void on_response(RecentScan *recent, const Record *record, const char *er
                        SIDES * (size_t)SIMULATED_MAX;
         e->simulated += !e->is_sample;
         for (size_t i = 0; i < SIDES; i++) {
-                const Source *source = source_in(e->sides[i].config, record->source);
+                const Source *source = source_find_counterpart(e->sides[i].config, record->source);
                 if (source)
-                        t[i] = side_treat(e, &e->sides[i], source, record);
+                        t[i] = side_classify_and_route(e, &e->sides[i], source, record);
                 if (source && !e->is_sample)
-                        side_keep(e, &e->sides[i], source, record);
+                        side_add_to_simulation(e, &e->sides[i], source, record);
         }
         const Rule *was = t[RUNNING].rule, *is = t[NEXT].rule;
         e->unflagged += was && !is;
@@ -138,7 +138,7 @@ static void on_response(RecentScan *recent, const Record *record, const char *er
         const Text former =
                 roster_id_in(&e->sides[NEXT].config->roster, &e->sides[RUNNING].config->roster, t[RUNNING].owner);
         if (former.data && t[NEXT].owner.data && !text_equal(former, t[NEXT].owner))
-                move_count(e, former, t[NEXT].owner);
+                owner_change_record(e, former, t[NEXT].owner);
 }
 
 static void simulation_run(void *userdata, Session *session UNUSED, WallTime now UNUSED)
@@ -170,7 +170,7 @@ static void side_write(JsonWriter *w, const char *key, const Side *side)
                     J_INTEGER("customer_messages", side->rehearsal->to_customers));
 }
 
-static void effect_end(void *userdata)
+static void effect_write_and_finish(void *userdata)
 {
         Effect *e = userdata;
         Request *q = e->recent.q;
@@ -199,14 +199,14 @@ static void effect_end(void *userdata)
         request_end(q);
 }
 
-static void on_read(RecentScan *recent)
+static void on_scan_done(RecentScan *recent)
 {
         Effect *e = recent->userdata;
         if (e->sides[RUNNING].flagged + e->sides[NEXT].flagged > 0)
                 viewer_ask(recent->q->backend->viewer, e->sides[RUNNING].config,
-                           (Call){ simulation_run, effect_end, e });
+                           (Call){ simulation_run, effect_write_and_finish, e });
         else
-                effect_end(e);
+                effect_write_and_finish(e);
 }
 
 static void side_init(Side *side, const Config *config)
@@ -221,7 +221,7 @@ static void side_init(Side *side, const Config *config)
 
 /* Returns whether the change affects how records are fetched or decoded. The preview cannot show the effect of such
  * a change, because it reads the records with the running configuration. */
-static bool changes_decoding(const Change *change)
+static bool change_affects_decoding(const Change *change)
 {
         static const char *const OPTIONS[] = {
                 "source.topic",   "source.split",  "source.schema_file",       "source.message_type",
@@ -236,11 +236,11 @@ static bool changes_decoding(const Change *change)
 void reload_effect_find(Request *q, const Change *change)
 {
         Effect *e = arena_new_of(q->arena, Effect);
-        e->recent = (RecentScan){ q, .look = on_response, .done = on_read, .userdata = e };
+        e->recent = (RecentScan){ q, .look = on_response, .done = on_scan_done, .userdata = e };
         e->now = clock_wall();
         e->classifier = classifier_new(NULL);
         e->scratch = arena_new(4096);
-        e->is_decoded_differently = changes_decoding(change);
+        e->is_decoded_differently = change_affects_decoding(change);
         e->classifier->keep.omits_trail = true;
         side_init(&e->sides[RUNNING], *q->backend->config);
         side_init(&e->sides[NEXT], change->next);

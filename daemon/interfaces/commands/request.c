@@ -30,13 +30,13 @@ void request_end(Request *q)
                 q->answered(q);
 }
 
-static void call_run(void *userdata, Session *session, WallTime now)
+static void request_callback_run(void *userdata, Session *session, WallTime now)
 {
         Request *q = userdata;
         q->run(q, session, now);
 }
 
-static void call_done(void *userdata)
+static void request_continue_or_end(void *userdata)
 {
         Request *q = userdata;
         q->is_quick = !q->then;
@@ -49,7 +49,7 @@ static bool client_has_left(void *userdata)
         return q->has_left && q->has_left(q->client);
 }
 
-static void read_failed(void *userdata, int error)
+static void on_query_failed(void *userdata, int error)
 {
         Request *q = userdata;
         q->about.len = 0;
@@ -61,11 +61,11 @@ static void read_failed(void *userdata, int error)
         request_end(q);
 }
 
-static void read_start(void *userdata)
+static void query_submit(void *userdata)
 {
-        static const ViewerClient CLIENT = { client_has_left, read_failed };
+        static const ViewerClient CLIENT = { client_has_left, on_query_failed };
         Request *q = userdata;
-        const Call call = { call_run, call_done, q };
+        const Call call = { request_callback_run, request_continue_or_end, q };
         if (q->is_long)
                 viewer_ask_for(q->backend->viewer, *q->backend->config, call, &CLIENT);
         else
@@ -77,11 +77,11 @@ void request_update(Request *q, RequestRun run)
         q->run = run;
         q->is_quick = true;
         if (!q->backend->stage) {
-                committer_call(q->backend->committer, (Call){ call_run, call_done, q });
+                committer_call(q->backend->committer, (Call){ request_callback_run, request_continue_or_end, q });
                 return;
         }
         run(q, q->backend->stage->session, q->backend->stage->now);
-        call_done(q);
+        request_continue_or_end(q);
 }
 
 /* Pending delivery results are committed before the query runs, so that somebody who has just received a
@@ -93,15 +93,15 @@ void request_query(Request *q, RequestRun run)
         if (q->backend->stage)
                 request_update(q, run);
         else if (committer_has_results(q->backend->committer))
-                committer_call(q->backend->committer, (Call){ .done = read_start, .userdata = q });
+                committer_call(q->backend->committer, (Call){ .done = query_submit, .userdata = q });
         else
-                read_start(q);
+                query_submit(q);
 }
 
 void request_query_more(Request *q, RequestRun run)
 {
         q->run = run;
-        viewer_ask(q->backend->viewer, *q->backend->config, (Call){ call_run, call_done, q });
+        viewer_ask(q->backend->viewer, *q->backend->config, (Call){ request_callback_run, request_continue_or_end, q });
 }
 
 bool request_fail(Request *q, RequestError error, const char *format, ...)

@@ -15,7 +15,7 @@ static int case_resend(Txn *tx, int64_t number, const Channel *only)
 
 /* Queues one case, or starts a pass over many, in a transaction. For one case, returns the number of channels on
  * which it was queued. Returns a negative errno on failure. */
-static int sync_request(Txn *tx, const SyncArgs *a, const Channel *only)
+static int sync_enqueue(Txn *tx, const SyncArgs *a, const Channel *only)
 {
         int queued = cluster_begin(tx);
         if (queued >= 0)
@@ -37,7 +37,7 @@ void command_sync(Request *q, const SyncArgs *a, Session *session, WallTime now)
                 request_fail(q, ERROR_REFUSED, "no channel has sync = true");
                 return;
         }
-        const int r = sync_request(&tx, a, only);
+        const int r = sync_enqueue(&tx, a, only);
         if (r == -ENOENT)
                 request_fail(q, ERROR_REFUSED, "there is no case %lld", (long long)a->number);
         else if (r == 0 && a->number > 0)

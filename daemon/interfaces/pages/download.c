@@ -54,7 +54,7 @@ static int rows_select(const PageView *p)
         const Visit *v = p->q->userdata;
         Listing l;
         if (listing_begin_page(p, v->kind->data == feedback_page, &l) && listing_run(&l))
-                list_export_header(&l, &p->q->data, &v->download->export);
+                list_export_begin(&l, &p->q->data, &v->download->export);
         return 0;
 }
 

@@ -180,7 +180,7 @@ static bool all_write(const PageView *p)
                 .unit = roster_canonical_unit(&p->config->roster, parameter(p, "unit")),
         };
         const Visit *v = p->q->userdata;
-        const bool may_start = improvement_may_start(&p->principal);
+        const bool may_start = improvement_may_create(&p->principal);
         const bool is_starting = may_start && (p->query.len > 0 || v->request->is_post);
         if (is_starting)
                 form_write(p, &proposed);

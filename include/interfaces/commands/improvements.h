@@ -6,7 +6,7 @@
 #include "commands/page_view.h"
 #include "store/improvements.h"
 
-bool improvement_may_start(const Principal *principal);
+bool improvement_may_create(const Principal *principal);
 bool improvement_allows(const Improvement *m, const Principal *principal, Operation operation);
 /* Returns whether the principal is the improvement's owner. The owner may see the number, the cost and the latest
  * masked comments of all matching cases. */

@@ -90,6 +90,6 @@ typedef struct ListExport {
 } ListExport;
 
 /* Initializes *ret from the listing's results, and writes the CSV header row. */
-void list_export_header(const Listing *l, Buffer *out, ListExport *ret);
+void list_export_begin(const Listing *l, Buffer *out, ListExport *ret);
 /* Appends up to `max` further CSV rows. Skips cases that have been deleted or are no longer visible. */
 int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *out) MUST_CHECK;
