@@ -151,14 +151,18 @@ void command_account(Request *q, const AccountArgs *a, Session *session, WallTim
                 return;
         }
         json_open(&q->json, '{');
-        if (r >= 0)
-                r = account_summary_write(&p, &details.account, scratch);
-        if (r >= 0)
-                r = people_write(&p, &details, limit, scratch);
-        if (r >= 0)
-                r = cases_write(&p, &details, limit, scratch);
-        if (r >= 0)
-                r = commitments_write(&p, &details, limit);
+        if (!store_answered(q, session, r))
+                return;
+        r = account_summary_write(&p, &details.account, scratch);
+        if (!store_answered(q, session, r))
+                return;
+        r = people_write(&p, &details, limit, scratch);
+        if (!store_answered(q, session, r))
+                return;
+        r = cases_write(&p, &details, limit, scratch);
+        if (!store_answered(q, session, r))
+                return;
+        r = commitments_write(&p, &details, limit);
         if (store_answered(q, session, r))
                 json_close(&q->json, '}');
 }

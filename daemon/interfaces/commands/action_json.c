@@ -22,18 +22,23 @@ static bool argument_set_from_json(Request *q, Text key, const JsonValue *value)
         double real;
         if (!p)
                 return request_fail(q, ERROR_USAGE, "%s has no field \"" TEXT_F "\"", q->command->name, TEXT_ARG(key));
-        if (parameter_is_flag(p))
-                return json_type(value) == JSON_BOOL
-                               ? !json_is_true(value) || arguments_set(q, p, TEXT(""))
-                               : request_fail(q, ERROR_USAGE, TEXT_F " is true or false", TEXT_ARG(key));
+        if (parameter_is_flag(p)) {
+                if (json_type(value) != JSON_BOOL)
+                        return request_fail(q, ERROR_USAGE, TEXT_F " is true or false", TEXT_ARG(key));
+                return !json_is_true(value) || arguments_set(q, p, TEXT(""));
+        }
         if (json_integer(value, &integer))
                 json_put_integer(&w, integer);
         else if (json_number(value, &real))
                 json_put_number(&w, real);
-        const Text text = json_type(value) == JSON_TEXT ? json_text(value) : b.len > 0 ? buffer_text(&b) : TEXT_NONE;
-        return text.data && !memchr(text.data, '\0', text.len)
-                       ? arguments_set(q, p, text)
-                       : request_fail(q, ERROR_USAGE, TEXT_F " is a text", TEXT_ARG(key));
+        Text text = TEXT_NONE;
+        if (json_type(value) == JSON_TEXT)
+                text = json_text(value);
+        else if (b.len > 0)
+                text = buffer_text(&b);
+        if (!text.data || memchr(text.data, '\0', text.len))
+                return request_fail(q, ERROR_USAGE, TEXT_F " is a text", TEXT_ARG(key));
+        return arguments_set(q, p, text);
 }
 
 static bool action_read(Request *q, int64_t number, const JsonValue *body)
@@ -55,7 +60,8 @@ static bool action_read(Request *q, int64_t number, const JsonValue *body)
                 return request_fail(q, ERROR_USAGE, "act is one of %s", buffer_text(&names).data);
         }
         ((ActionArgs *)arguments_begin(q, command))->number = number > 0 ? number : named_number;
-        if (number > 0 && named && !has_id && (!is_named || named_number != number))
+        const bool body_has_other_number = named && !has_id && (!is_named || named_number != number);
+        if (number > 0 && body_has_other_number)
                 return request_fail(q, ERROR_USAGE, "case is not the one of the address");
         for (JsonWalk field = json_walk(body); json_next(&field);)
                 if (!text_is(field.key, "case") && !text_is(field.key, "act") && json_type(field.value) != JSON_NULL &&

@@ -17,7 +17,10 @@ static void on_audit_done(void *userdata)
         Request *q = ((AuditCommand *)userdata)->q;
         const AuditRequest *request = &((AuditCommand *)userdata)->request;
         const AuditReport *report = &request->report;
-        q->error = report->is_incomplete ? ERROR_TEMPORARY : audit_report_has_losses(report) ? ERROR_REFUSED : 0;
+        if (report->is_incomplete)
+                q->error = ERROR_TEMPORARY;
+        else
+                q->error = audit_report_has_losses(report) ? ERROR_REFUSED : ERROR_NONE;
         json_open(&q->json, '{');
         json_field_bool(&q->json, "repair", request->parameters.repairs);
         audit_report_write(report, &q->json);

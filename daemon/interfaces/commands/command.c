@@ -10,15 +10,18 @@
 /* Returns the error text for a denied operation. Only API clients see these texts; a page shows "not found" instead. */
 static const char *denial_message(Operation operation)
 {
-        return operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND ||
-                               operation == OPERATION_OPEN_CASE
-                       ? "this token may only read"
-               : operation == OPERATION_READ_REPORTS      ? "statistics need a token that sees all cases"
-               : operation == OPERATION_READ_IMPROVEMENTS ? "improvements need a token without a territory"
-               : operation == OPERATION_EDIT_IMPROVEMENTS ? "this needs a token that may act and has no territory"
-               : operation == OPERATION_READ_CASES
-                       ? "this token sees the deliveries of one case: /v1/cases/NUMBER/deliveries"
-                       : "permission denied";
+        if (operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND ||
+            operation == OPERATION_OPEN_CASE)
+                return "this token may only read";
+        if (operation == OPERATION_READ_REPORTS)
+                return "statistics need a token that sees all cases";
+        if (operation == OPERATION_READ_IMPROVEMENTS)
+                return "improvements need a token without a territory";
+        if (operation == OPERATION_EDIT_IMPROVEMENTS)
+                return "this needs a token that may act and has no territory";
+        if (operation == OPERATION_READ_CASES)
+                return "this token sees the deliveries of one case: /v1/cases/NUMBER/deliveries";
+        return "permission denied";
 }
 
 /* Fails the request with "there is no case" if its case does not exist or the principal has no access to it. */
@@ -72,10 +75,13 @@ static bool actor_check(Request *q, const Roster *roster)
                                ? request_fail(q, ERROR_FORBIDDEN, "this token acts for another person")
                                : request_fail(q, ERROR_USAGE, "--by is required: who did it, as an id from people.csv");
         /* The engine refuses an unknown person too, but the API reports it as an invalid request. */
-        return q->interface != INTERFACE_API || !actor->data || text_is(*actor, "administrator") ||
-               roster_person(roster, *actor, clock_wall()) ||
-               (!request_fail_joiner(q, ERROR_USAGE, roster, *actor, clock_wall()) &&
-                request_fail(q, ERROR_USAGE, "--by: nobody in people.csv has this id"));
+        if (q->interface != INTERFACE_API || !actor->data)
+                return true;
+        if (text_is(*actor, "administrator") || roster_person(roster, *actor, clock_wall()))
+                return true;
+        if (request_fail_joiner(q, ERROR_USAGE, roster, *actor, clock_wall()))
+                return false;
+        return request_fail(q, ERROR_USAGE, "--by: nobody in people.csv has this id");
 }
 
 /* Replaces the principal with the person given by --for. Only a principal with full access may use --for, so this
@@ -131,9 +137,11 @@ static bool command_is_short_query(const Request *q)
         };
         const CasesArgs *list = q->arguments;
         switch ((int)q->command->id) {
-        case COMMAND_CASES:
-                return list->search.len == 0 && list->topic.len == 0 && !list->csv && list->limit <= PAGE_ROWS &&
-                       !text_is(list->sort, "value");
+        case COMMAND_CASES: {
+                const bool scans_all_cases =
+                        list->search.len > 0 || list->topic.len > 0 || text_is(list->sort, "value");
+                return !scans_all_cases && !list->csv && list->limit <= PAGE_ROWS;
+        }
         case COMMAND_ACCOUNT:
                 return ((const AccountArgs *)q->arguments)->limit <= PAGE_ROWS;
         case COMMAND_CASE:
@@ -166,12 +174,13 @@ void command_run(const Principal *principal, Request *q)
         const AccessLevel level = access_decide(principal, command->operation, NULL);
         const int64_t *number = arguments_find(q, PARAMETER_CASE);
         const bool names_case = number && *number > 0;
+        const bool is_offered = (command->interfaces & q->interface & ~(unsigned)INTERFACE_LOCAL) != 0;
+        const bool needs_full_access = !names_case && !command->is_filtered;
         q->principal = *principal;
         if (command->is_action && !principal_may_record(principal, command->event)) {
                 (void)request_fail(q, ERROR_FORBIDDEN, "%s", PHRASE("you cannot do this from a team channel"));
                 request_end(q);
-        } else if (!(command->interfaces & q->interface & ~(unsigned)INTERFACE_LOCAL) || level == ACCESS_NONE ||
-                   (level == ACCESS_PARTIAL && !names_case && !command->is_filtered)) {
+        } else if (!is_offered || level == ACCESS_NONE || (level == ACCESS_PARTIAL && needs_full_access)) {
                 (void)request_fail(q, ERROR_FORBIDDEN, "%s", denial_message(command->operation));
                 request_end(q);
         } else if (names_case && (level == ACCESS_PARTIAL || q->interface == INTERFACE_API)) {

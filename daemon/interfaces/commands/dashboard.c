@@ -30,7 +30,8 @@ static int improvements_load(Dashboard *d)
         const int count = store_improvements(d->request->store, d->request->arena, &d->improvements);
         for (int i = 0; i < count; i++) {
                 const Improvement m = d->improvements[i];
-                if (m.state != IMPROVEMENT_DROPPED && (!d->unit.data || !m.unit.data || text_equal(m.unit, d->unit)) &&
+                const bool matches_unit = !d->unit.data || !m.unit.data || text_equal(m.unit, d->unit);
+                if (m.state != IMPROVEMENT_DROPPED && matches_unit &&
                     improvement_allows(&m, &d->view->principal, OPERATION_READ_IMPROVEMENTS))
                         d->improvements[d->improvement_count++] = m;
         }
@@ -108,7 +109,9 @@ static int causes_write(const Dashboard *d, const Summary *summary)
         const bool has_costs = summary_ranks_by_cost(summary->causes);
         if (!has_costs && count > 1)
                 qsort(summary->causes.items, summary->causes.count, sizeof(Figures), figures_compare_by_case_count);
-        const double longest = count == 0 ? 1 : has_costs ? cost_estimate_or_nan(top) : (double)top->cases;
+        double longest = 1;
+        if (count > 0)
+                longest = has_costs ? cost_estimate_or_nan(top) : (double)top->cases;
         json_field_bool(d->w, "has_costs", has_costs);
         json_field_open(d->w, "top_causes", '[');
         for (size_t i = 0; i < count; i++)
@@ -199,19 +202,27 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         const Text scope = text_from(grouping_text(query->scope));
         ScoreSelection selection = { .name = query->name };
         int r = improvements_load(&d);
-        if (r >= 0)
-                r = top_improvements_write(&d);
-        if (r >= 0)
-                r = account_breakdown_is_available(&d);
         if (r < 0)
                 return r;
+        r = top_improvements_write(&d);
+        if (r < 0)
+                return r;
+        const int has_accounts = account_breakdown_is_available(&d);
+        if (has_accounts < 0)
+                return has_accounts;
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
                      J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])),
-                     J_BOOL("has_accounts", r > 0), J_INTEGER("missed", summary_missed(&summary->table.all)));
+                     J_BOOL("has_accounts", has_accounts > 0),
+                     J_INTEGER("missed", summary_missed(&summary->table.all)));
         units_write(&d);
         r = causes_write(&d, summary);
-        if (r >= 0 && (!query->scope || score_grouping_parse(scope, &selection.scope)))
+        if (r < 0)
+                return r;
+        if (!query->scope || score_grouping_parse(scope, &selection.scope)) {
                 r = scores_cards_write(request, &selection);
-        return r < 0 ? r : top_topics_write(&d, summary->table.numbers);
+                if (r < 0)
+                        return r;
+        }
+        return top_topics_write(&d, summary->table.numbers);
 }

@@ -149,8 +149,9 @@ static int alert_explain(const Diagnoser *x, const Case *c)
         const int count = store_deliveries(x->store, &filter, x->arena, &rows);
         for (int i = 0; i < count; i++) {
                 const Delivery *d = &rows[i];
-                if (d->epoch == c->epoch && is_owner_alert(d->message, d->why) && d->state != DELIVERY_DROPPED &&
-                    (!alert || (d->state == DELIVERY_PENDING && alert->state != DELIVERY_PENDING)))
+                if (d->epoch != c->epoch || !is_owner_alert(d->message, d->why) || d->state == DELIVERY_DROPPED)
+                        continue;
+                if (!alert || (d->state == DELIVERY_PENDING && alert->state != DELIVERY_PENDING))
                         alert = d;
         }
         if (!alert)
@@ -222,8 +223,9 @@ int diagnose_case(Session *session, int64_t number, WallTime now, Arena *arena, 
         CaseOutlook o;
         Response response;
         int r = query_forecast(session, number, now, 1, arena, &o);
-        if (r >= 0)
-                r = case_response_load(session, &o.c, true, arena, &response);
+        if (r < 0)
+                return r;
+        r = case_response_load(session, &o.c, true, arena, &response);
         if (r < 0)
                 return r;
         *ret = (CallDiagnosis){ .who = customer_label(&response, arena),
@@ -377,14 +379,16 @@ static int audit_item_explain(const Diagnoser *x, Session *session, const AuditI
                 return 0;
         }
         /* Look for a stored response even if the current rules would not flag this one, or if it is a duplicate. */
-        const int error = item->reason == MISSING_ID_CONFLICT || item->case_number > 0
-                                  ? -ENOENT
-                                  : store_response_find(x->store, r->source->name, r->id, x->arena, &row);
+        int error = -ENOENT;
+        if (item->reason != MISSING_ID_CONFLICT && item->case_number <= 0)
+                error = store_response_find(x->store, r->source->name, r->id, x->arena, &row);
         if (error < 0 && error != -ENOENT)
                 return error;
-        if (item->case_number > 0 || (error >= 0 && row.case_number > 0))
-                return diagnose_case(session, error >= 0 ? row.case_number : item->case_number, x->now, x->arena, x->d);
-        if (error >= 0)
+        const bool is_stored = error >= 0;
+        const int64_t case_number = is_stored ? row.case_number : item->case_number;
+        if (case_number > 0)
+                return diagnose_case(session, case_number, x->now, x->arena, x->d);
+        if (is_stored)
                 *x->d = diagnose_waiting(session, &row, x->now, x->arena);
         else if (item->unchecked != AUDIT_MISSING)
                 unflagged_explain(x, item->unchecked, r);
@@ -395,7 +399,7 @@ static int audit_item_explain(const Diagnoser *x, Session *session, const AuditI
                                      "a later part of the response replaced this one, and needs no call");
         else
                 unstored_explain(x, item, r);
-        return error < 0 && item->unchecked == AUDIT_UNCLASSIFIED ? review_explain(x, r) : 0;
+        return !is_stored && item->unchecked == AUDIT_UNCLASSIFIED ? review_explain(x, r) : 0;
 }
 
 static int response_explain(const Diagnoser *x, Session *session, Response *r, Text json)

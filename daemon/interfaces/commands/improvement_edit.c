@@ -90,8 +90,9 @@ static bool cause_or_topic_set(const PageView *p, Text cause, Text topic, Improv
 {
         const char *unknown = PHRASE("This cause or topic does not exist");
         const Config *config = p->config;
-        if (m->number > 0 &&
-            ((!cause.data && !topic.data) || (text_equal(cause, m->cause) && text_equal(topic, m->topic))))
+        const bool is_omitted = !cause.data && !topic.data;
+        const bool is_unchanged = text_equal(cause, m->cause) && text_equal(topic, m->topic);
+        if (m->number > 0 && (is_omitted || is_unchanged))
                 return true;
         if (!cause.data == !topic.data)
                 return request_misused(p->q, TEXT("give either --cause or --topic"));
@@ -148,9 +149,11 @@ static bool state_change_apply(const PageView *p, const ImprovementEdit *edit, I
         if (m->state != edit->closes_as)
                 return request_fail(p->q, ERROR_REFUSED, "%s",
                                     PHRASE("this improvement is already closed; reopen it first"));
-        return done_day_parse(p, edit->done_on, &m->done_day) &&
-               (!edit->done_on.data || m->done_day <= MAX_OF(today, zone_day(p->eyes.zone, p->now)) ||
-                field_reject(p, "on", edit->done_on, PHRASE("The completion date cannot be in the future")));
+        if (!done_day_parse(p, edit->done_on, &m->done_day))
+                return false;
+        if (edit->done_on.data && m->done_day > MAX_OF(today, zone_day(p->eyes.zone, p->now)))
+                return field_reject(p, "on", edit->done_on, PHRASE("The completion date cannot be in the future"));
+        return true;
 }
 
 static bool improvements_are_equal(const Improvement *a, const Improvement *b)

@@ -110,7 +110,8 @@ static void rates_write(const PageView *p, const RateChange *c, int64_t done_day
 {
         JsonWriter *w = &p->q->json;
         const double low = c->low.is_known ? c->low.number : NAN, high = c->high.is_known ? c->high.number : NAN;
-        json_members(w, J_WORD("verdict", c->finding >= RATE_BETTER ? rate_finding_text(c->finding) : "unclear"),
+        const bool is_conclusive = c->finding == RATE_BETTER || c->finding == RATE_WORSE;
+        json_members(w, J_WORD("verdict", is_conclusive ? rate_finding_text(c->finding) : "unclear"),
                      J_WORD("finding", rate_finding_text(c->finding)),
                      J_WORD("text", phrase(p->eyes.language, FINDINGS[c->finding])),
                      J_TEXT("low_text", number_text(p, QUANTITY_SHARE, low)),

@@ -38,8 +38,9 @@ static int csv_chunk_write(const Listing *l, bool wants_all)
         Text next = TEXT_NONE;
         list_export_begin(l, &header, &export);
         const int r = list_export_rows(&l->view, &export, export.count, &rows);
+        const bool is_newest_first = !filter->is_urgent_first && !filter->is_by_value;
         if (wants_all && l->results.has_more)
-                next = !filter->is_urgent_first && !filter->is_by_value && filter->skip == 0
+                next = is_newest_first && filter->skip == 0
                                ? arena_textf(q->arena, "--before=%lld", (long long)export.hits[export.count - 1].number)
                                : arena_textf(q->arena, "--skip=%zu", filter->skip + export.count);
         json_object(&q->json, J_TEXT("header", buffer_text(&header)), J_TEXT("rows", buffer_text(&rows)),
@@ -68,9 +69,8 @@ void command_cases(Request *q, const CasesArgs *a, Session *session, WallTime no
                   [FILTER_ACCOUNT] = a->account },
                 .query.filter = { .before = a->before, .skip = (size_t)a->skip },
         };
-        l.query.filter.limit = a->limit > 0 ? (size_t)MIN_OF(a->limit, (int64_t)LIMIT_MAX)
-                               : a->csv     ? CSV_ROWS_PER_REPLY
-                                            : LIMIT_DEFAULT;
+        const size_t default_limit = a->csv ? CSV_ROWS_PER_REPLY : LIMIT_DEFAULT;
+        l.query.filter.limit = a->limit > 0 ? (size_t)MIN_OF(a->limit, (int64_t)LIMIT_MAX) : default_limit;
         if (listing_run(&l))
                 (void)store_answered(q, session, a->csv ? csv_chunk_write(&l, a->limit == 0) : json_rows_write(&l));
 }

@@ -173,7 +173,23 @@ static bool topic_filter_apply(Listing *l)
 
 Text listing_state(Text state, bool is_open, bool is_overdue)
 {
-        return is_overdue ? TEXT("overdue") : is_open && state.len == 0 ? TEXT("open") : state;
+        if (is_overdue)
+                return TEXT("overdue");
+        return is_open && state.len == 0 ? TEXT("open") : state;
+}
+
+static Text filter_value_canonicalize(const Listing *l, FilterId id, Text value)
+{
+        const Config *config = l->view.config;
+        if (id == FILTER_OWNER)
+                return roster_canonical_id(&config->roster, value);
+        if (id == FILTER_UNIT)
+                return roster_canonical_unit(&config->roster, value);
+        if (id == FILTER_CAUSE)
+                return cause_canonical(config, value, l->view.q->arena);
+        if (id == FILTER_TOPIC)
+                return topic_canonical(config, value, l->view.q->arena);
+        return value;
 }
 
 /* Normalizes and validates the filter values, and fills the query. Empty values are ignored, because a form also
@@ -189,12 +205,7 @@ static bool filters_read(Listing *l)
                 if (values[id].data && value.len == 0)
                         l->view.q->warning = arena_textf(l->view.q->arena, "warning: --%s is empty and filters nothing",
                                                          FILTER_KINDS[id].name);
-                values[id] = value.len == 0       ? TEXT_NONE
-                             : id == FILTER_OWNER ? roster_canonical_id(roster, value)
-                             : id == FILTER_UNIT  ? roster_canonical_unit(roster, value)
-                             : id == FILTER_CAUSE ? cause_canonical(l->view.config, value, l->view.q->arena)
-                             : id == FILTER_TOPIC ? topic_canonical(l->view.config, value, l->view.q->arena)
-                                                  : value;
+                values[id] = value.len == 0 ? TEXT_NONE : filter_value_canonicalize(l, id, value);
                 if (value.len > VALUE_BYTES_MAX && id != FILTER_CUSTOMER)
                         return filter_reject(l, id, TEXT_NONE);
                 if (!choice_read(l, id, &chosen[id]))
@@ -257,8 +268,10 @@ static bool unknown_name_check(const Listing *l, FilterId id, CaseFilter only_by
         const int count = store_case_exists(session_store(p->session), &filter);
         if (!store_answered(p->q, p->session, count))
                 return false;
-        if (count > 0 || id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
-                return count > 0 || filter_reject(l, id, TEXT_NONE);
+        if (count > 0)
+                return true;
+        if (id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
+                return filter_reject(l, id, TEXT_NONE);
         /* Programs rely on an empty list for an unknown owner. */
         p->q->warning =
                 arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the id \"" TEXT_F "\"",
@@ -271,21 +284,25 @@ static bool filter_names_check(const Listing *l)
         const Config *config = l->view.config;
         const Roster *roster = &config->roster;
         const Text owner = l->query.filter.owner, unit = l->query.filter.unit, cause = l->query.filter.cause;
-        return (!owner.data || roster_person_last(roster, owner, WALL_NEVER) || roster_group(roster, owner) ||
-                unknown_name_check(l, FILTER_OWNER, (CaseFilter){ .owner = owner })) &&
-               (!unit.data || text_is(unit, FILTER_UNSET) || roster_has_unit(roster, unit) ||
-                unknown_name_check(l, FILTER_UNIT, (CaseFilter){ .unit = unit })) &&
-               (!cause.data || text_is(cause, FILTER_UNSET) ||
-                text_is_among(cause, config->causes, config->cause_count) ||
-                unknown_name_check(l, FILTER_CAUSE, (CaseFilter){ .cause = cause }));
+        const bool is_owner_unknown =
+                owner.data && !roster_person_last(roster, owner, WALL_NEVER) && !roster_group(roster, owner);
+        if (is_owner_unknown && !unknown_name_check(l, FILTER_OWNER, (CaseFilter){ .owner = owner }))
+                return false;
+        const bool is_unit_unknown = unit.data && !text_is(unit, FILTER_UNSET) && !roster_has_unit(roster, unit);
+        if (is_unit_unknown && !unknown_name_check(l, FILTER_UNIT, (CaseFilter){ .unit = unit }))
+                return false;
+        const bool is_cause_unknown = cause.data && !text_is(cause, FILTER_UNSET) &&
+                                      !text_is_among(cause, config->causes, config->cause_count);
+        return !is_cause_unknown || unknown_name_check(l, FILTER_CAUSE, (CaseFilter){ .cause = cause });
 }
 
 static bool fact_matches_unit_and_access(const Fact *f, const void *userdata)
 {
         const CaseQuery *query = userdata;
         const Text unit = query->filter.unit;
-        return (!unit.data || text_equal(unit, f->unit.data ? f->unit : TEXT(FILTER_UNSET))) &&
-               reach_includes(&query->principal, query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES,
+        if (unit.data && !text_equal(unit, f->unit.data ? f->unit : TEXT(FILTER_UNSET)))
+                return false;
+        return reach_includes(&query->principal, query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES,
                               f);
 }
 
@@ -293,10 +310,13 @@ static bool fact_matches_unit_and_access(const Fact *f, const void *userdata)
 static bool figure_access_check(const Listing *l, const FigureQuery *query, Subset subset)
 {
         const Principal *p = &l->view.principal;
-        return access_decide(p, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE || p->is_case_reader ||
-               (l->query.lists_comments && subset == SUBSET_CASES) ||
-               (query->scope == BY_REP && text_equal(query->name, p->person)) ||
-               request_fail(l->view.q, ERROR_FORBIDDEN, "this filter needs access to reports");
+        if (access_decide(p, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE || p->is_case_reader)
+                return true;
+        const bool lists_all_comments = l->query.lists_comments && subset == SUBSET_CASES;
+        const bool is_own_row = query->scope == BY_REP && text_equal(query->name, p->person);
+        if (lists_all_comments || is_own_row)
+                return true;
+        return request_fail(l->view.q, ERROR_FORBIDDEN, "this filter needs access to reports");
 }
 
 static int amount_compare_by_case_number(const void *a, const void *b)
@@ -390,10 +410,12 @@ bool listing_run(Listing *l)
         if (l->query.lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE)
                 return request_fail(p->q, ERROR_NOT_FOUND,
                                     "they manage nobody and are not among reports.feedback_readers");
-        if (!filters_read(l) || !customer_id_resolve(l) || !token_scope_check(l) || !filter_names_check(l) ||
-            !figure_filter_apply(l) ||
-            !store_answered(p->q, p->session,
-                            case_list(session_store(p->session), &l->query, p->q->arena, &l->results)))
+        if (!filters_read(l) || !customer_id_resolve(l))
+                return false;
+        if (!token_scope_check(l) || !filter_names_check(l) || !figure_filter_apply(l))
+                return false;
+        const int r = case_list(session_store(p->session), &l->query, p->q->arena, &l->results);
+        if (!store_answered(p->q, p->session, r))
                 return false;
         amounts_attach(l);
         return true;

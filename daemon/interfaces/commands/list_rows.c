@@ -43,17 +43,26 @@ int page_response_load(const PageView *p, const Case *c, int64_t row, Arena *are
         return r == -ENOENT ? 0 : MIN_OF(r, 0);
 }
 
-static void status_describe(const PageView *p, ListRow *row)
+static const char *status_phrase(const Case *c, WallTime now)
+{
+        if (c->state == CASE_CLOSED)
+                return PHRASE("Closed");
+        if (case_is_unresolved(c, now))
+                return PHRASE("Unresolved");
+        if (c->state == CASE_CONTACTED)
+                return PHRASE("Contacted");
+        if (case_is_overdue(c, now))
+                return PHRASE("Overdue");
+        if (c->mode == MODE_UNIT || case_mode_tells_nobody(c->mode))
+                return PHRASE("Open");
+        return PHRASE("Waiting for a call");
+}
+
+static void status_and_outcome_set(const PageView *p, ListRow *row)
 {
         const Case *c = &row->c;
         Outcome outcome;
-        const char *status = c->state == CASE_CLOSED                                   ? PHRASE("Closed")
-                             : case_is_unresolved(c, p->now)                           ? PHRASE("Unresolved")
-                             : c->state == CASE_CONTACTED                              ? PHRASE("Contacted")
-                             : case_is_overdue(c, p->now)                              ? PHRASE("Overdue")
-                             : c->mode == MODE_UNIT || case_mode_tells_nobody(c->mode) ? PHRASE("Open")
-                                                                                       : PHRASE("Waiting for a call");
-        row->status = text_from(phrase(p->eyes.language, status));
+        row->status = text_from(phrase(p->eyes.language, status_phrase(c, p->now)));
         if (outcome_parse(c->outcome, &outcome))
                 row->outcome = text_from(phrase(p->eyes.language, outcome_words(outcome)));
 }
@@ -83,8 +92,9 @@ int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *
         ListRow row = { .c = hit->c ? *hit->c : (Case){ 0 } };
         const Case *c = &row.c;
         int r = hit->c ? 0 : store_case_load(session_store(p->session), hit->number, arena, &row.c);
-        if (r >= 0)
-                r = page_response_load(p, c, hit->response, arena, &row.response);
+        if (r < 0)
+                return r;
+        r = page_response_load(p, c, hit->response, arena, &row.response);
         if (r < 0)
                 return r;
         /* Check access again for each row, because an export reads its rows some time after selecting them. */
@@ -101,7 +111,7 @@ int list_row_load(const PageView *p, const CaseHit *hit, Arena *arena, ListRow *
         row.unit = c->unit.data ? c->unit : c->measure.unit;
         row.submitted_at = hit->response > 0 ? row.response.submitted : c->submitted_at;
         row.counted = (Real){ hit->counted, fabs(hit->counted) > 0 && principal_sees_value(&p->principal, c) };
-        status_describe(p, &row);
+        status_and_outcome_set(p, &row);
         r = row.is_masked ? comment_mask(p, arena, &row) : 0;
         if (r < 0)
                 return r;

@@ -24,7 +24,7 @@ Text parameter_choices(const Parameter *p, Arena *arena)
 
 bool parameter_is_flag(const Parameter *p)
 {
-        return p->type <= PARAMETER_CSV;
+        return p->type == PARAMETER_FLAG || p->type == PARAMETER_HTML || p->type == PARAMETER_CSV;
 }
 
 static bool parameter_is_text(const Parameter *p)
@@ -41,10 +41,12 @@ void *arguments_begin(Request *q, const Command *command)
 
 const Parameter *arguments_option(const Request *q, Text name)
 {
-        for (const Parameter *p = q->command->parameters; p->member; p++)
-                if ((!p->is_operand && text_equal(name, parameter_name(p, '-', q->arena))) ||
-                    (q->interface == INTERFACE_API && p->api_name && text_is(name, p->api_name)))
+        for (const Parameter *p = q->command->parameters; p->member; p++) {
+                if (!p->is_operand && text_equal(name, parameter_name(p, '-', q->arena)))
                         return p;
+                if (q->interface == INTERFACE_API && p->api_name && text_is(name, p->api_name))
+                        return p;
+        }
         return NULL;
 }
 
@@ -117,9 +119,11 @@ static bool since_parse(Text since, WallTime *ret)
 static bool offset_or_day_parse(Request *q, const Parameter *p, Text value, OptionalInteger *ret)
 {
         ret->is_given = true;
-        if (p->type == PARAMETER_OFFSET)
-                return (text_integer(value, &ret->value) && ret->value >= 0 && (p->max == 0 || ret->value <= p->max)) ||
-                       argument_reject(q, p, "takes a number from 0 on", value);
+        if (p->type == PARAMETER_OFFSET) {
+                const bool is_valid =
+                        text_integer(value, &ret->value) && ret->value >= 0 && (p->max == 0 || ret->value <= p->max);
+                return is_valid || argument_reject(q, p, "takes a number from 0 on", value);
+        }
         const char *fault =
                 day_said(value, local_today(), false, &ret->value) ? NULL : date_parse(value, q->arena, &ret->value);
         return !fault || request_fail(q, ERROR_USAGE, "--%s \"" TEXT_F "\" %s", parameter_name(p, '-', q->arena).data,
@@ -146,9 +150,10 @@ bool arguments_set(Request *q, const Parameter *p, Text value)
         else if (p->type == PARAMETER_SINCE)
                 return since_parse(value, member) ||
                        argument_reject(q, p, "takes a time, such as \"2026-11-20 15:10\" or \"2 days\"", value);
+        else if (p->type == PARAMETER_OFFSET || p->type == PARAMETER_DAY)
+                return offset_or_day_parse(q, p, value, member);
         else
-                return p->type >= PARAMETER_OFFSET ? offset_or_day_parse(q, p, value, member)
-                                                   : positive_number_parse(q, p, value, member);
+                return positive_number_parse(q, p, value, member);
         return true;
 }
 
@@ -184,10 +189,12 @@ bool arguments_check(Request *q)
                         return argument_reject(
                                 q, p, arena_join(q->arena, TEXT("is one of "), parameter_choices(p, q->arena)).data,
                                 text);
-                if (p->is_required && p->is_operand && !argument_is_given(q, p))
+                if (!p->is_required)
+                        continue;
+                if (p->is_operand && !argument_is_given(q, p))
                         return request_misused(q, TEXT(""));
-                if (p->is_required && !p->is_operand &&
-                    (parameter_is_text(p) ? text_trim(text).len == 0 : !argument_is_given(q, p)))
+                const bool is_missing = parameter_is_text(p) ? text_trim(text).len == 0 : !argument_is_given(q, p);
+                if (!p->is_operand && is_missing)
                         return request_misused(q,
                                                arena_textf(q->arena, "--%s %s", parameter_name(p, '-', q->arena).data,
                                                            p->missing ? p->missing : "is required"));

@@ -15,13 +15,18 @@ static int item_write(const PageView *p, const WorkItem *item)
         Case c;
         Response response;
         int r = store_case_load(session_store(p->session), item->case_number, scratch, &c);
-        if (r >= 0)
-                r = page_response_load(p, &c, 0, scratch, &response);
-        const CaseEvent *note = NULL;
-        if (r >= 0 && item->kind < WORK_HELP && access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_FULL)
-                r = work_unread_note(session_store(p->session), &c, scratch, &note);
         if (r < 0)
                 return r;
+        r = page_response_load(p, &c, 0, scratch, &response);
+        if (r < 0)
+                return r;
+        const CaseEvent *note = NULL;
+        const bool shows_note = item->kind != WORK_HELP && item->kind != WORK_REPLY;
+        if (shows_note && access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_FULL) {
+                r = work_unread_note(session_store(p->session), &c, scratch, &note);
+                if (r < 0)
+                        return r;
+        }
         JsonWriter *w = &p->q->json;
         json_open(w, '{');
         json_members(w, J_INTEGER("case", c.number), J_WORD("kind", work_kind_text(item->kind)),
@@ -68,12 +73,16 @@ static int reviews_write(const PageView *p, Text person)
 {
         ReviewItem *reviews;
         const int count = reviews_of_person(p->session, person, p->now, p->q->arena, &reviews);
-        int r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         json_field_open(&p->q->json, "reviews", '[');
-        for (int i = 0; i < count && r >= 0; i++)
-                r = review_write(p, &reviews[i]);
+        for (int i = 0; i < count; i++) {
+                const int r = review_write(p, &reviews[i]);
+                if (r < 0)
+                        return r;
+        }
         json_close(&p->q->json, ']');
-        return r;
+        return 0;
 }
 
 static void queue_keep_visible(WorkQueue *queue, const Principal *principal)

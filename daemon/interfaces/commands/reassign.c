@@ -23,6 +23,15 @@ typedef struct BulkRequest {
         Act *acts;
 } BulkRequest;
 
+static BulkResult action_result(const Act *act)
+{
+        if (act->is_repeated)
+                return BULK_UNCHANGED;
+        if (act->is_done)
+                return BULK_REASSIGNED;
+        return act->is_outdated ? BULK_CHANGED : BULK_REFUSED;
+}
+
 /* Writes the results and ends the request. It is the callback of the last action only, because all actions are in
  * one transaction. `last` is NULL if there were no cases. */
 static void on_bulk_done(void *userdata, Act *last)
@@ -40,10 +49,7 @@ static void on_bulk_done(void *userdata, Act *last)
         json_open(w, '{');
         json_field_open(w, "cases", '[');
         for (const Act *act = bulk->acts; act < bulk->acts + bulk->request.count; act++) {
-                const BulkResult result = act->is_repeated   ? BULK_UNCHANGED
-                                          : act->is_done     ? BULK_REASSIGNED
-                                          : act->is_outdated ? BULK_CHANGED
-                                                             : BULK_REFUSED;
+                const BulkResult result = action_result(act);
                 counts[result]++;
                 json_object(w, J_INTEGER("number", act->case_number), J_WORD("result", RESULTS[result]),
                             J_TEXT("customer", act->customer), J_TEXT("owner", act->after.owner),
@@ -54,9 +60,10 @@ static void on_bulk_done(void *userdata, Act *last)
                 json_field_integer(w, RESULTS[result], counts[result]);
         json_members(w, J_TEXT("to", bulk->request.to), J_BOOL("more", bulk->has_more));
         json_close(w, '}');
-        q->error = counts[BULK_CHANGED] + counts[BULK_REFUSED] > 0 ? ERROR_REFUSED
-                   : bulk->has_more                                ? ERROR_TEMPORARY
-                                                                   : 0;
+        if (counts[BULK_CHANGED] + counts[BULK_REFUSED] > 0)
+                q->error = ERROR_REFUSED;
+        else
+                q->error = bulk->has_more ? ERROR_TEMPORARY : ERROR_NONE;
         request_end(q);
 }
 
@@ -155,8 +162,8 @@ static int territory_case_collect(const void *row, void *userdata)
         TerritoryCases *found = userdata;
         const Text wanted = found->bulk->args->territory;
         const Territory *listed = roster_territory(found->staff->roster, c->territory, found->staff->now);
-        if (c->mode == MODE_LIVE && !text_equal(c->owner, found->bulk->request.to) &&
-            (names_match(c->territory, wanted) || (listed && names_match(listed->pattern, wanted))))
+        const bool is_movable = c->mode == MODE_LIVE && !text_equal(c->owner, found->bulk->request.to);
+        if (is_movable && (names_match(c->territory, wanted) || (listed && names_match(listed->pattern, wanted))))
                 found->cases[found->count++] = case_copy(found->bulk->q->arena, c);
         return found->count > REASSIGN_CASES_MAX;
 }
@@ -212,9 +219,11 @@ bool reassign_owner(Request *q, const ActionArgs *a)
 {
         BulkRequest *bulk = arena_new_of(q->arena, BulkRequest);
         *bulk = (BulkRequest){ q, { a->by.len > 0 ? a->by : TEXT("administrator"), a->to, a->note }, a };
+        const bool has_selection = a->from_owner.data || a->territory.data;
         /* An empty value must not widen the selection. */
-        if (a->to.len == 0 || (a->from_owner.data ? a->from_owner.len == 0 : !a->territory.data) ||
-            (a->territory.data && a->territory.len == 0))
+        const bool has_empty_value =
+                (a->from_owner.data && a->from_owner.len == 0) || (a->territory.data && a->territory.len == 0);
+        if (a->to.len == 0 || !has_selection || has_empty_value)
                 return request_misused(
                         q, TEXT("give a case number, --from-owner or --territory, and the new owner with --to"));
         if (text_equal(a->from_owner, a->to))

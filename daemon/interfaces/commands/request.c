@@ -52,12 +52,13 @@ static bool client_has_left(void *userdata)
 static void on_query_failed(void *userdata, int error)
 {
         Request *q = userdata;
+        const char *reason = "cancelled: the client has closed the connection";
+        if (error == -EBUSY)
+                reason = "busy: too many reports and searches are waiting; try again in a minute";
+        else if (error == -ETIMEDOUT)
+                reason = "not finished within store.query_timeout; choose a shorter period, or try later";
         q->about.len = 0;
-        (void)request_fail(q, ERROR_TEMPORARY, "%s",
-                           error == -EBUSY ? "busy: too many reports and searches are waiting; try again in a minute"
-                           : error == -ETIMEDOUT
-                                   ? "not finished within store.query_timeout; choose a shorter period, or try later"
-                                   : "cancelled: the client has closed the connection");
+        (void)request_fail(q, ERROR_TEMPORARY, "%s", reason);
         request_end(q);
 }
 

@@ -30,10 +30,11 @@ void command_reviews(Request *q, const ReviewsArgs *a, Session *session, WallTim
         ReviewRow *rows;
         const int count =
                 store_reviews(session_store(session), a->limit > 0 ? (size_t)a->limit : ROWS_DEFAULT, q->arena, &rows);
-        int r = count;
+        if (!store_answered(q, session, count))
+                return;
         json_open(&q->json, '[');
-        for (int i = 0; i < count && r >= 0; i++)
-                r = review_write(q, session_store(session), &rows[i]);
+        for (int i = 0; i < count; i++)
+                if (!store_answered(q, session, review_write(q, session_store(session), &rows[i])))
+                        return;
         json_close(&q->json, ']');
-        (void)!store_answered(q, session, r);
 }
