@@ -1,4 +1,4 @@
-/* openapi.c - the OpenAPI description, from the command table and the schemas of the results. */
+/* openapi.c - generates the OpenAPI description from the command table and the result schemas. */
 #include "api/api.h"
 #include "templates.h"
 #include "web/problem.h"
@@ -28,7 +28,7 @@ static const struct {
         { "503", "the database is unavailable; see Retry-After" },
 };
 
-/* Members of an open schema object. */
+/* Adds the parameter's type, limits, description and choices to the open schema object. */
 static void schema_write(JsonWriter *w, const Parameter *p, Text choices)
 {
         const bool is_integer = p->type >= PARAMETER_NUMBER && p->type <= PARAMETER_LIMIT;
@@ -97,7 +97,8 @@ static void body_write(JsonWriter *w, const Command *c)
         json_members(w, J_WORD("type", "object"), J_BOOL("additionalProperties", false));
         json_field_open(w, "required", '[');
         for (const Parameter *p = c->parameters; p->member; p++)
-                if (p->is_required && !api_is_in_path(p) && p->type != PARAMETER_ACTOR) /* a personal token says who */
+                /* A personal token implies the actor, so that parameter is optional. */
+                if (p->is_required && !api_is_in_path(p) && p->type != PARAMETER_ACTOR)
                         json_put_text(w, text_from(p->member));
         json_close(w, ']');
         json_field_open(w, "properties", '{');
@@ -151,7 +152,8 @@ static bool shares_path(const Command *a, const Command *b)
         return a == b || (a->route.path && b->route.path && strcmp(a->route.path, b->route.path) == 0);
 }
 
-/* Written for the first command that has the path, with the methods of all of them. */
+/* Writes a path with the operations of all commands that share it. Does nothing unless `first` is the first of those
+ * commands, so that each path is written once. */
 static void path_write(JsonWriter *w, const Command *first)
 {
         EACH_COMMAND (c)
@@ -165,7 +167,8 @@ static void path_write(JsonWriter *w, const Command *first)
         json_close(w, '}');
 }
 
-/* Written for the first action that has the field, with the choices of all of them. */
+/* Writes a property of the Act schema, with the choices of all actions that have the field. Does nothing unless
+ * `field` belongs to the first of those actions, so that each property is written once. */
 static void field_write(JsonWriter *w, const Parameter *field)
 {
         Buffer choices = buffer_in(w->buffer->arena);
@@ -215,7 +218,8 @@ Text openapi_text(Arena *arena)
         buffer_put_literal(&b, "{\"openapi\":\"3.1.0\",\"info\":{\"title\":\"closedloopd\",\"version\":\"1\"},"
                                "\"servers\":[{\"url\":\"/v1\"}],\"security\":[{\"token\":[]}],\"paths\":{");
         EACH_COMMAND (c)
-                if (c->route.path || c->id == 0) /* the first action stands for all */
+                /* All actions share one path, which is written for the first action. */
+                if (c->route.path || c->id == 0)
                         path_write(&w, c);
         buffer_put_literal(&b, "},\"components\":{\"securitySchemes\":{\"token\":{\"type\":\"http\",\"scheme\":"
                                "\"bearer\"}},\"schemas\":{");

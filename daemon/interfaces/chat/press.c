@@ -28,7 +28,8 @@ static void confirm_run(Request *q, Session *session, WallTime now)
                 (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 
-/* Slack shows no response to a press. Most results update the original message; the others need one of their own. */
+/* Returns whether the user needs a separate confirmation message. Slack shows no response to a press, so one is sent
+ * for the results that do not update the original message. */
 static bool needs_confirmation(const Press *p)
 {
         const MessageReply *r = &p->reply;

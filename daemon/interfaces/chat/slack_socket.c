@@ -14,18 +14,18 @@
 #include "websocket.h"
 
 enum {
-        ENVELOPES_MAX = 256, /* in progress; further ones stay unacknowledged */
+        ENVELOPES_MAX = 256, /* The limit on envelopes in progress. Further ones are not acknowledged. */
         STOP_SECONDS_MAX = 5,
-        STABLE_SECONDS = 10,      /* a connection that ends sooner counts as a failure ... */
-        QUICK_RECONNECTS_MAX = 3, /* ... and this many in a row are still replaced at once */
+        STABLE_SECONDS = 10,      /* A connection that ends sooner than this counts as a failure. */
+        QUICK_RECONNECTS_MAX = 3, /* After this many failures in a row, reconnecting is delayed. */
 };
 
-/* One attempt to connect. It belongs to the thread while it runs. */
+/* One attempt to connect. Only the worker thread may use it while the attempt runs. */
 typedef struct SlackAttempt {
         Arena *arena;
         Config *config;
         const Channel *channel;
-        WebSocket *socket; /* the result; NULL: error says why */
+        WebSocket *socket; /* The new connection, or NULL if the attempt failed with `error`. */
         Text error;
         Span retry_after;
 } SlackAttempt;
@@ -34,11 +34,12 @@ typedef struct SlackApp {
         SlackSocket *owner;
         struct SlackApp *next;
         Config *config;
-        const Channel *channel; /* NULL: removed by a reload, and freed when its attempt ends */
+        /* NULL if a reload has removed the channel. The app is then freed when its connection attempt ends. */
+        const Channel *channel;
         SlackAttempt attempt;
         WebSocket *socket;
-        WebSocket *draining; /* its predecessor, which is read until Slack closes it */
-        bool is_expiring;    /* socket is to be replaced */
+        WebSocket *draining; /* The previous connection, which is read until Slack closes it. */
+        bool is_expiring;    /* `socket` is about to be replaced. */
         MonoTime stable_at;
         sd_event_source *timer;
         int failures;
@@ -48,7 +49,7 @@ typedef struct SlackApp {
 typedef struct SlackEnvelope {
         SlackSocket *owner;
         struct SlackEnvelope *next;
-        WebSocket *socket; /* NULL: closed meanwhile */
+        WebSocket *socket; /* The connection that delivered it; NULL if that has since closed. */
         Text id;
         Press press;
 } SlackEnvelope;
@@ -63,7 +64,7 @@ struct SlackSocket {
         size_t envelope_count;
 };
 
-/* ---- connecting, off the loop ------------------------------------------------------------------------------------ */
+/* ---- Connecting, outside the event loop ---- */
 
 static void attempt_run(SlackAttempt *a, const atomic_bool *is_cancelled)
 {
@@ -132,7 +133,8 @@ static void envelope_free(SlackSocket *s, SlackEnvelope *e)
         (void)arena_free(e->press.arena);
 }
 
-/* Without an acknowledgement Slack shows the user that the press failed. */
+/* Acknowledges the envelope, unless the action could not be stored. Without an acknowledgement, Slack shows the user
+ * that the press failed. */
 static void on_press(Press *p)
 {
         SlackEnvelope *e = p->userdata;
@@ -145,7 +147,8 @@ static void on_press(Press *p)
         envelope_free(e->owner, e);
 }
 
-/* A payload without one of our buttons is only acknowledged. Takes over the arena. */
+/* Processes the button press in an envelope, and takes ownership of the arena. A payload without a closedloopd
+ * button is only acknowledged. */
 static void envelope_take(SlackSocket *s, WebSocket *socket, Text id, const JsonValue *payload, Arena *arena)
 {
         SlackEnvelope *e = arena_new_of(arena, SlackEnvelope);
@@ -166,7 +169,7 @@ static WebSocket *socket_close(const SlackSocket *s, WebSocket *socket)
         return websocket_free(socket);
 }
 
-/* ---- one app ----------------------------------------------------------------------------------------------------- */
+/* ---- The connection of one Slack app ---- */
 
 static void app_free(SlackSocket *s, SlackApp *app)
 {
@@ -188,7 +191,8 @@ static void app_schedule(const SlackApp *app, Span delay)
         must(sd_event_source_set_enabled(app->timer, SD_EVENT_ONESHOT) >= 0);
 }
 
-/* Buttons do not work while disconnected, so the delay grows to a minute only, unless Slack asks for more. */
+/* Records a connection failure and schedules a retry. Buttons do not work while the app is disconnected, so the
+ * delay is at most a minute, or an hour if Slack has sent Retry-After. */
 static void app_fail(SlackApp *app, Text error, Span retry_after)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
@@ -204,7 +208,8 @@ static void app_fail(SlackApp *app, Text error, Span retry_after)
         app_schedule(app, (Span){ MIN_OF(delay.us, delay_max.us) });
 }
 
-/* Slack replaces connections every few hours; that is not a fault. */
+/* Schedules a new connection. Slack replaces connections every few hours, so a disconnect is reported as an error
+ * only if it keeps happening or Socket Mode is disabled. */
 static void app_reconnect(SlackApp *app, Text reason)
 {
         if (app->is_expiring)
@@ -369,7 +374,7 @@ SlackSocket *slack_socket_free(SlackSocket *s)
                 return NULL;
         s->is_cancelled = true;
         if (!job_thread_stop(s->thread, span_times(SPAN_SECOND, STOP_SECONDS_MAX)))
-                return NULL; /* the thread still uses it, and the process is about to exit */
+                return NULL; /* Leak s: the thread still uses it, and the process is about to exit. */
         while (s->envelopes)
                 envelope_free(s, s->envelopes);
         while (s->apps)

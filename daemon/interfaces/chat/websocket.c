@@ -78,7 +78,7 @@ static bool may_continue(const Handshake *h)
         return !(h->is_cancelled && *h->is_cancelled) && mono_before(clock_mono(), h->deadline);
 }
 
-/* Returns the error, or an absent text. */
+/* Opens the TCP or TLS connection. Returns an error message, or an absent text on success. */
 static Text connection_open(const Handshake *h, const Channel *channel, Text origin)
 {
         WebSocket *ws = h->ws;
@@ -117,7 +117,8 @@ static bool handshake_wait(const Handshake *h, short events)
         return may_continue(h);
 }
 
-/* Reads the response byte by byte, so that a frame directly behind it stays in the connection. Absent on failure. */
+/* Sends the request and returns the response's headers, or an absent text on failure. Reads byte by byte, so that a
+ * frame directly after the headers is not consumed. */
 static Text handshake_exchange(const Handshake *h, Text request)
 {
         Buffer response = buffer_in(h->arena);
@@ -145,7 +146,7 @@ static Text base64_of(const unsigned char *bytes, size_t count, Arena *arena)
         return buffer_text(&b);
 }
 
-/* Returns the error, or an absent text. */
+/* Performs the HTTP Upgrade handshake. Returns an error message, or an absent text on success. */
 static Text connection_upgrade(const Handshake *h, Text host, Text target)
 {
         unsigned char nonce[16], digest[SHA_DIGEST_LENGTH];
@@ -240,7 +241,8 @@ static void on_message(wslay_event_context_ptr frames UNUSED, const struct wslay
                                     (Text){ (const char *)message->msg, message->msg_length });
 }
 
-/* epoll does not see data that TLS has buffered, so EPOLLOUT also serves to get called again after a partial read. */
+/* epoll does not report data that TLS has already buffered. If reading stops at READS_PER_WAKEUP, this function
+ * therefore waits for EPOLLOUT too, in order to be called again at once. */
 static int on_io(sd_event_source *source, int fd UNUSED, uint32_t events UNUSED, void *userdata)
 {
         WebSocket *ws = userdata;

@@ -20,7 +20,8 @@ static bool word_reject(Request *q, Text word)
                                            text_starts(word, TEXT("-")) ? "" : "; a value with spaces needs quotes"));
 }
 
-/* Sets an option. If its value is wrong, but the command may turn out not to use it, *unused takes the error. */
+/* Sets an option. If the value is invalid but the option has .unused_with, the error is deferred: *unused points to
+ * the option, and q->warning holds the message. */
 static bool option_set(Request *q, const Parameter *p, Text value, const Parameter **unused)
 {
         if (arguments_set(q, p, value) || !p->unused_with)
@@ -33,7 +34,8 @@ static bool option_set(Request *q, const Parameter *p, Text value, const Paramet
         return true;
 }
 
-/* "--name VALUE", "--name=VALUE" or "--flag" at words[*at]. */
+/* Parses "--name VALUE", "--name=VALUE" or "--flag" at words[*at], and advances *at to a separate value. Sets
+ * *repeated to the name of an option that was already given. */
 static bool option_read(Request *q, const Text *words, size_t count, size_t *at, const Parameter **unused,
                         Text *repeated)
 {
@@ -93,7 +95,9 @@ Text command_line_reply(Request *q, const Config *config)
         Buffer b = buffer_in(q->arena);
         JsonWriter w = json_writer(&b);
         const bool has_page = config && q->command && q->command->html;
-        const Text own = buffer_text(&q->names); /* last, to win: in a plan, an ID means its next holder */
+        /* The request's own names go last, so that they take precedence: in a reload plan, an ID refers to the
+         * person who will have it next. */
+        const Text own = buffer_text(&q->names);
         q->names = buffer_in(q->arena);
         if (config)
                 request_names_add(q, &config->roster);

@@ -95,7 +95,8 @@ static void overview_put(Buffer *b, bool lists_all)
                 buffer_put_literal(b, "\"closedloopctl help all\" lists all commands.\n");
 }
 
-/* A long one is continued before an option, so that it can be pasted into a shell. */
+/* Appends the command's example. A long example is broken before an option, with a backslash, so that it can be
+ * pasted into a shell. */
 static void example_put(Buffer *b, const Command *c)
 {
         size_t line = b->len + strlen("\nExample:\n");
@@ -145,7 +146,8 @@ bool help_put(Buffer *b, Text topic)
         return b->len > 0;
 }
 
-/* The summaries use the standard terms, so "erase" leads to forget and "simulate" to rehearse. */
+/* Suggests a command whose name resembles `word`, or whose summary contains it. The summaries use the standard
+ * terms, so "erase" suggests `forget`, and "simulate" suggests `rehearse`. */
 static Suggestion command_suggest(Text word)
 {
         Suggestion nearest = suggestion_for(word);

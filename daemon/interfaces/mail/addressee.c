@@ -6,7 +6,9 @@
 #include "query/links.h"
 
 enum {
-        SEARCHED_MAX = 4, /* each costs one HMAC per person, because the address does not name anybody */
+        /* At most this many addresses are checked against the whole roster. An address does not name its person, so
+         * each check costs one HMAC per person. */
+        SEARCHED_MAX = 4,
 };
 
 static size_t candidates_collect(const MailMessage *mail, Text ret[static REPLY_ADDRESSES_MAX])
@@ -21,7 +23,7 @@ static size_t candidates_collect(const MailMessage *mail, Text ret[static REPLY_
         return count;
 }
 
-/* An address with the cases that it may be about. */
+/* A reply address, and the cases that its tag may refer to. */
 typedef struct ReplyTag {
         Text address;
         Link *links;

@@ -1,6 +1,7 @@
-/* addressee.h - finds the person and the case that an incoming mail's signed reply address was issued for, whoever the
- * sender claims to be. Without one, mail from an address that messages to a customer went to belongs to that customer.
- * Errors:  those of the store. */
+/* addressee.h - identifies the person and the case of an incoming mail by its signed reply address, regardless of
+ * the From header. A mail without a signed address is attributed to a customer if messages to that customer were
+ * sent to its From address.
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "mail/message.h"
@@ -11,15 +12,15 @@ enum {
 };
 
 typedef struct Addressee {
-        const Person *person; /* NULL: the mail carries no valid signature */
+        const Person *person; /* The person to whom the mail is attributed; NULL if nobody was identified. */
         int64_t case_number;
-        int32_t sequence; /* of the event that caused the mail which is answered */
-        Text address; /* or Message-ID, with the signature */
-        int64_t list; /* instead of a case: the delivery of the list that has bounced */
-        bool is_customer; /* the person only stands for the case's customer, and has no address */
-        bool is_outdated; /* without a person: it has a tag, but not for any case in this database */
+        int32_t sequence; /* The sequence number of the event whose notification this mail replies to. */
+        Text address; /* The reply address or Message-ID that carries the signature. */
+        int64_t list; /* The delivery row of a grouped notification that bounced; set instead of case_number. */
+        bool is_customer; /* The mail is from the case's customer, and `person` is a placeholder without an address. */
+        bool is_outdated; /* The mail has a reply tag, but no case and person in this database match it. */
 } Addressee;
 
-/* likely is tried first and may be NULL. */
+/* Identifies the mail's person and case. The signature is checked against `likely` first, which may be NULL. */
 int addressee_find(Session *session, const MailMessage *mail, const Roster *roster, const Person *likely, WallTime now,
                    Addressee *ret) MUST_CHECK;

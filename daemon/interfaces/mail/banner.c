@@ -9,8 +9,8 @@ enum {
         WRAPPED_BYTES_MIN = 60,
 };
 
-/* A banner line has an opening, a topic and a word about mail, so that "Caution, she is angry" and "External
- * technician booked" are kept. All are case-folded. */
+/* A warning line must begin with one of OPENINGS and contain one of TOPICS and one of MAIL_WORDS, so that "Caution,
+ * she is angry" and "External technician booked" are not removed. The lists are case-folded. */
 static const char OPENINGS[] =
         "caution|warning|attention|notice|extern|this email|this e-mail|this mail|this message|you don|some people|do "
         "not|"
@@ -95,7 +95,7 @@ Text subject_own_text(Text subject, bool *ret_is_edited)
                         return separators_trim((Text){ subject.data, i });
                 if (subject.data[i] != '#' || (i > 0 && subject.data[i - 1] != '('))
                         continue;
-                /* The subjects of notifications end in "(#12)"; that of a one-tap reply is "#12". */
+                /* A notification's subject ends in "(#12)", and a one-tap reply's subject is "#12". */
                 while (rest.len > 0 && char_is_digit(rest.data[0]))
                         rest = text_from_offset(rest, 1);
                 return separators_trim(rest);

@@ -4,9 +4,10 @@
 
 #include "base/arena.h"
 
-/* The body without a leading "external sender" warning or classification label. */
+/* Returns the body without a leading "external sender" warning or classification label. */
 Text banner_skip(Text body, Arena *scratch);
 
-/* The subject without "Re:", "[EXTERNAL]", the case number and, where recognisable, the notification's own subject.
- * Absent if nothing remains. *ret_is_edited: the result is certainly the sender's own text. */
+/* Returns the subject without "Re:", "[EXTERNAL]", the case number and, where recognisable, the subject of the
+ * original notification. The result is absent if nothing remains. *ret_is_edited is true if the sender certainly
+ * wrote the result. */
 Text subject_own_text(Text subject, bool *ret_is_edited);

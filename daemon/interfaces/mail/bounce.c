@@ -19,7 +19,7 @@ static const char DELAY[] = "delay|warning only|will retry|will be retried|will 
                             "not yet been delivered|not need to resend|verzöger|retras|retard|atras";
 static const char FINAL[] = "permanent|given up|giving up|gave up|for good|expired";
 
-/* "ana@example.com" of "rfc822; <ana@example.com>". */
+/* Returns the address in a recipient field, such as "ana@example.com" from "rfc822; <ana@example.com>". */
 static Text recipient_of(const MailHeaders *fields, const char *name, Arena *arena)
 {
         Text value = header_find(fields, name), type;
@@ -36,7 +36,8 @@ static Text first_address(const MailHeaders *headers, const char *name, Arena *a
         return addresses->list[0];
 }
 
-/* "Action: failed" is final even with a 4.x.x status: the server has stopped retrying. */
+/* Reads the first failed recipient of a delivery status notification. "Action: failed" is final even with a 4.x.x
+ * status, because the server has stopped retrying. */
 static void notification_read(Text report, Text explanation, Arena *arena, MailMessage *m)
 {
         for (size_t i = 0; i <= RECIPIENTS_MAX && report.data && !m->has_failed; i++) {
@@ -53,7 +54,8 @@ static void notification_read(Text report, Text explanation, Arena *arena, MailM
         }
 }
 
-/* Cuts off the server's text. The returned mail remains: it quotes the customer, whose words must not decide anything. */
+/* Returns the mail server's explanation at the start of a bounce, and leaves the returned original mail in *body.
+ * The original is excluded because it quotes the customer, whose words must not affect how the bounce is classified. */
 static Text explanation_cut(Text *body)
 {
         Text explanation = *body, rest = *body, line;
@@ -64,7 +66,8 @@ static Text explanation_cut(Text *body)
         return text_cut(explanation, EXPLANATION_BYTES_MAX);
 }
 
-/* Servers indent the returned headers, or put a summary of their own before them. */
+/* Returns the address or ID in a header of the returned original mail. Every line is searched, because servers
+ * indent those headers or put their own summary before them. */
 static Text returned_value(Text returned, const char *name, Arena *arena)
 {
         for (Text line; text_split(&returned, '\n', &line);) {
@@ -73,7 +76,7 @@ static Text returned_value(Text returned, const char *name, Arena *arena)
                 if (name_len == 0)
                         continue;
                 line = text_from_offset(line, name_len);
-                if (!marker_occurs(line, "@")) /* folded */
+                if (!marker_occurs(line, "@")) /* The header is folded, and its value is on the next line. */
                         (void)text_split(&returned, '\n', &line);
                 Text value = header_id(text_trim(line), false);
                 return value.data ? text_repair(value, arena) : TEXT_NONE;
@@ -84,7 +87,8 @@ static Text returned_value(Text returned, const char *name, Arena *arena)
 static void plain_read(const MailHeaders *headers, Text explanation, Text returned, Arena *arena, MailMessage *m)
 {
         Text listed = first_address(headers, "X-Failed-Recipients", arena), status = mail_status_find(explanation);
-        /* An out-of-office reply has a null sender too, and can quote anything. */
+        /* An empty Return-Path alone does not prove a bounce: an out-of-office reply has one too, and can quote
+         * anything. */
         bool is_from_server = marker_prefix(m->from, DAEMONS) ||
                               (text_is(header_find(headers, "Return-Path"), "<>") &&
                                (!m->from.data || (status.data && marker_occurs(m->subject, FAILURE))));
@@ -101,7 +105,8 @@ static void plain_read(const MailHeaders *headers, Text explanation, Text return
         m->blame = mail_blame(status, explanation, true, arena);
 }
 
-/* The envelope sender is our reply address, and may be all that the provider has not redacted. */
+/* Reads a spam complaint (abuse feedback report). Its Original-Mail-From is closedloopd's reply address, which may
+ * be the only identifier that the provider has not redacted. */
 static void feedback_read(Text report, Arena *arena, MailMessage *m)
 {
         const MailHeaders fields = headers_read(&report, arena);

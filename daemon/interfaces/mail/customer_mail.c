@@ -11,7 +11,8 @@ enum {
         MARKS_BYTES_MAX = 16
 };
 
-/* All that a reply can quote: the conversation so far, and the words around the links. */
+/* Returns all text that a reply may be quoting: the conversation so far, and the labels of the links in the messages
+ * to the customer. */
 static Text known_text(const Txn *tx, const Subject *s, const CustomerHistory *h)
 {
         const Language *language = customer_language(tx->config, s->response);
@@ -23,12 +24,13 @@ static Text known_text(const Txn *tx, const Subject *s, const CustomerHistory *h
                         buffer_putf(&b, TEXT_F "\n", TEXT_ARG(h->events[i].event.note));
         for (Message m = MESSAGE_CUSTOMER_RECEIVED; is_for_customer(m); m++)
                 buffer_putf(&b, "%s\n", phrase(language, wording_customer_label(m)));
-        buffer_put_literal(&b, "See the progress\n"); /* the English label up to 0.6.0 */
+        buffer_put_literal(&b, "See the progress\n"); /* Mail sent by version 0.6.0 or earlier has this label. */
         buffer_put(&b, text_from(phrase(language, PHRASE("Stop these messages"))));
         return buffer_text(&b);
 }
 
-/* The subject counts if it is none that we sent, or if there is nothing else. */
+/* Returns the text that the customer wrote, without quotes and links. The subject is included if it does not occur
+ * in `known`, or if the body has no new text. */
 static Text words_of(const Txn *tx, const MailMessage *mail, Text known)
 {
         const Channel *channel = tx->config->customers.channel;

@@ -16,7 +16,8 @@ enum {
         REQUEST_SECONDS_MAX = 60,
 };
 
-/* Oldest first, so that "undo" follows what it undoes. Graph requires the sort property to lead the filter. */
+/* Returns the query string that lists new or unread messages. The oldest come first, so that an "undo" is processed
+ * after the reply that it undoes. Graph requires the filter to begin with the sort property. */
 static Text list_query(const MailReader *r, Arena *arena)
 {
         char buffer[ISO8601_BYTES];
@@ -27,7 +28,8 @@ static Text list_query(const MailReader *r, Arena *arena)
                 TEXT("%20or%20isRead%20eq%20false)&$orderby=receivedDateTime&$select=id,receivedDateTime&$top=100"));
 }
 
-/* True if Graph responded, with whatever status. Of a larger body the first MAIL_BYTES_MAX bytes are returned. */
+/* Sends a request. Returns true if Graph responded, with any HTTP status. The response body is truncated to
+ * MAIL_BYTES_MAX. */
 static bool request(MailReader *r, const char *method, Text url, const char *json, Arena *arena, HttpResponse *ret)
 {
         const InboxAccess *inbox = &r->config->inbox;
@@ -77,7 +79,8 @@ static Text message_url(const MailReader *r, Text id, Arena *arena)
         return arena_join(arena, r->config->inbox.graph, TEXT("/messages/"), sink_url(arena, id));
 }
 
-/* A message that somebody has moved or deleted needs no mark. */
+/* Updates or deletes a listed message. A 404 counts as success, because somebody may have moved or deleted the
+ * message. */
 static bool message_change(MailReader *r, uint32_t uid, const char *method, const char *json, Arena *arena)
 {
         HttpResponse response;
@@ -119,7 +122,8 @@ static int tries_of(const MailReader *r, Text id)
         return 0;
 }
 
-/* Reads the pages before anything is marked, because each mark shifts the offsets in the next links. */
+/* Lists up to LISTED_MAX messages into r->listed. All pages are read before any message is marked, because marking a
+ * message shifts the offsets in the links to further pages. */
 static bool messages_list(MailReader *r)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -149,7 +153,8 @@ static bool messages_list(MailReader *r)
         return true;
 }
 
-/* A failure that concerns only this message must not hold up the others. */
+/* Downloads a message into r->mail. A failure that affects only this message is counted in m->tries and returns
+ * true, so that it does not block the other messages. */
 static bool message_fetch(MailReader *r, ListedMail *m)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -191,7 +196,8 @@ bool graph_step(MailReader *r, Arena *scratch)
         return true;
 }
 
-/* An empty update of a message that does not exist changes nothing; a 403 shows that write access is missing. */
+/* Write access is tested by an empty update of a message that does not exist. That changes nothing, and a 403 shows
+ * that the permission is missing. */
 bool graph_probe(MailReader *r, Arena *scratch)
 {
         HttpResponse response;

@@ -7,8 +7,9 @@
 
 #include "reader.h"
 
-/* Marks the mail that was taken, then fetches the next one. */
+/* Marks the previously processed message as read, or deletes it, and then fetches the next message. */
 bool graph_step(MailReader *r, Arena *scratch);
+/* Marks the processed message r->taken as read, or deletes it if the inbox is configured to. */
 bool graph_mark_taken(MailReader *r, Arena *scratch);
 /* Checks read and write access without changing a message. */
 bool graph_probe(MailReader *r, Arena *scratch);

@@ -49,7 +49,8 @@ static bool hosts_differ(const Config *config)
         return config->customers.url.data && !is_same(host_of_url(config->customers.url), host_of_url(config->web.url));
 }
 
-/* Proxies and load balancers drop or change the port, so it counts only where the names are the same. */
+/* Proxies and load balancers drop or change the port, so ports are compared only if the staff's and the customers'
+ * URLs have the same host name. */
 static bool is_customers(const Config *config, Host host)
 {
         const Host customers = host_of_url(config->customers.url);

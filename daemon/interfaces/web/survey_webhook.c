@@ -56,14 +56,16 @@ static const char *hmac_check(const SourceWebhook *webhook, Text key, const WebR
                        : WRONG_SIGNATURE;
 }
 
-/* Svix, on which the standard is based, has its own names for the same headers. */
+/* Returns the header "webhook-NAME", or "svix-NAME" if the sender uses the names of Svix, on which Standard Webhooks
+ * is based. */
 static Text standard_header(const WebRequest *r, const char *name)
 {
         const char *prefix = web_header(r, "webhook-signature").data ? "webhook" : "svix";
         return web_header(r, arena_textf(r->arena, "%s-%s", prefix, name).data);
 }
 
-/* The header has several signatures while the sender rotates its secret. */
+/* Verifies a Standard Webhooks signature and its timestamp. While the sender rotates its secret, the header has
+ * several signatures, and one match is enough. */
 static const char *standard_check(const SourceWebhook *webhook, Text key, const WebRequest *r, WallTime now)
 {
         const Text id = standard_header(r, "id"), timestamp = standard_header(r, "timestamp");
@@ -85,7 +87,8 @@ static const char *standard_check(const SourceWebhook *webhook, Text key, const 
         return NULL;
 }
 
-/* A token in a URL is tried as written too, because people paste a "+" without escaping it. */
+/* Verifies a token in the header or in the query string. A token in the query string is compared both decoded and as
+ * written, because people paste a "+" without escaping it. */
 static const char *token_check(const SourceWebhook *webhook, Text key, const WebRequest *r)
 {
         Text token = web_header(r, webhook->header.data ?: "Authorization"), query = r->query, word;
@@ -107,7 +110,7 @@ const char *survey_webhook_check(const SourceWebhook *webhook, const WebRequest 
                          : webhook->scheme == WEBHOOK_TOKEN  ? token_check(webhook, key, r)
                                                              : hmac_check(webhook, key, r);
                 if (reason != WRONG_SIGNATURE && webhook->scheme != WEBHOOK_TOKEN)
-                        break; /* another key would not help */
+                        break; /* The request succeeded, or failed in a way that another key cannot change. */
         }
         return reason;
 }

@@ -10,17 +10,19 @@ struct Press {
         const Backend *backend;
         Arena *arena;
         ReplyRoute route;
-        WallTime pressed_at; /* unset: now */
-        void (*done)(Press *p); /* may be called at once */
+        WallTime pressed_at; /* The time of the press; unset means now. */
+        void (*done)(Press *p); /* Called at the end, possibly before the call that passed the press returns. */
         void *userdata;
 
-        MessageReply reply; /* the result; said is NULL if the button was not one of ours */
+        MessageReply reply; /* The result. reply.said is NULL if the button was not one of closedloopd's. */
         Config *config;
         Request q;
 };
 
-/* value: "spoke+TOKEN@ana". A press that is repeated with the same id is recorded once. */
+/* Records the action of the pressed button, and then calls p->done. `value` has the form "spoke+TOKEN@ana". A press
+ * that is repeated with the same `id` is recorded once. */
 void press_take(Press *p, Text value, Text id);
+/* Does the same for the first action of a Slack block_actions payload. */
 void press_take_slack(Press *p, const JsonValue *block_actions);
-/* At shutdown, for a press whose done() will never be called. */
+/* Releases the configuration reference of a press whose done() will never be called, at shutdown. */
 void press_abandon(Press *p);

@@ -13,9 +13,10 @@
 typedef struct SlackSocket SlackSocket;
 
 SlackSocket *slack_socket_new(sd_event *event, const Backend *backend);
-void slack_socket_configure(SlackSocket *s);          /* after a reload */
-const char *slack_socket_state(const SlackSocket *s); /* why presses are not received; NULL if they are */
-SlackSocket *slack_socket_free(SlackSocket *s);       /* after the backend's threads have stopped */
+void slack_socket_configure(SlackSocket *s);          /* Applies the current configuration. Call it after a reload. */
+/* Returns the error that prevents button presses from being received, or NULL if there is none. */
+const char *slack_socket_state(const SlackSocket *s);
+SlackSocket *slack_socket_free(SlackSocket *s);       /* Call it only after the backend's threads have stopped. */
 
-/* Opens and closes one connection. Blocks. */
+/* Tests the channel's Socket Mode settings by opening and closing one connection. The call blocks. */
 bool slack_socket_probe(const Channel *channel, Arena *arena, Text *reterr_message);

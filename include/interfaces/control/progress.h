@@ -1,16 +1,19 @@
-/* progress.h - a status line on standard error for a long command. It appears after half a second, and only on a terminal.
+/* progress.h - shows a progress line on standard error during a long command. The line appears after half a second,
+ * and only on a terminal.
  * Owns:    one thread from progress_begin() to progress_end().
- * Called:  progress_set() from any thread, the others from the main one. */
+ * Called:  progress_set() from any thread, the other functions from the main thread. */
 #pragma once
 
 #include <stdint.h>
 
-/* Ends the previous phase. unit names what is counted: "records". Both strings must outlive the phase. */
+/* Starts a new phase, and ends the previous one. `unit` names what is counted, such as "records". Both strings must
+ * outlive the phase. */
 void progress_begin(const char *label, const char *unit);
-void progress_begin_file(const char *label, const char *path); /* shows the size of a file that is being written */
+/* Starts a phase whose progress is the size of the file being written at `path`. */
+void progress_begin_file(const char *label, const char *path);
 
-/* With a total the line shows a percentage, without one (0) the count. */
+/* Updates the progress. The line shows a percentage, or the count if `total` is 0. */
 void progress_set(int64_t done, int64_t total);
 
-/* Erases the line. */
+/* Ends the phase and erases the progress line. */
 void progress_end(void);

@@ -5,5 +5,5 @@
 
 typedef void (*FormDataVisitor)(void *userdata, Text name, Text value);
 
-/* Calls visit() for each field that is no file. False: the body is malformed or cut off. */
+/* Calls visit() for each field except file uploads. Returns false if the body is malformed or truncated. */
 bool form_data_read(Text content_type, Text body, Arena *arena, FormDataVisitor visit, void *userdata);

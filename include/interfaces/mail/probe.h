@@ -5,7 +5,7 @@
 #include "base/notice.h"
 #include "config/config.h"
 
-bool inbox_is_polled(const InboxAccess *inbox); /* over IMAP or Graph */
+bool inbox_is_polled(const InboxAccess *inbox); /* Returns whether the inbox is fetched over IMAP or Microsoft Graph. */
 
 /* On failure *reterr_notice classifies the fault and *reterr_detail has the server's error text. */
 bool inbox_probe(const Config *config, Arena *arena, NoticeId *reterr_notice, Text *reterr_detail);

@@ -5,11 +5,12 @@
 #include "config/source_webhook.h"
 #include "web/web.h"
 
-/* NULL if the sender knows a secret. Otherwise the reason, a constant that is safe to log. */
+/* Verifies the request's signature or token. Returns NULL if it matches a configured secret, and otherwise a
+ * constant error text that is safe to log. */
 const char *survey_webhook_check(const SourceWebhook *webhook, const WebRequest *r, WallTime now);
 
-/* It has a signature or token, right or wrong. */
+/* Returns whether the request carries a signature or token, valid or not. */
 bool survey_webhook_has_credential(const SourceWebhook *webhook, const WebRequest *r);
 
-/* Formbricks' test of the URL, which is no response. */
+/* Returns whether the request is Formbricks' connection test, which contains no survey response. */
 bool survey_webhook_is_ping(const WebRequest *r);
