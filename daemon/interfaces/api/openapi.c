@@ -29,7 +29,7 @@ static const struct {
 };
 
 /* Adds the parameter's type, limits, description and choices to the open schema object. */
-static void schema_write(JsonWriter *w, const Parameter *p, Text choices)
+static void parameter_schema_write(JsonWriter *w, const Parameter *p, Text choices)
 {
         const bool is_integer = p->type >= PARAMETER_NUMBER && p->type <= PARAMETER_LIMIT;
         json_members(w, J_WORD("type", is_integer                    ? "integer"
@@ -58,7 +58,7 @@ static void parameter_write(JsonWriter *w, const Parameter *p, Text name, const 
         json_members(w, J_TEXT("name", name), J_WORD("in", place),
                      J_BOOL("required", p->is_required || p->type == PARAMETER_CASE));
         json_field_open(w, "schema", '{');
-        schema_write(w, p, text_from(p->choices));
+        parameter_schema_write(w, p, text_from(p->choices));
         json_close(w, '}');
         json_close(w, '}');
 }
@@ -89,7 +89,7 @@ static void responses_write(JsonWriter *w, const Command *c)
         json_close(w, '}');
 }
 
-static void body_write(JsonWriter *w, const Command *c)
+static void request_body_write(JsonWriter *w, const Command *c)
 {
         static const char *const NESTING[] = { "requestBody", "content", "application/json", "schema" };
         for (size_t i = 0; i < COUNT_OF(NESTING); i++)
@@ -105,7 +105,7 @@ static void body_write(JsonWriter *w, const Command *c)
         for (const Parameter *p = c->parameters; p->member; p++)
                 if (!api_is_in_path(p)) {
                         json_field_open(w, p->member, '{');
-                        schema_write(w, p, text_from(p->choices));
+                        parameter_schema_write(w, p, text_from(p->choices));
                         json_close(w, '}');
                 }
         for (size_t i = 0; i <= COUNT_OF(NESTING); i++)
@@ -142,7 +142,7 @@ static void operation_write(JsonWriter *w, const Command *c)
         if (c->is_action)
                 json_members(w, J_RAW("requestBody", text_from(ACTION_BODY)));
         else if (is_post)
-                body_write(w, c);
+                request_body_write(w, c);
         responses_write(w, c);
         json_close(w, '}');
 }
@@ -169,7 +169,7 @@ static void path_write(JsonWriter *w, const Command *first)
 
 /* Writes a property of the Act schema, with the choices of all actions that have the field. Does nothing unless
  * `field` belongs to the first of those actions, so that each property is written once. */
-static void field_write(JsonWriter *w, const Parameter *field)
+static void action_property_write(JsonWriter *w, const Parameter *field)
 {
         Buffer choices = buffer_in(w->buffer->arena);
         const Parameter *first = NULL;
@@ -186,7 +186,7 @@ static void field_write(JsonWriter *w, const Parameter *field)
         if (first != field || field->is_operand || field->excluded & INTERFACE_API)
                 return;
         json_field_open(w, field->member, '{');
-        schema_write(w, &common, buffer_text(&choices));
+        parameter_schema_write(w, &common, buffer_text(&choices));
         json_close(w, '}');
 }
 
@@ -206,7 +206,7 @@ static void action_schema_write(JsonWriter *w)
         json_close(w, '}');
         EACH_ACTION (c)
                 for (const Parameter *p = c->parameters; p->member; p++)
-                        field_write(w, p);
+                        action_property_write(w, p);
         json_close(w, '}');
         json_close(w, '}');
 }

@@ -15,12 +15,12 @@ static void press_end(Press *p)
         p->done(p);
 }
 
-static void on_confirmed(Request *q)
+static void on_confirmation_queued(Request *q)
 {
         press_end(q->userdata);
 }
 
-static void confirm_run(Request *q, Session *session, WallTime now)
+static void confirmation_enqueue(Request *q, Session *session, WallTime now)
 {
         const Press *p = q->userdata;
         const MessageReply *r = &p->reply;
@@ -37,14 +37,14 @@ static bool needs_confirmation(const Press *p)
                                                 r->kind == REPLY_NO_ANSWER || r->kind >= REPLY_MARK_YES);
 }
 
-static void on_reply(MessageReply *r)
+static void on_reply_step_done(MessageReply *r)
 {
         Press *p = r->userdata;
         if (!r->said && r->case_number > 0) {
                 message_reply_act(r);
         } else if (r->said && needs_confirmation(p)) {
-                request_init(&p->q, p->backend, p->arena, on_confirmed, p);
-                request_update(&p->q, confirm_run);
+                request_init(&p->q, p->backend, p->arena, on_confirmation_queued, p);
+                request_update(&p->q, confirmation_enqueue);
         } else {
                 press_end(p);
         }
@@ -66,7 +66,7 @@ void press_take(Press *p, Text value, Text id)
                 .address = value,
                 .sent_at = p->pressed_at,
                 .key = arena_join(p->arena, chat, TEXT(" "), id, TEXT(" "), kind, TEXT(" "), token),
-                .done = on_reply,
+                .done = on_reply_step_done,
                 .userdata = p,
         };
         if (p->reply.person && message_reply_choose(&p->reply, kind))

@@ -66,7 +66,7 @@ struct SlackSocket {
 
 /* ---- Connecting, outside the event loop ---- */
 
-static void attempt_run(SlackAttempt *a, const atomic_bool *is_cancelled)
+static void connection_attempt_run(SlackAttempt *a, const atomic_bool *is_cancelled)
 {
         const Channel *channel = a->channel;
         const HttpRequest request = {
@@ -100,7 +100,7 @@ static void attempt_run(SlackAttempt *a, const atomic_bool *is_cancelled)
                                        TEXT_ARG(error));
 }
 
-static void attempt_clear(SlackAttempt *a)
+static void connection_attempt_clear(SlackAttempt *a)
 {
         (void)websocket_free(a->socket);
         (void)config_unref(a->config);
@@ -111,7 +111,7 @@ static void attempt_clear(SlackAttempt *a)
 bool slack_socket_probe(const Channel *channel, Arena *arena, Text *reterr_message)
 {
         SlackAttempt a = { .arena = arena, .channel = channel };
-        attempt_run(&a, NULL);
+        connection_attempt_run(&a, NULL);
         if (!a.socket) {
                 *reterr_message = sink_log(arena, a.error);
                 return false;
@@ -135,7 +135,7 @@ static void envelope_free(SlackSocket *s, SlackEnvelope *e)
 
 /* Acknowledges the envelope, unless the action could not be stored. Without an acknowledgement, Slack shows the user
  * that the press failed. */
-static void on_press(Press *p)
+static void on_press_done(Press *p)
 {
         SlackEnvelope *e = p->userdata;
         if (e->socket && !p->reply.is_put_off) {
@@ -149,12 +149,12 @@ static void on_press(Press *p)
 
 /* Processes the button press in an envelope, and takes ownership of the arena. A payload without a closedloopd
  * button is only acknowledged. */
-static void envelope_take(SlackSocket *s, WebSocket *socket, Text id, const JsonValue *payload, Arena *arena)
+static void envelope_process(SlackSocket *s, WebSocket *socket, Text id, const JsonValue *payload, Arena *arena)
 {
         SlackEnvelope *e = arena_new_of(arena, SlackEnvelope);
         *e = (SlackEnvelope){ .owner = s, .next = s->envelopes, .socket = socket, .id = id };
         e->press = (Press){
-                .backend = s->backend, .arena = arena, .route = REPLIES_BY_EVENT, .done = on_press, .userdata = e
+                .backend = s->backend, .arena = arena, .route = REPLIES_BY_EVENT, .done = on_press_done, .userdata = e
         };
         s->envelopes = e;
         s->envelope_count++;
@@ -177,7 +177,7 @@ static void app_free(SlackSocket *s, SlackApp *app)
         while (*at != app)
                 at = &(*at)->next;
         *at = app->next;
-        attempt_clear(&app->attempt);
+        connection_attempt_clear(&app->attempt);
         (void)socket_close(s, app->socket);
         (void)socket_close(s, app->draining);
         (void)sd_event_source_disable_unref(app->timer);
@@ -185,7 +185,7 @@ static void app_free(SlackSocket *s, SlackApp *app)
         free(app);
 }
 
-static void app_schedule(const SlackApp *app, Span delay)
+static void app_schedule_connect(const SlackApp *app, Span delay)
 {
         must(sd_event_source_set_time_relative(app->timer, (uint64_t)delay.us) >= 0);
         must(sd_event_source_set_enabled(app->timer, SD_EVENT_ONESHOT) >= 0);
@@ -193,7 +193,7 @@ static void app_schedule(const SlackApp *app, Span delay)
 
 /* Records a connection failure and schedules a retry. Buttons do not work while the app is disconnected, so the
  * delay is at most a minute, or an hour if Slack has sent Retry-After. */
-static void app_fail(SlackApp *app, Text error, Span retry_after)
+static void app_record_failure_and_retry(SlackApp *app, Text error, Span retry_after)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         Text name = app->channel->name, shown = sink_log(arena, error);
@@ -205,7 +205,7 @@ static void app_fail(SlackApp *app, Text error, Span retry_after)
         Span delay = retry_after.us > 0 ? retry_after : retry_pause(app->failures);
         Span delay_max = retry_after.us > 0 ? SPAN_HOUR : SPAN_MINUTE;
         app->failures++;
-        app_schedule(app, (Span){ MIN_OF(delay.us, delay_max.us) });
+        app_schedule_connect(app, (Span){ MIN_OF(delay.us, delay_max.us) });
 }
 
 /* Schedules a new connection. Slack replaces connections every few hours, so a disconnect is reported as an error
@@ -218,12 +218,13 @@ static void app_reconnect(SlackApp *app, Text reason)
         if (!mono_before(clock_mono(), app->stable_at))
                 app->failures = 0;
         if (text_is(reason, "link_disabled")) {
-                app_fail(app, TEXT("link_disabled (turn Socket Mode on in the app's settings)"), SPAN_ZERO);
+                app_record_failure_and_retry(app, TEXT("link_disabled (turn Socket Mode on in the app's settings)"),
+                                             SPAN_ZERO);
         } else if (app->failures >= QUICK_RECONNECTS_MAX) {
-                app_fail(app, reason, SPAN_ZERO);
+                app_record_failure_and_retry(app, reason, SPAN_ZERO);
         } else {
                 app->failures++;
-                app_schedule(app, SPAN_ZERO);
+                app_schedule_connect(app, SPAN_ZERO);
         }
 }
 
@@ -242,7 +243,7 @@ static void on_text(void *userdata, WebSocket *socket, Text text)
         } else if (text_is(type, "disconnect") && socket == app->socket) {
                 app_reconnect(app, json_text(json_get(root, TEXT("reason"))));
         } else if (id.data && app->owner->envelope_count < ENVELOPES_MAX) {
-                envelope_take(app->owner, socket, id, json_get(root, TEXT("payload")), steal(arena));
+                envelope_process(app->owner, socket, id, json_get(root, TEXT("payload")), steal(arena));
         }
 }
 
@@ -259,7 +260,7 @@ static void on_close(void *userdata, WebSocket *socket, const char *reason)
                 app_reconnect(app, text_from(reason));
 }
 
-static void app_adopt(SlackApp *app, WebSocket *socket)
+static void app_switch_to_socket(SlackApp *app, WebSocket *socket)
 {
         (void)socket_close(app->owner, app->draining);
         app->draining = app->socket;
@@ -271,13 +272,13 @@ static void app_adopt(SlackApp *app, WebSocket *socket)
                 on_close(app, socket, strerror(-r));
 }
 
-static void on_thread(void *userdata)
+static void connection_job_run(void *userdata)
 {
         SlackApp *app = userdata;
-        attempt_run(&app->attempt, &app->owner->is_cancelled);
+        connection_attempt_run(&app->attempt, &app->owner->is_cancelled);
 }
 
-static void on_attempt(void *userdata)
+static void on_connection_job_done(void *userdata)
 {
         SlackApp *app = userdata;
         SlackAttempt *a = &app->attempt;
@@ -286,13 +287,13 @@ static void on_attempt(void *userdata)
                 return;
         }
         if (a->socket)
-                app_adopt(app, steal(a->socket));
+                app_switch_to_socket(app, steal(a->socket));
         else
-                app_fail(app, a->error, a->retry_after);
-        attempt_clear(a);
+                app_record_failure_and_retry(app, a->error, a->retry_after);
+        connection_attempt_clear(a);
 }
 
-static int on_timer(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
+static int on_connect_timer(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
 {
         SlackApp *app = userdata;
         SlackSocket *s = app->owner;
@@ -300,18 +301,18 @@ static int on_timer(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *
                 return 0;
         int r = s->thread ? 0 : job_thread_new(s->event, "slack", 0, &s->thread);
         if (r < 0) {
-                app_fail(app, text_from(strerror(-r)), SPAN_ZERO);
+                app_record_failure_and_retry(app, text_from(strerror(-r)), SPAN_ZERO);
                 return 0;
         }
         app->attempt =
                 (SlackAttempt){ .arena = arena_new(4096), .config = config_ref(app->config), .channel = app->channel };
-        job_thread_add(s->thread, (Job){ on_thread, on_attempt, app });
+        job_thread_add(s->thread, (Job){ connection_job_run, on_connection_job_done, app });
         return 0;
 }
 
 /* ---- configuration ----------------------------------------------------------------------------------------------- */
 
-static SlackApp *app_for(SlackSocket *s, const Channel *channel)
+static SlackApp *app_find_or_create(SlackSocket *s, const Channel *channel)
 {
         for (SlackApp *app = s->apps; app; app = app->next)
                 if (app->channel && text_equal(app->channel->app_token.value, channel->app_token.value) &&
@@ -320,7 +321,7 @@ static SlackApp *app_for(SlackSocket *s, const Channel *channel)
         SlackApp *app = calloc(1, sizeof(*app));
         must(app != NULL);
         *app = (SlackApp){ .owner = s, .next = s->apps };
-        must(sd_event_add_time(s->event, &app->timer, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_timer, app) >= 0);
+        must(sd_event_add_time(s->event, &app->timer, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_connect_timer, app) >= 0);
         s->apps = app;
         return app;
 }
@@ -333,12 +334,12 @@ void slack_socket_configure(SlackSocket *s)
                 const Channel *channel = &config->channels[i];
                 if (channel->app_token.value.len == 0)
                         continue;
-                SlackApp *app = app_for(s, channel);
+                SlackApp *app = app_find_or_create(s, channel);
                 (void)config_unref(app->config);
                 app->config = config_ref(config);
                 app->channel = channel;
                 app->failures = 0;
-                app_schedule(app, SPAN_ZERO);
+                app_schedule_connect(app, SPAN_ZERO);
         }
         for (SlackApp *app = s->apps, *next; app; app = next) {
                 next = app->next;

@@ -64,7 +64,7 @@ WebSocket *websocket_free(WebSocket *ws)
 
 /* ---- handshake --------------------------------------------------------------------------------------------------- */
 
-static curl_socket_t on_socket(void *userdata, curlsocktype purpose UNUSED, struct curl_sockaddr *address)
+static curl_socket_t on_open_socket(void *userdata, curlsocktype purpose UNUSED, struct curl_sockaddr *address)
 {
         WebSocket *ws = userdata;
         char text[ADDRESS_BYTES];
@@ -73,7 +73,7 @@ static curl_socket_t on_socket(void *userdata, curlsocktype purpose UNUSED, stru
                                : socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-static bool may_continue(const Handshake *h)
+static bool handshake_may_continue(const Handshake *h)
 {
         return !(h->is_cancelled && *h->is_cancelled) && mono_before(clock_mono(), h->deadline);
 }
@@ -92,11 +92,11 @@ static Text connection_open(const Handshake *h, const Channel *channel, Text ori
         SET(ws->easy, CURLOPT_NOSIGNAL, 1L);
         SET(ws->easy, CURLOPT_QUICK_EXIT, 1L);
         SET(ws->easy, CURLOPT_ERRORBUFFER, ws->error);
-        SET(ws->easy, CURLOPT_OPENSOCKETFUNCTION, on_socket);
+        SET(ws->easy, CURLOPT_OPENSOCKETFUNCTION, on_open_socket);
         SET(ws->easy, CURLOPT_OPENSOCKETDATA, ws);
         must(curl_multi_add_handle(ws->multi, ws->easy) == CURLM_OK);
         int running, queued;
-        while (curl_multi_perform(ws->multi, &running) == CURLM_OK && running > 0 && may_continue(h))
+        while (curl_multi_perform(ws->multi, &running) == CURLM_OK && running > 0 && handshake_may_continue(h))
                 (void)curl_multi_poll(ws->multi, NULL, 0, CANCEL_CHECK_MS, NULL);
         const CURLMsg *done = curl_multi_info_read(ws->multi, &queued);
         CURLcode code = done ? done->data.result : CURLE_OPERATION_TIMEDOUT;
@@ -114,7 +114,7 @@ static Text connection_open(const Handshake *h, const Channel *channel, Text ori
 static bool handshake_wait(const Handshake *h, short events)
 {
         (void)poll(&(struct pollfd){ .fd = h->ws->socket, .events = events }, 1, CANCEL_CHECK_MS);
-        return may_continue(h);
+        return handshake_may_continue(h);
 }
 
 /* Sends the request and returns the response's headers, or an absent text on failure. Reads byte by byte, so that a
@@ -201,7 +201,7 @@ WebSocket *websocket_connect(const Channel *channel, Text url, const atomic_bool
 
 /* ---- frames ------------------------------------------------------------------------------------------------------ */
 
-static ssize_t transfer_result(wslay_event_context_ptr frames, CURLcode code, size_t count)
+static ssize_t curl_result_to_wslay(wslay_event_context_ptr frames, CURLcode code, size_t count)
 {
         if (code == CURLE_OK && count > 0)
                 return (ssize_t)count;
@@ -209,24 +209,25 @@ static ssize_t transfer_result(wslay_event_context_ptr frames, CURLcode code, si
         return -1;
 }
 
-static ssize_t on_receive(wslay_event_context_ptr frames, uint8_t *data, size_t size, int flags UNUSED, void *userdata)
+static ssize_t socket_read_for_wslay(wslay_event_context_ptr frames, uint8_t *data, size_t size, int flags UNUSED,
+                                     void *userdata)
 {
         WebSocket *ws = userdata;
         size_t count = 0;
         CURLcode code = ws->reads_left-- > 0 ? curl_easy_recv(ws->easy, data, size, &count) : CURLE_AGAIN;
-        return transfer_result(frames, code, count);
+        return curl_result_to_wslay(frames, code, count);
 }
 
-static ssize_t on_send(wslay_event_context_ptr frames, const uint8_t *data, size_t size, int flags UNUSED,
-                       void *userdata)
+static ssize_t socket_write_for_wslay(wslay_event_context_ptr frames, const uint8_t *data, size_t size,
+                                      int flags UNUSED, void *userdata)
 {
         const WebSocket *ws = userdata;
         size_t count = 0;
         CURLcode code = curl_easy_send(ws->easy, data, size, &count);
-        return transfer_result(frames, code, count);
+        return curl_result_to_wslay(frames, code, count);
 }
 
-static int on_mask(wslay_event_context_ptr frames UNUSED, uint8_t *mask, size_t size, void *userdata UNUSED)
+static int frame_mask_generate(wslay_event_context_ptr frames UNUSED, uint8_t *mask, size_t size, void *userdata UNUSED)
 {
         return RAND_bytes(mask, (int)size) == 1 ? 0 : -1;
 }
@@ -284,9 +285,9 @@ static int on_ping_timer(sd_event_source *source, uint64_t usec UNUSED, void *us
 int websocket_start(WebSocket *ws, sd_event *event, WebSocketHandler handler)
 {
         static const struct wslay_event_callbacks callbacks = {
-                .recv_callback = on_receive,
-                .send_callback = on_send,
-                .genmask_callback = on_mask,
+                .recv_callback = socket_read_for_wslay,
+                .send_callback = socket_write_for_wslay,
+                .genmask_callback = frame_mask_generate,
                 .on_msg_recv_callback = on_message,
         };
         ws->handler = handler;

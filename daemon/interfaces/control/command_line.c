@@ -2,7 +2,7 @@
 
 #include "control/help.h"
 
-static bool option_reject(Request *q, Text name)
+static bool unknown_option_reject(Request *q, Text name)
 {
         Suggestion nearest = suggestion_for(arena_join(q->arena, TEXT("--"), name));
         nearest.distance = suggestion_for(name).distance;
@@ -13,7 +13,7 @@ static bool option_reject(Request *q, Text name)
                                               suggestion_text(&nearest, q->arena)));
 }
 
-static bool word_reject(Request *q, Text word)
+static bool extra_argument_reject(Request *q, Text word)
 {
         return request_misused(q,
                                arena_textf(q->arena, "unexpected argument \"" TEXT_F "\"%s", TEXT_ARG(word),
@@ -43,7 +43,7 @@ static bool option_read(Request *q, const Text *words, size_t count, size_t *at,
         (void)text_split(&value, '=', &name);
         const Parameter *p = arguments_option(q, name);
         if (!p)
-                return option_reject(q, name);
+                return unknown_option_reject(q, name);
         if (parameter_is_flag(p) && value.data)
                 return request_misused(q,
                                        arena_textf(q->arena, "option \"--" TEXT_F "\" takes no value", TEXT_ARG(name)));
@@ -75,7 +75,8 @@ bool command_line_read(Request *q, const Text *words, size_t count)
                 if (is_short || text_starts(words[i], TEXT("--")))
                         (void)option_read(q, words, count, &i, &unused, &repeated);
                 else
-                        (void)(operand->member ? arguments_set(q, operand++, words[i]) : word_reject(q, words[i]));
+                        (void)(operand->member ? arguments_set(q, operand++, words[i])
+                                               : extra_argument_reject(q, words[i]));
         }
         const Text fault = q->warning;
         q->warning = TEXT_NONE;

@@ -26,7 +26,7 @@ static Text first_word_of(const Command *c)
         return (Text){ c->name, strcspn(c->name, " ") };
 }
 
-static bool begins_with(const Command *c, Text word)
+static bool cli_command_has_first_word(const Command *c, Text word)
 {
         return c->interfaces & COMMAND_LINE_INTERFACES && text_equal(first_word_of(c), word);
 }
@@ -34,7 +34,7 @@ static bool begins_with(const Command *c, Text word)
 bool command_word_is_known(Text first_word)
 {
         EACH_COMMAND (c)
-                if (begins_with(c, first_word))
+                if (cli_command_has_first_word(c, first_word))
                         return true;
         return false;
 }
@@ -66,7 +66,7 @@ Text command_usage(const Command *c, bool is_wrapped, Arena *arena)
         return buffer_text(&b);
 }
 
-static void entry_put(Buffer *b, Text term, Text meaning, size_t column)
+static void term_and_description_put(Buffer *b, Text term, Text meaning, size_t column)
 {
         buffer_putf(b, "  %-*s", (int)column - 2, term.data);
         if (term.len >= column - 2)
@@ -82,13 +82,13 @@ static void overview_put(Buffer *b, bool lists_all)
                 buffer_put_literal(b, "\nCommon commands:\n");
         for (size_t i = 0; i < COUNT_OF(COMMON) && !lists_all; i++) {
                 const Command *c = command_get(COMMON[i]);
-                entry_put(b, text_from(c->name), command_summary(c), SUMMARY_COLUMN);
+                term_and_description_put(b, text_from(c->name), command_summary(c), SUMMARY_COLUMN);
         }
         for (CommandGroup group = 0; group < GROUP_MAX && lists_all; group++) {
                 buffer_putf(b, "\n%s:\n", GROUP_TITLES[group]);
                 EACH_COMMAND (c)
                         if (c->group == group && c->interfaces & COMMAND_LINE_INTERFACES)
-                                entry_put(b, text_from(c->name), command_summary(c), SUMMARY_COLUMN);
+                                term_and_description_put(b, text_from(c->name), command_summary(c), SUMMARY_COLUMN);
         }
         buffer_put_literal(b, "\n\"closedloopctl help COMMAND\" explains a command and its options.\n");
         if (!lists_all)
@@ -114,7 +114,7 @@ static void example_put(Buffer *b, const Command *c)
         buffer_put_char(b, '\n');
 }
 
-static void command_put(Buffer *b, const Command *c)
+static void command_help_put(Buffer *b, const Command *c)
 {
         const char *heading = "\nOptions:\n";
         buffer_putf(b, "%susage: closedloopctl %s\n\n", b->len > 0 ? "\n" : "", command_usage(c, true, b->arena).data);
@@ -125,10 +125,10 @@ static void command_put(Buffer *b, const Command *c)
                         continue;
                 buffer_put(b, text_from(steal(heading)));
                 const Text choices = p->choices && p->placeholder ? parameter_choices(p, b->arena) : TEXT_NONE;
-                entry_put(b, parameter_usage(p, b->arena),
-                          arena_join(b->arena, text_from(p->about), choices.data ? TEXT(". Values: ") : TEXT(""),
-                                     choices),
-                          OPTION_COLUMN);
+                term_and_description_put(b, parameter_usage(p, b->arena),
+                                         arena_join(b->arena, text_from(p->about),
+                                                    choices.data ? TEXT(". Values: ") : TEXT(""), choices),
+                                         OPTION_COLUMN);
         }
         example_put(b, c);
 }
@@ -139,10 +139,10 @@ bool help_put(Buffer *b, Text topic)
         if (!topic.data || text_is(topic, "all"))
                 overview_put(b, topic.data != NULL);
         else if (exact)
-                command_put(b, exact);
+                command_help_put(b, exact);
         EACH_COMMAND (c)
-                if (c != exact && begins_with(c, topic))
-                        command_put(b, c);
+                if (c != exact && cli_command_has_first_word(c, topic))
+                        command_help_put(b, c);
         return b->len > 0;
 }
 

@@ -40,7 +40,7 @@ static void line_draw(int64_t seconds)
         fprintf(stderr, "\r%s...%s (%d:%02d) ", progress.label, amount, (int)(seconds / 60), (int)(seconds % 60));
 }
 
-static void *progress_run(void *userdata UNUSED)
+static void *redraw_thread_run(void *userdata UNUSED)
 {
         const MonoTime start = clock_mono();
         bool is_drawn = false;
@@ -61,7 +61,7 @@ void progress_begin(const char *label, const char *unit)
         progress.label = label;
         progress.unit = unit;
         progress.stop_fd = isatty(STDERR_FILENO) ? eventfd(0, EFD_CLOEXEC) : -1;
-        if (progress.stop_fd >= 0 && pthread_create(&progress.thread, NULL, progress_run, NULL) != 0) {
+        if (progress.stop_fd >= 0 && pthread_create(&progress.thread, NULL, redraw_thread_run, NULL) != 0) {
                 (void)close(progress.stop_fd);
                 progress.stop_fd = -1;
         }

@@ -11,7 +11,7 @@ enum {
         SEARCHED_MAX = 4,
 };
 
-static size_t candidates_collect(const MailMessage *mail, Text ret[static REPLY_ADDRESSES_MAX])
+static size_t tagged_addresses_collect(const MailMessage *mail, Text ret[static REPLY_ADDRESSES_MAX])
 {
         const Text ids[] = { mail->failed_id, mail->failed_reply_to, mail->in_reply_to };
         size_t count = 0;
@@ -30,7 +30,7 @@ typedef struct ReplyTag {
         int count;
 } ReplyTag;
 
-static Addressee person_try(const Person *person, const ReplyTag *tags, size_t count, Text key)
+static Addressee signature_match_person(const Person *person, const ReplyTag *tags, size_t count, Text key)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
         for (const ReplyTag *tag = tags; person && tag < tags + count; tag++)
@@ -48,7 +48,7 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Text addresses[REPLY_ADDRESSES_MAX] = { 0 };
         ReplyTag tags[REPLY_ADDRESSES_MAX] = { 0 };
-        const size_t address_count = candidates_collect(mail, addresses);
+        const size_t address_count = tagged_addresses_collect(mail, addresses);
         size_t count = 0;
         bool has_tag = false;
         for (size_t i = 0; i < address_count; i++) {
@@ -62,14 +62,14 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
         }
         const Text key = session_reply_key(session);
         static const Person CUSTOMER = { .id = { CUSTOMER_SIGNER, sizeof(CUSTOMER_SIGNER) - 1 } };
-        *ret = person_try(likely, tags, count, key);
+        *ret = signature_match_person(likely, tags, count, key);
         if (!ret->person) {
-                *ret = person_try(&CUSTOMER, tags, count, key);
+                *ret = signature_match_person(&CUSTOMER, tags, count, key);
                 ret->is_customer = ret->person != NULL;
         }
         for (size_t i = 0; !ret->person && count > 0 && i < roster->person_count; i++)
-                *ret = person_try(roster_person(roster, roster->persons[i].id, now), tags,
-                                  MIN_OF(count, (size_t)SEARCHED_MAX), key);
+                *ret = signature_match_person(roster_person(roster, roster->persons[i].id, now), tags,
+                                              MIN_OF(count, (size_t)SEARCHED_MAX), key);
         if (!ret->person && !likely && !mail->is_report && mail->from.data) {
                 const Txn tx = txn_new(session, arena, now);
                 const int r = customer_case_of_address(&tx, mail->from, &ret->case_number);

@@ -33,7 +33,7 @@ static const char TAGS[] = "[external]|[extern]|[ext]|[externo]|[externe]|[exter
 static const char REPLY_PREFIXES[] = "re:|re :|aw:|antw:|res:|rv:|fw:|fwd:|wg:|tr:|tr :|enc:|رد:";
 
 /* Skips punctuation, and symbols such as a warning sign. */
-static Text decoration_skip(Text text)
+static Text leading_symbols_skip(Text text)
 {
         for (Text rest = text; rest.len > 0; text = rest) {
                 uint32_t code = text_next(&rest).code;
@@ -51,7 +51,8 @@ Text banner_skip(Text body, Arena *scratch)
         for (size_t i = 0; i < BANNER_LINES_MAX && text_split(&rest, '\n', &line); i++) {
                 line = text_trim(line);
                 size_t tag = marker_prefix(line, TAGS);
-                Text words = decoration_skip(text_fold(scratch, text_cut(text_from_offset(line, tag), LINE_BYTES_MAX)));
+                Text words =
+                        leading_symbols_skip(text_fold(scratch, text_cut(text_from_offset(line, tag), LINE_BYTES_MAX)));
                 bool is_banner = (marker_prefix(words, OPENINGS) && marker_occurs(words, TOPICS) &&
                                   marker_occurs(words, MAIL_WORDS)) ||
                                  text_is(words, "external") || marker_prefix(words, LABELS) ||

@@ -20,7 +20,7 @@ static const char DELAY[] = "delay|warning only|will retry|will be retried|will 
 static const char FINAL[] = "permanent|given up|giving up|gave up|for good|expired";
 
 /* Returns the address in a recipient field, such as "ana@example.com" from "rfc822; <ana@example.com>". */
-static Text recipient_of(const MailHeaders *fields, const char *name, Arena *arena)
+static Text recipient_field_parse(const MailHeaders *fields, const char *name, Arena *arena)
 {
         Text value = header_find(fields, name), type;
         if (!text_split(&value, ';', &type))
@@ -38,17 +38,18 @@ static Text first_address(const MailHeaders *headers, const char *name, Arena *a
 
 /* Reads the first failed recipient of a delivery status notification. "Action: failed" is final even with a 4.x.x
  * status, because the server has stopped retrying. */
-static void notification_read(Text report, Text explanation, Arena *arena, MailMessage *m)
+static void delivery_status_read(Text report, Text explanation, Arena *arena, MailMessage *m)
 {
         for (size_t i = 0; i <= RECIPIENTS_MAX && report.data && !m->has_failed; i++) {
                 MailHeaders fields = headers_read(&report, arena);
                 if (!text_is(header_word(header_find(&fields, "Action"), arena), "failed"))
                         continue;
-                Text original = recipient_of(&fields, "Original-Recipient", arena);
+                Text original = recipient_field_parse(&fields, "Original-Recipient", arena);
                 Text diagnostic = header_find(&fields, "Diagnostic-Code");
                 diagnostic.len = MIN_OF(diagnostic.len, (size_t)EXPLANATION_BYTES_MAX);
                 m->has_failed = true;
-                m->failed_recipient = original.data ? original : recipient_of(&fields, "Final-Recipient", arena);
+                m->failed_recipient =
+                        original.data ? original : recipient_field_parse(&fields, "Final-Recipient", arena);
                 m->status = mail_status_find(header_find(&fields, "Status"));
                 m->blame = mail_blame(m->status, diagnostic.data ? diagnostic : explanation, true, arena);
         }
@@ -56,7 +57,7 @@ static void notification_read(Text report, Text explanation, Arena *arena, MailM
 
 /* Returns the mail server's explanation at the start of a bounce, and leaves the returned original mail in *body.
  * The original is excluded because it quotes the customer, whose words must not affect how the bounce is classified. */
-static Text explanation_cut(Text *body)
+static Text server_explanation_split(Text *body)
 {
         Text explanation = *body, rest = *body, line;
         while (text_split(&rest, '\n', &line) &&
@@ -68,7 +69,7 @@ static Text explanation_cut(Text *body)
 
 /* Returns the address or ID in a header of the returned original mail. Every line is searched, because servers
  * indent those headers or put their own summary before them. */
-static Text returned_value(Text returned, const char *name, Arena *arena)
+static Text returned_header_find(Text returned, const char *name, Arena *arena)
 {
         for (Text line; text_split(&returned, '\n', &line);) {
                 line = text_trim(line);
@@ -84,7 +85,8 @@ static Text returned_value(Text returned, const char *name, Arena *arena)
         return TEXT_NONE;
 }
 
-static void plain_read(const MailHeaders *headers, Text explanation, Text returned, Arena *arena, MailMessage *m)
+static void plain_text_bounce_read(const MailHeaders *headers, Text explanation, Text returned, Arena *arena,
+                                   MailMessage *m)
 {
         Text listed = first_address(headers, "X-Failed-Recipients", arena), status = mail_status_find(explanation);
         /* An empty Return-Path alone does not prove a bounce: an out-of-office reply has one too, and can quote
@@ -100,14 +102,14 @@ static void plain_read(const MailHeaders *headers, Text explanation, Text return
         m->is_report = m->has_failed || is_delay;
         if (!m->has_failed)
                 return;
-        m->failed_recipient = listed.data ? listed : returned_value(returned, "to:", arena);
+        m->failed_recipient = listed.data ? listed : returned_header_find(returned, "to:", arena);
         m->status = status;
         m->blame = mail_blame(status, explanation, true, arena);
 }
 
 /* Reads a spam complaint (abuse feedback report). Its Original-Mail-From is closedloopd's reply address, which may
  * be the only identifier that the provider has not redacted. */
-static void feedback_read(Text report, Arena *arena, MailMessage *m)
+static void spam_report_read(Text report, Arena *arena, MailMessage *m)
 {
         const MailHeaders fields = headers_read(&report, arena);
         m->is_spam_report = text_is(header_word(header_find(&fields, "Feedback-Type"), arena), "abuse");
@@ -116,20 +118,20 @@ static void feedback_read(Text report, Arena *arena, MailMessage *m)
 
 void bounce_read(const MailHeaders *headers, const MailBody *body, Arena *arena, MailMessage *m)
 {
-        Text returned = text_cut(body->text, MAIL_TEXT_BYTES_MAX), explanation = explanation_cut(&returned);
+        Text returned = text_cut(body->text, MAIL_TEXT_BYTES_MAX), explanation = server_explanation_split(&returned);
         if (body->returned.data)
                 returned = body->returned;
         m->is_report = body->report.data || body->feedback.data;
         if (body->feedback.data)
-                feedback_read(body->feedback, arena, m);
+                spam_report_read(body->feedback, arena, m);
         else if (m->is_report)
-                notification_read(body->report, explanation, arena, m);
+                delivery_status_read(body->report, explanation, arena, m);
         else
-                plain_read(headers, explanation, returned, arena, m);
+                plain_text_bounce_read(headers, explanation, returned, arena, m);
         if (!m->is_report)
                 return;
-        m->failed_id = returned_value(returned, "message-id:", arena);
-        const Text reply_to = returned_value(returned, "reply-to:", arena);
+        m->failed_id = returned_header_find(returned, "message-id:", arena);
+        const Text reply_to = returned_header_find(returned, "reply-to:", arena);
         if (reply_to.data)
                 m->failed_reply_to = reply_to;
 }

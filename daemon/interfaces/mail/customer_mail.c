@@ -13,7 +13,7 @@ enum {
 
 /* Returns all text that a reply may be quoting: the conversation so far, and the labels of the links in the messages
  * to the customer. */
-static Text known_text(const Txn *tx, const Subject *s, const CustomerHistory *h)
+static Text quotable_text_collect(const Txn *tx, const Subject *s, const CustomerHistory *h)
 {
         const Language *language = customer_language(tx->config, s->response);
         Buffer b = buffer_in(tx->arena);
@@ -31,7 +31,7 @@ static Text known_text(const Txn *tx, const Subject *s, const CustomerHistory *h
 
 /* Returns the text that the customer wrote, without quotes and links. The subject is included if it does not occur
  * in `known`, or if the body has no new text. */
-static Text words_of(const Txn *tx, const MailMessage *mail, Text known)
+static Text customer_text_extract(const Txn *tx, const MailMessage *mail, Text known)
 {
         const Channel *channel = tx->config->customers.channel;
         const Text subject = subject_own_text(mail->subject, &(bool){ false });
@@ -56,7 +56,8 @@ int customer_mail_read(Txn *tx, const MailMessage *mail, int64_t case_number, Cu
         const Text from = is_theirs ? TEXT("")
                                     : arena_join(tx->arena, TEXT(OTHER_SENDER_MARK),
                                                  mail->from.data ? mail->from : TEXT("?"), TEXT("] "));
-        const Text words = arena_join(tx->arena, from, words_of(tx, mail, known_text(tx, &s, &history)));
+        const Text words =
+                arena_join(tx->arena, from, customer_text_extract(tx, mail, quotable_text_collect(tx, &s, &history)));
         const Text kept = text_cut(words, REQUEST_TEXT_BYTES_MAX - MARKS_BYTES_MAX);
         subject_done(&s);
         *ret = (CustomerMail){

@@ -18,7 +18,7 @@ enum {
 
 /* Returns the query string that lists new or unread messages. The oldest come first, so that an "undo" is processed
  * after the reply that it undoes. Graph requires the filter to begin with the sort property. */
-static Text list_query(const MailReader *r, Arena *arena)
+static Text list_query_string(const MailReader *r, Arena *arena)
 {
         char buffer[ISO8601_BYTES];
         const WallTime from = r->position.next > 0 ? (WallTime){ r->position.next * SPAN_SECOND.us } : clock_wall();
@@ -30,7 +30,8 @@ static Text list_query(const MailReader *r, Arena *arena)
 
 /* Sends a request. Returns true if Graph responded, with any HTTP status. The response body is truncated to
  * MAIL_BYTES_MAX. */
-static bool request(MailReader *r, const char *method, Text url, const char *json, Arena *arena, HttpResponse *ret)
+static bool graph_request_send(MailReader *r, const char *method, Text url, const char *json, Arena *arena,
+                               HttpResponse *ret)
 {
         const InboxAccess *inbox = &r->config->inbox;
         const HttpRequest http = {
@@ -54,7 +55,7 @@ static bool request(MailReader *r, const char *method, Text url, const char *jso
         return true;
 }
 
-static bool refusal(MailReader *r, const HttpResponse *response, Arena *arena)
+static bool session_fail_with_http_error(MailReader *r, const HttpResponse *response, Arena *arena)
 {
         const JsonValue *root = NULL;
         (void)json_read_in(arena, response->body, &root);
@@ -81,17 +82,20 @@ static Text message_url(const MailReader *r, Text id, Arena *arena)
 
 /* Updates or deletes a listed message. A 404 counts as success, because somebody may have moved or deleted the
  * message. */
-static bool message_change(MailReader *r, uint32_t uid, const char *method, const char *json, Arena *arena)
+static bool message_update_or_delete(MailReader *r, uint32_t uid, const char *method, const char *json, Arena *arena)
 {
         HttpResponse response;
-        return request(r, method, message_url(r, r->listed[uid - 1].graph_id, arena), json, arena, &response) &&
-               (response.status / 100 == 2 || response.status == 404 || refusal(r, &response, arena));
+        return graph_request_send(r, method, message_url(r, r->listed[uid - 1].graph_id, arena), json, arena,
+                                  &response) &&
+               (response.status / 100 == 2 || response.status == 404 ||
+                session_fail_with_http_error(r, &response, arena));
 }
 
 bool graph_mark_taken(MailReader *r, Arena *scratch)
 {
         bool deletes = r->config->inbox.deletes && !r->keeps;
-        if (!message_change(r, r->taken, deletes ? "DELETE" : "PATCH", deletes ? NULL : "{\"isRead\":true}", scratch))
+        if (!message_update_or_delete(r, r->taken, deletes ? "DELETE" : "PATCH", deletes ? NULL : "{\"isRead\":true}",
+                                      scratch))
                 return false;
         r->taken = 0;
         return true;
@@ -103,10 +107,10 @@ static bool page_fetch(MailReader *r, Text url, Arena *arena, const JsonValue **
         url = url_resolve_same_origin(r->config->inbox.graph, url, arena); /* the request carries the access token */
         if (!url.data)
                 return session_fail(&r->session, MAIL_FAULT_REFUSED, TEXT("@odata.nextLink leads to another server"));
-        if (!request(r, "GET", url, NULL, arena, &response))
+        if (!graph_request_send(r, "GET", url, NULL, arena, &response))
                 return false;
         if (response.status != 200)
-                return refusal(r, &response, arena);
+                return session_fail_with_http_error(r, &response, arena);
         if (json_read_in(arena, response.body, ret) != JSON_FAULT_NONE ||
             json_type(json_get(*ret, TEXT("value"))) != JSON_ARRAY)
                 return session_fail(&r->session, MAIL_FAULT_UNREACHABLE,
@@ -114,7 +118,7 @@ static bool page_fetch(MailReader *r, Text url, Arena *arena, const JsonValue **
         return true;
 }
 
-static int tries_of(const MailReader *r, Text id)
+static int failed_fetch_count(const MailReader *r, Text id)
 {
         for (size_t i = 0; i < r->listed_count; i++)
                 if (text_equal(r->listed[i].graph_id, id))
@@ -131,7 +135,7 @@ static bool messages_list(MailReader *r)
         ListedMail listed[LISTED_MAX];
         uint32_t count = 0;
         Text url = arena_join(arena, inbox->graph, TEXT("/mailFolders/"), inbox->folder, TEXT("/messages?"),
-                              list_query(r, arena));
+                              list_query_string(r, arena));
         for (int pages = 0; url.data && count < LISTED_MAX && pages < PAGES_MAX; pages++) {
                 const JsonValue *page = NULL;
                 if (!page_fetch(r, url, arena, &page))
@@ -139,7 +143,7 @@ static bool messages_list(MailReader *r)
                 for (JsonWalk w = json_walk(json_get(page, TEXT("value"))); count < LISTED_MAX && json_next(&w);
                      count++) {
                         Text id = json_text(json_get(w.value, TEXT("id")));
-                        listed[count] = (ListedMail){ count + 1, tries_of(r, id), id };
+                        listed[count] = (ListedMail){ count + 1, failed_fetch_count(r, id), id };
                         (void)wall_parse(json_text(json_get(w.value, TEXT("receivedDateTime"))),
                                          &listed[count].graph_received_at, &(bool){ false });
                 }
@@ -159,11 +163,11 @@ static bool message_fetch(MailReader *r, ListedMail *m)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         HttpResponse response;
-        if (!request(r, "GET", arena_join(arena, message_url(r, m->graph_id, arena), TEXT("/$value")), NULL, arena,
-                     &response))
+        if (!graph_request_send(r, "GET", arena_join(arena, message_url(r, m->graph_id, arena), TEXT("/$value")), NULL,
+                                arena, &response))
                 return false;
         if (response.status == 401 || response.status == 403 || response.status == 429 || response.status > 500)
-                return refusal(r, &response, arena);
+                return session_fail_with_http_error(r, &response, arena);
         if (response.status == 200 && response.body.len > 0) {
                 r->mail = response.body;
                 r->uid = m->uid;
@@ -186,7 +190,7 @@ bool graph_step(MailReader *r, Arena *scratch)
         for (; !r->mail.data && r->broken == 0 && r->listed_next < r->listed_count; r->listed_next++) {
                 ListedMail *m = &r->listed[r->listed_next];
                 if (m->tries >= MAIL_TRIES_MAX) {
-                        if (!message_change(r, m->uid, "PATCH", set_aside, scratch))
+                        if (!message_update_or_delete(r, m->uid, "PATCH", set_aside, scratch))
                                 return false;
                         r->broken = m->uid;
                 } else if (!message_fetch(r, m)) {
@@ -202,6 +206,6 @@ bool graph_probe(MailReader *r, Arena *scratch)
 {
         HttpResponse response;
         return messages_list(r) &&
-               request(r, "PATCH", message_url(r, TEXT("AAAA"), scratch), "{}", scratch, &response) &&
-               (response.status != 403 || refusal(r, &response, scratch));
+               graph_request_send(r, "PATCH", message_url(r, TEXT("AAAA"), scratch), "{}", scratch, &response) &&
+               (response.status != 403 || session_fail_with_http_error(r, &response, scratch));
 }

@@ -5,7 +5,7 @@
 
 static const char FOLDER_KEY[] = "inbox_folder", NEXT_KEY[] = "inbox_next";
 
-static void load_run(Request *q, Session *session, WallTime now)
+static void position_load(Request *q, Session *session, WallTime now)
 {
         StoredPosition *p = q->userdata;
         Txn tx = txn_new(session, q->arena, now);
@@ -13,7 +13,7 @@ static void load_run(Request *q, Session *session, WallTime now)
                 (void)request_fail(q, ERROR_IO, "could not read the database");
 }
 
-static void save_run(Request *q, Session *session, WallTime now)
+static void position_save(Request *q, Session *session, WallTime now)
 {
         const StoredPosition *p = q->userdata;
         Txn tx = txn_new(session, session_scratch(session), now);
@@ -26,12 +26,12 @@ static void save_run(Request *q, Session *session, WallTime now)
                 (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 
-static void on_stored(Request *q)
+static void on_load_or_save_done(Request *q)
 {
         StoredPosition *p = q->userdata;
         if (q->error != 0)
                 p->value = (MailPosition){ 0 };
-        else if (q->run == load_run)
+        else if (q->run == position_load)
                 p->is_loaded = true;
         p->arena = arena_free(p->arena);
 }
@@ -39,7 +39,7 @@ static void on_stored(Request *q)
 static Request *request_begin(StoredPosition *p, const Backend *backend)
 {
         p->arena = arena_new(1024);
-        request_init(&p->q, backend, p->arena, on_stored, p);
+        request_init(&p->q, backend, p->arena, on_load_or_save_done, p);
         return &p->q;
 }
 
@@ -48,7 +48,7 @@ bool stored_position_sync(StoredPosition *p, const Backend *backend, Mailbox *ma
         if (p->arena)
                 return p->is_applied;
         if (!p->is_loaded) {
-                request_query(request_begin(p, backend), load_run);
+                request_query(request_begin(p, backend), position_load);
                 return false;
         }
         MailPosition *current = mailbox_position(mailbox);
@@ -57,7 +57,7 @@ bool stored_position_sync(StoredPosition *p, const Backend *backend, Mailbox *ma
         p->is_applied = true;
         if (current->folder != p->value.folder || current->next != p->value.next) {
                 p->value = *current;
-                request_update(request_begin(p, backend), save_run);
+                request_update(request_begin(p, backend), position_save);
         }
         return true;
 }

@@ -9,7 +9,7 @@ typedef struct Host {
         int64_t port; /* 0: not given */
 } Host;
 
-static Host host_read(Text authority)
+static Host host_parse(Text authority)
 {
         Host host = { TEXT("") };
         Text port;
@@ -29,7 +29,7 @@ static Host host_of_url(Text url)
 {
         Text rest = url_origin(url), scheme;
         (void)text_split(&rest, '/', &scheme);
-        Host host = host_read(text_from_offset(rest, rest.len > 0));
+        Host host = host_parse(text_from_offset(rest, rest.len > 0));
         host.port = host.port ?: default_port(url);
         return host;
 }
@@ -39,40 +39,43 @@ static bool has_same_name(Host a, Host b)
         return a.name.len > 0 && a.name.len == b.name.len && strncasecmp(a.name.data, b.name.data, a.name.len) == 0;
 }
 
-static bool is_same(Host a, Host b)
+static bool has_same_name_and_port(Host a, Host b)
 {
         return has_same_name(a, b) && a.port == b.port;
 }
 
-static bool hosts_differ(const Config *config)
+static bool customers_have_own_host(const Config *config)
 {
-        return config->customers.url.data && !is_same(host_of_url(config->customers.url), host_of_url(config->web.url));
+        return config->customers.url.data &&
+               !has_same_name_and_port(host_of_url(config->customers.url), host_of_url(config->web.url));
 }
 
 /* Proxies and load balancers drop or change the port, so ports are compared only if the staff's and the customers'
  * URLs have the same host name. */
-static bool is_customers(const Config *config, Host host)
+static bool is_customer_host(const Config *config, Host host)
 {
         const Host customers = host_of_url(config->customers.url);
-        if (!hosts_differ(config) || is_same(host, host_read(config->web.listen)))
+        if (!customers_have_own_host(config) || has_same_name_and_port(host, host_parse(config->web.listen)))
                 return false;
-        return has_same_name(customers, host_of_url(config->web.url)) ? is_same(host, customers)
+        return has_same_name(customers, host_of_url(config->web.url)) ? has_same_name_and_port(host, customers)
                                                                       : has_same_name(host, customers);
 }
 
-static bool is_staffs(const Config *config, Host host)
+static bool is_staff_host(const Config *config, Host host)
 {
         const Host staff = host_of_url(config->web.url);
-        const bool shares_name = has_same_name(staff, host_read(config->web.listen)) ||
-                                 (hosts_differ(config) && has_same_name(staff, host_of_url(config->customers.url)));
+        const bool shares_name =
+                has_same_name(staff, host_parse(config->web.listen)) ||
+                (customers_have_own_host(config) && has_same_name(staff, host_of_url(config->customers.url)));
         host.port = host.port ?: default_port(config->web.url);
-        return shares_name ? is_same(host, staff) : has_same_name(host, staff);
+        return shares_name ? has_same_name_and_port(host, staff) : has_same_name(host, staff);
 }
 
 bool host_serves_staff(const Config *config, Text host, Text forwarded)
 {
         for (Text one; text_split(&forwarded, ',', &one);)
-                if (is_customers(config, host_read(one)))
+                if (is_customer_host(config, host_parse(one)))
                         return false;
-        return config->web.checks_host ? is_staffs(config, host_read(host)) : !is_customers(config, host_read(host));
+        return config->web.checks_host ? is_staff_host(config, host_parse(host))
+                                       : !is_customer_host(config, host_parse(host));
 }
