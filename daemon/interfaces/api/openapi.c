@@ -28,15 +28,25 @@ static const struct {
         { "503", "the database is unavailable; see Retry-After" },
 };
 
+static bool parameter_is_integer(const Parameter *p)
+{
+        return p->type == PARAMETER_NUMBER || p->type == PARAMETER_CASE || p->type == PARAMETER_LIMIT;
+}
+
+static const char *parameter_json_type(const Parameter *p)
+{
+        if (parameter_is_integer(p))
+                return "integer";
+        if (parameter_is_flag(p))
+                return "boolean";
+        return p->type == PARAMETER_AMOUNT ? "number" : "string";
+}
+
 /* Adds the parameter's type, limits, description and choices to the open schema object. */
 static void parameter_schema_write(JsonWriter *w, const Parameter *p, Text choices)
 {
-        const bool is_integer = p->type >= PARAMETER_NUMBER && p->type <= PARAMETER_LIMIT;
-        json_members(w, J_WORD("type", is_integer                    ? "integer"
-                                       : parameter_is_flag(p)        ? "boolean"
-                                       : p->type == PARAMETER_AMOUNT ? "number"
-                                                                     : "string"));
-        if (is_integer)
+        json_members(w, J_WORD("type", parameter_json_type(p)));
+        if (parameter_is_integer(p))
                 json_field_integer(w, "minimum", 1);
         if (p->max > 0 || p->type == PARAMETER_LIMIT)
                 json_field_integer(w, "maximum", p->max > 0 ? p->max : API_ROWS_MAX);
@@ -66,9 +76,11 @@ static void parameter_write(JsonWriter *w, const Parameter *p, Text name, const 
 static void responses_write(JsonWriter *w, const Command *c)
 {
         const char *schema = c->is_action ? "Done" : c->route.schema;
-        const char *headers = c->id == COMMAND_CASES                  ? HEADER("Link", "the next page, if there is one")
-                              : c->id == COMMAND_CASE || c->is_action ? HEADER("ETag", "for If-Match")
-                                                                      : "{}";
+        const char *headers = "{}";
+        if (c->id == COMMAND_CASES)
+                headers = HEADER("Link", "the next page, if there is one");
+        else if (c->id == COMMAND_CASE || c->is_action)
+                headers = HEADER("ETag", "for If-Match");
         json_field_open(w, "responses", '{');
         json_key(w, "200");
         json_object(w, J_WORD("description", "success"), J_RAW("headers", text_from(headers)),
@@ -125,13 +137,15 @@ static void operation_write(JsonWriter *w, const Command *c)
                      J_TEXT("summary", c->is_action ? TEXT("record an action") : command_summary(c)),
                      J_RAW("tags", arena_textf(arena, "[\"%s\"]", tag)));
         json_field_open(w, "parameters", '[');
-        for (const Parameter *p = c->parameters; p->member; p++)
+        for (const Parameter *p = c->parameters; p->member; p++) {
+                const bool selects_output_format = p->type == PARAMETER_HTML || p->type == PARAMETER_CSV;
+                const bool is_in_query = !is_post && !(p->excluded & INTERFACE_API) && !selects_output_format;
                 if (api_is_in_path(p))
                         parameter_write(w, p, TEXT("number"), "path");
-                else if (!is_post && !(p->excluded & INTERFACE_API) && p->type != PARAMETER_HTML &&
-                         p->type != PARAMETER_CSV)
+                else if (is_in_query)
                         parameter_write(w, p, p->api_name ? text_from(p->api_name) : parameter_name(p, '_', arena),
                                         "query");
+        }
         if (c->is_action || c->id == COMMAND_OPEN)
                 parameter_write(w, &(Parameter){ PARAMETER_TEXT, .about = "the same as key" }, TEXT("Idempotency-Key"),
                                 "header");

@@ -33,8 +33,12 @@ static void confirmation_enqueue(Request *q, Session *session, WallTime now)
 static bool needs_confirmation(const Press *p)
 {
         const MessageReply *r = &p->reply;
-        return p->route == REPLIES_BY_EVENT && (r->is_refused || r->asks_when || r->kind == REPLY_VOICEMAIL ||
-                                                r->kind == REPLY_NO_ANSWER || r->kind >= REPLY_MARK_YES);
+        if (p->route != REPLIES_BY_EVENT)
+                return false;
+        const bool is_attempt = r->kind == REPLY_VOICEMAIL || r->kind == REPLY_NO_ANSWER;
+        const bool marks_customer_message =
+                r->kind == REPLY_MARK_YES || r->kind == REPLY_MARK_NO || r->kind == REPLY_DISMISS;
+        return r->is_refused || r->asks_when || is_attempt || marks_customer_message;
 }
 
 static void on_reply_step_done(MessageReply *r)

@@ -43,9 +43,10 @@ Text parameter_usage(const Parameter *p, Arena *arena)
 {
         const Text name = parameter_name(p, '-', arena);
         const char *value = p->placeholder ? p->placeholder : p->choices;
-        return p->is_operand ? text_from(value)
-                             : arena_textf(arena, "%s%s%s%s", name.len == 1 ? "-" : "--", name.data, value ? " " : "",
-                                           value ? value : "");
+        if (p->is_operand)
+                return text_from(value);
+        const char *dashes = name.len == 1 ? "-" : "--";
+        return arena_textf(arena, "%s%s%s%s", dashes, name.data, value ? " " : "", value ? value : "");
 }
 
 Text command_usage(const Command *c, bool is_wrapped, Arena *arena)

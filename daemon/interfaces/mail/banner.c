@@ -44,6 +44,14 @@ static Text leading_symbols_skip(Text text)
         return text;
 }
 
+/* `words` is a case-folded line without its leading symbols. */
+static bool line_is_banner(Text words)
+{
+        if (marker_prefix(words, OPENINGS) && marker_occurs(words, TOPICS) && marker_occurs(words, MAIL_WORDS))
+                return true;
+        return text_is(words, "external") || marker_prefix(words, LABELS);
+}
+
 Text banner_skip(Text body, Arena *scratch)
 {
         bool is_in_banner = false, is_wrapped = false;
@@ -53,10 +61,7 @@ Text banner_skip(Text body, Arena *scratch)
                 size_t tag = marker_prefix(line, TAGS);
                 Text words =
                         leading_symbols_skip(text_fold(scratch, text_cut(text_from_offset(line, tag), LINE_BYTES_MAX)));
-                bool is_banner = (marker_prefix(words, OPENINGS) && marker_occurs(words, TOPICS) &&
-                                  marker_occurs(words, MAIL_WORDS)) ||
-                                 text_is(words, "external") || marker_prefix(words, LABELS) ||
-                                 (is_wrapped && words.len > 0);
+                bool is_banner = line_is_banner(words) || (is_wrapped && words.len > 0);
                 if (text_starts(line, TEXT(">")))
                         break;
                 if (!is_banner && words.len > 0)

@@ -85,15 +85,22 @@ static Text returned_header_find(Text returned, const char *name, Arena *arena)
         return TEXT_NONE;
 }
 
+static bool is_from_mail_server(const MailHeaders *headers, const MailMessage *m, Text status)
+{
+        if (marker_prefix(m->from, DAEMONS))
+                return true;
+        if (!text_is(header_find(headers, "Return-Path"), "<>"))
+                return false;
+        /* An empty Return-Path alone does not prove a bounce: an out-of-office reply has one too, and can quote
+         * anything. */
+        return !m->from.data || (status.data && marker_occurs(m->subject, FAILURE));
+}
+
 static void plain_text_bounce_read(const MailHeaders *headers, Text explanation, Text returned, Arena *arena,
                                    MailMessage *m)
 {
         Text listed = first_address(headers, "X-Failed-Recipients", arena), status = mail_status_find(explanation);
-        /* An empty Return-Path alone does not prove a bounce: an out-of-office reply has one too, and can quote
-         * anything. */
-        bool is_from_server = marker_prefix(m->from, DAEMONS) ||
-                              (text_is(header_find(headers, "Return-Path"), "<>") &&
-                               (!m->from.data || (status.data && marker_occurs(m->subject, FAILURE))));
+        bool is_from_server = is_from_mail_server(headers, m, status);
         if (!listed.data && !is_from_server)
                 return;
         Text text = arena_join(arena, text_cut(m->subject, EXPLANATION_BYTES_MAX), TEXT("\n"), explanation);

@@ -60,14 +60,14 @@ int customer_mail_read(Txn *tx, const MailMessage *mail, int64_t case_number, Cu
                 arena_join(tx->arena, from, customer_text_extract(tx, mail, quotable_text_collect(tx, &s, &history)));
         const Text kept = text_cut(words, REQUEST_TEXT_BYTES_MAX - MARKS_BYTES_MAX);
         subject_done(&s);
+        const bool is_cut = kept.len < words.len;
+        const Text ellipsis = is_cut || words.len == 0 ? TEXT(" [\u2026]") : TEXT("");
+        const Text paperclip = mail->has_attachment ? TEXT(" [\U0001f4ce]") : TEXT("");
+        const Text sender_channel = is_theirs ? TEXT(CHANNEL_EMAIL) : TEXT(CHANNEL_OTHER_SENDER);
         *ret = (CustomerMail){
-                .note = arena_join(tx->arena, kept,
-                                   kept.len < words.len || words.len == 0 ? TEXT(" [\u2026]") : TEXT(""),
-                                   mail->has_attachment ? TEXT(" [\U0001f4ce]") : TEXT("")),
-                .channel = mail->is_automatic ? TEXT(CHANNEL_AUTOMATIC)
-                           : is_theirs        ? TEXT(CHANNEL_EMAIL)
-                                              : TEXT(CHANNEL_OTHER_SENDER),
-                .is_partial = kept.len < words.len || mail->has_attachment,
+                .note = arena_join(tx->arena, kept, ellipsis, paperclip),
+                .channel = mail->is_automatic ? TEXT(CHANNEL_AUTOMATIC) : sender_channel,
+                .is_partial = is_cut || mail->has_attachment,
         };
         return 0;
 }

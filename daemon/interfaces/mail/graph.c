@@ -61,13 +61,18 @@ static bool session_fail_with_http_error(MailReader *r, const HttpResponse *resp
         (void)json_read_in(arena, response->body, &root);
         const JsonValue *error = json_get(root, TEXT("error"));
         int status = response->status;
-        const char *hint = status == 401   ? " (the scope must be https://graph.microsoft.com/.default)"
-                           : status == 403 ? " (the application needs Mail.ReadWrite for this mailbox)"
-                           : status == 404 ? " (check the mailbox and folder in inbox.graph)"
-                                           : "";
-        MailFault fault = status == 401   ? MAIL_FAULT_LOGIN
-                          : status >= 500 ? MAIL_FAULT_UNREACHABLE
-                                          : MAIL_FAULT_REFUSED;
+        const char *hint = "";
+        MailFault fault = MAIL_FAULT_REFUSED;
+        if (status == 401) {
+                hint = " (the scope must be https://graph.microsoft.com/.default)";
+                fault = MAIL_FAULT_LOGIN;
+        } else if (status == 403) {
+                hint = " (the application needs Mail.ReadWrite for this mailbox)";
+        } else if (status == 404) {
+                hint = " (check the mailbox and folder in inbox.graph)";
+        } else if (status >= 500) {
+                fault = MAIL_FAULT_UNREACHABLE;
+        }
         r->retry_after = response->retry_after;
         return session_fail(&r->session, fault,
                             arena_textf(arena, "HTTP %d " TEXT_F "%s: " TEXT_F, status,

@@ -109,9 +109,12 @@ const char *survey_webhook_check(const SourceWebhook *webhook, const WebRequest 
         const char *reason = WRONG_SIGNATURE;
         for (size_t i = 0; reason && i < COUNT_OF(webhook->keys) && webhook->keys[i].data; i++) {
                 const Text key = webhook->keys[i];
-                reason = webhook->scheme == WEBHOOK_STANDARD ? standard_webhook_check(webhook, key, r, now)
-                         : webhook->scheme == WEBHOOK_TOKEN  ? token_check(webhook, key, r)
-                                                             : hmac_check(webhook, key, r);
+                if (webhook->scheme == WEBHOOK_STANDARD)
+                        reason = standard_webhook_check(webhook, key, r, now);
+                else if (webhook->scheme == WEBHOOK_TOKEN)
+                        reason = token_check(webhook, key, r);
+                else
+                        reason = hmac_check(webhook, key, r);
                 if (reason != WRONG_SIGNATURE && webhook->scheme != WEBHOOK_TOKEN)
                         break; /* The request succeeded, or failed in a way that another key cannot change. */
         }
