@@ -1,4 +1,5 @@
-/* absence_page.c - records and ends the absences of the reader and their team, with a preview of what moves. */
+/* absence_page.c - records and ends the absences of the user and their team, and previews which work would be handed
+ * over. */
 #include <errno.h>
 
 #include "commands/absences.h"
@@ -10,14 +11,14 @@
 #include "visit.h"
 
 enum {
-        ROWS_MAX = 100, /* for each effect */
+        ROWS_MAX = 100, /* The preview lists at most this many items per AbsenceEffect. */
         QUERY_BYTES_MAX = 1000
 };
 
-/* A form that was posted to /me/ comes back on this page if it is invalid. */
+/* The page on which an invalid absence form is shown again if it was posted to /me/. */
 static const PageKind FORM_OF_OWN_PAGE = { absence_page, PAGE_ABSENCE_HTML, "absence" };
 
-/* From the form, or else from the URL. Absent if it is empty. */
+/* Returns a field from the posted form, or else from the URL. An empty field is absent. */
 static Text field_read(const Visit *v, const char *name)
 {
         const Text posted = web_field(v->request, name);
@@ -38,7 +39,8 @@ static AwayArgs form_read(const Visit *v)
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
 
-/* A new form proposes today, or the current absence, so that saving does not shorten it by accident. */
+/* Returns the initial values of the form. The last day is today, or the end of the current absence, so that saving
+ * does not shorten that absence by accident. */
 static AwayArgs form_default(const PageView *p, const Person *person)
 {
         const Absence *current = absence_at(session_absences(p->session), person->id, p->now);
@@ -52,7 +54,8 @@ static void error_show(Visit *v, const char *argument, const AwayArgs *form, con
 {
         if (!form->until.data)
                 visit_error(v, "until", PHRASE("Enter the last day"));
-        else if (v->kind == &FORM_OF_OWN_PAGE) /* it answers 409 with the command's reason */
+        /* A form from /me/ gets HTTP 409 with the command's own reason instead. */
+        else if (v->kind == &FORM_OF_OWN_PAGE)
                 return;
         else if (strcmp(argument, "delegate") == 0)
                 visit_error(v, "to", PHRASE("Choose a colleague"));
@@ -175,7 +178,8 @@ static void on_saved(Request *q)
                                              a->back ? TEXT("&saved=end") : TEXT("&saved=absence")));
 }
 
-/* Preview and Save are buttons of one form. The preview gets a URL, so that reloading and Back work. */
+/* Redirects to the preview's URL. Preview and Save are buttons of one POST form, and the preview needs its own URL
+ * so that Reload and Back work. */
 static void preview_redirect(Visit *v, const AwayArgs *form)
 {
         Arena *arena = v->request->arena;

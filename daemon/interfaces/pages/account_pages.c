@@ -10,10 +10,10 @@
 
 enum {
         PAGE_ROWS = 50,
-        OTHER_CASES_MAX = 5 /* on a case page */
+        OTHER_CASES_MAX = 5 /* The most cases of the same account that a case page lists. */
 };
 
-/* An object for the case, left open. */
+/* Writes a case's list row as a JSON object, which the caller must close. */
 static int row_open(const PageView *p, int64_t number, Arena *scratch)
 {
         ListRow row;
@@ -35,7 +35,7 @@ static int summary_put(const PageView *p, const Account *account, Arena *scratch
         JsonWriter *w = &p->q->json;
         json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money(p, account->value)),
                      J_BOOL("has_more_owners", account->has_more_owners));
-        /* The status and the value say it all, unless they apply to only a part of the revenue. */
+        /* Show the sum of a value class only if the account's status and value do not already imply it. */
         static const char *const PARTS[VALUE_CLASS_MAX] = { "kept_part", "at_risk_part", "lost_part" };
         for (ValueClass i = 0; i < VALUE_CLASS_MAX; i++) {
                 const double sum = account->sums[i];
@@ -144,7 +144,8 @@ static int commitments_write(const PageView *p, const AccountDetails *d)
         return r;
 }
 
-/* Links carry the key, which is short and outlasts the name. */
+/* The account is selected by ?key= or ?name=. Links use the key, which is short and remains valid after the name has
+ * been removed. */
 int account_page(const PageView *p)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
@@ -183,7 +184,8 @@ int page_account_write(const PageView *p, const Case *c)
                 return 0;
         CaseFilter filter =
                 case_list_filter(&(CaseQuery){ p->principal, p->config, { .account = c->account } }, p->q->arena);
-        int r = store_case_exists(store, &filter); /* a link may open this case to somebody who can list none */
+        /* A link may open this case to a user who cannot list any of the account's cases. */
+        int r = store_case_exists(store, &filter);
         if (r <= 0)
                 return r;
         int64_t *open, others = 0;

@@ -8,10 +8,12 @@
 #include "visit.h"
 
 enum {
-        SKIPPED_BYTES_MAX = 2000 /* of the redirect's URL; proxies limit the size of headers */
+        /* The limit for the skipped cases in the redirect's URL, because proxies limit header sizes. */
+        SKIPPED_BYTES_MAX = 2000
 };
 
-/* "12.3-15.1": case numbers, each with the sequence that the list showed. */
+/* Parses a selection such as "12.3-15.1" and appends it to `cases`. Each item is a case number and the sequence
+ * number that the case had when the list was shown. */
 static bool selection_parse(Text rest, SelectedCase *cases, size_t *count)
 {
         Text item, number;
@@ -26,7 +28,7 @@ static bool selection_parse(Text rest, SelectedCase *cases, size_t *count)
         return true;
 }
 
-/* Returns their number; 0 also for a selection that cannot be read. */
+/* Reads the selected cases from the posted form. Returns their number, or 0 if the selection is malformed. */
 static size_t selection_read(const WebRequest *r, SelectedCase *cases)
 {
         const char *field = web_field(r, "all").data ? "all" : "case";
@@ -42,8 +44,8 @@ typedef struct BulkForm {
         Visit *visit;
         Reassignment request;
         SelectedCase cases[REASSIGN_CASES_MAX];
-        Buffer skipped; /* "&skipped=NUMBER:REASON" for the first of those that ... */
-        size_t failed;  /* ... were not reassigned */
+        Buffer skipped; /* "&skipped=NUMBER:REASON" for as many skipped cases as fit. */
+        size_t failed;  /* The number of cases that were skipped. */
 } BulkForm;
 
 static void case_skip(BulkForm *form, int64_t number, Text reason)
@@ -54,7 +56,8 @@ static void case_skip(BulkForm *form, int64_t number, Text reason)
                 buffer_putf(&form->skipped, "&skipped=%lld:" TEXT_F, (long long)number, TEXT_ARG(encoded));
 }
 
-/* Keeps the cases that the reader may list. One that changes hands after this check fails the engine's sequence check. */
+/* Removes the cases that the user may not act on from the selection. If a case changes owner after this check, the
+ * engine's sequence check rejects it. */
 static void access_check(Request *q, Session *session, WallTime now)
 {
         BulkForm *form = q->userdata;
@@ -93,7 +96,7 @@ static int64_t integer_of(const JsonValue *object, const char *key)
         return json_integer(json_get(object, text_from(key)), &value) ? value : 0;
 }
 
-/* The list with the same filters, and the result for bulk_result_write(). */
+/* Returns the URL of the case list with the same filters, plus the result parameters that bulk_result_write() reads. */
 static Text result_url(BulkForm *form, const JsonValue *result)
 {
         Arena *arena = form->visit->request->arena;
@@ -122,7 +125,8 @@ static void on_reassigned(Request *q)
                 const JsonValue *c = cases.value;
                 const Text verdict = json_text(json_get(c, TEXT("result"))),
                            reason = json_text(json_get(c, TEXT("reason")));
-                if (integer_of(result, "refused") == (int64_t)form->request.count) /* the form comes back as it was */
+                /* If every case was refused, show the form again with the reason. */
+                if (integer_of(result, "refused") == (int64_t)form->request.count)
                         v->refused = reason;
                 else if (text_is(verdict, "refused") || text_is(verdict, "changed"))
                         case_skip(form, integer_of(c, "number"), text_is(verdict, "refused") ? reason : TEXT(""));

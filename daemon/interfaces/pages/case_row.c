@@ -1,4 +1,4 @@
-/* case_row.c - one case as a row of any page's list. */
+/* case_row.c - writes one case as a list row, for any page. */
 #include "page_parts.h"
 #include "text/grapheme.h"
 
@@ -28,7 +28,7 @@ int page_wish_write(const PageView *p, const Case *c, Arena *scratch)
         return MIN_OF(count, 0);
 }
 
-/* A message that awaits an answer, and the next call. */
+/* Adds the deadline for answering the customer's message, and the time of the next call. */
 static void pending_write(const PageView *p, const Case *c)
 {
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY), *call = NULL;
@@ -43,13 +43,15 @@ static void pending_write(const PageView *p, const Case *c)
                      J_BOOL("is_appointment", call && call->is_appointment));
 }
 
-/* The amount that a report has counted, or else the account's value and the amount entered at closing. */
+/* Adds the amount that a report has counted for the case. Without one, a user with full access gets the account's
+ * value and the amount entered at closing. */
 static int value_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
         json_field_text(&p->q->json, "counted", page_money(p, row->counted));
         if (row->counted.is_known || !row->is_full) {
-                json_field_text(&p->q->json, "case_value", TEXT_NONE); /* a case page's own would show through */
+                /* Write null, or the template would use the value of the enclosing case page. */
+                json_field_text(&p->q->json, "case_value", TEXT_NONE);
                 return 0;
         }
         const int r = c->measure.value.number > 0 ? 0 : case_value_resolve(session_store(p->session), p->config, c);
@@ -58,7 +60,8 @@ static int value_write(const PageView *p, ListRow *row)
         return r;
 }
 
-/* Exports keep the shorter "Overdue" and "Unresolved". */
+/* Returns the status as pages show it, such as "Call overdue". Exports use row->status, with the shorter "Overdue"
+ * and "Unresolved". */
 static Text status_label(const PageView *p, const ListRow *row)
 {
         if (case_is_unresolved(&row->c, p->now))

@@ -1,5 +1,6 @@
-/* customer_page.c - the page behind the link in a message to the customer. Its forms take a message, a time for the call and the
- * answer to "Is it resolved?", and stop or resume the messages. customer_view.c has what it shows. */
+/* customer_page.c - serves the page that messages to the customer link to. There the customer can send a message,
+ * request a time for the call, answer "Is it resolved?", and stop or resume the messages. customer_view.c produces
+ * the page's data. */
 #include <errno.h>
 
 #include "base/clock.h"
@@ -12,23 +13,23 @@
 #include "visit.h"
 
 enum {
-        REPEAT_MINUTES = 10 /* within which the same message again is a second click */
+        REPEAT_MINUTES = 10 /* An identical message within this time counts as a double click. */
 };
 
 typedef struct CustomerVisit {
         Visit *v;
         Text address_hash;
         bool is_expired;
-        unsigned status;   /* of a form that was refused ... */
-        const char *error; /* ... and why, as a phrase */
-        /* read from the store */
-        bool is_valid; /* the case exists, and its customer still has this address */
+        unsigned status;   /* The HTTP status for a refused form. */
+        const char *error; /* The reason for the refusal, as a PHRASE, or NULL. */
+        /* The remaining members are set when the case is loaded. */
+        bool is_valid; /* The case exists, and its customer still has the link's address. */
         AddressState address_state;
         Case c;
-        WallTime due;        /* the posted time; unset: none, or an invalid one */
-        Text view;           /* JSON */
-        int32_t follows;     /* the event in the conversation that the posted message comes after */
-        bool has_other_zone; /* than the posted form showed, after a hand-over */
+        WallTime due;        /* The posted time for the call; unset if it is missing or invalid. */
+        Text view;           /* The output of customer_view_write(). */
+        int32_t follows;     /* The sequence number of the conversation's last event before the posted message. */
+        bool has_other_zone; /* The time zone has changed since the form was shown, as after a hand-over. */
 } CustomerVisit;
 
 static void visit_load(CustomerVisit *x);
@@ -51,7 +52,8 @@ static void notice_answer(const CustomerVisit *x, unsigned status, const char *n
         visit_answer_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
-/* What was typed comes back in the form that was posted, or in the one for messages if that form is gone. */
+/* Responds with the customer's page. After an error, the typed text is shown again in the form that was posted, or
+ * in the message form if that form is no longer offered. */
 static void page_answer(const CustomerVisit *x)
 {
         Visit *v = x->v;
@@ -104,7 +106,8 @@ static Text comment_read(const Visit *v)
         return customer_links_remove(form_lines(v, "comment"), v->request->arena);
 }
 
-/* key: a second click is the same action. */
+/* Submits the customer's action to the writer. `key` is its idempotency key, so that a double click records one
+ * action. */
 static void form_record(CustomerVisit *x, EventKind kind, WallTime due, Text key)
 {
         Visit *v = x->v;
@@ -184,7 +187,7 @@ static void unsubscribe_run(Request *q, Session *session, WallTime now)
         (void)store_answered(q, session, customer_unsubscribe(session, x->address_hash, number, now));
 }
 
-/* RFC 8058 forbids a redirect. */
+/* Responds directly, because RFC 8058 forbids a redirect after a one-click unsubscription. */
 static void on_unsubscribed(Request *q)
 {
         notice_answer(q->userdata, q->error ? 503 : 200, q->error ? "busy" : "unsubscribed");
@@ -192,7 +195,8 @@ static void on_unsubscribed(Request *q)
 
 /* ---- the request ------------------------------------------------------------------------------------------------ */
 
-/* The posted message itself is skipped if it has just been stored, so that a second click finds what the first did. */
+/* Returns the sequence number of the conversation's last event, or 0. A recently stored copy of the posted message
+ * is skipped, so that a double click gets the same number, and so the same idempotency key. */
 static int32_t predecessor_find(const CustomerVisit *x, const Conversation *all, WallTime now)
 {
         const Text comment = comment_read(x->v);
@@ -250,7 +254,8 @@ static void load_run(Request *q, Session *session, WallTime now)
         (void)store_answered(q, session, r == -ESTALE || r == -ENOENT ? 0 : r);
 }
 
-/* Any link that was ever valid can unsubscribe and resume: after unsubscribing, no newer link comes. */
+/* Handles the request once the case is loaded. Even an expired link can unsubscribe and resume, because a customer
+ * who has unsubscribed receives no newer link. */
 static void on_loaded(Request *q)
 {
         CustomerVisit *x = q->userdata;

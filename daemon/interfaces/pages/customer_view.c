@@ -1,5 +1,6 @@
-/* customer_view.c - what the customer's page says about a case: its progress, the promised dates and the conversation.
- * Whoever has the link reads this, so it has no notes, causes, amounts, scores or contact details. */
+/* customer_view.c - writes the data of the customer's page: the case's progress, the promised dates and the
+ * conversation. Anybody who has the link can read it, so it contains no notes, causes, amounts, scores or contact
+ * details. */
 #include "customer_view.h"
 
 #include "text/outside.h"
@@ -49,7 +50,7 @@ static Text time_text(const Writing *x, WallTime t)
         return wording_time(x->tx->arena, &x->reader, WALL_NONE, t, DAY_NEAR_AT);
 }
 
-/* Absent: they have left, or it is no person. */
+/* Returns the person's name, or absent if `id` is not a current member of staff. */
 static Text name_of(const Writing *x, Text id)
 {
         const Person *person = roster_person(&x->tx->config->roster, id, x->tx->now);
@@ -89,7 +90,8 @@ static void progress_write(const Writing *x)
                      J_TEXT("closed", arena_textf(x->tx->arena, "%lld", (long long)c->closed_at.us)));
 }
 
-/* The earliest promise on a later day than `after`; unset: none. A task that was referred to a colleague is internal. */
+/* Returns the earliest due time of a commitment on a later day than `after`, or unset if there is none. Tasks
+ * referred to colleagues are internal, and are ignored. */
 static WallTime promise_after(const Writing *x, WallTime after)
 {
         const FollowUpList list = x->s->c.follow_ups;
@@ -115,8 +117,8 @@ static void dates_write(const Writing *x)
         json_close(x->w, ']');
 }
 
-/* A mistyped address belongs to a stranger. So a reader sees only what was sent to their address, and what came back while
- * that was the address last written to. */
+/* Returns whether the entry was sent to the customer's current address, or was received while that address was the
+ * last one written to. Other entries are hidden, because a mistyped address belongs to a stranger. */
 static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
 {
         const CustomerHistory *h = &x->all->history;
@@ -128,7 +130,8 @@ static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
         return !sent || customer_address_has_hash(x->tx, x->s, sent->address);
 }
 
-/* The case page calls a message that has failed "not delivered", and its writer relies on that. */
+/* Returns whether the customer's page shows the entry. A staff message that failed is hidden, because the case page
+ * tells its author that it was "not delivered". */
 static bool is_shown(const Writing *x, const ConversationEntry *e)
 {
         const bool is_written = e->kind == CONVERSATION_WRITTEN && e->row->state < DELIVERY_FAILED;

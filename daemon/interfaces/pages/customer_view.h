@@ -1,13 +1,16 @@
-/* customer_view.h - what the customer's page says about a case.
+/* customer_view.h - produces the data about a case that the customer's page shows.
  * Called:  on a reader connection. */
 #pragma once
 
 #include "message/wording.h"
 #include "query/conversation.h"
 
-const Zone *customer_view_zone(const Subject *s, const Config *config); /* of the page's times: the owner's */
-bool customer_view_takes_wish(const Case *c, WallTime now);             /* else what they write is a message */
+/* Returns the time zone in which the page shows times: the owner's, or else the configured default. */
+const Zone *customer_view_zone(const Subject *s, const Config *config);
+/* Returns whether the customer can still request a time for the call. If not, their input is recorded as an ordinary
+ * message. */
+bool customer_view_takes_wish(const Case *c, WallTime now);
 
-/* One JSON object. */
+/* Writes the case's progress, dates and conversation as one JSON object. */
 void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Language *language,
                          JsonWriter *w);

@@ -9,7 +9,7 @@ enum {
 };
 
 typedef struct ListDownload {
-        WebStream stream; /* first, so that its callbacks find the rest */
+        WebStream stream; /* This must be the first member: the callbacks cast it to ListDownload. */
         Visit *visit;
         ListExport export;
         Arena *piece_arena;

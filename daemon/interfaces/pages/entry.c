@@ -1,4 +1,4 @@
-/* entry.c - decides who reads a staff page: the holder of a signed link, or the person who is signed in. */
+/* entry.c - authenticates the user of a staff page, by a signed link or by the login, and dispatches to the page. */
 #include <errno.h>
 
 #include "access/link.h"
@@ -9,7 +9,7 @@
 #include "store/improvements.h"
 #include "visit.h"
 
-/* ---- a new link -------------------------------------------------------------------------------------------------- */
+/* ---- Sending a new link ---- */
 
 static void on_link_sent(Request *q)
 {
@@ -20,7 +20,8 @@ static void on_link_sent(Request *q)
                 visit_redirect(v, TEXT("?sent"));
 }
 
-/* "report/TOKEN?period=month". It is stored with the message, so it omits parameters that may name a customer. */
+/* Returns the relative URL of the expired link, such as "report/TOKEN?period=month". It is stored with the message
+ * that carries the new link, so parameters that may identify a customer are omitted. */
 static Text expired_address(const Visit *v)
 {
         static const char *const PERSONAL[] = { "search", "account", "name", "group" };
@@ -36,7 +37,8 @@ static Text expired_address(const Visit *v)
         return buffer_text(&b);
 }
 
-/* To the person whose the old link was, or to whom the address belongs: only there, and an answer says nothing of it. */
+/* Queues a new link for the holder of the expired link, or for the person with the posted email address. The link
+ * goes only to that person, and the response does not reveal whether they exist. */
 static void link_send_run(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
@@ -54,7 +56,7 @@ static void link_send(Visit *v)
         request_update(&v->q, link_send_run);
 }
 
-/* ---- serving a known reader -------------------------------------------------------------------------------------- */
+/* ---- Serving an authenticated user ---- */
 
 static int lists_probe(Visit *v, Session *session)
 {
@@ -76,7 +78,8 @@ static RequestError error_of(int r)
         return r == -ESTALE ? ERROR_REFUSED : r == -ENOENT ? ERROR_NOT_FOUND : r < 0 ? ERROR_IO : 0;
 }
 
-/* After a restore, the numbers in a link or in a form that was already open may mean something else. */
+/* Loads the data for the navigation bar, and resolves the link. Fails with ERROR_REFUSED if a database restore has
+ * made the link or the posted form stale, because its numbers may now refer to something else. */
 static void resolve_run(Request *q, Session *session, WallTime now)
 {
         Visit *v = q->userdata;
@@ -124,9 +127,9 @@ static void serve(Visit *v)
         request_query(&v->q, resolve_run);
 }
 
-/* ---- turning a reader away --------------------------------------------------------------------------------------- */
+/* ---- Expired links, and redirects to the login ---- */
 
-/* "c/12?seen=3": the page's address without a credential. */
+/* Returns the page's relative URL without a signed token, such as "c/12?seen=3". */
 static Text stable_address(const Visit *v)
 {
         Arena *arena = v->request->arena;
@@ -137,7 +140,8 @@ static Text stable_address(const Visit *v)
                           link_token(TEXT_NONE, &link, arena), query.len > 0 ? TEXT("?") : TEXT(""), query);
 }
 
-/* A form that was not saved comes back: every field, to send it again, and what was typed, to copy it. */
+/* Writes a posted form that could not be saved: all its fields, so that it can be submitted again, and its free
+ * text, so that the user can copy it. */
 static void form_write(const Visit *v, JsonWriter *w)
 {
         Arena *arena = v->request->arena;
@@ -163,7 +167,8 @@ static void lapse_answer(Visit *v, unsigned status, const char *what)
         visit_notice_with(v, status, what, buffer_text(&b));
 }
 
-/* The reader is signed in, or has to be: the link only says which page they want. */
+/* Handles a link that only selects the page, because the login decides who the user is. Sends a signed-in user to
+ * the page's URL without a token, and anybody else to the login. */
 static void relocate(Visit *v)
 {
         if (v->is_signed_in)
@@ -171,7 +176,7 @@ static void relocate(Visit *v)
                                             login_return(v).data ? login_return(v) : stable_address(v)));
         else if (v->request->is_post)
                 lapse_answer(v, 403, "needs_login");
-        else if (login_return(v).data) /* back from the login, but without its cookie */
+        else if (login_return(v).data) /* The user has logged in, but the browser did not keep the cookie. */
                 visit_notice(v, 403, "needs_cookies");
         else
                 visit_redirect(v, login_offer(v, stable_address(v)));
@@ -190,15 +195,15 @@ static void on_located(Request *q)
                 relocate(v);
                 return;
         }
-        v->is_signed_in = false; /* the navigation would be that of the link's holder */
+        v->is_signed_in = false; /* Do not show the navigation bar of the link's holder. */
         visit_serve(q);
 }
 
-/* ---- entering ---------------------------------------------------------------------------------------------------- */
+/* ---- Authentication ---- */
 
 static void language_take(Visit *v, const Person *reader)
 {
-        if (reader && reader->language.len > 0) /* else the browser knows it */
+        if (reader && reader->language.len > 0) /* Otherwise the browser's language stays in effect. */
                 v->language = language_find(reader->language);
 }
 
@@ -232,7 +237,8 @@ static void team_enter(Visit *v, LinkState state)
         }
 }
 
-/* "/c/12", "/digest/7" or "/cases/". */
+/* Parses a URL that has no token, such as "/c/12", "/digest/7" or "/cases/", into v->link. Returns false if the URL
+ * has another form. */
 static bool stable_read(Visit *v)
 {
         const Text path = v->request->path;
@@ -286,7 +292,8 @@ void staff_page_serve(Visit *v)
         }
 }
 
-/* Who is not signed in by the proxy asks for a link with their mail address. */
+/* Signs in the person whom the proxy's header names. Anybody else can request a link by entering their email
+ * address. */
 void start_page_serve(Visit *v)
 {
         const Text address = login_address(v), email = web_field(v->request, "email");

@@ -48,7 +48,8 @@ Text form_lines(const Visit *v, const char *field)
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
 }
 
-/* A commitment is due at the end of the working day, or at midnight if that is less than an hour away. */
+/* Returns the time of day at which a commitment is due: "17:00", or "23:59" if it is due today and it is already
+ * 16:00 or later. */
 static const char *day_end(const Visit *v, Text due)
 {
         WallTime now = clock_wall();
@@ -76,7 +77,8 @@ static void promise_take(Visit *v)
         a->due = due_read(v, "due");
 }
 
-/* In a large company the colleague is typed, by name or address. Anything unknown or ambiguous is left to the command. */
+/* Returns the ID of the colleague whose name or email address was typed, as users do in a large company. Unknown or
+ * ambiguous text is returned unchanged, for the command to check. */
 static Text colleague_id(const Visit *v, Text typed)
 {
         const Roster *roster = &v->config->roster;
@@ -110,7 +112,8 @@ static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
         a->may_quote = web_field(v->request, "may-quote").data != NULL;
 }
 
-/* Absent if it is what the form showed, so that an old form does not revert a colleague's correction. */
+/* Returns the field's value only if the user has changed it from the value in the field `shown`, so that an old form
+ * does not revert a colleague's correction. */
 static Text edit_read(Visit *v, const char *field, const char *shown)
 {
         const Text typed = web_field(v->request, field);
@@ -128,7 +131,7 @@ static void correction_fill(Visit *v, ActionArgs *a)
                 v->action_count = 0; /* nothing to save */
 }
 
-/* An empty cause removes it, unless the form has no such field. */
+/* An empty "cause" field removes the case's cause; a form without that field leaves the cause unchanged. */
 static void amendment_fill(Visit *v, ActionArgs *a)
 {
         closing_fill(v, a, form_field(v, "outcome", NULL));
@@ -138,14 +141,15 @@ static void amendment_fill(Visit *v, ActionArgs *a)
                 v->action_count = 0; /* nothing to save */
 }
 
-/* The choices on the case page. In those about a commitment, its event number follows the result, the form and the field names. */
+/* One action that the case page can post, selected by the field "result". For actions on a commitment, its event
+ * number is appended to the result, the form name and the field names, as in "kept-7". */
 typedef struct FormChoice {
-        const char *results; /* "a|b" */
+        const char *results; /* The values of "result" that select this action, as "a|b". */
         const char *form;
         CommandId command;
-        const char *note, *missing;   /* the field with its text, and the error if that is empty */
-        const char *time;             /* the field with its day or time */
-        const char *channel, *result; /* what is recorded; NULL: phone, and the choice itself */
+        const char *note, *missing;   /* The name of the text field, and the error if a required field is empty. */
+        const char *time;             /* The name of the date or time field. */
+        const char *channel, *result; /* The channel and result to record; NULL means phone, and the posted result. */
 } FormChoice;
 
 static const FormChoice CHOICES[] = {
@@ -153,7 +157,7 @@ static const FormChoice CHOICES[] = {
         { "spoke-earlier", "call-time", COMMAND_CONTACT, NULL, PHRASE("Enter a date and time"), "called-at", NULL,
           "spoke" },
         { "email-replied", "reached", COMMAND_CONTACT, "reply-note", NULL, "at", "email",
-          "customer-replied" }, /* up to 0.3.0 */
+          "customer-replied" }, /* Only pages of version 0.3.0 or earlier post this result. */
         { "voicemail|no-answer|bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at" },
         { "email-sent", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "no-answer" },
         { "email-bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "bounced" },
@@ -186,7 +190,7 @@ static const FormChoice CHOICES[] = {
         { "reopen", "reopen", COMMAND_REOPEN, "reopen-note", PHRASE("Enter a short reason") },
 };
 
-/* The "7" of "kept-7"; empty for other results. */
+/* Returns the commitment's event number in the posted result, such as "7" for "kept-7", or an empty text. */
 static Text choice_event(const Visit *v)
 {
         Text rest = web_field(v->request, "result"), word;
@@ -209,7 +213,7 @@ static const FormChoice *choice_find(const Visit *v)
         return NULL;
 }
 
-/* The field that names a hand-over's new owner; NULL: the routes decide. */
+/* Returns the name of the posted field that holds the new owner, or NULL if none was chosen and the routes decide. */
 static const char *new_owner_field(const Visit *v)
 {
         return text_trim(web_field(v->request, "to-name")).len > 0 ? "to-name"
@@ -262,7 +266,8 @@ static void choice_fill(Visit *v, const FormChoice *choice)
                 a->as = text_from_offset(web_field(v->request, "result"), strlen("mark-"));
 }
 
-/* What follows a contact. Hidden fields are posted too, so a commitment counts only if nothing else was chosen. */
+/* Adds the action that the user chose to follow a contact: a commitment, an appointment or closing. Hidden fields
+ * are posted too, so a typed commitment counts only if nothing else was chosen. */
 static void next_take(Visit *v)
 {
         const Text next = web_field(v->request, "next");
@@ -275,8 +280,9 @@ static void next_take(Visit *v)
                 closing_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
 
-/* A call or a message, with what the customer's reply to the closing question meant. A no comes first, so that the answer
- * counts in the reopened case; but a call at an earlier time cannot follow it. */
+/* Adds a call or a message, and a `mark` action that records whether the customer's reply to "Is it resolved?" meant
+ * yes or no. A no is recorded first, so that the call or message counts in the reopened case. The exception is a
+ * backdated call, which cannot follow the mark. */
 static void answer_take(Visit *v, const FormChoice *choice, Text meaning)
 {
         const bool marks_first = text_is(meaning, "no") && text_trim(web_field(v->request, "at")).len == 0;
@@ -288,6 +294,8 @@ static void answer_take(Visit *v, const FormChoice *choice, Text meaning)
                 ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
 }
 
+/* Returns whether the form records a call or message and also says what the customer's reply to "Is it resolved?"
+ * meant. */
 static bool has_meaning(const Visit *v)
 {
         return choices_have("spoke|message", web_field(v->request, "result")) &&
@@ -318,7 +326,7 @@ static void choice_take(Visit *v)
                 next_take(v);
 }
 
-/* The form's field for the argument that an action was refused for. */
+/* Returns the name of the form field that corresponds to the argument for which an action was refused. */
 static const char *refused_field(const Visit *v, const Request *q)
 {
         const FormChoice *choice = choice_find(v);
@@ -331,8 +339,9 @@ static const char *refused_field(const Visit *v, const Request *q)
         return id == choice->command ? choice_field(v, choice->time) : id == COMMAND_APPOINTMENT ? "next-at" : argument;
 }
 
-/* The same form sent twice is one action. Keys are global, so this one names the case; and it depends on what was entered,
- * so that a form from the browser's history can be sent again with other values. */
+/* Returns the action's idempotency key, so that submitting a form twice records one action. The key includes the
+ * case number, because keys are global. It also includes a hash of the input, so that a form from the browser's
+ * history can be submitted again with other values. */
 static Text action_key(const Visit *v, const Request *q, const ActionArgs *a)
 {
         const Text numbers = arena_textf(q->arena, "%s %lld %lld %d", q->command->name, (long long)a->event,
@@ -348,13 +357,14 @@ static Text action_key(const Visit *v, const Request *q, const ActionArgs *a)
                            TEXT_ARG(web_field(v->request, "sequence")), content);
 }
 
-/* The query holds the place in the work queue. */
+/* Redirects to the page that posted the form. The query string is kept, because it holds the user's position in the
+ * work queue. */
 static void redirect_back(Visit *v)
 {
         const WebRequest *r = v->request;
         const Text seen = visit_parameter(v, "seen");
         Text query = r->query.len > 0 && text_is_word(r->query, "=.-") ? r->query : TEXT_NONE;
-        if (v->link.is_stable && v->kind->is_of_case) /* see page_saved_write() */
+        if (v->link.is_stable && v->kind->is_of_case) /* "saved" makes page_saved_write() show the confirmation. */
                 query = text_is_word(seen, ".-") && seen.len > 0 ? arena_join(r->arena, TEXT("saved&seen="), seen)
                                                                  : TEXT("saved");
         if (v->link.team.data)
@@ -362,9 +372,10 @@ static void redirect_back(Visit *v)
         visit_redirect(v, query.data ? arena_join(r->arena, r->path, TEXT("?"), query) : r->path);
 }
 
-/* From the last to the first: a later action is only checked, and the first takes it into its transaction, so that all or
- * none are recorded. Undoing needs that order too, but one transaction each. A mark may change another case, so it cannot be
- * checked beforehand: it and the answer are recorded one after the other. */
+/* Runs the form's next action, or redirects when all are done. Actions run in reverse order: the second is only
+ * checked, and the first then commits both in one transaction, so that both or neither are recorded. Undo actions
+ * also run in reverse, but each in its own transaction. A `mark` may change another case and cannot be checked in
+ * advance, so it and its call or message are recorded separately, in order. */
 static void act_next(Visit *v)
 {
         if (v->done == v->action_count) {
@@ -419,7 +430,8 @@ static void conversation_check(Visit *v, const JsonValue *page)
                 visit_error(v, "text", PHRASE("Write your message between the greeting and your name"));
 }
 
-/* What only the case can tell to be missing. */
+/* Adds the errors of a closing form that depend on the case: a missing cause that the policy requires, and a missing
+ * commitment for the outcome "partly". */
 static void closing_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
@@ -435,7 +447,8 @@ static void closing_check(Visit *v, const JsonValue *page)
                 promise_take(v);
 }
 
-/* A team link undoes only what its page offers: the person's other actions were not recorded through the channel. */
+/* Returns whether the page offers to undo every event that the form names. A team link may undo nothing else,
+ * because the person's other actions were not recorded through that channel. */
 static bool undo_is_offered(const Visit *v, const JsonValue *page)
 {
         int64_t last = 0, earlier = 0;
@@ -462,7 +475,8 @@ static void on_team_undo(Request *q)
         visit_render(q);
 }
 
-/* The case may have changed hands since the form was opened: then the page says who has it. */
+/* Checks the posted form against the case's current page data, and runs its actions if they are allowed. If the case
+ * has been reassigned since the form was opened, the page is shown again with the new owner. */
 static void on_looked(Request *q)
 {
         Visit *v = q->userdata;
@@ -472,7 +486,8 @@ static void on_looked(Request *q)
                                json_is_true(json_get(page, TEXT("is_theirs")));
         const Text result = web_field(v->request, "result");
         const bool hands_over = text_is(result, "not-mine");
-        v->link.is_summary |= json_is_true(json_get(page, TEXT("is_limited"))); /* see access_team_narrow() */
+        /* access_team_narrow() may have restricted a team link to the summary. */
+        v->link.is_summary |= json_is_true(json_get(page, TEXT("is_limited")));
         if (json_is_true(json_get(page, TEXT("is_read_only"))))
                 v->refused = text_from(PHRASE("You can view this case, but you can't change it."));
         else if (json_is_true(json_get(page, TEXT("is_former_owner"))) && (hands_over || text_is(result, "mine")))
@@ -503,7 +518,7 @@ void case_form_post(Visit *v)
                 visit_show(v);
         else if (v->link.team.data)
                 visit_run(v, request_query, team_case_page, is_undo ? on_team_undo : on_looked);
-        else if (is_undo) /* their own act, also a hand-over */
+        else if (is_undo) /* Undo needs no ownership check: users may undo their own action, even a hand-over. */
                 act_next(v);
         else
                 visit_run(v, request_query, case_form_context, on_looked);

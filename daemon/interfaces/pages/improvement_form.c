@@ -3,7 +3,8 @@
 #include "commands/improvements.h"
 #include "visit.h"
 
-/* An owner who hands an improvement over may lose access to it, and then returns to the list. */
+/* Returns the query string of the page to show after saving: the improvement, or the list if the user has lost
+ * access by handing it over. */
 static Text saved_query(const Visit *v, Request *q)
 {
         const Principal reader = visit_principal(v);
@@ -35,7 +36,8 @@ static void on_saved(Request *q)
         }
 }
 
-/* An optional field that is sent empty clears its value. */
+/* Validates a posted field and sets the argument of the same name. An optional field that is posted empty clears the
+ * stored value. */
 static void field_take(Visit *v, Request *q, const char *name, const char *missing)
 {
         const Text value = web_field(v->request, name);
@@ -46,7 +48,8 @@ static void field_take(Visit *v, Request *q, const char *name, const char *missi
 
 static void details_take(Visit *v, Request *q)
 {
-        Text kind, name = web_field(v->request, "subject"); /* "cause:billing" */
+        /* The field has the form "cause:billing" or "topic:NAME". */
+        Text kind, name = web_field(v->request, "subject");
         field_take(v, q, "title", PHRASE("Enter a title"));
         if (text_split(&name, ':', &kind) && name.len > 0 && choices_have("cause|topic", kind))
                 (void)arguments_set(q, arguments_option(q, kind), name);

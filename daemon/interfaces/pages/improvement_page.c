@@ -1,4 +1,5 @@
-/* improvement_page.c - the data of /improvements/: the list with the start form, or with ?number= one improvement. */
+/* improvement_page.c - produces the data of /improvements/: the list and the form for a new improvement, or with
+ * ?number= a single improvement. */
 #include <errno.h>
 #include <stdlib.h>
 
@@ -9,8 +10,8 @@
 #include "visit.h"
 
 enum {
-        ROWS_SHOWN = 5,        /* cases, and comments */
-        OWNER_ROWS_SHOWN = 20, /* comments for an owner who has no list of them */
+        ROWS_SHOWN = 5,        /* The number of matching cases shown, and of matching comments. */
+        OWNER_ROWS_SHOWN = 20, /* The owner sees more comments, because they may lack access to the full list. */
 };
 
 static Text parameter(const PageView *p, const char *name)
@@ -25,7 +26,8 @@ static void option_write(const PageView *p, const char *prefix, Text name, Text 
                     J_TEXT("label", label));
 }
 
-/* Each list of choices includes the current value, even if the configuration no longer has it. */
+/* Adds the causes and topics that the form offers. The lists include the current value even if the configuration no
+ * longer has it. */
 static void subjects_write(const PageView *p, const Improvement *m)
 {
         JsonWriter *w = &p->q->json;
@@ -87,7 +89,7 @@ static void units_write(const PageView *p, const Improvement *m)
         json_close(&p->q->json, ']');
 }
 
-/* After a refusal, the form shows what was typed. */
+/* Writes a form field's posted value if there is one, as after a refusal, and otherwise its stored value. */
 static void field_write(const PageView *p, const char *name, Text stored)
 {
         const Visit *v = p->q->userdata;
@@ -116,7 +118,7 @@ static void form_write(const PageView *p, const Improvement *m)
         json_close(&p->q->json, '}');
 }
 
-/* The latest matching cases or comments that the reader may see. */
+/* Writes the improvement's latest matching cases or comments that the user may see, as the member `key`. */
 static bool matches_write(const PageView *p, const Improvement *m, const char *key, bool lists_comments)
 {
         Request *q = p->q;

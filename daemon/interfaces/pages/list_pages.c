@@ -1,4 +1,4 @@
-/* list_pages.c - the data of the case list and of the feedback page. */
+/* list_pages.c - produces the data of the case list and of the feedback page. */
 #include <errno.h>
 #include <stdlib.h>
 
@@ -11,7 +11,8 @@
 
 enum {
         PAGE_ROWS = 50,
-        TERRITORIES_MAX = 500, /* offered as choices; they come from responses, and so may be countless */
+        /* The filter offers at most this many territories. They come from responses, so their number is unbounded. */
+        TERRITORIES_MAX = 500,
 };
 
 /* ---- the filter form --------------------------------------------------------------------------------------------- */
@@ -20,7 +21,7 @@ static bool parameter_is_known(Text name)
 {
         static const char *const OTHERS[] = { "page",       "export",    "open",   "overdue", "to",
                                               "reassigned", "unchanged", "failed", "skipped" };
-        /* Not the customer's id: it would tell whose a masked comment is. */
+        /* Pages cannot filter by customer ID, because that would reveal who wrote a masked comment. */
         for (FilterId id = 0; id < FILTER_MAX; id++)
                 if (id != FILTER_CUSTOMER && text_is(name, FILTER_KINDS[id].name))
                         return true;
@@ -58,7 +59,8 @@ static Text translated(const Listing *l, const char *english)
         return text_from(phrase(l->view.eyes.language, english));
 }
 
-/* "state=open&owner=ana&", for links. omitted: a bit for each FilterId. */
+/* Returns the active filters as a query string for links, such as "state=open&owner=ana&". Filters whose bit (1 <<
+ * FilterId) is set in `omitted` are left out. */
 static Text query_string(const Listing *l, unsigned omitted)
 {
         Buffer b = buffer_in(l->view.q->arena);
@@ -94,7 +96,7 @@ static Text value_label(const Listing *l, FilterId id, Text value)
         return text_is(value, FILTER_UNSET) ? translated(l, PHRASE("none")) : value;
 }
 
-/* Returns whether it is the selected one. */
+/* Writes one option of a filter's drop-down list. Returns whether that option is selected. */
 static bool option_write(const Listing *l, FilterId id, Text value)
 {
         const bool is_selected = text_equal(value, l->values[id]);
@@ -103,7 +105,7 @@ static bool option_write(const Listing *l, FilterId id, Text value)
         return is_selected;
 }
 
-/* The owners, units or territories that occur, sorted. */
+/* Returns the distinct owners, units or territories in `facets`, sorted. */
 static TextList facet_values(const CaseFacets *facets, size_t count, FilterId id, Arena *arena)
 {
         TextList list = { arena_array(arena, Text, count), 0 };
@@ -141,7 +143,7 @@ static void select_write(const Listing *l, FilterId id, TextList occurring)
         json_close(w, '}');
 }
 
-/* Each active filter, with the link that removes it. */
+/* Writes each active filter with a link that removes it. */
 static void chips_write(const Listing *l)
 {
         Request *q = l->view.q;
@@ -150,7 +152,8 @@ static void chips_write(const Listing *l)
                 if (!l->values[id].data || id == FILTER_SORT || id == FILTER_PERIOD || id == FILTER_FROM ||
                     id == FILTER_UNTIL)
                         continue;
-                /* A reader may be allowed a figure only for their own row of the report. */
+                /* Removing the row filter also removes the metric filter, which a user may be allowed to use only
+                 * for their own row of the report. */
                 const unsigned omitted = 1U << id | (id == FILTER_GROUP ? 1U << FILTER_FIGURE : 0);
                 json_object(&q->json, J_TEXT("title", translated(l, FILTER_KINDS[id].title)),
                             J_TEXT("label", value_label(l, id, l->values[id])),
@@ -190,7 +193,8 @@ static int filters_write(const Listing *l)
 
 /* ---- rows -------------------------------------------------------------------------------------------------------- */
 
-/* Opens the page's object. A page number past the end means the last page, since lists shrink while they are worked on. */
+/* Runs the query, and writes the filters and one page of rows into a JSON object that the caller must close. A page
+ * number past the end selects the last page, because lists shrink while people work on them. */
 static bool listing_write(Listing *l)
 {
         Request *q = l->view.q;
@@ -235,7 +239,8 @@ static bool listing_write(Listing *l)
         return true;
 }
 
-/* An invalid value that listing_run() has found is shown above the form, which keeps what was entered. */
+/* If listing_run() has rejected a filter value, clears the error and writes a page that shows it above the filter
+ * form, with the input kept. Returns -EINVAL for any other failure. */
 static int rejection_write(Listing *l)
 {
         Request *q = l->view.q;
@@ -254,7 +259,8 @@ static int rejection_write(Listing *l)
 
 /* ---- the case list ----------------------------------------------------------------------------------------------- */
 
-/* A figure's numbers repeat a case for each of its deadlines or answers. Nothing is said if other filters have narrowed the list. */
+/* Writes how many deadlines or answers a report metric counted, if they outnumber its cases. The metric's list of
+ * case numbers repeats a case once for each of them. Nothing is written if other filters have narrowed the list. */
 static void deadlines_write(const Listing *l)
 {
         const Text numbers = l->query.filter.numbers;
@@ -269,7 +275,8 @@ static void deadlines_write(const Listing *l)
                 json_field_integer(&l->view.q->json, key, (int64_t)deadlines);
 }
 
-/* "Reassign all" names its cases and their versions, so it never moves one that arrived or changed after the page was shown. */
+/* Writes the selection for "Reassign all". It lists each case with its sequence number, so that the button never
+ * moves a case that arrived or changed after the page was shown. */
 static int all_open_write(const Listing *l)
 {
         Request *q = l->view.q;
@@ -279,7 +286,7 @@ static int all_open_write(const Listing *l)
         CaseResults open = { 0 };
         query.is_counted = false;
         query.principal.is_case_reader = query.principal.has_counted_cases =
-                false; /* only cases that they may act on */
+                false; /* Select only cases that the user may act on. */
         query.filter.state = query.filter.state == STATE_FILTER_ANY ? STATE_FILTER_OPEN : query.filter.state;
         query.filter.skip = 0;
         query.filter.limit = REASSIGN_CASES_MAX;
@@ -301,7 +308,8 @@ static int bulk_form_write(const Listing *l)
         if (present <= 0)
                 return present;
         json_field_bool(&l->view.q->json, "can_reassign", true);
-        /* Offered only for one owner's cases: moving a whole team's at once is more likely a slip. */
+        /* "Reassign all" is offered only for a single owner's cases, because moving a whole team's cases at once is
+         * probably a mistake. */
         return owner.data ? all_open_write(l) : 0;
 }
 

@@ -11,13 +11,16 @@
 
 enum {
         LOGIN_HOURS = 12,
-        LOGIN_COOKIE_SECONDS = 30 * 24 * 3600, /* an expired login still tells whose browser it is */
+        /* The cookie outlives the login, because it still identifies the browser's user. */
+        LOGIN_COOKIE_SECONDS = 30 * 24 * 3600,
         RETURN_COOKIE_SECONDS = 600,
-        RETURN_BYTES_MAX = 1500 /* encoded; it is sent twice, and nginx takes 4 KiB of headers */
+        /* The limit on the encoded return URL. It is sent in two headers, and nginx accepts 4 KiB of headers. */
+        RETURN_BYTES_MAX = 1500
 };
 
 #define LOGIN_COOKIE "closedloop"
-#define RETURN_COOKIE "closedloop-return" /* the identity provider sends people back to "/", without the query */
+/* This cookie keeps the return URL, because the identity provider sends users back to "/" without the query string. */
+#define RETURN_COOKIE "closedloop-return"
 
 /* ---- cookies ----------------------------------------------------------------------------------------------------- */
 
@@ -31,7 +34,8 @@ static Text url_path(const Visit *v)
         return text_from_offset(v->config->web.url, url_origin(v->config->web.url).len);
 }
 
-/* Browsers let no other subdomain set a cookie with this prefix. */
+/* Returns the cookie's name, with the prefix "__Host-" where possible. Browsers do not let other subdomains set a
+ * cookie with that prefix. */
 static const char *cookie_name(const Visit *v, const char *name)
 {
         return arena_textf(v->request->arena, "%s%s", is_secure(v) && url_path(v).len == 0 ? "__Host-" : "", name).data;
@@ -54,7 +58,8 @@ static void cookie_set(Visit *v, const char *name, Text value, int seconds)
         visit_header_add(v, "Set-Cookie", cookie.data);
 }
 
-/* A login is signed like a link, but with keys of its own, so that no link passes for one. */
+/* Returns the web settings with the keys that sign login cookies. They differ from the keys for links, so that a
+ * link cannot be used as a login cookie. */
 static WebAccess login_keys(const Visit *v)
 {
         WebAccess web = v->config->web;
@@ -65,7 +70,7 @@ static WebAccess login_keys(const Visit *v)
         return web;
 }
 
-/* ---- who it is --------------------------------------------------------------------------------------------------- */
+/* ---- Identifying the user ---- */
 
 Text login_address(const Visit *v)
 {
@@ -90,8 +95,8 @@ Login login_read(const Visit *v, const Person *holder)
         };
 }
 
-/* As Go's net/http decides it. A browser sends one of these headers with every form; SameSite alone would admit the other
- * subdomains of the company. */
+/* Protects against cross-site request forgery in the same way as Go's net/http. Browsers send one of these two
+ * headers with every form. SameSite cookies alone would also admit the company's other subdomains. */
 bool login_is_same_origin(const Visit *v)
 {
         const Text site = web_header(v->request, "Sec-Fetch-Site"), origin = web_header(v->request, "Origin");
@@ -103,7 +108,7 @@ bool login_is_same_origin(const Visit *v)
 
 /* ---- signing in and out ------------------------------------------------------------------------------------------ */
 
-/* Only a page of ours: "c/12?seen=3". */
+/* Returns `to` if it is a relative URL within this site, such as "c/12?seen=3", and otherwise an absent text. */
 static Text return_checked(Text to)
 {
         Text rest = to, page = TEXT_NONE;
@@ -141,7 +146,8 @@ void login_begin(Visit *v, const Person *person)
         cookie_set(v, LOGIN_COOKIE, link_token(keys.key.value, &link, arena), LOGIN_COOKIE_SECONDS);
         if (kept.data)
                 cookie_set(v, RETURN_COOKIE, TEXT(""), 0);
-        /* A client that has yet to show a cookie goes by way of a link, where it stays if it keeps none. */
+        /* If the client has sent no cookie yet, redirect through a signed link, so that the client still gets a page
+         * if it rejects cookies. */
         if (!kept.data && !cookie_get(v, LOGIN_COOKIE).data)
                 to = arena_join(arena, TEXT("me/"), link_token(v->config->web.key.value, &link, arena),
                                 TEXT("?return="), sink_url(arena, to));

@@ -1,4 +1,5 @@
-/* new_case_page.c - the form for a complaint made by phone or in person, and the cases that the reader has entered. */
+/* new_case_page.c - serves the form for a complaint made by phone or in person, and lists the complaints that the
+ * user has entered. */
 #include "base/clock.h"
 #include "base/number_set.h"
 #include "cases/manual_case.h"
@@ -44,7 +45,8 @@ static void territories_write(const PageView *p)
         json_close(&p->q->json, ']');
 }
 
-/* Only of the reader's newest cases, because the form must not wait for a scan of all. */
+/* Writes account names for autocompletion. They come only from the newest cases that the user can see, so that the
+ * form does not wait for a scan of all cases. */
 static int accounts_write(const PageView *p)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
@@ -69,7 +71,8 @@ static int accounts_write(const PageView *p)
         return r;
 }
 
-/* The name is the one that the reader has typed. Without access, they see the state and owner only of a case that they opened. */
+/* Writes one complaint that the user has entered, with the customer's name as they typed it. If it joined an
+ * existing case that the user may not read, is_passed_on makes the page hide that case's state and owner. */
 static int entry_write(const PageView *p, const ResponseRow *row, bool is_saved)
 {
         Arena *arena = p->q->arena;
@@ -115,7 +118,8 @@ int new_case_page(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         JsonWriter *w = &p->q->json;
-        /* A form keeps its key until that is known to be taken, so that sending it again cannot open a second case. */
+        /* A resubmitted form keeps its idempotency key, so that it cannot open a second case. It gets a new key only
+         * if the old one was refused as already used. */
         const Text key = text_trim(field_read(v, COMPLAINT_KEY));
         const bool keeps_key = key.len > 0 && !v->actions[0].act.invalid;
         json_open(w, '{');

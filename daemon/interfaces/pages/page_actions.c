@@ -1,4 +1,4 @@
-/* page_actions.c - which actions the case page offers to its reader, and the choices that go with them. */
+/* page_actions.c - decides which actions the case page offers to the user, and lists the choices for them. */
 #include <stdlib.h>
 
 #include "case/ladder.h"
@@ -9,8 +9,9 @@
 
 enum {
         PEERS_MAX = 50,
-        MENU_MAX = 100,        /* in a larger company a colleague from another team is typed, not picked ... */
-        SUGGESTIONS_MAX = 2000 /* ... and up to this size the browser completes the name */
+        /* With more people than this, a colleague from another team is typed instead of picked from a menu. */
+        MENU_MAX = 100,
+        SUGGESTIONS_MAX = 2000 /* Up to this many people, the browser autocompletes a typed name. */
 };
 
 typedef struct Parties {
@@ -23,7 +24,7 @@ static int party_order_by_name(const void *a, const void *b)
         return text_compare(party_name(*(const Party *)a), party_name(*(const Party *)b));
 }
 
-/* Persons and groups that can be notified now. */
+/* Returns the current people except `except`, and optionally the groups that can be notified now. */
 static Parties parties_current(const PageView *p, Text except, bool with_groups)
 {
         const Roster *roster = &p->config->roster;
@@ -39,7 +40,8 @@ static Parties parties_current(const PageView *p, Text except, bool with_groups)
         return all;
 }
 
-/* The reader's team first, then their peers and manager. The catch-all distributes cases to anybody. */
+/* Returns the colleagues to offer: first the user's team, then their peers, manager and groups. The catch-all owner
+ * is offered everybody, because they distribute cases. */
 static Parties colleagues_find(const PageView *p, Text except, bool with_groups)
 {
         Parties all = parties_current(p, except, with_groups);
@@ -127,7 +129,8 @@ void page_members_write(const PageView *p, const Channel *channel)
         json_close(&p->q->json, ']');
 }
 
-/* Everybody, for referrals and hand-overs to other teams. Returns how many the menu of colleagues leaves out. */
+/* Writes all people and groups, for referrals and hand-overs to other teams. Returns how many of them are not in the
+ * menu of colleagues. Above SUGGESTIONS_MAX it writes no list, and returns the total. */
 static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
 {
         const Parties all = parties_current(p, p->reader->id, true), near = colleagues_find(p, owner, true);
@@ -152,7 +155,7 @@ static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
         return other_count;
 }
 
-/* The first person who hears of it when this party asks for help; absent: nobody. */
+/* Returns the ID of the first recipient who is notified when this party asks for help, or absent if there is none. */
 static Text helper_of(const PageView *p, const Staff *staff, Party party)
 {
         const LadderScene scene = {

@@ -1,4 +1,5 @@
-/* page_contact.c - how the case page offers to contact the customer, and the corrections in its history. */
+/* page_contact.c - writes the case page's ways to contact the customer, and the corrections of contact details in
+ * its history. */
 #include "message/body.h"
 #include "page_parts.h"
 #include "text/grapheme.h"

@@ -1,5 +1,5 @@
-/* page_conversation.c - the conversation on the case page: what awaits an answer, what was sent, the address, and the draft of
- * a message. */
+/* page_conversation.c - writes the conversation on the case page: unanswered messages, sent messages, the customer's
+ * address, and a draft message. */
 #include "cases/mark.h"
 #include "outbox/customer.h"
 #include "page_parts.h"
@@ -7,7 +7,7 @@
 #include "text/sink.h"
 
 enum {
-        WAITING_SHOWN = 3, /* the latest; the timeline has them all */
+        WAITING_SHOWN = 3, /* Only the latest unanswered messages are quoted; the timeline shows all. */
         NAME_CHARACTERS = 60
 };
 
@@ -51,7 +51,7 @@ void page_delivery_write(const CasePage *page, const ConversationEntry *entry)
                      J_TEXT("problem", page->has_words ? entry->problem : TEXT_NONE));
 }
 
-/* ---- what the customer waits for --------------------------------------------------------------------------------- */
+/* ---- The customer's messages and requests ---- */
 
 const EventRow *events_wish(const EventRow *newest, int count, bool with_time)
 {
@@ -65,7 +65,8 @@ const EventRow *events_wish(const EventRow *newest, int count, bool with_time)
         return NULL;
 }
 
-/* In the form of a datetime-local field; absent: there is no time to accept any more. */
+/* Returns the customer's preferred call time as the value of a datetime-local input. It is absent if that time has
+ * passed, or an appointment has been made since. */
 static Text wanted_time(const CasePage *page, const EventRow *wish)
 {
         const PageView *p = page->p;
@@ -89,14 +90,15 @@ static bool hides_latest_message(const CasePage *page)
         return false;
 }
 
-/* A yes or a no has a notice of its own. */
+/* Returns whether the entry is quoted among the unanswered messages. Answers to "Is it resolved?" are not, because
+ * the page shows them separately. */
 static bool is_quoted_as_waiting(const CasePage *page, const ConversationEntry *e)
 {
         return e->awaits_answer && (e->event->kind == EVENT_NOTE || e->event->kind == EVENT_PREFER) &&
                !is_hidden_from_team(page, e->event);
 }
 
-/* Returns the first event that it quotes; 0: none. */
+/* Writes the customer's unanswered messages. Returns the sequence number of the first one that it quotes, or 0. */
 static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
 {
         const PageView *p = page->p;
@@ -135,7 +137,8 @@ static void requests_write(const CasePage *page)
                              J_TEXT("wanted", page_time(page->p, timed->event.due_at)));
 }
 
-/* The customer's latest words, if they are a message that no longer awaits an answer. Others have their own place. */
+/* Writes the customer's latest input as "last_message", if it is a message that no longer awaits an answer. The page
+ * shows other kinds of input elsewhere. */
 static void last_message_write(const CasePage *page)
 {
         for (const EventRow *row = page->newest; page->has_words && row < page->newest + page->count; row++) {
@@ -159,7 +162,8 @@ static bool takes_mark(const CasePage *page, EventKind kind)
         return !mark_refusal(page->c, page->newest, page->count, kind);
 }
 
-/* The marks that would change something. Once a message is answered, they stay only if it can still be a yes or a no. */
+/* Writes which buttons are offered for marking the customer's message as yes, no or stop: only those that would have
+ * an effect. After staff have answered the message, the buttons remain only if the case can still accept a no. */
 static void marks_write(const CasePage *page)
 {
         const bool waits = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
@@ -175,7 +179,7 @@ static void marks_write(const CasePage *page)
                     J_BOOL("takes_stop", has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED)));
 }
 
-/* "Is it resolved?", as it was last sent for this closing. */
+/* Writes the time and delivery state of the latest "Is it resolved?" message since the case was closed. */
 static void question_write(const CasePage *page)
 {
         const PageView *p = page->p;
@@ -204,7 +208,8 @@ void page_messages_write(const CasePage *page)
         last_message_write(page);
 }
 
-/* Nobody may mark or dismiss a message that they cannot read. A call answers it if the page has said that it waits. */
+/* Users may not mark or dismiss a message that they cannot read. Recording a call counts as answering the message
+ * only if the page has shown that one is waiting (settles_reply). */
 void page_conversation_write(const CasePage *page)
 {
         const Conversation *all = &page->conversation;
@@ -219,7 +224,7 @@ void page_conversation_write(const CasePage *page)
                      J_BOOL("is_contact_promised", customer_contact_is_promised(&all->history, page->c)));
 }
 
-/* ---- writing ----------------------------------------------------------------------------------------------------- */
+/* ---- Writing to the customer ---- */
 
 static Text draft_of(const CasePage *page, Response *response)
 {

@@ -1,4 +1,5 @@
-/* page_fields.c - the forms and input fields of the case page. part-field.html shows them, and errors are reported by their label. */
+/* page_fields.c - defines the case page's forms and input fields. part-field.html renders the fields, and error
+ * messages refer to them by label. */
 #include "visit.h"
 
 enum {
@@ -8,7 +9,8 @@ enum {
 
 typedef struct InputField {
         const char *name, *label;
-        const char *type; /* of an <input>, or "textarea"; NULL: the template has a <select> for it */
+        /* The type of the <input>, or "textarea". It is NULL if the template has a <select> for the field. */
+        const char *type;
         int characters;
 } InputField;
 
@@ -105,7 +107,8 @@ void page_fields_write(const PageView *p, int32_t commitment)
         json_close(w, '}');
 }
 
-/* Forms share field names. All but the one that was posted prefix their IDs, and hide its entries and errors. */
+/* Several forms share field names. Every form except the posted one therefore gets a prefix for its element IDs, and
+ * does not show the posted values and errors. */
 void page_form_write(const CasePage *page, Text name)
 {
         const Visit *v = page->p->q->userdata;
@@ -117,7 +120,7 @@ void page_form_write(const CasePage *page, Text name)
                              J_BOOL("given", false), J_BOOL("errors", false));
 }
 
-/* What the label of the field "amount" needs. */
+/* Adds the values that the template needs for the label of the "amount" field. */
 static void amount_write(const CasePage *page)
 {
         const PageView *p = page->p;

@@ -1,4 +1,5 @@
-/* page_history.c - the events of the case page: its history, and the confirmation of what the reader has just saved. */
+/* page_history.c - writes the case page's event history, and the confirmation of the action that the user has just
+ * saved. */
 #include <errno.h>
 
 #include "case/delivery_key.h"
@@ -14,8 +15,8 @@
 #include "web/web.h"
 
 enum {
-        HISTORY_EVENTS = 50,       /* the newest */
-        HISTORY_EVENTS_MAX = 1000, /* with ?all */
+        HISTORY_EVENTS = 50,       /* The number of recent events shown by default. */
+        HISTORY_EVENTS_MAX = 1000, /* The number shown with ?all. */
         COMMENT_CHARACTERS = 2000
 };
 
@@ -51,13 +52,15 @@ Text page_money(const PageView *p, Real amount)
         return amount.is_known ? quantity_text(QUANTITY_MONEY, amount.number, &notation, p->q->arena) : TEXT_NONE;
 }
 
-/* The team channel whose link recorded the event; absent: none. */
+/* Returns the team channel through whose link the event was recorded, or absent. */
 static Text event_team(const CaseEvent *e)
 {
         return text_is(e->door, DOOR_TEAM) ? e->caller : TEXT_NONE;
 }
 
-/* Notes may quote the customer, so they count as words. commitment: the one that the event settles. Leaves the object open. */
+/* Writes an event as a JSON object, which the caller must close. The note, amount and cause are included only with
+ * has_words, because notes may quote the customer. `commitment` is the text of the commitment that the event
+ * settles. */
 static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
 {
         JsonWriter *w = &p->q->json;
@@ -81,7 +84,8 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
                      J_TEXT("due", page_time(p, e->due_at)),
                      J_WORD("outcome", has_outcome ? outcome_words(e->outcome) : NULL));
-        if (has_words && !(e->kind == EVENT_NOTE && case_event_is_nobodys(e))) { /* the page translates that note */
+        /* The template shows a translated text for a note without an author. */
+        if (has_words && !(e->kind == EVENT_NOTE && case_event_is_nobodys(e))) {
                 const Text note = text_is(e->by, "roster")
                                           ? person_labels_insert(&p->config->roster, e->note, p->q->arena)
                                           : e->note;
@@ -120,7 +124,7 @@ void page_event_write(const CasePage *page, const char *key, const CaseEvent *e)
         event_write(page->p, e, page_shows_words(page, e));
 }
 
-/* The index of the reader's last action while they can undo it; else negative. */
+/* Returns the index in page->newest of the user's last action if it is recent enough to undo, and otherwise -1. */
 static int saved_find(const CasePage *page)
 {
         const EventRow *newest = page->newest;
@@ -135,7 +139,7 @@ static int saved_find(const CasePage *page)
                                                                                                                   : i;
 }
 
-/* One Save records up to two events, in one transaction. */
+/* Returns whether two events come from one form submission, which records up to two events in one transaction. */
 static bool is_same_save(const CaseEvent *a, const CaseEvent *b)
 {
         return a->at.us == b->at.us && text_equal(a->by, b->by) && text_equal(a->door, b->door) &&
@@ -156,7 +160,7 @@ void page_saved_write(const CasePage *page)
             !(last->event.is_mark && mark_undo_refusal(page->newest, last->sequence)))
                 json_members(w, J_INTEGER("undo", last->sequence),
                              J_INTEGER("undo_earlier", is_pair ? last->sequence - 1 : 0));
-        /* The reader has come back, by a link that is newer than the action. */
+        /* Show the confirmation only right after saving, not when the user returns later through a newer link. */
         if (p->link.is_stable ? !web_parameter(p->q->arena, p->query, "saved").data
                               : p->link.sequence >= last->sequence)
                 return;
@@ -176,7 +180,8 @@ void page_saved_write(const CasePage *page)
                 json_members(w, J_WORD("warning", DECLINE_WARNING));
 }
 
-/* The escalation steps that the event has run. Its own steps do not say: those that are due may still be held back. */
+/* Writes a history entry for each escalation notification that the event caused. It uses the replayed outcome,
+ * because a step that the event lists as due may still have been held back. */
 static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
 {
         for (size_t i = 0; i < outcome->tell_count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
@@ -193,7 +198,8 @@ static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome 
         }
 }
 
-/* The top of the page shows one response. Where a case has several, the history quotes each. */
+/* If the case has several responses, loads the comment of this event's response into e->note. The top of the page
+ * shows only one response, so the history quotes each. */
 static int comment_load(const CasePage *page, CaseEvent *e)
 {
         const PageView *p = page->p;
@@ -212,7 +218,8 @@ static int comment_load(const CasePage *page, CaseEvent *e)
 
 /* ---- the timeline ------------------------------------------------------------------------------------------------ */
 
-/* Entries of the conversation that have no event: automatic messages, and an unsubscription. */
+/* Writes a conversation entry that has no case event, such as an automatic message or an unsubscription. Other
+ * entries are skipped. */
 static void aside_write(const CasePage *page, const ConversationEntry *e)
 {
         const PageView *p = page->p;

@@ -1,5 +1,6 @@
-/* page_parts.h - what the files that produce the pages' data share. The writers add members to the open JSON object.
- * Errors:  those of the store.
+/* page_parts.h - declares the functions that produce the JSON data for the pages' templates. Functions named *_write
+ * add members to the open JSON object.
+ * Errors:  negative errno from the store.
  * Called:  on a reader connection. */
 #pragma once
 
@@ -10,11 +11,16 @@
 #include "store/events.h"
 #include "store/quotations.h"
 
-/* The pages' data. Each writes one JSON object; an error is answered as "not found" or "busy", unless the request has failed. */
+/* Each of these functions writes one page's data as a JSON object. Unless the function has failed the request
+ * itself, the user sees "not found" for -ENOENT and "busy" for any other error. */
 int case_page(const PageView *p) MUST_CHECK;
-int case_form_context(const PageView *p) MUST_CHECK; /* the same without the cost of the reader's queue */
+/* Writes the data of case_page() without the user's work queue, which is expensive. Posted forms are checked against
+ * this data. */
+int case_form_context(const PageView *p) MUST_CHECK;
+/* Writes the data of "My work". */
 int own_page(const PageView *p) MUST_CHECK;
-int list_page(const PageView *p) MUST_CHECK; /* the entries of a grouped notification; the query says how many to skip */
+/* Writes the entries of a grouped notification. The query string is the number of entries to skip. */
+int list_page(const PageView *p) MUST_CHECK;
 int board_page(const PageView *p) MUST_CHECK;
 int cases_page(const PageView *p) MUST_CHECK;
 int accounts_page(const PageView *p) MUST_CHECK;
@@ -22,108 +28,133 @@ int account_page(const PageView *p) MUST_CHECK;
 int feedback_page(const PageView *p) MUST_CHECK;
 int improvements_page(const PageView *p) MUST_CHECK;
 
-/* list_pages.c: takes the filters from the query. False: the request has failed. */
+/* Initializes a Listing with the filters in the URL (list_pages.c). Returns false after failing the request. */
 bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret);
 bool page_can_reassign(const PageView *p, const Case *c);
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch) MUST_CHECK;
-/* case_row.c: when the customer of an open case would like to be called, for part-row-wish.html. */
+/* Adds the customer's preferred time for the call, if the case is open, for part-row-wish.html (case_row.c). */
 int page_wish_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;
 
 /* page_values.c */
 Text page_time(const PageView *p, WallTime t);
-Text page_deadline(const PageView *p, WallTime t); /* after "by" or "since" */
-Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* of the reader's link to a case */
-Text page_listed_token(const PageView *p, const Case *c);             /* the same, with no more than access_decide() allows */
+Text page_deadline(const PageView *p, WallTime t); /* Formats a time so that it can follow "by" or "since". */
+Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* Returns the token for the user's link to a case. */
+/* Returns a token that grants no more than access_decide() already allows the user. */
+Text page_listed_token(const PageView *p, const Case *c);
 
-/* A case as one reader's page shows it. */
+/* The data from which a case page is written for one user. */
 typedef struct CasePage {
         const PageView *p;
         const CaseSight *s;
         const Case *c;
-        const EventRow *newest; /* all its events */
+        const EventRow *newest; /* All events of the case, newest first. */
         int count;
-        int32_t history_end; /* a former owner reads nothing that others wrote from this event on; else INT32_MAX */
-        bool has_words;      /* the reader may see comments and notes */
-        Text focus;          /* the form that is open at first; absent: none */
-        /* of a team link, which quotes only the customer */
-        const Quotation *quotations; /* the customer's messages that the channel was sent */
+        /* A former owner cannot read what others wrote from this event number on. For anybody else it is INT32_MAX. */
+        int32_t history_end;
+        bool has_words;      /* The user may see comments and notes. */
+        Text focus;          /* The name of the form that is initially expanded, or absent. */
+        /* The next two members are set only for a team link, whose page quotes only the customer. */
+        const Quotation *quotations; /* The customer's messages that were sent to the team channel. */
         int quotation_count;
-        /* from page_conversation_load() */
+        /* page_conversation_load() sets the remaining members. */
         Conversation conversation;
         const Language *customer_language;
-        bool has_messages;         /* customer_messages applies to the case */
-        bool confirms_appointment; /* the customer is notified when it moves or ends */
+        bool has_messages;         /* The option customer_messages applies to the case. */
+        bool confirms_appointment; /* The customer is notified if the appointment is moved or cancelled. */
         bool is_appointment_blocked;
 } CasePage;
 
+/* Returns whether later history is hidden because the user is a former owner. */
 static inline bool case_page_is_cut(const CasePage *page)
 {
         return page->history_end != INT32_MAX;
 }
 
 /* page.c */
-Text page_outcome(const PageView *p, const Case *c); /* or its state, if it has none */
-int page_details_write(const PageView *p, const Case *c, Response *response) MUST_CHECK; /* earlier complaints, labelled fields */
+Text page_outcome(const PageView *p, const Case *c); /* Returns the case's localized outcome, or its state if it has no outcome. */
+/* Adds the customer's earlier complaints and the response's labelled fields. */
+int page_details_write(const PageView *p, const Case *c, Response *response) MUST_CHECK;
 
-/* team_case_page.c */
-#define DOOR_TEAM "team-channel" /* of an action by a team link; its caller is the channel */
+/* team_case_page.c
+ * The interface name that is recorded with an action made through a team link. The action's caller is the channel. */
+#define DOOR_TEAM "team-channel"
 int team_case_page(const PageView *view) MUST_CHECK;
-/* Whose language and time zone the page has. NULL: the channel has no people. */
+/* Returns the person whose language and time zone a team link's page uses, or NULL if the channel has no people. */
 const Person *team_reader(const Principal *p, const Link *link);
 
-/* page_history.c */
-const CaseEvent *page_event(const CasePage *page, int32_t sequence);     /* an empty event if there is none */
-const CaseEvent *page_last_event(const CasePage *page, EventKind kind); /* that was not undone; likewise */
-Text page_amount(const PageView *p, double amount); /* exact, with the currency */
-Text page_money(const PageView *p, Real amount);    /* rounded as in reports; absent if it is unknown */
+/* page_history.c
+ * Returns the event with this sequence number, or an empty event if there is none. */
+const CaseEvent *page_event(const CasePage *page, int32_t sequence);
+/* Returns the latest event of this kind that was not undone, or an empty event. */
+const CaseEvent *page_last_event(const CasePage *page, EventKind kind);
+Text page_amount(const PageView *p, double amount); /* Formats an exact amount with its currency. */
+Text page_money(const PageView *p, Real amount);    /* Formats an amount rounded as in reports; absent if the amount is unknown. */
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
-bool page_shows_words(const CasePage *page, const CaseEvent *e);                  /* its note, if it has one */
-void page_event_write(const CasePage *page, const char *key, const CaseEvent *e); /* key NULL: in an array */
-void page_saved_write(const CasePage *page); /* after page_conversation_load(), whose results it uses */
+/* Returns whether the user may see the event's note. */
+bool page_shows_words(const CasePage *page, const CaseEvent *e);
+/* Writes the event as the member `key`, or as an array element if `key` is NULL. Writes nothing for an empty event. */
+void page_event_write(const CasePage *page, const char *key, const CaseEvent *e);
+/* Adds the confirmation of the user's last action, and its Undo button. Call page_conversation_load() first. */
+void page_saved_write(const CasePage *page);
 int page_history_write(const CasePage *page) MUST_CHECK;
 
-/* page_status.c: where the case stands and what waits for the reader. It chooses the focus. */
+/* Adds the case's status and the tasks that wait for the user, and sets page->focus (page_status.c). */
 void page_status_write(CasePage *page);
-void page_progress_write(const CasePage *page); /* only the deadlines and the planned calls */
+void page_progress_write(const CasePage *page); /* Adds only the case's deadlines and planned calls. */
 
 /* page_conversation.c */
 int page_conversation_load(CasePage *page) MUST_CHECK;
-const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence); /* of this event; NULL: none */
-/* The customer's last wish since they were reached, or the last that has a time. NULL: none. */
+/* Returns the conversation entry of the event with this sequence number, or NULL. */
+const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence);
+/* Returns the customer's latest call preference (EVENT_PREFER) since the last contact or closing, or NULL. With
+ * with_time, only a preference that names a time counts. */
 const EventRow *events_wish(const EventRow *newest, int count, bool with_time);
-void page_messages_write(const CasePage *page);     /* those that wait, or else the latest */
-void page_conversation_write(const CasePage *page); /* the same, and what the reader can do about them */
-void page_delivery_write(const CasePage *page, const ConversationEntry *entry); /* of a message to the customer */
-/* is_reported_dead: a rep has recorded that the address does not work. */
+void page_messages_write(const CasePage *page);     /* Adds the customer's unanswered messages, or else their latest message. */
+/* Adds the output of page_messages_write(), and the actions that the user can take on those messages. */
+void page_conversation_write(const CasePage *page);
+/* Adds the delivery state of a message to the customer. */
+void page_delivery_write(const CasePage *page, const ConversationEntry *entry);
+/* Adds the customer's address, whether messages can be sent to it, and a draft message. is_reported_dead means that
+ * a rep has recorded that the address does not work. */
 void page_address_write(const CasePage *page, Response *response, bool is_reported_dead);
-Text page_mail_subject(const CasePage *page); /* for a mailto: link */
+Text page_mail_subject(const CasePage *page); /* Returns the URL-encoded subject for a mailto: link. */
 
-/* page_actions.c */
-void page_members_write(const PageView *p, const Channel *channel); /* the people who list it */
+/* page_actions.c
+ * Adds the people who have this channel in their roster entry. */
+void page_members_write(const PageView *p, const Channel *channel);
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
-/* Whom the reader may pick as an owner or stand-in. Returns how many of them are present. */
+/* Adds the colleagues whom the user may choose as an owner or substitute. Returns how many of them are not away. */
 int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;
 
-/* page_work.c */
-void page_work_write(const PageView *p, const WorkItem *item, const Case *c); /* for part-work-tag.html */
-Text page_work_excerpt(const WorkItem *item, Arena *arena);         /* its `what`; a customer's message is shortened */
-void page_facts_write(const PageView *p, const CaseSight *s);       /* severity, account value and attempts */
-int page_next_write(const PageView *p, int64_t current) MUST_CHECK; /* the reader's next due item in another case */
+/* page_work.c
+ * Adds a work item's kind and due times, for part-work-tag.html. */
+void page_work_write(const PageView *p, const WorkItem *item, const Case *c);
+/* Returns item->what, shortened if it is a customer's message. */
+Text page_work_excerpt(const WorkItem *item, Arena *arena);
+void page_facts_write(const PageView *p, const CaseSight *s);       /* Adds the case's severity, account value and attempts. */
+/* Adds the user's next due work item outside the case `current`. */
+int page_next_write(const PageView *p, int64_t current) MUST_CHECK;
 
-/* account_pages.c */
-int page_account_write(const PageView *p, const Case *c) MUST_CHECK; /* its link, and its other open cases */
+/* account_pages.c
+ * Adds the link to the case's account, and the account's other open cases. */
+int page_account_write(const PageView *p, const Case *c) MUST_CHECK;
 
 /* improvement_page.c */
-int page_improvements_write(const PageView *p) MUST_CHECK; /* the reader's own open ones */
+int page_improvements_write(const PageView *p) MUST_CHECK; /* Adds the open improvements that the user owns. */
 
 /* page_contact.c */
 void page_contact_write(const CasePage *page, Response *response);
+/* Adds the customer's current name, phone and email as the initial values of the correction form. */
 void page_correctable_write(const PageView *p, Response *response);
 void page_correction_write(const PageView *p, const Correction *correction);
 
-/* page_fields.c */
-void page_fields_write(const PageView *p, int32_t commitment); /* its event; 0: the fields of the case itself */
-void page_form_write(const CasePage *page, Text name);         /* the state of one form, for part-form.html */
+/* page_fields.c
+ * Adds the input fields of one commitment, given by its event number, or those of the case itself if `commitment` is
+ * 0. */
+void page_fields_write(const PageView *p, int32_t commitment);
+void page_form_write(const CasePage *page, Text name);         /* Adds the state of one form, for part-form.html. */
 void page_forms_write(const CasePage *page);
-const char *page_field_label(Text name);                       /* NULL: not a field of the case page */
-const char *page_typed_label(Text name); /* of a field with free text, on any staff page; NULL: it is none */
+/* Returns the label of a field of the case page, or NULL if there is no such field. */
+const char *page_field_label(Text name);
+/* Returns the label of a free-text field on any staff page, or NULL if `name` is not such a field. */
+const char *page_typed_label(Text name);

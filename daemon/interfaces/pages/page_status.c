@@ -1,11 +1,13 @@
-/* page_status.c - the top of the case page: where the case stands, what is due, and what others ask of the reader. */
+/* page_status.c - writes the top of the case page: the case's status, what is due, and colleagues' requests to the
+ * user. */
 #include "case/deadline.h"
 #include "case/resolution_history.h"
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "query/work_queue.h"
 
-/* The first offer wins, so the most urgent parts are written first. */
+/* Makes `form` the initially expanded form, if is_due is true and none has been chosen yet. The first call wins, so
+ * the most urgent parts of the page are written first. */
 static void focus_offer(CasePage *page, bool is_due, Text form)
 {
         if (is_due && !page->focus.data)
@@ -18,7 +20,7 @@ static void progress_write(const CasePage *page)
         const Case *c = page->c;
         const WallTime answered_at = page_last_event(page, EVENT_FLAGGED)->submitted_at;
         const bool is_moved = wall_before(c->resolve_by_policy, c->resolve_by);
-        bool has_entry = false; /* by staff */
+        bool has_entry = false; /* True if staff have entered a complaint in this case. */
         for (int i = 0; i < page->count; i++)
                 has_entry |= source_is_manual(page->newest[i].event.source);
         json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)), J_BOOL("has_entry", has_entry),
@@ -36,7 +38,8 @@ static void progress_write(const CasePage *page)
                      J_BOOL("has_corrected_address", last && last->is_corrected));
 }
 
-/* Whoever recorded a late contact may have made the call in time, unless the case was reopened after its deadline. */
+/* Asks a user who recorded a contact after the deadline when the call took place, because it may have been in time.
+ * The question is skipped if the case was reopened after its deadline. */
 static void call_time_write(CasePage *page)
 {
         const CaseEvent *contact = page_last_event(page, EVENT_CONTACT);
@@ -71,7 +74,8 @@ static void help_write(CasePage *page)
         focus_offer(page, can_answer, TEXT("answer"));
 }
 
-/* What the customer and colleagues have said that the reader should know before calling. */
+/* Writes what the user should read before calling: the customer's answer to "Is it resolved?", the hand-over, and a
+ * colleague's unread note. */
 static void messages_write(const CasePage *page)
 {
         const Case *c = page->c;
@@ -87,7 +91,8 @@ static void messages_write(const CasePage *page)
                 page_event_write(page, "unread", unread);
 }
 
-/* A call may be planned beside an appointment that the customer expects. */
+/* Writes the pending calls and the next retry. A case can have both a planned call and an appointment with the
+ * customer. */
 static void planned_write(const CasePage *page)
 {
         const PageView *p = page->p;
@@ -115,7 +120,8 @@ static void planned_write(const CasePage *page)
                             page_time(p, !is_planned && wall_before(p->now, c->retry_at) ? c->retry_at : WALL_NONE)));
 }
 
-/* The reader's own, their group's, or that of an absent colleague for whom they stand in. */
+/* Returns whether the commitment is assigned to the user, to one of their groups, or to an absent colleague for whom
+ * they substitute. */
 static bool commitment_is_readers(const CasePage *page, const FollowUp *f)
 {
         const PageView *p = page->p;
@@ -128,7 +134,7 @@ static bool commitment_is_readers(const CasePage *page, const FollowUp *f)
         return party_is_somebody(stand_in) && principal_owns(&p->principal, party_id(stand_in));
 }
 
-/* In the order of the page. */
+/* The groups of commitments, in the order in which the page lists them. */
 typedef enum CommitmentRank {
         RANK_READERS_DUE,
         RANK_READERS,
@@ -165,7 +171,8 @@ static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
         json_close(w, '}');
 }
 
-/* What the reader is likely to have come for is unfolded. The owner of an unclosed case has usually come for the case. */
+/* Writes the commitments, and offers to expand the most relevant one. The owner of an unclosed case usually comes to
+ * work on the case itself, so for them only a due commitment of their own is expanded. */
 static void commitments_write(CasePage *page)
 {
         const Case *c = page->c;
@@ -227,7 +234,8 @@ static void closing_write(CasePage *page)
                     J_TEXT("note", e->note));
 }
 
-/* Has the customer said something that no call of this case was about? */
+/* Returns whether, since the last contact, the customer has changed a response, or has responded again without a new
+ * call being requested. */
 static bool has_postscript(const CasePage *page)
 {
         for (int i = 0; i < page->count && page->newest[i].event.kind != EVENT_CONTACT; i++)

@@ -1,4 +1,4 @@
-/* page_values.c - times and links, as every page shows them to its reader. */
+/* page_values.c - formats times and link tokens for the user of any page. */
 #include "access/link.h"
 #include "page_parts.h"
 
@@ -24,7 +24,8 @@ Text page_token(const PageView *p, const Case *c, int32_t sequence)
         return link_token(p->config->web.key.value, &link, p->q->arena);
 }
 
-/* A link with a sequence lets its holder act, like that of a notification. */
+/* A token with a sequence number lets its holder act on the case, as a notification's link does, so other users get
+ * sequence 0. */
 Text page_listed_token(const PageView *p, const Case *c)
 {
         return page_token(p, c, access_decide(&p->principal, OPERATION_SETTLE, c) != ACCESS_NONE ? c->sequence : 0);

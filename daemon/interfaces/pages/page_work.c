@@ -1,4 +1,4 @@
-/* page_work.c - the data of "My work", and of the link that leads from one due item to the next. */
+/* page_work.c - produces the data of "My work", and the link from one due work item to the next. */
 #include "outbox/reviewer.h"
 #include "page_parts.h"
 #include "query/case_list.h"
@@ -8,9 +8,9 @@
 
 enum {
         SECTION_ROWS = 50,
-        SECTION_ROWS_MAX = 1000, /* with ?all */
+        SECTION_ROWS_MAX = 1000, /* The number of rows per section with ?all. */
         EXCERPT_CHARACTERS = 160,
-        SEEN_BYTES_MAX = 1500 /* after so many skipped items, a round ends at "My work" */
+        SEEN_BYTES_MAX = 1500 /* If the URL's list of skipped items is longer, no next item is offered. */
 };
 
 void page_facts_write(const PageView *p, const CaseSight *s)
@@ -23,7 +23,8 @@ void page_facts_write(const PageView *p, const CaseSight *s)
                 json_field_text(w, "case_value", page_money(p, c->measure.value));
         if (c->attempts == 0 || c->state != CASE_OPEN)
                 return;
-        const bool is_outdated = c->is_corrected && !wall_is_set(c->apart_until); /* it was about the former number */
+        /* The last attempt used the phone number from before the correction. */
+        const bool is_outdated = c->is_corrected && !wall_is_set(c->apart_until);
         json_key(w, "tried");
         json_object(w, J_INTEGER("count", c->attempts), J_TEXT("at", page_time(p, c->last_attempt_at)),
                     J_TEXT("result", is_outdated ? TEXT_NONE : c->last_attempt_result),
@@ -35,7 +36,8 @@ Text page_work_excerpt(const WorkItem *item, Arena *arena)
         return item->kind == WORK_REPLY ? grapheme_excerpt(arena, item->what, EXCERPT_CHARACTERS) : item->what;
 }
 
-/* A customer's message is an item of its own, and a wish has its own line. */
+/* Adds the case's unread note. Customer messages and call preferences are skipped, because the page shows them
+ * separately. */
 static int note_write(const PageView *p, const Case *c, Arena *scratch)
 {
         const CaseEvent *note;
@@ -64,7 +66,8 @@ void page_work_write(const PageView *p, const WorkItem *item, const Case *c)
                      J_TEXT("resolve_by", page_deadline(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)));
 }
 
-/* The keeper of a task may be a former owner, so only the owner's row has the comment and the attempts. */
+/* Writes one work item. The comment and the attempts are included only for the case's owner, or for a help request
+ * or customer message, because the assignee of another task may be a former owner. */
 static int item_write(const PageView *p, const WorkItem *item)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
@@ -117,8 +120,8 @@ static bool keys_contain(Text keys, Text key)
         return false;
 }
 
-/* The URL's "seen" lists the items that the link has led to and that are still due. Without it, an item that is skipped
- * would come back after every other one. */
+/* Writes the user's next due item outside the case `current`. The URL parameter "seen" lists the due items that the
+ * user has already been led to. Without that list, a skipped item would be offered again after every other item. */
 static int next_write(const PageView *p, const WorkQueue *queue, int64_t current)
 {
         Arena *arena = p->q->arena;
@@ -172,7 +175,8 @@ static int review_write(const PageView *p, const ReviewItem *review)
         return 0;
 }
 
-/* first: the index of the section's first item. Reviews follow the items of "Later". */
+/* Writes one section of the work queue, whose items begin at index `first`. The section "Later" also lists the
+ * responses that wait for review. */
 static int section_write(const PageView *p, const WorkQueue *queue, WorkSection section, size_t first)
 {
         JsonWriter *w = &p->q->json;
@@ -198,7 +202,7 @@ static int section_write(const PageView *p, const WorkQueue *queue, WorkSection 
         return MIN_OF(r, 0);
 }
 
-/* A manager's own queue may be empty while their team is behind. */
+/* Adds the team's overdue counts, because a manager's own queue may be empty while their team is behind. */
 static int team_write(const PageView *p)
 {
         const CaseQuery query = {

@@ -1,4 +1,5 @@
-/* rep_page.c - one owner's open work, trend, commitments and notes: for a talk between them and their manager. */
+/* rep_page.c - produces the page with one owner's open work, monthly results, commitments and notes, for a
+ * one-to-one meeting with their manager. */
 #include <errno.h>
 #include <stdlib.h>
 
@@ -11,8 +12,8 @@
 #include "web/web.h"
 
 enum {
-        MONTHS = 6,         /* of the default period, with the current one */
-        CASE_AGE_DAYS = 90, /* actions are also looked for in cases that are so much older than the period */
+        MONTHS = 6,         /* The length of the default period, including the current month. */
+        CASE_AGE_DAYS = 90, /* Actions are also searched for in cases up to this much older than the period. */
         CHART_POINTS_MIN = 3,
         NOTES_MAX = 10,
         NOTE_CHARACTERS = 400
@@ -29,7 +30,8 @@ typedef struct RepHistory {
 
 /* ---- commitments and notes --------------------------------------------------------------------------------------- */
 
-/* Follows the commitment of newest[made] to its end. It counts for its last keeper, against its last due time. */
+/* Counts the commitment made by the event newest[made] as kept on time, kept late or declined, if it ended in the
+ * period. It counts for its last assignee, against its last due time. */
 static void commitment_count(RepHistory *h, const EventRow *newest, int made)
 {
         const int32_t number = newest[made].sequence;
@@ -78,7 +80,8 @@ static int note_order(const void *a, const void *b)
         return (x->event.at.us < y->event.at.us) - (x->event.at.us > y->event.at.us);
 }
 
-/* Notes quote the customer, so they need full access to their case. Returns 1 if it was written. */
+/* Writes a note with its case. Notes may quote the customer, so this needs full access to the case. Returns 1 if the
+ * note was written, 0 if it was skipped, or a negative errno. */
 static int note_write(const PageView *p, const EventRow *note)
 {
         Arena *arena = p->q->arena;
@@ -129,7 +132,8 @@ static void count_write(JsonWriter *w, const char *key, const Figure *share)
         json_object(w, J_INTEGER("part", (int64_t)share->moments.sum), J_INTEGER("n", share->moments.n));
 }
 
-/* A rep has few cases a month. Counts claim no more than happened, so unlike shares they need no minimum. */
+/* Writes a period's results as counts, not percentages. A rep has few cases a month, and counts, unlike percentages,
+ * need no minimum sample size. */
 static void counts_write(const PageView *p, const Figures *f)
 {
         JsonWriter *w = &p->q->json;
@@ -206,13 +210,14 @@ static bool period_read(const PageView *p, Text name, ReportPeriod *ret)
         int64_t first = civil_days(month / 12, month % 12 + 1, 1);
         if (!day_read(p, "from", &first))
                 return false;
-        *ret = (ReportPeriod){ first, last + 1, first, first }; /* the months are the comparison */
+        /* The previous period is empty, because the page compares months instead. */
+        *ret = (ReportPeriod){ first, last + 1, first, first };
         return first <= last ||
                request_fail(p->q, ERROR_USAGE, "%s",
                             phrase(p->eyes.language, PHRASE("The end date cannot be before the start date.")));
 }
 
-/* A leaver's row may have been removed from the roster. */
+/* An owner who has left may no longer be in the roster, so having cases counts too. */
 static bool owner_is_known(const PageView *p, Text id)
 {
         const Roster *roster = &p->config->roster;

@@ -1,4 +1,5 @@
-/* review_form.c - the button that opens a response's case, on a review list and in "My work". */
+/* review_form.c - handles the button that opens a case for a response under review, on a review list and in "My
+ * work". */
 #include <errno.h>
 
 #include "case/delivery_key.h"
@@ -7,7 +8,8 @@
 #include "store/reviews.h"
 #include "visit.h"
 
-/* The form names the delivery, which proves that this reader was asked. */
+/* Writes the review's number as the request's result. The form names the review's delivery, which proves that the
+ * review was sent to this user; otherwise the function returns -ENOENT. */
 static int request_find(const PageView *p)
 {
         const Visit *v = p->q->userdata;
@@ -24,8 +26,8 @@ static int request_find(const PageView *p)
         return 0;
 }
 
-/* In "My work", the form names the review. One that is opened already passes, so that a second click is harmless.
- * The result is 0 if the review is not the reader's. */
+/* Writes the posted review number as the request's result, or 0 if the review is not the user's. A review that
+ * already has a case is accepted, so that a double click is harmless. */
 static int own_review_find(const PageView *p)
 {
         const Visit *v = p->q->userdata;

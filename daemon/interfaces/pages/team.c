@@ -50,7 +50,7 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
         int r = store_case_load(session_store(p->session), item->case_number, scratch, &c);
         if (r < 0)
                 return r;
-        /* A commitment in another team's case shows as much as the link in its reminder does. */
+        /* For a commitment in another team's case, grant the same access as the link in its reminder does. */
         if (access_decide(&p->principal, OPERATION_SETTLE, &c) != ACCESS_NONE)
                 view.principal.linked_case = c.number;
         r = list_row_load(&view, &(CaseHit){ .number = c.number, .c = &c }, scratch, &row);

@@ -1,5 +1,5 @@
-/* team.h - the reader's team and its work, for the team, rep and absence pages.
- * Errors:  those of the store.
+/* team.h - produces the data about the user's team and its work, for the team, rep and absence pages.
+ * Errors:  negative errno from the store.
  * Called:  on a reader connection. */
 #pragma once
 
@@ -7,31 +7,36 @@
 #include "query/work_queue.h"
 #include "store/case_scan.h"
 
-bool team_manages(const PageView *p, Text id); /* a current member of the team, or the reader */
-TextList team_members(const PageView *p);      /* without the reader; sorted by id */
-int team_has_cases(const PageView *p, Text owner, StateFilter state) MUST_CHECK; /* 1 or 0 */
+bool team_manages(const PageView *p, Text id); /* Returns whether `id` is the user or a current member of their team. */
+TextList team_members(const PageView *p);      /* Returns the IDs of the team's members, sorted, without the user. */
+/* Returns 1 if the owner has a case in this state, 0 if not, or a negative errno. */
+int team_has_cases(const PageView *p, Text owner, StateFilter state) MUST_CHECK;
 
-/* These add members to the open JSON object. */
-void team_member_write(const PageView *p, Text id); /* with their absences */
+/* Adds the person's ID, name and absences to the open JSON object. */
+void team_member_write(const PageView *p, Text id);
 
-/* An element for part-team-items.html. person: whom the row names; may be absent. */
+/* Writes a work item as an array element for part-team-items.html. `person` is the ID of the person to name in the
+ * row, and may be absent. */
 int team_item_write(const PageView *p, const WorkItem *item, Text person) MUST_CHECK;
 
-int team_queue_page(const PageView *p) MUST_CHECK; /* ?person=ID */
-int rep_page(const PageView *p) MUST_CHECK;        /* likewise; by default the reader */
+int team_queue_page(const PageView *p) MUST_CHECK; /* Writes the data of the work queue page for ?person=ID. */
+int rep_page(const PageView *p) MUST_CHECK;        /* Writes the data of the results page for ?person=ID, by default the user. */
 
 /* workload.c */
 typedef struct TeamTasks {
-        WorkQueue commitments; /* overdue ones, the oldest first */
-        WorkQueue requests;    /* for help, critical cases first; `who` is the case's owner */
-        WorkQueue replies;     /* customers' messages that await an answer, the earliest deadline first */
+        WorkQueue commitments; /* Overdue commitments, oldest first. */
+        WorkQueue requests;    /* Requests for help, critical cases first. `who` is the case's owner. */
+        WorkQueue replies;     /* Unanswered customer messages, earliest deadline first. */
 } TeamTasks;
 
-/* Unless is_of_company: those that the reader or their team keep, or that are in their cases. */
+/* Collects the tasks of the whole company if is_of_company is set. Otherwise collects only those that are assigned
+ * to the user or their team, or belong to their cases. */
 int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret) MUST_CHECK;
-int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK; /* a list's name in the query shows more of it */
+/* Adds the three lists. A list is expanded if its name is a parameter of the URL. */
+int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK;
 void team_load_write(JsonWriter *w, const OwnerLoad *load);
 int team_workload_write(const PageView *p, const CaseFilter *open) MUST_CHECK;
 
-/* team_outcomes.c */
-int team_outcomes_write(const PageView *p) MUST_CHECK; /* see cases/outcome_check.h */
+/* team_outcomes.c
+ * Adds the recent outcomes that a manager should review; see cases/outcome_check.h. */
+int team_outcomes_write(const PageView *p) MUST_CHECK;

@@ -1,6 +1,6 @@
-/* team_case_page.c - the page of a team link. It has a template of its own, so that nothing added to the case page
- * reaches a whole team by accident. Of the events, page_event_write() quotes only the customer's messages that
- * the channel was sent. */
+/* team_case_page.c - produces the case page for a link that was posted to a team channel. It has its own template,
+ * so that additions to the normal case page do not reach a whole team by accident. Of the case's events,
+ * page_event_write() quotes only the customer's messages that were sent to the channel. */
 #include <errno.h>
 
 #include "access/link.h"
@@ -19,7 +19,7 @@ const Person *team_reader(const Principal *p, const Link *link)
         return reader;
 }
 
-/* What an alert shows only to somebody who is asked to call. */
+/* Adds the comment and the contact details, which an alert shows only to a recipient who is asked to call. */
 static int response_write(const CasePage *page)
 {
         const PageView *p = page->p;
@@ -82,7 +82,8 @@ static int body_write(CasePage *page)
         return page_actions_write(p, page->s, false);
 }
 
-/* The link decides what is shown, whatever the reader's own part in the case is. */
+/* Loads the case with the access that the team link grants, regardless of the user's own role in the case. Sets *ret
+ * to that access level. */
 static int sight_load(const PageView *p, CaseSight *s, AccessLevel *ret)
 {
         const int r = query_case(p->session, p->link.case_number, p->reader->id, p->now, p->q->arena, s);

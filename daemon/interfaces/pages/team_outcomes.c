@@ -1,4 +1,4 @@
-/* team_outcomes.c - the outcomes to check of the last 14 days, for the team page. */
+/* team_outcomes.c - lists the outcomes of the last 14 days that a manager should review, for the team page. */
 #include <errno.h>
 
 #include "cases/outcome_check.h"
@@ -28,7 +28,8 @@ static int entry_write(const PageView *p, const EventRow *action, const char *re
         return r;
 }
 
-/* Returns 1 if the case has an action to check. Only the latest is shown. */
+/* Writes the case's latest action since `since` that a manager should review, unless has_room is false. Returns 1 if
+ * there is such an action, 0 if not, or a negative errno. */
 static int case_check_write(const PageView *p, int64_t number, WallTime since, bool has_room)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);

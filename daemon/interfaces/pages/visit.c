@@ -13,7 +13,7 @@
 
 #define HTML "text/html; charset=utf-8"
 
-/* ---- answering --------------------------------------------------------------------------------------------------- */
+/* ---- Sending responses ---- */
 
 #define POLICY "default-src 'none'; style-src 'self'; img-src 'self'; "
 #define POLICY_END "frame-ancestors 'none'; base-uri 'none'"
@@ -25,15 +25,17 @@ void visit_header_add(Visit *v, const char *name, const char *value)
         v->headers[v->header_count++] = value;
 }
 
-/* Nothing is fetched from anywhere, nothing runs, nobody frames it, and where it leads to does not hear of the link. With
- * single sign-on, a form may be redirected to the identity provider, and has to come with its Origin. */
+/* Returns the visit's response headers, followed by the security headers. Those forbid external resources, scripts
+ * and framing, and keep the signed link out of the Referer header. With single sign-on they are relaxed, because a
+ * form may be redirected to the identity provider, and must be posted with its Origin header. */
 static const char *const *headers_of(const Visit *v)
 {
         const bool has_login = v->kind && v->config->web.user_header.data;
         const char *const usual[] = {
                 "Content-Security-Policy",
                 has_login ? POLICY POLICY_END : POLICY "form-action 'self'; " POLICY_END,
-                "X-Frame-Options", /* the same, for browsers before 2016 and for scanners */
+                /* X-Frame-Options repeats frame-ancestors for browsers from before 2016 and for security scanners. */
+                "X-Frame-Options",
                 "DENY",
                 "Referrer-Policy",
                 has_login ? "strict-origin" : "no-referrer",
@@ -59,7 +61,7 @@ static void visit_end(Visit *v, unsigned status, const char *type, Text body, co
 void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
 {
         enum {
-                LINE_BYTES = 30 /* what a phone shows of an input field */
+                LINE_BYTES = 30 /* A phone shows about this much of an input field. */
         };
         Arena *arena = v->request->arena;
         json_field_open(w, "typed", '[');
@@ -73,7 +75,8 @@ void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
         json_close(w, ']');
 }
 
-/* The posted form may be gone, because the case has changed or the database is busy. Its text then comes first. */
+/* Returns `html` with any posted text that it lacks inserted at the top, so that the user does not lose it. The
+ * posted form may be missing because the case has changed or the database is busy. */
 static Text with_unsaved_text(const Visit *v, Text html)
 {
         Arena *arena = v->request->arena;
@@ -91,8 +94,9 @@ static Text with_unsaved_text(const Visit *v, Text html)
         return arena_join(arena, (Text){ html.data, start }, buffer_text(&b), text_from_offset(html, start));
 }
 
-/* A form that was not saved comes back without a redirect. The browser may keep that page: with the usual no-store, its
- * Back button would show an error in its place. */
+/* Renders a template with a JSON document, and sends it. The response to a POST may be cached privately: a rejected
+ * form is shown without a redirect, and with the usual no-store the browser's Back button would show an error
+ * instead. */
 static void page_answer(Visit *v, unsigned status, const char *view, Text document)
 {
         const JsonValue *root;
@@ -106,7 +110,8 @@ static void page_answer(Visit *v, unsigned status, const char *view, Text docume
                   headers_of(v));
 }
 
-/* What head.html and nav.html show to everybody. The versions in the URLs let browsers cache the style and the logo. */
+/* Adds the language, stylesheet and brand for head.html and nav.html. The URLs contain a content hash, so that
+ * browsers can cache the stylesheet and the logo. */
 static void frame_write(const Visit *v, JsonWriter *w)
 {
         Arena *arena = v->request->arena;
@@ -130,7 +135,8 @@ Principal visit_principal(const Visit *v)
         return p;
 }
 
-/* The navigation bar shows what the reader may open. Its links expire with the one that led here. */
+/* Adds the navigation bar's data: the pages that the user may open. Its links expire together with the link that
+ * opened this page. */
 static void navigation_write(const Visit *v, JsonWriter *w)
 {
         if (!v->is_signed_in)
@@ -152,7 +158,7 @@ static void navigation_write(const Visit *v, JsonWriter *w)
                 J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
 }
 
-/* The page itself, as a relative address. */
+/* Returns the relative URL of the current page. */
 static Text own_path(const Visit *v)
 {
         return v->request->path.len > 0 ? v->request->path : TEXT("./");
@@ -166,7 +172,7 @@ static bool has_team_channel(const Config *config)
         return false;
 }
 
-/* what: the section of link.html. */
+/* Responds with the section `what` of link.html. */
 static void notice_answer(Visit *v, unsigned status, const char *what, Text bad_filter, Text page)
 {
         Buffer b = buffer_in(v->request->arena);
@@ -214,16 +220,16 @@ void visit_forward(Visit *v, Text where)
         redirect(v, v->request->is_post ? 307 : 303, where);
 }
 
-/* Back to the page, which shows what is true now: reloading it sends nothing again. */
+/* Redirects with HTTP 303, so that the browser fetches the current page with GET, and reloading does not submit the
+ * form again. */
 void visit_redirect(Visit *v, Text where)
 {
         redirect(v, 303, where);
 }
 
-/* ---- looking ----------------------------------------------------------------------------------------------------- */
+/* ---- Loading and rendering pages ---- */
 
-/* What they have typed stays, where something is missing; and the form stays the same one, so that what of it was done is
- * not done twice. */
+/* Writes the posted values, so that a rejected form keeps its input and a second submission repeats no action. */
 static void given_write(const Visit *v, JsonWriter *w)
 {
         json_field_open(w, "given", '{');
@@ -246,7 +252,7 @@ Text visit_parameter(const Visit *v, const char *name)
         return TEXT_NONE;
 }
 
-/* For part-period.html: the named periods, and the parameters that choosing one keeps. */
+/* Adds the data of part-period.html: the named periods, and the URL parameters to keep when the user selects one. */
 static void period_control_write(const Visit *v, JsonWriter *w)
 {
         static const char *const DROPPED[] = { "period",     "from",      "until",  "to",

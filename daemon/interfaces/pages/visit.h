@@ -1,5 +1,6 @@
-/* visit.h - one request for a page, from its link or login to its response. Shared by the files that serve pages.
- * Owns:    a Visit lives in the request's arena and holds a reference to the configuration until it is answered.
+/* visit.h - handles one HTTP request for a page (a Visit), from checking its link or login to sending the response.
+ * Owns:    a Visit lives in the request's arena and holds a reference to the configuration until the response is
+ *          sent.
  * Called:  from the loop thread only. */
 #pragma once
 
@@ -11,17 +12,21 @@ typedef struct Visit Visit;
 typedef int (*PageData)(const PageView *p);
 
 typedef struct PageKind {
-        PageData data;       /* produces the data ... */
-        const char *view;    /* ... for this template */
-        const char *section; /* its entry in the navigation bar; NULL: none */
+        PageData data;       /* Produces the page's JSON data. */
+        const char *view;    /* The template that renders the data. */
+        const char *section; /* The page's entry in the navigation bar, or NULL. */
         bool is_of_case;
-        bool is_of_team; /* it takes team links, and no others */
-        bool is_long; /* see Request; a search or an export always is */
-        int (*resolve)(Store *store, Link *link, Arena *arena); /* of query/links.h; NULL: the link names nothing */
-        const char *name, *rows; /* for ?export and ?csv: the page's name and its main table; NULL: it has none */
-        void (*get)(Visit *v);   /* NULL: visit_show() */
-        void (*post)(Visit *v);  /* NULL: like GET */
-        const char *path;        /* of its route */
+        bool is_of_team; /* The page accepts only team links. */
+        bool is_long; /* Sets Request.is_long. A search or an export counts as long on any page. */
+        /* Looks up the case, list or digest that a link refers to (see query/links.h). It is NULL if the page's
+         * links refer to none. */
+        int (*resolve)(Store *store, Link *link, Arena *arena);
+        /* The page's name for ?export, and its main table for ?csv. Each is NULL if the page does not offer that
+         * download. */
+        const char *name, *rows;
+        void (*get)(Visit *v);   /* Handles GET; NULL selects visit_show(). */
+        void (*post)(Visit *v);  /* Handles POST; if NULL, a POST is handled like a GET. */
+        const char *path;        /* The URL path of the page's route. */
 } PageKind;
 
 struct Visit {
@@ -30,42 +35,52 @@ struct Visit {
         const Backend *backend;
         Config *config;
         Link link;
-        bool is_signed_in;    /* a personal link or the login is valid */
-        bool is_verified; /* so is a team or customer link: what was posted may be shown again */
-        WallTime restored_at; /* of the last restore. Forms that contain numbers send it back. */
-        int64_t improvements_owned; /* by the reader, for the navigation bar */
-        bool has_own_cases, has_cases; /* likewise: their lists are not empty */
-        Leaders teams; /* of the reader's Principal: only a session knows the absences */
+        bool is_signed_in;    /* The personal link or the login is valid. */
+        bool is_verified; /* The login or a link of any kind is valid, so posted text may be shown again. */
+        /* The time of the last database restore. Forms send it back, so that those opened before a restore are
+         * detected. */
+        WallTime restored_at;
+        int64_t improvements_owned; /* The number of improvements that the user owns, for the navigation bar. */
+        bool has_own_cases, has_cases; /* For the navigation bar: whether the user has cases of their own, and can list any case. */
+        Leaders teams; /* The user's Principal.teams, kept here because it depends on absences, which need a database session. */
         const Language *language;
         Request q;
-        PageData work;      /* see visit_run() */
-        Request actions[2]; /* what one Save records, such as a contact and a commitment */
+        PageData work;      /* The function that visit_run() runs. */
+        Request actions[2]; /* The actions that one submitted form records, such as a contact and a commitment. */
         size_t action_count, done;
-        Text form; /* which of the case page's forms was posted */
-        Buffer errors; /* elements of a JSON array: {"field", "text"} */
-        Text refused;  /* why an action was refused */
+        Text form; /* The name of the case page's form that was posted. */
+        Buffer errors; /* The field errors, as elements of a JSON array: {"field", "text"}. */
+        Text refused;  /* The reason why an action was refused, or absent. */
         struct ListDownload *download;
-        const char *headers[6]; /* of the response, beyond the usual ones: names and values in turn */
+        const char *headers[6]; /* Additional response headers, as alternating names and values. */
         size_t header_count;
 };
 
 /* visit.c */
-void visit_notice(Visit *v, unsigned status, const char *what); /* responds with this section of link.html */
-void visit_notice_with(Visit *v, unsigned status, const char *what, Text page); /* page: a JSON object */
-void visit_answer_public(Visit *v, unsigned status, const char *view, Text page); /* without navigation */
-void visit_typed_write(const Visit *v, JsonWriter *w, Text html); /* the posted texts that this page lacks */
+void visit_notice(Visit *v, unsigned status, const char *what); /* Responds with the section `what` of link.html. */
+/* Responds like visit_notice(), and passes the JSON object `page` to the template. */
+void visit_notice_with(Visit *v, unsigned status, const char *what, Text page);
+/* Responds with a page that has no navigation bar. */
+void visit_answer_public(Visit *v, unsigned status, const char *view, Text page);
+/* Writes the member "typed": the posted free-text values that do not appear in `html`. */
+void visit_typed_write(const Visit *v, JsonWriter *w, Text html);
 void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q));
 Principal visit_principal(const Visit *v);
-void visit_command_run(const Visit *v, Request *q); /* as the link's person */
-/* where: request_query or request_update. */
+void visit_command_run(const Visit *v, Request *q); /* Runs the request's command with the rights of the visiting user. */
+/* Runs `work` with the user's PageView on a database thread, and then calls `answered`. `where` selects the thread:
+ * request_query or request_update. */
 void visit_run(Visit *v, void (*where)(Request *q, RequestRun run), PageData work, void (*answered)(Request *q));
+/* Loads the page's data and responds with the rendered page. */
 void visit_show(Visit *v);
-void visit_render(Request *q); /* responds with the page for this result, or with its error */
+void visit_render(Request *q); /* Responds with the page rendered from the request's result, or with its error. */
 void visit_redirect(Visit *v, Text location);
-void visit_forward(Visit *v, Text location); /* the same, but a form is sent there too */
+/* Redirects like visit_redirect(), but makes the browser repeat a POST at the new location (HTTP 307). */
+void visit_forward(Visit *v, Text location);
 void visit_header_add(Visit *v, const char *name, const char *value);
-Text visit_parameter(const Visit *v, const char *name);                      /* of the URL; absent: not given */
-const char *const *visit_download_headers(Visit *v, const char *name); /* for NAME-DATE.csv */
+/* Returns a query parameter of the URL, or absent if it is not given. */
+Text visit_parameter(const Visit *v, const char *name);
+/* Returns the response headers for a download named NAME-DATE.csv. */
+const char *const *visit_download_headers(Visit *v, const char *name);
 
 /* entry.c */
 void staff_page_serve(Visit *v);
@@ -73,25 +88,31 @@ void start_page_serve(Visit *v);
 
 /* login.c */
 typedef struct Login {
-        const Person *person; /* NULL: nobody is signed in */
-        bool is_other;        /* the browser is known to be somebody else's than the link's holder */
+        const Person *person; /* The person who is signed in, or NULL. */
+        bool is_other;        /* The cookie or the proxy's header identifies somebody other than the link's holder. */
 } Login;
 Login login_read(const Visit *v, const Person *holder);
-Text login_address(const Visit *v); /* according to the proxy's header */
+Text login_address(const Visit *v); /* Returns the email address in the proxy's single sign-on header. */
 bool login_is_same_origin(const Visit *v);
-Text login_offer(Visit *v, Text to);               /* the address of a login that leads back to this page */
-Text login_return(const Visit *v);                 /* that page, from the URL; absent: none */
-void login_begin(Visit *v, const Person *person); /* responds */
+/* Returns the URL of a login that leads back to the page `to`, and also stores `to` in a cookie. */
+Text login_offer(Visit *v, Text to);
+/* Returns the page to go to after the login, from ?return=, or absent if it is missing or invalid. */
+Text login_return(const Visit *v);
+void login_begin(Visit *v, const Person *person); /* Sets the login cookie and responds with a redirect. */
 void login_end(Visit *v);
 
-/* forms.c */
+/* forms.c
+ * Adds a validation error for a form field. It does not send a response. */
 void visit_error(Visit *v, const char *field, const char *phrase);
+/* Returns a posted field, trimmed, or absent if it is empty. Adds an error if the field is too long, or if it is
+ * empty and `missing`, the text of that error, is not NULL. */
 Text form_field(Visit *v, const char *field,
-                const char *missing); /* missing: the error if it is empty; NULL: optional */
-Text form_lines(const Visit *v, const char *field); /* trimmed, and without the carriage returns of a browser */
+                const char *missing);
+Text form_lines(const Visit *v, const char *field); /* Returns a posted multi-line field, trimmed and without carriage returns. */
 void case_form_post(Visit *v);
 void list_form_post(Visit *v);
-void list_return(Visit *v, const char *field, const char *anchor); /* redirects to the entry that the field numbers */
+/* Redirects back to a grouped notification's page, to the entry whose number is in the posted `field`. */
+void list_return(Visit *v, const char *field, const char *anchor);
 void rating_form_post(Visit *v);
 
 /* review_form.c */
@@ -112,9 +133,12 @@ void customer_page_serve(Visit *v);
 /* improvement_form.c */
 void improvement_form_post(Visit *v);
 
-/* download.c */
+/* download.c
+ * Serves a list of cases or comments as a page, or with ?export as CSV. */
 void list_get(Visit *v);
 
-/* bulk_form.c */
+/* bulk_form.c
+ * Handles the case list's form, which reassigns the selected cases. */
 void list_post(Visit *v);
-int bulk_result_write(const PageView *p) MUST_CHECK; /* from the URL that list_post() redirects to */
+/* Adds the result of a reassignment, which it reads from the URL that list_post() has redirected to. */
+int bulk_result_write(const PageView *p) MUST_CHECK;

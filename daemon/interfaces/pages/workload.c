@@ -1,4 +1,5 @@
-/* workload.c - each owner's open work, counted by the database. Only the export reads the members' queues. */
+/* workload.c - writes each owner's open work for the team page. The database does the counting; only the export
+ * loads the members' work queues. */
 #include <stdlib.h>
 
 #include "page_parts.h"
@@ -6,8 +7,8 @@
 #include "web/web.h"
 
 enum {
-        UNFOLDED_MAX = 12, /* rows, when they are sorted by need */
-        PROBED_MAX = 100   /* idle owners, each of whom costs a query */
+        UNFOLDED_MAX = 12, /* When rows are sorted by need for attention, only this many are shown unfolded. */
+        PROBED_MAX = 100   /* At most this many idle owners are checked for past cases, at one query each. */
 };
 
 typedef enum Fold {
@@ -20,7 +21,7 @@ typedef enum Fold {
 static const char *const FOLD_NAMES[FOLD_MAX] = { "first", "more", "idle" };
 
 typedef struct OwnerRow {
-        OwnerLoad load; /* first, and it begins with the id, so text_order() compares rows */
+        OwnerLoad load; /* This must be first: it starts with the owner's ID, which text_order() compares. */
         Text name;
         int64_t commitments, requests, replies;
 } OwnerRow;
@@ -68,7 +69,8 @@ static void task_offer(const PageView *p, const Case *c, FollowUp *f, bool is_of
                                      .is_overdue = wall_before(f->due_at, p->now), .event = f->number, .who = f->who });
 }
 
-/* Who has asked, and for what, is only in the event. */
+/* Writes a task. For a help request or customer message it loads the event, which alone has the text and the name of
+ * whoever asked for help. */
 static int task_write(const PageView *p, WorkItem item)
 {
         EventRow *asked = NULL;
@@ -133,7 +135,8 @@ static OwnerRow *row_find(OwnerRows by_id, Text id)
         return bsearch(&id, by_id.items, by_id.count, sizeof(OwnerRow), text_order);
 }
 
-/* The members, and the groups and leavers that have open cases. */
+/* Returns one row for each team member, and for each other owner of open cases, such as a group or a former
+ * employee. */
 static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t load_count, const TeamTasks *tasks)
 {
         const TextList ids = team_members(p);
@@ -197,7 +200,7 @@ static void queue_counts_write(JsonWriter *w, const WorkQueue *queue, Text owner
                      J_INTEGER("outcomes", queue->counts[WORK_OUTCOME]), J_INTEGER("attempts", attempts));
 }
 
-/* queue: may be NULL. */
+/* Writes one owner's row. `queue` is the owner's work queue for an export, and otherwise NULL. */
 static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool has_page, const WorkQueue *queue)
 {
         JsonWriter *w = &p->q->json;
@@ -215,7 +218,7 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
         json_close(w, '}');
 }
 
-/* *ret stays NULL unless the table is exported. */
+/* Loads every owner's work queue if the table is being exported. Otherwise leaves *ret unchanged. */
 static int queues_load(const PageView *p, OwnerRows rows, WorkQueue **ret)
 {
         const Text export = web_parameter(p->q->arena, p->query, "export");
