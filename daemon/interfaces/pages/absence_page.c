@@ -41,7 +41,7 @@ static AwayArgs form_read(const Visit *v)
 
 /* Returns the initial values of the form. The last day is today, or the end of the current absence, so that saving
  * does not shorten that absence by accident. */
-static AwayArgs form_default(const PageView *p, const Person *person)
+static AwayArgs form_initial_values(const PageView *p, const Person *person)
 {
         const Absence *current = absence_at(session_absences(p->session), person->id, p->now);
         const WallTime last = current ? wall_sub(current->until, SPAN_SECOND) : p->now;
@@ -50,22 +50,22 @@ static AwayArgs form_default(const PageView *p, const Person *person)
                            .delegate = current ? arena_text(p->q->arena, current->delegate) : TEXT_NONE };
 }
 
-static void error_show(Visit *v, const char *argument, const AwayArgs *form, const Request *check)
+static void form_error_add(Visit *v, const char *argument, const AwayArgs *form, const Request *check)
 {
         if (!form->until.data)
-                visit_error(v, "until", PHRASE("Enter the last day"));
+                visit_field_error_add(v, "until", PHRASE("Enter the last day"));
         /* A form from /me/ gets HTTP 409 with the command's own reason instead. */
         else if (v->kind == &FORM_OF_OWN_PAGE)
                 return;
         else if (strcmp(argument, "delegate") == 0)
-                visit_error(v, "to", PHRASE("Choose a colleague"));
+                visit_field_error_add(v, "to", PHRASE("Choose a colleague"));
         else
-                visit_error(v, argument,
-                            check->error == ERROR_USAGE ? PHRASE("Enter a valid date") : check->reason.data);
+                visit_field_error_add(v, argument,
+                                      check->error == ERROR_USAGE ? PHRASE("Enter a valid date") : check->reason.data);
         v->refused = TEXT_NONE;
 }
 
-static int effect_write(const PageView *p, const AbsencePreview *preview, AbsenceEffect effect)
+static int preview_effect_write(const PageView *p, const AbsencePreview *preview, AbsenceEffect effect)
 {
         static const char *const NAMES[ABSENCE_EFFECT_MAX] = { "moves", "covers", "keeps" };
         JsonWriter *w = &p->q->json;
@@ -101,7 +101,7 @@ static int preview_write(const PageView *p, const Person *person, const Absence 
                      J_BOOL("is_unavailable", a->delegate.data && !text_equal(a->delegate, delegate)));
         json_field_open(w, "effects", '[');
         for (AbsenceEffect effect = 0; effect < ABSENCE_EFFECT_MAX && r >= 0; effect++)
-                r = effect_write(p, &preview, effect);
+                r = preview_effect_write(p, &preview, effect);
         json_close(w, ']');
         json_close(w, '}');
         return r;
@@ -112,7 +112,7 @@ static int form_write(const PageView *p, const Person *person)
         Visit *v = p->q->userdata;
         const AwayArgs given = form_read(v);
         const bool is_filled = !given.back && (v->request->is_post || visit_parameter(v, "until").data);
-        const AwayArgs form = is_filled ? given : form_default(p, person);
+        const AwayArgs form = is_filled ? given : form_initial_values(p, person);
         json_key(&p->q->json, "form");
         json_object(&p->q->json, J_TEXT("from", form.from), J_TEXT("until", form.until), J_TEXT("to", form.delegate),
                     J_TEXT("to_name", page_name(p, form.delegate)), J_BOOL("is_filled", is_filled));
@@ -121,7 +121,7 @@ static int form_write(const PageView *p, const Person *person)
         request_init(&check, NULL, p->q->arena, NULL, NULL);
         const char *invalid = absence_parse(&check, &form, &p->config->roster, p->now, &a);
         if (invalid && is_filled)
-                error_show(v, invalid, &form, &check);
+                form_error_add(v, invalid, &form, &check);
         return invalid ? 0 : preview_write(p, person, &a);
 }
 
@@ -158,7 +158,7 @@ int absence_page(const PageView *p)
 
 /* ---- the forms --------------------------------------------------------------------------------------------------- */
 
-static Text page_url(const Visit *v, Text person)
+static Text absence_page_url(const Visit *v, Text person)
 {
         Arena *arena = v->request->arena;
         return arena_join(arena, TEXT("../absence/"), v->request->path, TEXT("?person="), sink_url(arena, person));
@@ -174,7 +174,7 @@ static void on_saved(Request *q)
         else if (v->kind == &FORM_OF_OWN_PAGE)
                 visit_redirect(v, v->request->path);
         else
-                visit_redirect(v, arena_join(q->arena, page_url(v, a->person),
+                visit_redirect(v, arena_join(q->arena, absence_page_url(v, a->person),
                                              a->back ? TEXT("&saved=end") : TEXT("&saved=absence")));
 }
 
@@ -183,9 +183,9 @@ static void on_saved(Request *q)
 static void preview_redirect(Visit *v, const AwayArgs *form)
 {
         Arena *arena = v->request->arena;
-        visit_redirect(v, arena_join(arena, page_url(v, form->person), TEXT("&from="), sink_url(arena, form->from),
-                                     TEXT("&until="), sink_url(arena, form->until), TEXT("&to="),
-                                     sink_url(arena, form->delegate)));
+        visit_redirect(v, arena_join(arena, absence_page_url(v, form->person), TEXT("&from="),
+                                     sink_url(arena, form->from), TEXT("&until="), sink_url(arena, form->until),
+                                     TEXT("&to="), sink_url(arena, form->delegate)));
 }
 
 void absence_form_post(Visit *v)

@@ -14,7 +14,7 @@ enum {
 };
 
 /* Writes a case's list row as a JSON object, which the caller must close. */
-static int row_open(const PageView *p, int64_t number, Arena *scratch)
+static int case_row_open(const PageView *p, int64_t number, Arena *scratch)
 {
         ListRow row;
         arena_reset(scratch);
@@ -23,14 +23,14 @@ static int row_open(const PageView *p, int64_t number, Arena *scratch)
         return r < 0 ? r : list_row_write(p, &row, false, scratch);
 }
 
-static int row_write(const PageView *p, int64_t number, Arena *scratch)
+static int case_row_write(const PageView *p, int64_t number, Arena *scratch)
 {
-        const int r = row_open(p, number, scratch);
+        const int r = case_row_open(p, number, scratch);
         json_close(&p->q->json, '}');
         return r;
 }
 
-static int summary_put(const PageView *p, const Account *account, Arena *scratch)
+static int account_overview_write(const PageView *p, const Account *account, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
         json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money(p, account->value)),
@@ -60,9 +60,9 @@ static int accounts_write(const PageView *p, const Account *first, const Account
         for (const Account *account = first; account < end && r >= 0; account++) {
                 has_values |= account->value.is_known;
                 json_open(w, '{');
-                r = summary_put(p, account, scratch);
+                r = account_overview_write(p, account, scratch);
                 json_key(w, "latest");
-                r = r < 0 ? r : row_write(p, account->latest_case, scratch);
+                r = r < 0 ? r : case_row_write(p, account->latest_case, scratch);
                 if (r >= 0)
                         json_close(w, '}');
         }
@@ -115,7 +115,7 @@ static int people_write(const PageView *p, const AccountDetails *d, Arena *scrat
         json_members(w, J_INTEGER("count", d->person_count), J_INTEGER("omitted", d->person_count - shown));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < shown && r >= 0; i++) {
-                r = row_open(p, d->people[i].latest_case, scratch);
+                r = case_row_open(p, d->people[i].latest_case, scratch);
                 json_members(w, J_INTEGER("case_count", d->people[i].cases), J_INTEGER("open", d->people[i].open));
                 json_close(w, '}');
         }
@@ -159,11 +159,11 @@ int account_page(const PageView *p)
                 return r;
         const int64_t shown = MIN_OF(details.account.cases, (int64_t)PAGE_ROWS);
         json_open(w, '{');
-        r = summary_put(p, &details.account, scratch);
+        r = account_overview_write(p, &details.account, scratch);
         json_field_bool(w, "has_more_cases", shown < details.account.cases);
         json_field_open(w, "rows", '[');
         for (int64_t i = 0; i < shown && r >= 0; i++)
-                r = row_write(p, details.cases[i].number, scratch);
+                r = case_row_write(p, details.cases[i].number, scratch);
         json_close(w, ']');
         if (r >= 0)
                 r = people_write(p, &details, scratch);
@@ -197,7 +197,7 @@ int page_account_write(const PageView *p, const Case *c)
         json_field_open(w, "account_cases", '[');
         for (int i = 0; i < count && r >= 0; i++)
                 if (open[i] != c->number && ++others <= OTHER_CASES_MAX)
-                        r = row_write(p, open[i], scratch);
+                        r = case_row_write(p, open[i], scratch);
         json_close(w, ']');
         json_field_integer(w, "account_open", others);
         return r;

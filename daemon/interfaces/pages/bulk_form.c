@@ -48,7 +48,7 @@ typedef struct BulkForm {
         size_t failed;  /* The number of cases that were skipped. */
 } BulkForm;
 
-static void case_skip(BulkForm *form, int64_t number, Text reason)
+static void skipped_case_record(BulkForm *form, int64_t number, Text reason)
 {
         const Text encoded = sink_url(form->skipped.arena, reason);
         form->failed++;
@@ -58,7 +58,7 @@ static void case_skip(BulkForm *form, int64_t number, Text reason)
 
 /* Removes the cases that the user may not act on from the selection. If a case changes owner after this check, the
  * engine's sequence check rejects it. */
-static void access_check(Request *q, Session *session, WallTime now)
+static void selection_filter_by_access(Request *q, Session *session, WallTime now)
 {
         BulkForm *form = q->userdata;
         const Principal reader = principal_at_work(session, q->caller, now);
@@ -74,7 +74,7 @@ static void access_check(Request *q, Session *session, WallTime now)
                         return;
                 }
                 if (r < 0 || selected.sequence > c.sequence || access_decide(&reader, OPERATION_ACT, &c) == ACCESS_NONE)
-                        case_skip(form, selected.number, TEXT(""));
+                        skipped_case_record(form, selected.number, TEXT(""));
                 else
                         form->cases[kept++] = selected;
         }
@@ -90,7 +90,7 @@ static void reassign_start(Request *q)
                 cases_reassign(q, &form->request);
 }
 
-static int64_t integer_of(const JsonValue *object, const char *key)
+static int64_t json_member_integer(const JsonValue *object, const char *key)
 {
         int64_t value;
         return json_integer(json_get(object, text_from(key)), &value) ? value : 0;
@@ -107,8 +107,9 @@ static Text result_url(BulkForm *form, const JsonValue *result)
                 if (value.len > 0)
                         buffer_putf(&url, "&%s=" TEXT_F, FILTER_KINDS[id].name, TEXT_ARG(value));
         }
-        buffer_putf(&url, "&reassigned=%lld&unchanged=%lld&failed=%zu", (long long)integer_of(result, "reassigned"),
-                    (long long)integer_of(result, "unchanged"), form->failed);
+        buffer_putf(&url, "&reassigned=%lld&unchanged=%lld&failed=%zu",
+                    (long long)json_member_integer(result, "reassigned"),
+                    (long long)json_member_integer(result, "unchanged"), form->failed);
         return arena_join(arena, buffer_text(&url), buffer_text(&form->skipped));
 }
 
@@ -126,10 +127,11 @@ static void on_reassigned(Request *q)
                 const Text verdict = json_text(json_get(c, TEXT("result"))),
                            reason = json_text(json_get(c, TEXT("reason")));
                 /* If every case was refused, show the form again with the reason. */
-                if (integer_of(result, "refused") == (int64_t)form->request.count)
+                if (json_member_integer(result, "refused") == (int64_t)form->request.count)
                         v->refused = reason;
                 else if (text_is(verdict, "refused") || text_is(verdict, "changed"))
-                        case_skip(form, integer_of(c, "number"), text_is(verdict, "refused") ? reason : TEXT(""));
+                        skipped_case_record(form, json_member_integer(c, "number"),
+                                            text_is(verdict, "refused") ? reason : TEXT(""));
         }
         if (v->refused.data)
                 visit_show(v);
@@ -137,7 +139,7 @@ static void on_reassigned(Request *q)
                 visit_redirect(v, result_url(form, result));
 }
 
-static int64_t count_read(const Visit *v, const char *name)
+static int64_t count_parameter_read(const Visit *v, const char *name)
 {
         int64_t count;
         return text_integer(visit_parameter(v, name), &count) && count > 0 ? count : 0;
@@ -167,9 +169,9 @@ int bulk_result_write(const PageView *p)
         }
         json_close(w, ']');
         json_members(w, J_TEXT("new_owner", page_name(p, visit_parameter(v, "to"))),
-                     J_INTEGER("reassigned", count_read(v, "reassigned")),
-                     J_INTEGER("unchanged", count_read(v, "unchanged")),
-                     J_INTEGER("omitted", count_read(v, "failed") - shown));
+                     J_INTEGER("reassigned", count_parameter_read(v, "reassigned")),
+                     J_INTEGER("unchanged", count_parameter_read(v, "unchanged")),
+                     J_INTEGER("omitted", count_parameter_read(v, "failed") - shown));
         json_close(w, '}');
         return 0;
 }
@@ -187,7 +189,7 @@ void list_post(Visit *v)
                                         .cases = form->cases,
                                         .count = selection_read(r, form->cases) };
         if (form->request.count == 0)
-                visit_error(v, "case", PHRASE("Select at least one case"));
+                visit_field_error_add(v, "case", PHRASE("Select at least one case"));
         if (v->errors.len > 0) {
                 visit_show(v);
                 return;
@@ -195,5 +197,5 @@ void list_post(Visit *v)
         visit_request_init(v, &v->q, on_reassigned);
         v->q.userdata = form;
         v->q.then = reassign_start;
-        request_query(&v->q, access_check);
+        request_query(&v->q, selection_filter_by_access);
 }

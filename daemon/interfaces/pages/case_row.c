@@ -13,13 +13,14 @@ bool page_can_reassign(const PageView *p, const Case *c)
         return c->state != CASE_CLOSED && access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE;
 }
 
-int page_wish_write(const PageView *p, const Case *c, Arena *scratch)
+int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch)
 {
         EventRow *newest = NULL;
         const int count = c->state == CASE_OPEN && c->sequence > 1
                                   ? store_events(session_store(p->session), c->number, PAGE_ALL, scratch, &newest)
                                   : 0;
-        const EventRow *wish = events_wish(newest, count, false), *timed = events_wish(newest, count, true);
+        const EventRow *wish = events_find_call_preference(newest, count, false),
+                       *timed = events_find_call_preference(newest, count, true);
         if (wish) {
                 json_key(&p->q->json, "row_wish");
                 json_object(&p->q->json, J_TEXT("wanted", page_time(p, timed ? timed->event.due_at : WALL_NONE)),
@@ -29,7 +30,7 @@ int page_wish_write(const PageView *p, const Case *c, Arena *scratch)
 }
 
 /* Adds the deadline for answering the customer's message, and the time of the next call. */
-static void pending_write(const PageView *p, const Case *c)
+static void reply_and_call_times_write(const PageView *p, const Case *c)
 {
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY), *call = NULL;
         for (size_t i = 0; i < c->follow_ups.count; i++) {
@@ -45,7 +46,7 @@ static void pending_write(const PageView *p, const Case *c)
 
 /* Adds the amount that a report has counted for the case. Without one, a user with full access gets the account's
  * value and the amount entered at closing. */
-static int value_write(const PageView *p, ListRow *row)
+static int amounts_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
         json_field_text(&p->q->json, "counted", page_money(p, row->counted));
@@ -97,7 +98,7 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                         J_BOOL("is_late", case_is_overdue(c, p->now) || case_is_unresolved(c, p->now)),
                         J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_deadline(p, case_call_by(c))
                                                                                      : TEXT_NONE));
-        const int r = value_write(p, row);
+        const int r = amounts_write(p, row);
         if (r < 0)
                 return r;
         json_field_open(w, "tags", '[');
@@ -106,6 +107,6 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
         json_close(w, ']');
         if (is_comment)
                 return 0;
-        pending_write(p, c);
-        return row->is_full ? page_wish_write(p, c, scratch) : 0;
+        reply_and_call_times_write(p, c);
+        return row->is_full ? page_call_preference_write(p, c, scratch) : 0;
 }

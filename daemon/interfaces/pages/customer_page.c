@@ -32,29 +32,29 @@ typedef struct CustomerVisit {
         bool has_other_zone; /* The time zone has changed since the form was shown, as after a hand-over. */
 } CustomerVisit;
 
-static void visit_load(CustomerVisit *x);
+static void case_load_start(CustomerVisit *x);
 
 /* ---- responses -------------------------------------------------------------------------------------------------- */
 
-static bool is_stopped(const CustomerVisit *x)
+static bool messages_are_blocked(const CustomerVisit *x)
 {
         return x->address_state >= ADDRESS_BOUNCED;
 }
 
-static void notice_answer(const CustomerVisit *x, unsigned status, const char *notice)
+static void notice_respond(const CustomerVisit *x, unsigned status, const char *notice)
 {
         Buffer b = buffer_in(x->v->request->arena);
         JsonWriter w = json_writer(&b);
         json_object(&w, J_WORD("notice", notice), J_TEXT("privacy_url", x->v->config->customers.privacy_url),
                     J_BOOL("has_page", x->is_valid && !x->is_expired),
-                    J_BOOL("can_resume", status == 410 && is_stopped(x)),
+                    J_BOOL("can_resume", status == 410 && messages_are_blocked(x)),
                     J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED));
-        visit_answer_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
+        visit_respond_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
 /* Responds with the customer's page. After an error, the typed text is shown again in the form that was posted, or
  * in the message form if that form is no longer offered. */
-static void page_answer(const CustomerVisit *x)
+static void page_respond(const CustomerVisit *x)
 {
         Visit *v = x->v;
         const bool is_answer = web_field(v->request, "resolved").data && case_takes_customer_view(&x->c);
@@ -66,10 +66,10 @@ static void page_answer(const CustomerVisit *x)
                                                  : "message"),
                     J_TEXT("comment", web_field(v->request, "comment")), J_TEXT("when", web_field(v->request, "when")),
                     J_BOOL("is_saved", !x->error && visit_parameter(v, "saved").data),
-                    J_BOOL("can_resume", is_stopped(x)),
+                    J_BOOL("can_resume", messages_are_blocked(x)),
                     J_BOOL("can_unsubscribe", x->address_state != ADDRESS_UNSUBSCRIBED),
                     J_TEXT("privacy_url", v->config->customers.privacy_url));
-        visit_answer_public(v, x->error ? x->status : 200, PAGE_CUSTOMER_HTML, buffer_text(&b));
+        visit_respond_public(v, x->error ? x->status : 200, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
 /* ---- forms ------------------------------------------------------------------------------------------------------ */
@@ -80,7 +80,7 @@ static void form_refuse(CustomerVisit *x, unsigned status, const char *error)
 {
         x->status = status;
         x->error = error;
-        visit_load(x);
+        case_load_start(x);
 }
 
 static void on_recorded(void *userdata, Act *act)
@@ -108,7 +108,7 @@ static Text comment_read(const Visit *v)
 
 /* Submits the customer's action to the writer. `key` is its idempotency key, so that a double click records one
  * action. */
-static void form_record(CustomerVisit *x, EventKind kind, WallTime due, Text key)
+static void customer_action_submit(CustomerVisit *x, EventKind kind, WallTime due, Text key)
 {
         Visit *v = x->v;
         v->q.act = (Act){ .kind = kind,
@@ -123,7 +123,7 @@ static void form_record(CustomerVisit *x, EventKind kind, WallTime due, Text key
         committer_act(v->backend->committer, &v->q.act);
 }
 
-static void answer_post(CustomerVisit *x, Text resolved)
+static void resolved_answer_handle(CustomerVisit *x, Text resolved)
 {
         int64_t closed_us = 0;
         const bool names_closing = text_integer(web_field(x->v->request, "closed"), &closed_us);
@@ -134,16 +134,16 @@ static void answer_post(CustomerVisit *x, Text resolved)
         else if (names_closing && x->c.state == CASE_CLOSED && closed_us != x->c.closed_at.us)
                 form_refuse(x, 409, CHANGED);
         else
-                form_record(x, text_is(resolved, "yes") ? EVENT_CONFIRM : EVENT_REJECT, WALL_NONE,
-                            names_closing ? key : TEXT_NONE);
+                customer_action_submit(x, text_is(resolved, "yes") ? EVENT_CONFIRM : EVENT_REJECT, WALL_NONE,
+                                       names_closing ? key : TEXT_NONE);
 }
 
-static void message_post(CustomerVisit *x)
+static void message_form_handle(CustomerVisit *x)
 {
         const Text comment = comment_read(x->v);
         const WallTime due = x->due;
         const bool has_time = text_trim(web_field(x->v->request, "when")).len > 0;
-        const EventKind kind = customer_view_takes_wish(&x->c, clock_wall()) ? EVENT_PREFER : EVENT_NOTE;
+        const EventKind kind = customer_view_accepts_call_time(&x->c, clock_wall()) ? EVENT_PREFER : EVENT_NOTE;
         const Text key = arena_textf(x->v->request->arena, "customer %lld message %d %lld %08x", (long long)x->c.number,
                                      (int)x->follows, (long long)due.us, (uint32_t)text_hash(comment));
         if (has_time && (kind != EVENT_PREFER || x->has_other_zone))
@@ -155,21 +155,21 @@ static void message_post(CustomerVisit *x)
                             kind == EVENT_PREFER ? PHRASE("Please tell us when to call.")
                                                  : PHRASE("Please enter a message."));
         else
-                form_record(x, kind, due, key);
+                customer_action_submit(x, kind, due, key);
 }
 
-static void form_post(CustomerVisit *x)
+static void posted_form_handle(CustomerVisit *x)
 {
         const Text resolved = web_field(x->v->request, "resolved");
         if (comment_read(x->v).len > REQUEST_TEXT_BYTES_MAX)
                 form_refuse(x, 422, PHRASE("Please shorten your message."));
         else if (resolved.data)
-                answer_post(x, resolved);
+                resolved_answer_handle(x, resolved);
         else
-                message_post(x);
+                message_form_handle(x);
 }
 
-static void resume_run(Request *q, Session *session, WallTime now)
+static void messages_resume(Request *q, Session *session, WallTime now)
 {
         const CustomerVisit *x = q->userdata;
         (void)store_answered(q, session, customer_resume(session, x->address_hash, x->is_valid ? x->c.number : 0, now));
@@ -177,10 +177,10 @@ static void resume_run(Request *q, Session *session, WallTime now)
 
 static void on_resumed(Request *q)
 {
-        notice_answer(q->userdata, q->error ? 503 : 200, q->error ? "busy" : "resumed");
+        notice_respond(q->userdata, q->error ? 503 : 200, q->error ? "busy" : "resumed");
 }
 
-static void unsubscribe_run(Request *q, Session *session, WallTime now)
+static void address_unsubscribe(Request *q, Session *session, WallTime now)
 {
         const CustomerVisit *x = q->userdata;
         const int64_t number = case_is_forgotten(&x->c) ? 0 : x->c.number;
@@ -190,14 +190,14 @@ static void unsubscribe_run(Request *q, Session *session, WallTime now)
 /* Responds directly, because RFC 8058 forbids a redirect after a one-click unsubscription. */
 static void on_unsubscribed(Request *q)
 {
-        notice_answer(q->userdata, q->error ? 503 : 200, q->error ? "busy" : "unsubscribed");
+        notice_respond(q->userdata, q->error ? 503 : 200, q->error ? "busy" : "unsubscribed");
 }
 
 /* ---- the request ------------------------------------------------------------------------------------------------ */
 
 /* Returns the sequence number of the conversation's last event, or 0. A recently stored copy of the posted message
  * is skipped, so that a double click gets the same number, and so the same idempotency key. */
-static int32_t predecessor_find(const CustomerVisit *x, const Conversation *all, WallTime now)
+static int32_t previous_event_sequence(const CustomerVisit *x, const Conversation *all, WallTime now)
 {
         const Text comment = comment_read(x->v);
         for (size_t i = all->count; i-- > 0;) {
@@ -228,11 +228,11 @@ static int view_load(CustomerVisit *x, const Txn *tx, const Subject *s)
         FutureTime t;
         if (when.len > 0)
                 x->due = future_time_read(when, &context, tx->arena, &t) || t.is_day ? WALL_NONE : t.at;
-        x->follows = predecessor_find(x, &all, tx->now);
+        x->follows = previous_event_sequence(x, &all, tx->now);
         return 0;
 }
 
-static void load_run(Request *q, Session *session, WallTime now)
+static void case_and_view_load(Request *q, Session *session, WallTime now)
 {
         CustomerVisit *x = q->userdata;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -265,25 +265,25 @@ static void on_loaded(Request *q)
                 (visit_parameter(v, "unsubscribe").data || web_field(v->request, "List-Unsubscribe").data) &&
                 !web_field(v->request, "resolved").data;
         if (q->error) {
-                notice_answer(x, 503, "busy");
+                notice_respond(x, 503, "busy");
         } else if (is_post && (unsubscribes || visit_parameter(v, "resume").data)) {
                 request_init(q, v->backend, v->request->arena, unsubscribes ? on_unsubscribed : on_resumed, x);
-                request_update(q, unsubscribes ? unsubscribe_run : resume_run);
+                request_update(q, unsubscribes ? address_unsubscribe : messages_resume);
         } else if (unsubscribes) {
-                notice_answer(x, 200, x->address_state == ADDRESS_UNSUBSCRIBED ? "unsubscribed" : "unsubscribe");
+                notice_respond(x, 200, x->address_state == ADDRESS_UNSUBSCRIBED ? "unsubscribed" : "unsubscribe");
         } else if (x->is_expired || !x->is_valid) {
-                notice_answer(x, 410, "invalid");
+                notice_respond(x, 410, "invalid");
         } else if (is_post && !x->error) {
-                form_post(x);
+                posted_form_handle(x);
         } else {
-                page_answer(x);
+                page_respond(x);
         }
 }
 
-static void visit_load(CustomerVisit *x)
+static void case_load_start(CustomerVisit *x)
 {
         request_init(&x->v->q, x->v->backend, x->v->request->arena, on_loaded, x);
-        request_query(&x->v->q, load_run);
+        request_query(&x->v->q, case_and_view_load);
 }
 
 void customer_page_serve(Visit *v)
@@ -293,9 +293,9 @@ void customer_page_serve(Visit *v)
         CustomerVisit *x = arena_new_of(arena, CustomerVisit);
         *x = (CustomerVisit){ v, link_address_hash(&v->link), state == LINK_EXPIRED };
         if (state == LINK_BAD || !x->address_hash.data) {
-                notice_answer(x, 404, "invalid");
+                notice_respond(x, 404, "invalid");
                 return;
         }
         v->is_verified = true;
-        visit_load(x);
+        case_load_start(x);
 }

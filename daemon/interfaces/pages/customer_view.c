@@ -18,12 +18,12 @@ const Zone *customer_view_zone(const Subject *s, const Config *config)
         return party_is_somebody(s->scene.owner) ? party_zone(s->scene.owner) : config->zone;
 }
 
-bool customer_view_takes_wish(const Case *c, WallTime now)
+bool customer_view_accepts_call_time(const Case *c, WallTime now)
 {
         return c->state == CASE_OPEN && !follow_up_appointment(c->follow_ups, now);
 }
 
-static const char *stage_of(const Case *c)
+static const char *progress_stage_name(const Case *c)
 {
         if (c->state != CASE_CLOSED)
                 return c->state == CASE_OPEN ? "open" : "working";
@@ -51,18 +51,18 @@ static Text time_text(const Writing *x, WallTime t)
 }
 
 /* Returns the person's name, or absent if `id` is not a current member of staff. */
-static Text name_of(const Writing *x, Text id)
+static Text person_name(const Writing *x, Text id)
 {
         const Person *person = roster_person(&x->tx->config->roster, id, x->tx->now);
         return person ? person->name : TEXT_NONE;
 }
 
-static Text caller_name(const Writing *x)
+static Text last_contact_person_name(const Writing *x)
 {
         const CustomerHistory *h = &x->all->history;
         for (int i = 0; i < h->event_count; i++)
                 if (h->events[i].event.kind == EVENT_CONTACT && !events_is_undone(h->events, i))
-                        return name_of(x, h->events[i].event.by);
+                        return person_name(x, h->events[i].event.by);
         return TEXT_NONE;
 }
 
@@ -74,25 +74,25 @@ static bool has_phone(const Writing *x)
 static void progress_write(const Writing *x)
 {
         const Case *c = &x->s->c;
-        const char *stage = stage_of(c);
+        const char *stage = progress_stage_name(c);
         const WallTime received = wall_earlier(c->opened_at, c->submitted_at);
         const WallTime contacted = c->state == CASE_OPEN ? WALL_NONE : c->contacted_at;
         const bool is_over = c->state == CASE_CLOSED && strcmp(stage, "working") != 0;
         const bool is_completed = is_over && wall_is_set(contacted) && case_claims_resolution(c);
         json_members(x->w, J_WORD("stage", stage), J_BOOL("is_over", is_over),
                      J_TEXT("owner", customer_name_to_act(x->tx, &x->all->history, c->owner, x->tx->now)),
-                     J_TEXT("caller", caller_name(x)), J_TEXT("received", full_day_text(x, received)),
+                     J_TEXT("caller", last_contact_person_name(x)), J_TEXT("received", full_day_text(x, received)),
                      J_TEXT("received_day", day_text(x, received)), J_TEXT("contacted", day_text(x, contacted)),
                      J_TEXT("completed", day_text(x, is_completed ? c->closed_at : WALL_NONE)));
         json_members(x->w, J_BOOL("is_reopened", c->customer_view == CUSTOMER_REJECTS),
                      J_BOOL("has_phone", has_phone(x)), J_BOOL("takes_answer", case_takes_customer_view(c)),
-                     J_BOOL("takes_wish", customer_view_takes_wish(c, x->tx->now)),
+                     J_BOOL("takes_wish", customer_view_accepts_call_time(c, x->tx->now)),
                      J_TEXT("closed", arena_textf(x->tx->arena, "%lld", (long long)c->closed_at.us)));
 }
 
 /* Returns the earliest due time of a commitment on a later day than `after`, or unset if there is none. Tasks
  * referred to colleagues are internal, and are ignored. */
-static WallTime promise_after(const Writing *x, WallTime after)
+static WallTime next_commitment_due_at(const Writing *x, WallTime after)
 {
         const FollowUpList list = x->s->c.follow_ups;
         WallTime next = WALL_NONE;
@@ -112,14 +112,14 @@ static void dates_write(const Writing *x)
         json_members(x->w, J_TEXT("zone", x->reader.zone->name),
                      J_TEXT("appointment", time_text(x, appointment ? appointment->due_at : WALL_NONE)));
         json_field_open(x->w, "promised", '[');
-        for (WallTime t = promise_after(x, WALL_NONE); wall_is_set(t); t = promise_after(x, t))
+        for (WallTime t = next_commitment_due_at(x, WALL_NONE); wall_is_set(t); t = next_commitment_due_at(x, t))
                 json_put_text(x->w, full_day_text(x, t));
         json_close(x->w, ']');
 }
 
 /* Returns whether the entry was sent to the customer's current address, or was received while that address was the
  * last one written to. Other entries are hidden, because a mistyped address belongs to a stranger. */
-static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
+static bool entry_belongs_to_current_address(const Writing *x, const ConversationEntry *e)
 {
         const CustomerHistory *h = &x->all->history;
         const CustomerLogRow *sent = e->row ? customer_history_entry(h, e->row) : NULL;
@@ -132,12 +132,12 @@ static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
 
 /* Returns whether the customer's page shows the entry. A staff message that failed is hidden, because the case page
  * tells its author that it was "not delivered". */
-static bool is_shown(const Writing *x, const ConversationEntry *e)
+static bool entry_is_shown(const Writing *x, const ConversationEntry *e)
 {
         const bool is_written = e->kind == CONVERSATION_WRITTEN && e->row->state < DELIVERY_FAILED;
         const bool is_own = e->kind == CONVERSATION_RECEIVED && !text_is(e->event->channel, CHANNEL_OTHER_SENDER) &&
                             !text_is(e->event->channel, CHANNEL_AUTOMATIC);
-        return (is_written || is_own) && is_of_this_address(x, e);
+        return (is_written || is_own) && entry_belongs_to_current_address(x, e);
 }
 
 static void conversation_write(const Writing *x)
@@ -145,10 +145,10 @@ static void conversation_write(const Writing *x)
         json_field_open(x->w, "conversation", '[');
         for (size_t i = 0; i < x->all->count; i++) {
                 const ConversationEntry *e = &x->all->entries[i];
-                if (is_shown(x, e))
+                if (entry_is_shown(x, e))
                         json_object(x->w, J_WORD("kind", event_kind_text(e->event->kind)),
                                     J_TEXT("at", time_text(x, e->at)), J_TEXT("text", e->text),
-                                    J_TEXT("who", e->row ? name_of(x, e->event->by) : TEXT_NONE),
+                                    J_TEXT("who", e->row ? person_name(x, e->event->by) : TEXT_NONE),
                                     J_TEXT("wanted", time_text(x, e->event->due_at)));
         }
         json_close(x->w, ']');

@@ -9,7 +9,7 @@
 const Zone *customer_view_zone(const Subject *s, const Config *config);
 /* Returns whether the customer can still request a time for the call. If not, their input is recorded as an ordinary
  * message. */
-bool customer_view_takes_wish(const Case *c, WallTime now);
+bool customer_view_accepts_call_time(const Case *c, WallTime now);
 
 /* Writes the case's progress, dates and conversation as one JSON object. */
 void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Language *language,

@@ -16,7 +16,7 @@ typedef struct ListDownload {
         Request q;
 } ListDownload;
 
-static void piece_read(Request *q, Session *session, WallTime now)
+static void csv_chunk_read(Request *q, Session *session, WallTime now)
 {
         ListDownload *d = q->userdata;
         q->principal = principal_at_work(session, d->visit->link.person, now);
@@ -26,7 +26,7 @@ static void piece_read(Request *q, Session *session, WallTime now)
                              p.reader ? list_export_rows(&p, &d->export, ROWS_PER_PIECE, &q->data) : -ENOENT);
 }
 
-static void on_piece(Request *q)
+static void on_csv_chunk_ready(Request *q)
 {
         ListDownload *d = q->userdata;
         d->stream.piece = buffer_text(&q->data);
@@ -35,12 +35,12 @@ static void on_piece(Request *q)
         web_stream_resume(&d->stream);
 }
 
-static void on_pull(WebStream *s)
+static void on_next_chunk_wanted(WebStream *s)
 {
         ListDownload *d = (ListDownload *)s;
         arena_reset(d->piece_arena);
-        request_init(&d->q, d->visit->backend, d->piece_arena, on_piece, d);
-        request_query_more(&d->q, piece_read);
+        request_init(&d->q, d->visit->backend, d->piece_arena, on_csv_chunk_ready, d);
+        request_query_more(&d->q, csv_chunk_read);
 }
 
 static void on_closed(WebStream *s)
@@ -49,7 +49,7 @@ static void on_closed(WebStream *s)
         d->piece_arena = arena_free(d->piece_arena);
 }
 
-static int rows_select(const PageView *p)
+static int export_begin(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         Listing l;
@@ -58,7 +58,7 @@ static int rows_select(const PageView *p)
         return 0;
 }
 
-static void on_selected(Request *q)
+static void csv_stream_start(Request *q)
 {
         Visit *v = q->userdata;
         ListDownload *d = v->download;
@@ -70,7 +70,7 @@ static void on_selected(Request *q)
         v->config = config_unref(v->config);
         d->piece_arena = arena_new(1 << 17);
         d->stream = (WebStream){
-                .pull = on_pull, .closed = on_closed, .request = v->request, .piece = buffer_text(&q->data)
+                .pull = on_next_chunk_wanted, .closed = on_closed, .request = v->request, .piece = buffer_text(&q->data)
         };
         web_stream_start(&d->stream, WEB_CSV, headers);
 }
@@ -84,5 +84,5 @@ void list_get(Visit *v)
         }
         v->download = arena_new_of(v->request->arena, ListDownload);
         v->download->visit = v;
-        visit_run(v, request_query, rows_select, on_selected);
+        visit_run(v, request_query, export_begin, csv_stream_start);
 }

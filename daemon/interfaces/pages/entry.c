@@ -22,7 +22,7 @@ static void on_link_sent(Request *q)
 
 /* Returns the relative URL of the expired link, such as "report/TOKEN?period=month". It is stored with the message
  * that carries the new link, so parameters that may identify a customer are omitted. */
-static Text expired_address(const Visit *v)
+static Text expired_link_url(const Visit *v)
 {
         static const char *const PERSONAL[] = { "search", "account", "name", "group" };
         Buffer b = buffer_in(v->request->arena);
@@ -39,26 +39,26 @@ static Text expired_address(const Visit *v)
 
 /* Queues a new link for the holder of the expired link, or for the person with the posted email address. The link
  * goes only to that person, and the response does not reveal whether they exist. */
-static void link_send_run(Request *q, Session *session, WallTime now)
+static void new_link_enqueue(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
         const Roster *roster = &session_config(session)->roster;
         const Person *person = q->caller.data
                                        ? roster_person(roster, q->caller, now)
                                        : roster_person_by_email(roster, text_trim(web_field(v->request, "email")), now);
-        const Text expired = v->kind ? expired_address(v) : TEXT_NONE;
+        const Text expired = v->kind ? expired_link_url(v) : TEXT_NONE;
         (void)store_answered(q, session, person ? outbox_send_link(session, person->id, expired, now) : 0);
 }
 
-static void link_send(Visit *v)
+static void new_link_send(Visit *v)
 {
         visit_request_init(v, &v->q, on_link_sent);
-        request_update(&v->q, link_send_run);
+        request_update(&v->q, new_link_enqueue);
 }
 
 /* ---- Serving an authenticated user ---- */
 
-static int lists_probe(Visit *v, Session *session)
+static int navigation_case_flags_load(Visit *v, Session *session)
 {
         CaseQuery query = { visit_principal(v), v->config, .scope = SCOPE_FILTER_MINE };
         CaseFilter filter = case_list_filter(&query, v->q.arena);
@@ -73,14 +73,14 @@ static int lists_probe(Visit *v, Session *session)
         return r;
 }
 
-static RequestError error_of(int r)
+static RequestError request_error_from_errno(int r)
 {
         return r == -ESTALE ? ERROR_REFUSED : r == -ENOENT ? ERROR_NOT_FOUND : r < 0 ? ERROR_IO : 0;
 }
 
 /* Loads the data for the navigation bar, and resolves the link. Fails with ERROR_REFUSED if a database restore has
  * made the link or the posted form stale, because its numbers may now refer to something else. */
-static void resolve_run(Request *q, Session *session, WallTime now)
+static void visit_context_load(Request *q, Session *session, WallTime now)
 {
         Visit *v = q->userdata;
         Discontinuity restore;
@@ -95,15 +95,15 @@ static void resolve_run(Request *q, Session *session, WallTime now)
         if (r >= 0)
                 r = store_improvements_owned(session_store(session), v->link.person, &v->improvements_owned);
         if (r >= 0 && v->is_signed_in)
-                r = lists_probe(v, session);
+                r = navigation_case_flags_load(v, session);
         if (r >= 0 && v->kind->resolve && !v->link.is_stable)
                 r = v->kind->resolve(session_store(session), &v->link, q->arena);
         if (r >= 0 && v->kind->is_of_case && v->link.is_stable)
                 r = access_own_sequence(session, &reader, v->link.case_number, q->arena, &v->link.sequence);
-        q->error = error_of(r);
+        q->error = request_error_from_errno(r);
 }
 
-static void visit_serve(Request *q)
+static void visit_dispatch(Request *q)
 {
         Visit *v = q->userdata;
         if (q->error == ERROR_REFUSED)
@@ -120,17 +120,17 @@ static void visit_serve(Request *q)
                 visit_show(v);
 }
 
-static void serve(Visit *v)
+static void authenticated_visit_start(Visit *v)
 {
         v->is_verified = true;
-        visit_request_init(v, &v->q, visit_serve);
-        request_query(&v->q, resolve_run);
+        visit_request_init(v, &v->q, visit_dispatch);
+        request_query(&v->q, visit_context_load);
 }
 
 /* ---- Expired links, and redirects to the login ---- */
 
 /* Returns the page's relative URL without a signed token, such as "c/12?seen=3". */
-static Text stable_address(const Visit *v)
+static Text tokenless_url(const Visit *v)
 {
         Arena *arena = v->request->arena;
         const Text query = v->request->query;
@@ -142,7 +142,7 @@ static Text stable_address(const Visit *v)
 
 /* Writes a posted form that could not be saved: all its fields, so that it can be submitted again, and its free
  * text, so that the user can copy it. */
-static void form_write(const Visit *v, JsonWriter *w)
+static void unsaved_form_write(const Visit *v, JsonWriter *w)
 {
         Arena *arena = v->request->arena;
         Text name, value;
@@ -150,96 +150,97 @@ static void form_write(const Visit *v, JsonWriter *w)
         for (Text rest = v->request->body; rest.len > 0 && web_pair(arena, &rest, &name, &value);)
                 json_object(w, J_TEXT("name", web_decode(arena, name)), J_TEXT("value", value));
         json_close(w, ']');
-        visit_typed_write(v, w, TEXT(""));
+        visit_unsaved_text_write(v, w, TEXT(""));
 }
 
-static void lapse_answer(Visit *v, unsigned status, const char *what)
+static void reauthentication_page_respond(Visit *v, unsigned status, const char *what)
 {
         Buffer b = buffer_in(v->request->arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
         if (v->config->web.user_header.data)
-                json_members(&w, J_TEXT("login", login_offer(v, stable_address(v))),
-                             J_TEXT("address", stable_address(v)));
+                json_members(&w, J_TEXT("login", login_url_prepare(v, tokenless_url(v))),
+                             J_TEXT("address", tokenless_url(v)));
         if (v->request->is_post && (!v->config->web.user_header.data || login_is_same_origin(v)))
-                form_write(v, &w);
+                unsaved_form_write(v, &w);
         json_close(&w, '}');
         visit_notice_with(v, status, what, buffer_text(&b));
 }
 
 /* Handles a link that only selects the page, because the login decides who the user is. Sends a signed-in user to
  * the page's URL without a token, and anybody else to the login. */
-static void relocate(Visit *v)
+static void tokenless_url_or_login_redirect(Visit *v)
 {
         if (v->is_signed_in)
                 visit_forward(v, arena_join(v->request->arena, TEXT("../"),
-                                            login_return(v).data ? login_return(v) : stable_address(v)));
+                                            login_return_url(v).data ? login_return_url(v) : tokenless_url(v)));
         else if (v->request->is_post)
-                lapse_answer(v, 403, "needs_login");
-        else if (login_return(v).data) /* The user has logged in, but the browser did not keep the cookie. */
+                reauthentication_page_respond(v, 403, "needs_login");
+        else if (login_return_url(v).data) /* The user has logged in, but the browser did not keep the cookie. */
                 visit_notice(v, 403, "needs_cookies");
         else
-                visit_redirect(v, login_offer(v, stable_address(v)));
+                visit_redirect(v, login_url_prepare(v, tokenless_url(v)));
 }
 
-static void locate_run(Request *q, Session *session, WallTime now UNUSED)
+static void link_target_resolve(Request *q, Session *session, WallTime now UNUSED)
 {
         Visit *v = q->userdata;
-        q->error = error_of(v->kind->resolve ? v->kind->resolve(session_store(session), &v->link, q->arena) : 0);
+        q->error = request_error_from_errno(
+                v->kind->resolve ? v->kind->resolve(session_store(session), &v->link, q->arena) : 0);
 }
 
-static void on_located(Request *q)
+static void on_link_target_resolved(Request *q)
 {
         Visit *v = q->userdata;
         if (!q->error) {
-                relocate(v);
+                tokenless_url_or_login_redirect(v);
                 return;
         }
         v->is_signed_in = false; /* Do not show the navigation bar of the link's holder. */
-        visit_serve(q);
+        visit_dispatch(q);
 }
 
 /* ---- Authentication ---- */
 
-static void language_take(Visit *v, const Person *reader)
+static void visit_language_set(Visit *v, const Person *reader)
 {
         if (reader && reader->language.len > 0) /* Otherwise the browser's language stays in effect. */
                 v->language = language_find(reader->language);
 }
 
-static void link_enter(Visit *v, const Person *holder, LinkState state)
+static void personal_link_serve(Visit *v, const Person *holder, LinkState state)
 {
-        language_take(v, holder);
+        visit_language_set(v, holder);
         v->is_signed_in = holder && state == LINK_GOOD && (v->link.case_number > 0) == v->kind->is_of_case;
         if (state == LINK_EXPIRED && text_is(web_field(v->request, "result"), "new-link"))
-                link_send(v);
+                new_link_send(v);
         else if (state == LINK_EXPIRED && visit_parameter(v, "sent").data)
                 visit_notice(v, 200, "is_sent");
         else if (state == LINK_EXPIRED)
-                lapse_answer(v, 410, "is_expired");
+                reauthentication_page_respond(v, 410, "is_expired");
         else if (!v->is_signed_in)
                 visit_notice(v, 404, "is_wrong");
         else
-                serve(v);
+                authenticated_visit_start(v);
 }
 
 /* A team link signs nobody in, and cannot be renewed. */
-static void team_enter(Visit *v, LinkState state)
+static void team_link_serve(Visit *v, LinkState state)
 {
         if (state == LINK_EXPIRED) {
-                lapse_answer(v, 410, "is_expired");
+                reauthentication_page_respond(v, 410, "is_expired");
         } else if (state == LINK_BAD) {
                 visit_notice(v, 404, "is_wrong");
         } else {
                 const Principal p = visit_principal(v);
-                language_take(v, team_reader(&p, &v->link));
-                serve(v);
+                visit_language_set(v, team_link_locale_person(&p, &v->link));
+                authenticated_visit_start(v);
         }
 }
 
 /* Parses a URL that has no token, such as "/c/12", "/digest/7" or "/cases/", into v->link. Returns false if the URL
  * has another form. */
-static bool stable_read(Visit *v)
+static bool tokenless_url_parse(Visit *v)
 {
         const Text path = v->request->path;
         int64_t number = 0;
@@ -252,16 +253,16 @@ static bool stable_read(Visit *v)
         return true;
 }
 
-static void stable_enter(Visit *v, const Person *reader)
+static void tokenless_url_serve(Visit *v, const Person *reader)
 {
         if (!reader) {
-                relocate(v);
+                tokenless_url_or_login_redirect(v);
         } else if (v->request->is_post && !login_is_same_origin(v)) {
                 visit_notice(v, 403, "is_foreign");
         } else {
                 v->link.person = reader->id;
                 v->is_signed_in = true;
-                serve(v);
+                authenticated_visit_start(v);
         }
 }
 
@@ -278,17 +279,17 @@ void staff_page_serve(Visit *v)
                 state == LINK_BAD || is_team ? NULL : roster_person(&v->config->roster, v->link.person, clock_wall());
         const bool has_login = web->user_header.data != NULL;
         const Login login = has_login ? login_read(v, holder) : (Login){ 0 };
-        language_take(v, login.person);
-        if (has_login && !is_team && stable_read(v)) {
-                stable_enter(v, login.person);
+        visit_language_set(v, login.person);
+        if (has_login && !is_team && tokenless_url_parse(v)) {
+                tokenless_url_serve(v, login.person);
         } else if (state != LINK_BAD && (login.person || login.is_other || web->requires_login)) {
                 v->is_signed_in = login.person != NULL;
-                visit_request_init(v, &v->q, on_located);
-                request_query(&v->q, locate_run);
+                visit_request_init(v, &v->q, on_link_target_resolved);
+                request_query(&v->q, link_target_resolve);
         } else if (is_team) {
-                team_enter(v, state);
+                team_link_serve(v, state);
         } else {
-                link_enter(v, holder, state);
+                personal_link_serve(v, holder, state);
         }
 }
 
@@ -296,14 +297,14 @@ void staff_page_serve(Visit *v)
  * address. */
 void start_page_serve(Visit *v)
 {
-        const Text address = login_address(v), email = web_field(v->request, "email");
+        const Text address = login_header_email(v), email = web_field(v->request, "email");
         const Person *person = roster_person_by_email(&v->config->roster, address, clock_wall());
         if (v->request->path.len > 0) {
                 visit_notice(v, 404, "is_wrong");
         } else if (person) {
                 login_begin(v, person);
         } else if (email.len > 0 && memchr(email.data, '@', email.len) && !v->config->web.requires_login) {
-                link_send(v);
+                new_link_send(v);
         } else {
                 Buffer b = buffer_in(v->request->arena);
                 JsonWriter w = json_writer(&b);

@@ -7,7 +7,7 @@
 #include "values/number.h"
 #include "visit.h"
 
-void visit_error(Visit *v, const char *field, const char *text)
+void visit_field_error_add(Visit *v, const char *field, const char *text)
 {
         JsonWriter w = json_writer(&v->errors);
         w.needs_comma = v->errors.len > 0;
@@ -15,16 +15,16 @@ void visit_error(Visit *v, const char *field, const char *text)
                     J_WORD("label", v->kind->is_of_case ? page_field_label(text_from(field)) : NULL));
 }
 
-static void on_act(Request *q);
+static void on_action_done(Request *q);
 
 static void *action_add(Visit *v, CommandId command)
 {
         Request *q = &v->actions[v->action_count++];
-        visit_request_init(v, q, on_act);
+        visit_request_init(v, q, on_action_done);
         return arguments_begin(q, command_get(command));
 }
 
-static void number_take(Visit *v, const int64_t *member, Text value)
+static void number_argument_set(Visit *v, const int64_t *member, Text value)
 {
         (void)arguments_parse(&v->actions[v->action_count - 1], member, text_trim(value));
 }
@@ -33,9 +33,9 @@ Text form_field(Visit *v, const char *field, const char *missing)
 {
         const Text value = text_trim(web_field(v->request, field));
         if (value.len == 0 && missing)
-                visit_error(v, field, missing);
+                visit_field_error_add(v, field, missing);
         if (value.len > REQUEST_TEXT_BYTES_MAX)
-                visit_error(v, field, PHRASE("Enter 2,000 characters or fewer"));
+                visit_field_error_add(v, field, PHRASE("Enter 2,000 characters or fewer"));
         return value.len > 0 ? value : TEXT_NONE;
 }
 
@@ -50,7 +50,7 @@ Text form_lines(const Visit *v, const char *field)
 
 /* Returns the time of day at which a commitment is due: "17:00", or "23:59" if it is due today and it is already
  * 16:00 or later. */
-static const char *day_end(const Visit *v, Text due)
+static const char *commitment_due_time_of_day(const Visit *v, Text due)
 {
         WallTime now = clock_wall();
         const Person *person = roster_person(&v->config->roster, v->link.person, now);
@@ -59,22 +59,22 @@ static const char *day_end(const Visit *v, Text due)
         return text_equal(due, date) && today.hour >= 16 ? "23:59" : "17:00";
 }
 
-static Text due_read(Visit *v, const char *field)
+static Text due_time_read(Visit *v, const char *field)
 {
         const Text due = form_field(v, field, PHRASE("Enter a due date"));
-        return arena_textf(v->request->arena, TEXT_F " %s", TEXT_ARG(due), day_end(v, due));
+        return arena_textf(v->request->arena, TEXT_F " %s", TEXT_ARG(due), commitment_due_time_of_day(v, due));
 }
 
-static bool promise_is_typed(const Visit *v)
+static bool commitment_is_entered(const Visit *v)
 {
         return text_trim(web_field(v->request, "promise")).len > 0 || text_trim(web_field(v->request, "due")).len > 0;
 }
 
-static void promise_take(Visit *v)
+static void commitment_action_add(Visit *v)
 {
         ActionArgs *a = action_add(v, COMMAND_COMMIT);
         a->what = form_field(v, "promise", PHRASE("Describe what needs to be done"));
-        a->due = due_read(v, "due");
+        a->due = due_time_read(v, "due");
 }
 
 /* Returns the ID of the colleague whose name or email address was typed, as users do in a large company. Unknown or
@@ -95,7 +95,7 @@ static Text colleague_id(const Visit *v, Text typed)
         return matches == 1 && !roster_has(roster, typed, now) ? found : typed;
 }
 
-static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
+static void close_arguments_fill(Visit *v, ActionArgs *a, Text outcome)
 {
         double amount;
         a->outcome = outcome;
@@ -104,7 +104,7 @@ static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
         if (a->amount.data && amount_parse(a->amount, &amount))
                 a->amount = number_written(amount, v->request->arena);
         else if (a->amount.data)
-                visit_error(v, "amount", PHRASE("Enter the amount as a number"));
+                visit_field_error_add(v, "amount", PHRASE("Enter the amount as a number"));
         if (v->actions[v->action_count - 1].command->id == COMMAND_AMEND)
                 return;
         a->reference = form_field(v, "reference", NULL);
@@ -114,7 +114,7 @@ static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
 
 /* Returns the field's value only if the user has changed it from the value in the field `shown`, so that an old form
  * does not revert a colleague's correction. */
-static Text edit_read(Visit *v, const char *field, const char *shown)
+static Text changed_field_read(Visit *v, const char *field, const char *shown)
 {
         const Text typed = web_field(v->request, field);
         if (!typed.data || text_equal(text_trim(typed), text_trim(web_field(v->request, shown))))
@@ -122,19 +122,19 @@ static Text edit_read(Visit *v, const char *field, const char *shown)
         return form_field(v, field, web_field(v->request, shown).len > 0 ? PHRASE("This field cannot be blank") : NULL);
 }
 
-static void correction_fill(Visit *v, ActionArgs *a)
+static void correct_arguments_fill(Visit *v, ActionArgs *a)
 {
-        a->phone = edit_read(v, "phone", "shown-phone");
-        a->email = edit_read(v, "email", "shown-email");
-        a->name = edit_read(v, "name", "shown-name");
+        a->phone = changed_field_read(v, "phone", "shown-phone");
+        a->email = changed_field_read(v, "email", "shown-email");
+        a->name = changed_field_read(v, "name", "shown-name");
         if (!a->phone.data && !a->email.data && !a->name.data)
                 v->action_count = 0; /* nothing to save */
 }
 
 /* An empty "cause" field removes the case's cause; a form without that field leaves the cause unchanged. */
-static void amendment_fill(Visit *v, ActionArgs *a)
+static void amend_arguments_fill(Visit *v, ActionArgs *a)
 {
-        closing_fill(v, a, form_field(v, "outcome", NULL));
+        close_arguments_fill(v, a, form_field(v, "outcome", NULL));
         if (!a->cause.data && web_field(v->request, "cause").data)
                 a->cause = TEXT("");
         if (!a->outcome.data && !a->cause.data && !a->amount.data && !a->note.data)
@@ -191,22 +191,22 @@ static const FormChoice CHOICES[] = {
 };
 
 /* Returns the commitment's event number in the posted result, such as "7" for "kept-7", or an empty text. */
-static Text choice_event(const Visit *v)
+static Text posted_commitment_number(const Visit *v)
 {
         Text rest = web_field(v->request, "result"), word;
         return text_split(&rest, '-', &word) && rest.len > 0 && char_is_digit(rest.data[0]) ? rest : TEXT("");
 }
 
-static const char *choice_field(const Visit *v, const char *name)
+static const char *field_name_with_commitment_number(const Visit *v, const char *name)
 {
-        const Text event = choice_event(v);
+        const Text event = posted_commitment_number(v);
         return arena_textf(v->request->arena, "%s" TEXT_F, name, TEXT_ARG(event)).data;
 }
 
 static const FormChoice *choice_find(const Visit *v)
 {
         Text result = web_field(v->request, "result");
-        result.len -= choice_event(v).len;
+        result.len -= posted_commitment_number(v).len;
         for (const FormChoice *choice = CHOICES; choice < CHOICES + COUNT_OF(CHOICES); choice++)
                 if (choices_have(choice->results, result))
                         return choice;
@@ -221,7 +221,7 @@ static const char *new_owner_field(const Visit *v)
                                                                    : NULL;
 }
 
-static void call_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
+static void call_arguments_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
 {
         a->at = form_field(v, choice->time, choice->missing);
         a->channel = text_from(choice->channel);
@@ -231,10 +231,10 @@ static void call_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
         a->channel = form_field(v, "channel", NULL);
         if (text_is(a->channel, "email") || text_is(a->channel, "visit"))
                 a->result = text_is(a->channel, "email") ? TEXT("customer-replied") : TEXT("visited");
-        number_take(v, &a->minutes, web_field(v->request, "minutes"));
+        number_argument_set(v, &a->minutes, web_field(v->request, "minutes"));
 }
 
-static void choice_fill(Visit *v, const FormChoice *choice)
+static void chosen_action_add(Visit *v, const FormChoice *choice)
 {
         const CommandId id =
                 choice->command == COMMAND_NOT_MINE && new_owner_field(v) ? COMMAND_ASSIGN : choice->command;
@@ -243,23 +243,23 @@ static void choice_fill(Visit *v, const FormChoice *choice)
                 a->to = colleague_id(v, form_field(v, id == COMMAND_REFER ? "refer-to" : new_owner_field(v),
                                                    PHRASE("Choose a colleague")));
         if (choice->note)
-                a->note = form_field(v, choice_field(v, choice->note), choice->missing);
+                a->note = form_field(v, field_name_with_commitment_number(v, choice->note), choice->missing);
         if (id == COMMAND_CONTACT || id == COMMAND_ATTEMPT)
-                call_fill(v, choice, a);
+                call_arguments_fill(v, choice, a);
         else if (id == COMMAND_PLAN || id == COMMAND_APPOINTMENT)
                 a->at = form_field(v, choice->time, PHRASE("Enter a date and time"));
         else if (choice->time)
-                a->due = due_read(v, choice_field(v, choice->time));
+                a->due = due_time_read(v, field_name_with_commitment_number(v, choice->time));
         if (id == COMMAND_UNDO)
-                number_take(v, &a->event, web_field(v->request, "event"));
-        else if (choice_event(v).len > 0)
-                number_take(v, &a->event, choice_event(v));
+                number_argument_set(v, &a->event, web_field(v->request, "event"));
+        else if (posted_commitment_number(v).len > 0)
+                number_argument_set(v, &a->event, posted_commitment_number(v));
         else if (id == COMMAND_CLOSE)
-                closing_fill(v, a, web_field(v->request, "result"));
+                close_arguments_fill(v, a, web_field(v->request, "result"));
         else if (id == COMMAND_CORRECT)
-                correction_fill(v, a);
+                correct_arguments_fill(v, a);
         else if (id == COMMAND_AMEND)
-                amendment_fill(v, a);
+                amend_arguments_fill(v, a);
         else if (id == COMMAND_MESSAGE)
                 a->text = form_lines(v, choice->note);
         else if (id == COMMAND_MARK)
@@ -268,27 +268,27 @@ static void choice_fill(Visit *v, const FormChoice *choice)
 
 /* Adds the action that the user chose to follow a contact: a commitment, an appointment or closing. Hidden fields
  * are posted too, so a typed commitment counts only if nothing else was chosen. */
-static void next_take(Visit *v)
+static void follow_up_action_add(Visit *v)
 {
         const Text next = web_field(v->request, "next");
-        if (text_is(next, "commit") || (!next.data && promise_is_typed(v)))
-                promise_take(v);
+        if (text_is(next, "commit") || (!next.data && commitment_is_entered(v)))
+                commitment_action_add(v);
         else if (text_is(next, "appointment"))
                 ((ActionArgs *)action_add(v, COMMAND_APPOINTMENT))->at =
                         form_field(v, "next-at", PHRASE("Enter a date and time"));
         else if (choices_have(OUTCOME_NAMES, next))
-                closing_fill(v, action_add(v, COMMAND_CLOSE), next);
+                close_arguments_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
 
 /* Adds a call or a message, and a `mark` action that records whether the customer's reply to "Is it resolved?" meant
  * yes or no. A no is recorded first, so that the call or message counts in the reopened case. The exception is a
  * backdated call, which cannot follow the mark. */
-static void answer_take(Visit *v, const FormChoice *choice, Text meaning)
+static void action_with_mark_add(Visit *v, const FormChoice *choice, Text meaning)
 {
         const bool marks_first = text_is(meaning, "no") && text_trim(web_field(v->request, "at")).len == 0;
         if (marks_first)
                 ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
-        choice_fill(v, choice);
+        chosen_action_add(v, choice);
         ((ActionArgs *)v->actions[v->action_count - 1].arguments)->has_meaning = true;
         if (!marks_first && !text_is(meaning, "neither"))
                 ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
@@ -296,34 +296,36 @@ static void answer_take(Visit *v, const FormChoice *choice, Text meaning)
 
 /* Returns whether the form records a call or message and also says what the customer's reply to "Is it resolved?"
  * meant. */
-static bool has_meaning(const Visit *v)
+static bool form_marks_customer_reply(const Visit *v)
 {
         return choices_have("spoke|message", web_field(v->request, "result")) &&
                choices_have("yes|no|neither", web_field(v->request, "meaning"));
 }
 
-static void choice_take(Visit *v)
+static void form_actions_build(Visit *v)
 {
         const FormChoice *choice = choice_find(v);
         const Text result = web_field(v->request, "result");
-        v->form = choice ? text_from(choice_field(v, choice->form)) : web_field(v->request, "form-name");
+        v->form = choice ? text_from(field_name_with_commitment_number(v, choice->form))
+                         : web_field(v->request, "form-name");
         if (!choice) {
-                visit_error(v, "result", PHRASE("Choose what happened"));
+                visit_field_error_add(v, "result", PHRASE("Choose what happened"));
                 return;
         }
-        if (has_meaning(v)) {
-                answer_take(v, choice, web_field(v->request, "meaning"));
+        if (form_marks_customer_reply(v)) {
+                action_with_mark_add(v, choice, web_field(v->request, "meaning"));
                 return;
         }
         /* The page's form shows the commitment's fields only under "partly". */
-        if (choice->command == COMMAND_CLOSE && promise_is_typed(v) &&
+        if (choice->command == COMMAND_CLOSE && commitment_is_entered(v) &&
             (text_is(result, "partly") || !web_field(v->request, "form-name").data))
-                promise_take(v);
+                commitment_action_add(v);
         if (choice->command == COMMAND_UNDO && web_field(v->request, "earlier").data)
-                number_take(v, &((ActionArgs *)action_add(v, COMMAND_UNDO))->event, web_field(v->request, "earlier"));
-        choice_fill(v, choice);
+                number_argument_set(v, &((ActionArgs *)action_add(v, COMMAND_UNDO))->event,
+                                    web_field(v->request, "earlier"));
+        chosen_action_add(v, choice);
         if (text_is(result, "spoke"))
-                next_take(v);
+                follow_up_action_add(v);
 }
 
 /* Returns the name of the form field that corresponds to the argument for which an action was refused. */
@@ -336,13 +338,15 @@ static const char *refused_field(const Visit *v, const Request *q)
                 return id == COMMAND_REFER ? "refer-to" : new_owner_field(v) ?: argument;
         if (strcmp(argument, "due") != 0 && (strcmp(argument, "at") != 0 || id != COMMAND_CONTACT))
                 return argument;
-        return id == choice->command ? choice_field(v, choice->time) : id == COMMAND_APPOINTMENT ? "next-at" : argument;
+        return id == choice->command       ? field_name_with_commitment_number(v, choice->time)
+               : id == COMMAND_APPOINTMENT ? "next-at"
+                                           : argument;
 }
 
 /* Returns the action's idempotency key, so that submitting a form twice records one action. The key includes the
  * case number, because keys are global. It also includes a hash of the input, so that a form from the browser's
  * history can be submitted again with other values. */
-static Text action_key(const Visit *v, const Request *q, const ActionArgs *a)
+static Text action_idempotency_key(const Visit *v, const Request *q, const ActionArgs *a)
 {
         const Text numbers = arena_textf(q->arena, "%s %lld %lld %d", q->command->name, (long long)a->event,
                                          (long long)a->minutes, a->may_quote);
@@ -376,39 +380,39 @@ static void redirect_back(Visit *v)
  * checked, and the first then commits both in one transaction, so that both or neither are recorded. Undo actions
  * also run in reverse, but each in its own transaction. A `mark` may change another case and cannot be checked in
  * advance, so it and its call or message are recorded separately, in order. */
-static void act_next(Visit *v)
+static void next_action_run(Visit *v)
 {
         if (v->done == v->action_count) {
                 redirect_back(v);
                 return;
         }
         const size_t index = v->done++;
-        Request *q = &v->actions[has_meaning(v) ? index : v->action_count - 1 - index];
+        Request *q = &v->actions[form_marks_customer_reply(v) ? index : v->action_count - 1 - index];
         ActionArgs *a = q->arguments;
         int64_t read;
         if (text_integer(web_field(v->request, "read"), &read) && read >= 0 && read < INT32_MAX)
                 a->unread_from = read + 1;
         a->number = v->link.case_number;
-        a->key = action_key(v, q, a);
-        if (q->command->id != COMMAND_UNDO && !has_meaning(v)) {
+        a->key = action_idempotency_key(v, q, a);
+        if (q->command->id != COMMAND_UNDO && !form_marks_customer_reply(v)) {
                 q->is_deferred = q > v->actions;
                 q->next_act = v->done > 1 ? &q[1].act : NULL;
         }
         visit_command_run(v, q);
 }
 
-static void on_act(Request *q)
+static void on_action_done(Request *q)
 {
         Visit *v = q->userdata;
         const Request *refused = q->next_act && q->next_act->reason ? q + 1 : q->error ? q : NULL;
         if (refused && refused->act.invalid)
-                visit_error(v, refused_field(v, refused), refused->act.problem);
+                visit_field_error_add(v, refused_field(v, refused), refused->act.problem);
         else if (refused)
                 v->refused = refused->act.problem ? text_from(refused->act.problem) : request_refusal(refused);
-        (refused ? visit_show : act_next)(v);
+        (refused ? visit_show : next_action_run)(v);
 }
 
-static bool is_same_but_spaces(Text a, Text b)
+static bool text_equal_ignoring_spaces(Text a, Text b)
 {
         for (;; a = text_from_offset(a, 1), b = text_from_offset(b, 1)) {
                 a = text_trim(a);
@@ -418,21 +422,22 @@ static bool is_same_but_spaces(Text a, Text b)
         }
 }
 
-static void conversation_check(Visit *v, const JsonValue *page)
+static void conversation_action_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
-        if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) && !has_meaning(v))
+        if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) &&
+            !form_marks_customer_reply(v))
                 return;
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
                 v->refused = text_from(PHRASE("you do not have access to this case's conversation"));
         else if (text_is(result, "message") &&
-                 is_same_but_spaces(form_lines(v, "text"), json_text(json_get(page, TEXT("draft")))))
-                visit_error(v, "text", PHRASE("Write your message between the greeting and your name"));
+                 text_equal_ignoring_spaces(form_lines(v, "text"), json_text(json_get(page, TEXT("draft")))))
+                visit_field_error_add(v, "text", PHRASE("Write your message between the greeting and your name"));
 }
 
 /* Adds the errors of a closing form that depend on the case: a missing cause that the policy requires, and a missing
  * commitment for the outcome "partly". */
-static void closing_check(Visit *v, const JsonValue *page)
+static void closing_form_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
         Outcome outcome;
@@ -442,9 +447,9 @@ static void closing_check(Visit *v, const JsonValue *page)
             outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) &&
             outcome <= OUTCOME_LOST)
                 (void)form_field(v, "cause", PHRASE("Choose a cause"));
-        if (text_is(result, "partly") && web_field(v->request, "form-name").data && !promise_is_typed(v) &&
+        if (text_is(result, "partly") && web_field(v->request, "form-name").data && !commitment_is_entered(v) &&
             json_count(json_get(page, TEXT("commitments"))) == 0 && !v->link.team.data)
-                promise_take(v);
+                commitment_action_add(v);
 }
 
 /* Returns whether the page offers to undo every event that the form names. A team link may undo nothing else,
@@ -462,13 +467,13 @@ static bool undo_is_offered(const Visit *v, const JsonValue *page)
         return true;
 }
 
-static void on_team_undo(Request *q)
+static void team_undo_check_and_run(Request *q)
 {
         Visit *v = q->userdata;
         const JsonValue *page = NULL;
         if (!q->error && json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE &&
             undo_is_offered(v, page)) {
-                act_next(v);
+                next_action_run(v);
                 return;
         }
         v->refused = text_from(PHRASE("this can no longer be undone here"));
@@ -477,7 +482,7 @@ static void on_team_undo(Request *q)
 
 /* Checks the posted form against the case's current page data, and runs its actions if they are allowed. If the case
  * has been reassigned since the form was opened, the page is shown again with the new owner. */
-static void on_looked(Request *q)
+static void form_check_and_run(Request *q)
 {
         Visit *v = q->userdata;
         const JsonValue *page = NULL;
@@ -496,12 +501,12 @@ static void on_looked(Request *q)
                  !json_is_true(json_get(page, TEXT("can_amend"))))
                 v->refused = text_from(PHRASE("only the owner and their managers can correct the outcome"));
         else if (is_theirs && hands_over && !new_owner_field(v) && !json_is_true(json_get(page, TEXT("can_reroute"))))
-                visit_error(v, "to", PHRASE("Choose a colleague"));
+                visit_field_error_add(v, "to", PHRASE("Choose a colleague"));
         else if (is_theirs)
-                conversation_check(v, page);
-        closing_check(v, page);
+                conversation_action_check(v, page);
+        closing_form_check(v, page);
         if (is_theirs && v->errors.len == 0 && !v->refused.data)
-                act_next(v);
+                next_action_run(v);
         else if (q->error)
                 visit_render(q);
         else
@@ -511,20 +516,20 @@ static void on_looked(Request *q)
 void case_form_post(Visit *v)
 {
         const bool is_undo = text_is(web_field(v->request, "result"), "undo");
-        choice_take(v);
+        form_actions_build(v);
         if (v->link.team.data && !visit_principal(v).person.data)
-                visit_error(v, "as", PHRASE("Choose your name"));
+                visit_field_error_add(v, "as", PHRASE("Choose your name"));
         if (v->errors.len > 0)
                 visit_show(v);
         else if (v->link.team.data)
-                visit_run(v, request_query, team_case_page, is_undo ? on_team_undo : on_looked);
+                visit_run(v, request_query, team_case_page, is_undo ? team_undo_check_and_run : form_check_and_run);
         else if (is_undo) /* Undo needs no ownership check: users may undo their own action, even a hand-over. */
-                act_next(v);
+                next_action_run(v);
         else
-                visit_run(v, request_query, case_form_context, on_looked);
+                visit_run(v, request_query, case_form_context, form_check_and_run);
 }
 
-static int thanks_save(const PageView *p)
+static int promoter_thanked_save(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         Store *store = session_store(p->session);
@@ -535,13 +540,13 @@ static int thanks_save(const PageView *p)
         return store_end(store, r < 0 ? r : store_promoter_thank(store, number, p->reader->id, p->now));
 }
 
-static int rating_save(const PageView *p)
+static int digest_rating_save(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         return digest_rate(p, web_field(v->request, "rating"));
 }
 
-void list_return(Visit *v, const char *field, const char *anchor)
+void list_redirect_to_entry(Visit *v, const char *field, const char *anchor)
 {
         int64_t number, skip;
         if (text_integer(web_field(v->request, field), &number))
@@ -557,7 +562,7 @@ static void on_saved(Request *q)
         if (q->error)
                 visit_render(q);
         else
-                list_return(q->userdata, "thanked", "thanks");
+                list_redirect_to_entry(q->userdata, "thanked", "thanks");
 }
 
 void list_form_post(Visit *v)
@@ -565,10 +570,10 @@ void list_form_post(Visit *v)
         if (web_field(v->request, "review").data)
                 review_form_post(v);
         else
-                visit_run(v, request_update, thanks_save, on_saved);
+                visit_run(v, request_update, promoter_thanked_save, on_saved);
 }
 
 void rating_form_post(Visit *v)
 {
-        visit_run(v, request_update, rating_save, on_saved);
+        visit_run(v, request_update, digest_rating_save, on_saved);
 }

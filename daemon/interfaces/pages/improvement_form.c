@@ -5,7 +5,7 @@
 
 /* Returns the query string of the page to show after saving: the improvement, or the list if the user has lost
  * access by handing it over. */
-static Text saved_query(const Visit *v, Request *q)
+static Text redirect_query_string(const Visit *v, Request *q)
 {
         const Principal reader = visit_principal(v);
         const JsonValue *saved;
@@ -23,10 +23,10 @@ static void on_saved(Request *q)
         Visit *v = q->userdata;
         const Text field = text_from(q->act.invalid);
         if (!q->error) {
-                visit_redirect(v, arena_join(q->arena, v->request->path, saved_query(v, q)));
+                visit_redirect(v, arena_join(q->arena, v->request->path, redirect_query_string(v, q)));
         } else if (field.data) {
-                visit_error(v, text_is(field, "cause") || text_is(field, "topic") ? "subject" : field.data,
-                            q->act.problem);
+                visit_field_error_add(v, text_is(field, "cause") || text_is(field, "topic") ? "subject" : field.data,
+                                      q->act.problem);
                 visit_show(v);
         } else if (q->error == ERROR_REFUSED) {
                 v->refused = q->reason;
@@ -38,7 +38,7 @@ static void on_saved(Request *q)
 
 /* Validates a posted field and sets the argument of the same name. An optional field that is posted empty clears the
  * stored value. */
-static void field_take(Visit *v, Request *q, const char *name, const char *missing)
+static void argument_set_from_field(Visit *v, Request *q, const char *name, const char *missing)
 {
         const Text value = web_field(v->request, name);
         (void)form_field(v, name, missing);
@@ -46,20 +46,20 @@ static void field_take(Visit *v, Request *q, const char *name, const char *missi
                 (void)arguments_set(q, arguments_option(q, text_from(name)), value);
 }
 
-static void details_take(Visit *v, Request *q)
+static void detail_arguments_set(Visit *v, Request *q)
 {
         /* The field has the form "cause:billing" or "topic:NAME". */
         Text kind, name = web_field(v->request, "subject");
-        field_take(v, q, "title", PHRASE("Enter a title"));
+        argument_set_from_field(v, q, "title", PHRASE("Enter a title"));
         if (text_split(&name, ':', &kind) && name.len > 0 && choices_have("cause|topic", kind))
                 (void)arguments_set(q, arguments_option(q, kind), name);
         else
-                visit_error(v, "subject", PHRASE("Choose a cause or topic"));
-        field_take(v, q, "unit", NULL);
-        field_take(v, q, "owner", PHRASE("Choose an owner"));
-        field_take(v, q, "department", NULL);
-        field_take(v, q, "due", PHRASE("Enter a due date"));
-        field_take(v, q, "notes", NULL);
+                visit_field_error_add(v, "subject", PHRASE("Choose a cause or topic"));
+        argument_set_from_field(v, q, "unit", NULL);
+        argument_set_from_field(v, q, "owner", PHRASE("Choose an owner"));
+        argument_set_from_field(v, q, "department", NULL);
+        argument_set_from_field(v, q, "due", PHRASE("Enter a due date"));
+        argument_set_from_field(v, q, "notes", NULL);
 }
 
 void improvement_form_post(Visit *v)
@@ -74,13 +74,13 @@ void improvement_form_post(Visit *v)
         (void)arguments_begin(q, command_get(id));
         (void)arguments_parse(q, arguments_find(q, PARAMETER_NUMBER), number);
         if (id == COMMAND_IMPROVEMENT_DONE)
-                field_take(v, q, "on", NULL);
+                argument_set_from_field(v, q, "on", NULL);
         else if (id == COMMAND_IMPROVEMENT_UPDATE && text_is(action, "reopen"))
                 ((ImprovementUpdateArgs *)q->arguments)->reopen = true;
         else if (id != COMMAND_IMPROVEMENT_DROP)
-                details_take(v, q);
+                detail_arguments_set(v, q);
         if (id == COMMAND_IMPROVEMENT_UPDATE)
-                field_take(v, q, "if-version", NULL);
+                argument_set_from_field(v, q, "if-version", NULL);
         if (v->errors.len > 0)
                 visit_show(v);
         else

@@ -14,7 +14,7 @@ enum {
         OWNER_ROWS_SHOWN = 20, /* The owner sees more comments, because they may lack access to the full list. */
 };
 
-static Text parameter(const PageView *p, const char *name)
+static Text url_parameter(const PageView *p, const char *name)
 {
         const Text value = text_trim(web_parameter(p->q->arena, p->query, name));
         return value.len > 0 && !text_is(value, FILTER_UNSET) ? value : TEXT_NONE;
@@ -28,7 +28,7 @@ static void option_write(const PageView *p, const char *prefix, Text name, Text 
 
 /* Adds the causes and topics that the form offers. The lists include the current value even if the configuration no
  * longer has it. */
-static void subjects_write(const PageView *p, const Improvement *m)
+static void cause_and_topic_options_write(const PageView *p, const Improvement *m)
 {
         JsonWriter *w = &p->q->json;
         const Config *config = p->config;
@@ -48,12 +48,12 @@ static void subjects_write(const PageView *p, const Improvement *m)
         json_close(w, ']');
 }
 
-static int name_order(const void *a, const void *b)
+static int party_compare_by_name(const void *a, const void *b)
 {
         return text_compare(party_name(*(const Party *)a), party_name(*(const Party *)b));
 }
 
-static void owners_write(const PageView *p, const Improvement *m)
+static void owner_options_write(const PageView *p, const Improvement *m)
 {
         const Roster *roster = &p->config->roster;
         Party *staff = arena_array(p->q->arena, Party, roster->person_count);
@@ -61,11 +61,11 @@ static void owners_write(const PageView *p, const Improvement *m)
         for (const Person *row = roster->persons; row < roster->persons + roster->person_count; row++)
                 if (roster_person(roster, row->id, p->now) == row)
                         staff[count++].person = row;
-        qsort(staff, count, sizeof(*staff), name_order);
+        qsort(staff, count, sizeof(*staff), party_compare_by_name);
         json_field_open(&p->q->json, "owners", '[');
         for (size_t i = 0; i < count; i++) {
-                const bool has_namesake = (i > 0 && name_order(&staff[i - 1], &staff[i]) == 0) ||
-                                          (i + 1 < count && name_order(&staff[i], &staff[i + 1]) == 0);
+                const bool has_namesake = (i > 0 && party_compare_by_name(&staff[i - 1], &staff[i]) == 0) ||
+                                          (i + 1 < count && party_compare_by_name(&staff[i], &staff[i + 1]) == 0);
                 const Text id = party_id(staff[i]), name = party_name(staff[i]);
                 option_write(p, "", id, has_namesake ? arena_join(p->q->arena, name, TEXT(" \u00b7 "), id) : name);
         }
@@ -74,7 +74,7 @@ static void owners_write(const PageView *p, const Improvement *m)
         json_close(&p->q->json, ']');
 }
 
-static void units_write(const PageView *p, const Improvement *m)
+static void unit_options_write(const PageView *p, const Improvement *m)
 {
         const Roster *roster = &p->config->roster;
         NameList units = { 0 };
@@ -112,14 +112,14 @@ static void form_write(const PageView *p, const Improvement *m)
         field_write(p, "due", m->due_day > 0 ? tally_day_text(arena, m->due_day) : TEXT_NONE);
         field_write(p, "notes", m->notes);
         field_write(p, "on", tally_day_text(arena, m->done_day > 0 ? m->done_day : zone_day(p->eyes.zone, p->now)));
-        subjects_write(p, m);
-        owners_write(p, m);
-        units_write(p, m);
+        cause_and_topic_options_write(p, m);
+        owner_options_write(p, m);
+        unit_options_write(p, m);
         json_close(&p->q->json, '}');
 }
 
 /* Writes the improvement's latest matching cases or comments that the user may see, as the member `key`. */
-static bool matches_write(const PageView *p, const Improvement *m, const char *key, bool lists_comments)
+static bool matching_rows_write(const PageView *p, const Improvement *m, const char *key, bool lists_comments)
 {
         Request *q = p->q;
         const Category *topic = m->topic.data ? topic_find(p->config, m->topic) : NULL;
@@ -155,7 +155,7 @@ static bool matches_write(const PageView *p, const Improvement *m, const char *k
         return store_answered(q, p->session, r);
 }
 
-static bool one_write(const PageView *p, int64_t number)
+static bool improvement_details_write(const PageView *p, int64_t number)
 {
         Arena *arena = p->q->arena;
         Improvement m;
@@ -169,17 +169,17 @@ static bool one_write(const PageView *p, int64_t number)
         json_field_text(&p->q->json, "filter", filter);
         PageView owner = *p;
         owner.principal.has_counted_cases = true;
-        return matches_write(p, &m, "case_list", false) && matches_write(p, &m, "comments", true) &&
-               (!improvement_is_own(&m, &p->principal) || matches_write(&owner, &m, "all_comments", true));
+        return matching_rows_write(p, &m, "case_list", false) && matching_rows_write(p, &m, "comments", true) &&
+               (!improvement_is_own(&m, &p->principal) || matching_rows_write(&owner, &m, "all_comments", true));
 }
 
-static bool all_write(const PageView *p)
+static bool improvement_list_write(const PageView *p)
 {
-        const Text cause = parameter(p, "cause"), topic = parameter(p, "topic");
+        const Text cause = url_parameter(p, "cause"), topic = url_parameter(p, "topic");
         const Improvement proposed = {
                 .cause = cause.data ? cause_canonical(p->config, cause, p->q->arena) : TEXT_NONE,
                 .topic = topic.data ? topic_canonical(p->config, topic, p->q->arena) : TEXT_NONE,
-                .unit = roster_canonical_unit(&p->config->roster, parameter(p, "unit")),
+                .unit = roster_canonical_unit(&p->config->roster, url_parameter(p, "unit")),
         };
         const Visit *v = p->q->userdata;
         const bool may_start = improvement_may_create(&p->principal);
@@ -210,13 +210,13 @@ int page_improvements_write(const PageView *p)
 
 int improvements_page(const PageView *p)
 {
-        const Text given = parameter(p, "number");
+        const Text given = url_parameter(p, "number");
         int64_t number = 0;
         if (given.data && !text_integer(given, &number))
                 return -ENOENT;
         json_open(&p->q->json, '{');
-        json_field_bool(&p->q->json, "is_saved", parameter(p, "saved").data != NULL);
-        if (!(given.data ? one_write(p, number) : all_write(p)))
+        json_field_bool(&p->q->json, "is_saved", url_parameter(p, "saved").data != NULL);
+        if (!(given.data ? improvement_details_write(p, number) : improvement_list_write(p)))
                 return -EINVAL;
         json_close(&p->q->json, '}');
         return 0;

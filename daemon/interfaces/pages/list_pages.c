@@ -61,7 +61,7 @@ static Text translated(const Listing *l, const char *english)
 
 /* Returns the active filters as a query string for links, such as "state=open&owner=ana&". Filters whose bit (1 <<
  * FilterId) is set in `omitted` are left out. */
-static Text query_string(const Listing *l, unsigned omitted)
+static Text filters_query_string(const Listing *l, unsigned omitted)
 {
         Buffer b = buffer_in(l->view.q->arena);
         for (FilterId id = 0; id < FILTER_MAX; id++)
@@ -121,7 +121,7 @@ static TextList facet_values(const CaseFacets *facets, size_t count, FilterId id
         return list;
 }
 
-static void select_write(const Listing *l, FilterId id, TextList occurring)
+static void filter_dropdown_write(const Listing *l, FilterId id, TextList occurring)
 {
         JsonWriter *w = &l->view.q->json;
         const Config *config = l->view.config;
@@ -144,7 +144,7 @@ static void select_write(const Listing *l, FilterId id, TextList occurring)
 }
 
 /* Writes each active filter with a link that removes it. */
-static void chips_write(const Listing *l)
+static void active_filters_write(const Listing *l)
 {
         Request *q = l->view.q;
         json_field_open(&q->json, "active", '[');
@@ -157,7 +157,7 @@ static void chips_write(const Listing *l)
                 const unsigned omitted = 1U << id | (id == FILTER_GROUP ? 1U << FILTER_FIGURE : 0);
                 json_object(&q->json, J_TEXT("title", translated(l, FILTER_KINDS[id].title)),
                             J_TEXT("label", value_label(l, id, l->values[id])),
-                            J_TEXT("without", query_string(l, omitted)));
+                            J_TEXT("without", filters_query_string(l, omitted)));
         }
         json_close(&q->json, ']');
 }
@@ -179,15 +179,15 @@ static int filters_write(const Listing *l)
         json_close(w, '}');
         json_field_open(w, "selects", '[');
         for (FilterId id = FILTER_STATE; id < FILTER_PERIOD; id++)
-                select_write(l, id,
-                             id == FILTER_OWNER || id == FILTER_UNIT || id == FILTER_TERRITORY
-                                     ? facet_values(facets, (size_t)count, id, arena)
-                                     : (TextList){ 0 });
+                filter_dropdown_write(l, id,
+                                      id == FILTER_OWNER || id == FILTER_UNIT || id == FILTER_TERRITORY
+                                              ? facet_values(facets, (size_t)count, id, arena)
+                                              : (TextList){ 0 });
         if (!l->query.lists_comments)
-                select_write(l, FILTER_SORT, (TextList){ 0 });
+                filter_dropdown_write(l, FILTER_SORT, (TextList){ 0 });
         json_close(w, ']');
-        chips_write(l);
-        json_field_text(w, "same", query_string(l, 0));
+        active_filters_write(l);
+        json_field_text(w, "same", filters_query_string(l, 0));
         return 0;
 }
 
@@ -241,7 +241,7 @@ static bool listing_write(Listing *l)
 
 /* If listing_run() has rejected a filter value, clears the error and writes a page that shows it above the filter
  * form, with the input kept. Returns -EINVAL for any other failure. */
-static int rejection_write(Listing *l)
+static int filter_error_page_write(Listing *l)
 {
         Request *q = l->view.q;
         if (q->error != ERROR_USAGE || !l->query.config || visit_parameter(q->userdata, "export").data)
@@ -261,7 +261,7 @@ static int rejection_write(Listing *l)
 
 /* Writes how many deadlines or answers a report metric counted, if they outnumber its cases. The metric's list of
  * case numbers repeats a case once for each of them. Nothing is written if other filters have narrowed the list. */
-static void deadlines_write(const Listing *l)
+static void metric_count_write(const Listing *l)
 {
         const Text numbers = l->query.filter.numbers;
         Text rest = numbers.len > 2 ? (Text){ numbers.data + 1, numbers.len - 2 } : TEXT_NONE, last = TEXT_NONE;
@@ -277,7 +277,7 @@ static void deadlines_write(const Listing *l)
 
 /* Writes the selection for "Reassign all". It lists each case with its sequence number, so that the button never
  * moves a case that arrived or changed after the page was shown. */
-static int all_open_write(const Listing *l)
+static int reassign_all_selection_write(const Listing *l)
 {
         Request *q = l->view.q;
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
@@ -310,15 +310,15 @@ static int bulk_form_write(const Listing *l)
         json_field_bool(&l->view.q->json, "can_reassign", true);
         /* "Reassign all" is offered only for a single owner's cases, because moving a whole team's cases at once is
          * probably a mistake. */
-        return owner.data ? all_open_write(l) : 0;
+        return owner.data ? reassign_all_selection_write(l) : 0;
 }
 
 int cases_page(const PageView *p)
 {
         Listing l;
         if (!listing_begin_page(p, false, &l) || !listing_write(&l))
-                return rejection_write(&l);
-        deadlines_write(&l);
+                return filter_error_page_write(&l);
+        metric_count_write(&l);
         int r = bulk_result_write(p);
         if (r >= 0)
                 r = bulk_form_write(&l);
@@ -333,7 +333,7 @@ typedef struct RankedTally {
         TopicTally tally;
 } RankedTally;
 
-static int tally_order(const void *a, const void *b)
+static int topic_compare_by_count(const void *a, const void *b)
 {
         const RankedTally *x = a, *y = b;
         if (x->tally.current != y->tally.current)
@@ -349,7 +349,7 @@ static void topics_write(const Listing *l)
         RankedTally *ranked = arena_array(p->q->arena, RankedTally, count);
         for (size_t i = 0; i < count; i++)
                 ranked[i] = (RankedTally){ &p->config->reports.taxonomy->topics[i], l->results.topics[i] };
-        qsort(ranked, count, sizeof(*ranked), tally_order);
+        qsort(ranked, count, sizeof(*ranked), topic_compare_by_count);
         json_field_open(w, "topics", '[');
         for (size_t i = 0; i < count; i++) {
                 const TopicTally tally = ranked[i].tally;
@@ -372,11 +372,11 @@ int feedback_page(const PageView *p)
         Request *q = p->q;
         Listing l;
         if (!listing_begin_page(p, true, &l) || !listing_write(&l))
-                return rejection_write(&l);
+                return filter_error_page_write(&l);
         topics_write(&l);
         json_members(&q->json, J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
                      J_BOOL("is_estimate", l.results.sample_step > 1), J_BOOL("has_cases", l.shows_case),
-                     J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)));
+                     J_TEXT("any_topic", filters_query_string(&l, 1U << FILTER_TOPIC)));
         json_close(&q->json, '}');
         return 0;
 }

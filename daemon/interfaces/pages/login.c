@@ -24,12 +24,12 @@ enum {
 
 /* ---- cookies ----------------------------------------------------------------------------------------------------- */
 
-static bool is_secure(const Visit *v)
+static bool site_uses_https(const Visit *v)
 {
         return text_starts(v->config->web.url, TEXT("https:"));
 }
 
-static Text url_path(const Visit *v)
+static Text site_path_prefix(const Visit *v)
 {
         return text_from_offset(v->config->web.url, url_origin(v->config->web.url).len);
 }
@@ -38,7 +38,9 @@ static Text url_path(const Visit *v)
  * cookie with that prefix. */
 static const char *cookie_name(const Visit *v, const char *name)
 {
-        return arena_textf(v->request->arena, "%s%s", is_secure(v) && url_path(v).len == 0 ? "__Host-" : "", name).data;
+        return arena_textf(v->request->arena, "%s%s",
+                           site_uses_https(v) && site_path_prefix(v).len == 0 ? "__Host-" : "", name)
+                .data;
 }
 
 static Text cookie_get(const Visit *v, const char *name)
@@ -52,9 +54,10 @@ static Text cookie_get(const Visit *v, const char *name)
 
 static void cookie_set(Visit *v, const char *name, Text value, int seconds)
 {
-        const Text cookie = arena_textf(
-                v->request->arena, "%s=" TEXT_F "; Path=" TEXT_F "/; Max-Age=%d; HttpOnly; SameSite=Lax%s",
-                cookie_name(v, name), TEXT_ARG(value), TEXT_ARG(url_path(v)), seconds, is_secure(v) ? "; Secure" : "");
+        const Text cookie =
+                arena_textf(v->request->arena, "%s=" TEXT_F "; Path=" TEXT_F "/; Max-Age=%d; HttpOnly; SameSite=Lax%s",
+                            cookie_name(v, name), TEXT_ARG(value), TEXT_ARG(site_path_prefix(v)), seconds,
+                            site_uses_https(v) ? "; Secure" : "");
         visit_header_add(v, "Set-Cookie", cookie.data);
 }
 
@@ -72,7 +75,7 @@ static WebAccess login_keys(const Visit *v)
 
 /* ---- Identifying the user ---- */
 
-Text login_address(const Visit *v)
+Text login_header_email(const Visit *v)
 {
         const Text header = v->config->web.user_header;
         return header.data ? text_trim(web_header(v->request, header.data)) : TEXT_NONE;
@@ -87,7 +90,7 @@ Login login_read(const Visit *v, const Person *holder)
         const LinkState state = link_read(&keys, cookie_get(v, LOGIN_COOKIE), now, v->request->arena, &cookie);
         const Person *known =
                 state == LINK_BAD ? NULL : roster_person(roster, roster_id_of_key(roster, cookie.person), now);
-        const Text address = login_address(v);
+        const Text address = login_header_email(v);
         const Person *named = roster_person_by_email(roster, address, now);
         return (Login){
                 .person = state == LINK_GOOD && (address.len == 0 || named == known) ? known : NULL,
@@ -109,7 +112,7 @@ bool login_is_same_origin(const Visit *v)
 /* ---- signing in and out ------------------------------------------------------------------------------------------ */
 
 /* Returns `to` if it is a relative URL within this site, such as "c/12?seen=3", and otherwise an absent text. */
-static Text return_checked(Text to)
+static Text return_url_validate(Text to)
 {
         Text rest = to, page = TEXT_NONE;
         bool is_good = to.len <= RETURN_BYTES_MAX && text_split(&rest, '/', &page) && rest.data && page.len > 0 &&
@@ -119,16 +122,16 @@ static Text return_checked(Text to)
         return is_good ? to : TEXT_NONE;
 }
 
-Text login_return(const Visit *v)
+Text login_return_url(const Visit *v)
 {
-        return return_checked(visit_parameter(v, "return"));
+        return return_url_validate(visit_parameter(v, "return"));
 }
 
-Text login_offer(Visit *v, Text to)
+Text login_url_prepare(Visit *v, Text to)
 {
         Arena *arena = v->request->arena;
         const Text encoded = sink_url(arena, to);
-        if (!return_checked(to).data || encoded.len > RETURN_BYTES_MAX)
+        if (!return_url_validate(to).data || encoded.len > RETURN_BYTES_MAX)
                 return TEXT("../");
         cookie_set(v, RETURN_COOKIE, encoded, RETURN_COOKIE_SECONDS);
         return arena_join(arena, TEXT("../?return="), encoded);
@@ -141,7 +144,7 @@ void login_begin(Visit *v, const Person *person)
         const Link link = { .key = person_key(person),
                             .until = wall_add(clock_wall(), span_times(SPAN_HOUR, LOGIN_HOURS)) };
         const Text kept = cookie_get(v, RETURN_COOKIE);
-        Text to = login_return(v).data ? login_return(v) : return_checked(web_decode(arena, kept));
+        Text to = login_return_url(v).data ? login_return_url(v) : return_url_validate(web_decode(arena, kept));
         to = to.data ? to : TEXT("me/");
         cookie_set(v, LOGIN_COOKIE, link_token(keys.key.value, &link, arena), LOGIN_COOKIE_SECONDS);
         if (kept.data)

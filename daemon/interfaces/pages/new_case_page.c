@@ -35,7 +35,7 @@ static Text field_read(const Visit *v, ComplaintField field)
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
 
-static void territories_write(const PageView *p)
+static void territory_suggestions_write(const PageView *p)
 {
         const Roster *roster = &p->config->roster;
         json_field_open(&p->q->json, "territories", '[');
@@ -47,7 +47,7 @@ static void territories_write(const PageView *p)
 
 /* Writes account names for autocompletion. They come only from the newest cases that the user can see, so that the
  * form does not wait for a scan of all cases. */
-static int accounts_write(const PageView *p)
+static int account_suggestions_write(const PageView *p)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         CLEANUP(number_set_done) NumberSet seen = { 0 };
@@ -73,7 +73,7 @@ static int accounts_write(const PageView *p)
 
 /* Writes one complaint that the user has entered, with the customer's name as they typed it. If it joined an
  * existing case that the user may not read, is_passed_on makes the page hide that case's state and owner. */
-static int entry_write(const PageView *p, const ResponseRow *row, bool is_saved)
+static int entered_complaint_write(const PageView *p, const ResponseRow *row, bool is_saved)
 {
         Arena *arena = p->q->arena;
         const JsonValue *fields = NULL;
@@ -94,7 +94,7 @@ static int entry_write(const PageView *p, const ResponseRow *row, bool is_saved)
         return 0;
 }
 
-static int entries_write(const PageView *p)
+static int entered_complaints_write(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         ResponseRow *rows = NULL;
@@ -106,7 +106,7 @@ static int entries_write(const PageView *p)
         int r = MIN_OF(count, 0);
         json_field_open(&p->q->json, "entries", '[');
         for (int i = 0; i < count && r >= 0; i++) {
-                r = entry_write(p, &rows[i], rows[i].case_number == saved);
+                r = entered_complaint_write(p, &rows[i], rows[i].case_number == saved);
                 if (rows[i].case_number == saved)
                         saved = 0;
         }
@@ -126,12 +126,12 @@ int new_case_page(const PageView *p)
         json_members(w, J_TEXT("key", keeps_key ? key : id_random(p->q->arena)), J_TEXT("reader_id", p->reader->id),
                      J_TEXT("reader", p->reader->name),
                      J_BOOL("may_own", roster_has(&p->config->roster, p->reader->id, p->now)));
-        territories_write(p);
+        territory_suggestions_write(p);
         int r = page_colleagues_write(p, p->reader->id, true);
         if (r >= 0)
-                r = accounts_write(p);
+                r = account_suggestions_write(p);
         if (r >= 0)
-                r = entries_write(p);
+                r = entered_complaints_write(p);
         json_close(w, '}');
         return MIN_OF(r, 0);
 }
@@ -152,7 +152,7 @@ static void on_saved(Request *q)
         visit_show(v);
 }
 
-static void errors_add(Visit *v)
+static void form_validate(Visit *v)
 {
         StaffComplaint complaint;
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
@@ -170,7 +170,7 @@ static void errors_add(Visit *v)
 void new_case_form_post(Visit *v)
 {
         Request *q = &v->actions[0];
-        errors_add(v);
+        form_validate(v);
         if (v->errors.len > 0) {
                 visit_show(v);
                 return;

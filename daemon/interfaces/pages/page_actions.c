@@ -65,7 +65,7 @@ static Parties colleagues_find(const PageView *p, Text except, bool with_groups)
         return all;
 }
 
-static int64_t load_of(const OwnerLoad *loads, int count, Text owner)
+static int64_t owner_live_case_count(const OwnerLoad *loads, int count, Text owner)
 {
         for (int i = 0; i < count; i++)
                 if (text_equal(loads[i].owner, owner))
@@ -95,7 +95,7 @@ int page_colleagues_write(const PageView *p, Text except, bool with_groups)
                         &p->q->json, J_TEXT("id", id), J_TEXT("name", party_name(party)), J_BOOL("is_away", is_away),
                         J_TEXT("back", back.us == WALL_NEVER.us ? TEXT_NONE : wording_day(p->q->arena, &p->eyes, back)),
                         J_BOOL("has_load", principal_supervises(&p->principal, id)),
-                        J_INTEGER("load", load_of(loads, load_count, id)));
+                        J_INTEGER("load", owner_live_case_count(loads, load_count, id)));
                 present += !is_away;
         }
         json_close(&p->q->json, ']');
@@ -117,7 +117,7 @@ static bool has_namesake(Parties sorted, size_t i)
                (i + 1 < sorted.count && party_order_by_name(party, party + 1) == 0);
 }
 
-void page_members_write(const PageView *p, const Channel *channel)
+void page_channel_members_write(const PageView *p, const Channel *channel)
 {
         const Parties all = parties_current(p, TEXT_NONE, false);
         qsort(all.items, all.count, sizeof(Party), party_order_by_name);
@@ -131,7 +131,7 @@ void page_members_write(const PageView *p, const Channel *channel)
 
 /* Writes all people and groups, for referrals and hand-overs to other teams. Returns how many of them are not in the
  * menu of colleagues. Above SUGGESTIONS_MAX it writes no list, and returns the total. */
-static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
+static size_t staff_directory_write(const PageView *p, const Staff *staff, Text owner)
 {
         const Parties all = parties_current(p, p->reader->id, true), near = colleagues_find(p, owner, true);
         JsonWriter *w = &p->q->json;
@@ -156,7 +156,7 @@ static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
 }
 
 /* Returns the ID of the first recipient who is notified when this party asks for help, or absent if there is none. */
-static Text helper_of(const PageView *p, const Staff *staff, Party party)
+static Text help_recipient_find(const PageView *p, const Staff *staff, Party party)
 {
         const LadderScene scene = {
                 .roster = staff->roster, .owner = party, .catch_all = staff->catch_all, .now = p->now
@@ -168,13 +168,13 @@ static Text helper_of(const PageView *p, const Staff *staff, Party party)
 static bool can_ask_for_help(const PageView *p, const Staff *staff, const Case *c)
 {
         const Party owner = roster_party(staff->roster, c->owner, p->now);
-        Text helper = helper_of(p, staff, party_is_somebody(owner) ? owner : staff->catch_all);
+        Text helper = help_recipient_find(p, staff, party_is_somebody(owner) ? owner : staff->catch_all);
         if (text_equal(helper, p->reader->id))
-                helper = helper_of(p, staff, (Party){ .person = p->reader });
+                helper = help_recipient_find(p, staff, (Party){ .person = p->reader });
         return helper.data && !case_mode_tells_nobody(c->mode) && principal_may_record(&p->principal, EVENT_ESCALATE);
 }
 
-static void closing_write(const PageView *p, const Case *c)
+static void closing_options_write(const PageView *p, const Case *c)
 {
         JsonWriter *w = &p->q->json;
         const Policy *policy = session_policy(p->session, c->policy_name, c->policy_version);
@@ -193,13 +193,13 @@ int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_own
         const Case *c = &s->outlook.c;
         const Staff staff = query_staff(p->session, p->now);
         const int present = page_colleagues_write(p, c->owner, true);
-        const size_t other_count = directory_write(p, &staff, c->owner);
+        const size_t other_count = staff_directory_write(p, &staff, c->owner);
         const bool can_reroute = s->role == RECIPIENT_OWNER && !text_equal(c->owner, party_id(staff.catch_all));
         json_members(&p->q->json, J_BOOL("is_former_owner", is_former_owner), J_BOOL("can_reroute", can_reroute),
                      J_BOOL("can_hand_over", !is_former_owner && (can_reroute || present > 0 || other_count > 0)),
                      J_BOOL("can_claim", !is_former_owner && c->owner_is_group &&
                                                  !absence_at(staff.absences, p->reader->id, p->now)),
                      J_BOOL("can_ask_for_help", can_ask_for_help(p, &staff, c)));
-        closing_write(p, c);
+        closing_options_write(p, c);
         return MIN_OF(present, 0);
 }

@@ -53,7 +53,7 @@ void page_delivery_write(const CasePage *page, const ConversationEntry *entry)
 
 /* ---- The customer's messages and requests ---- */
 
-const EventRow *events_wish(const EventRow *newest, int count, bool with_time)
+const EventRow *events_find_call_preference(const EventRow *newest, int count, bool with_time)
 {
         for (int i = 0; i < count; i++) {
                 const EventKind kind = newest[i].event.kind;
@@ -67,7 +67,7 @@ const EventRow *events_wish(const EventRow *newest, int count, bool with_time)
 
 /* Returns the customer's preferred call time as the value of a datetime-local input. It is absent if that time has
  * passed, or an appointment has been made since. */
-static Text wanted_time(const CasePage *page, const EventRow *wish)
+static Text preferred_time_input_value(const CasePage *page, const EventRow *wish)
 {
         const PageView *p = page->p;
         const FollowUp *agreed = follow_up_appointment(page->c->follow_ups, p->now);
@@ -79,7 +79,7 @@ static Text wanted_time(const CasePage *page, const EventRow *wish)
 
 static bool is_hidden_from_team(const CasePage *page, const CaseEvent *e)
 {
-        return page->p->link.team.data && !page_shows_words(page, e);
+        return page->p->link.team.data && !page_shows_note(page, e);
 }
 
 static bool hides_latest_message(const CasePage *page)
@@ -92,14 +92,14 @@ static bool hides_latest_message(const CasePage *page)
 
 /* Returns whether the entry is quoted among the unanswered messages. Answers to "Is it resolved?" are not, because
  * the page shows them separately. */
-static bool is_quoted_as_waiting(const CasePage *page, const ConversationEntry *e)
+static bool is_shown_as_unanswered(const CasePage *page, const ConversationEntry *e)
 {
         return e->awaits_answer && (e->event->kind == EVENT_NOTE || e->event->kind == EVENT_PREFER) &&
                !is_hidden_from_team(page, e->event);
 }
 
 /* Writes the customer's unanswered messages. Returns the sequence number of the first one that it quotes, or 0. */
-static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
+static int32_t unanswered_messages_write(const CasePage *page, const FollowUp *reply)
 {
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
@@ -107,7 +107,7 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
         int32_t first = 0;
         int left = 0;
         for (size_t i = 0; i < all->count; i++)
-                left += is_quoted_as_waiting(page, &all->entries[i]);
+                left += is_shown_as_unanswered(page, &all->entries[i]);
         json_field_open(w, "waiting", '{');
         json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)),
                      J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
@@ -115,7 +115,7 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < all->count; i++)
-                if (is_quoted_as_waiting(page, &all->entries[i]) && left-- <= WAITING_SHOWN) {
+                if (is_shown_as_unanswered(page, &all->entries[i]) && left-- <= WAITING_SHOWN) {
                         page_event_write(page, NULL, all->entries[i].event);
                         first = first ?: all->entries[i].sequence;
                 }
@@ -124,16 +124,17 @@ static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
         return first;
 }
 
-static void requests_write(const CasePage *page)
+static void customer_requests_write(const CasePage *page)
 {
         const FollowUp *reply = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
-        const EventRow *wish = page->c->state == CASE_OPEN ? events_wish(page->newest, page->count, false) : NULL;
-        const EventRow *timed = wish ? events_wish(page->newest, page->count, true) : NULL;
-        const int32_t first_quoted = reply ? waiting_write(page, reply) : 0;
+        const EventRow *wish =
+                page->c->state == CASE_OPEN ? events_find_call_preference(page->newest, page->count, false) : NULL;
+        const EventRow *timed = wish ? events_find_call_preference(page->newest, page->count, true) : NULL;
+        const int32_t first_quoted = reply ? unanswered_messages_write(page, reply) : 0;
         if (wish && (first_quoted == 0 || wish->sequence < first_quoted))
                 page_event_write(page, "wish", &wish->event);
         if (timed)
-                json_members(&page->p->q->json, J_TEXT("wanted_at", wanted_time(page, timed)),
+                json_members(&page->p->q->json, J_TEXT("wanted_at", preferred_time_input_value(page, timed)),
                              J_TEXT("wanted", page_time(page->p, timed->event.due_at)));
 }
 
@@ -151,36 +152,36 @@ static void last_message_write(const CasePage *page)
                 const ConversationEntry *entry = page_conversation_entry(page, row->sequence);
                 const bool is_message =
                         e->kind == EVENT_NOTE || (e->kind == EVENT_PREFER && page->c->state != CASE_OPEN);
-                if (is_message && e->note.len > 0 && entry && !entry->awaits_answer && page_shows_words(page, e))
+                if (is_message && e->note.len > 0 && entry && !entry->awaits_answer && page_shows_note(page, e))
                         page_event_write(page, "last_message", e);
                 return;
         }
 }
 
-static bool takes_mark(const CasePage *page, EventKind kind)
+static bool case_accepts_mark(const CasePage *page, EventKind kind)
 {
         return !mark_refusal(page->c, page->newest, page->count, kind);
 }
 
 /* Writes which buttons are offered for marking the customer's message as yes, no or stop: only those that would have
  * an effect. After staff have answered the message, the buttons remain only if the case can still accept a no. */
-static void marks_write(const CasePage *page)
+static void mark_buttons_write(const CasePage *page)
 {
         const bool waits = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
-        const bool takes_no = takes_mark(page, EVENT_REJECT);
-        if (!(takes_no || (waits && takes_mark(page, EVENT_UNSUBSCRIBE))))
+        const bool takes_no = case_accepts_mark(page, EVENT_REJECT);
+        if (!(takes_no || (waits && case_accepts_mark(page, EVENT_UNSUBSCRIBE))))
                 return;
         const bool has_message = mark_has_message(page->c, page->newest, page->count) || !takes_no;
         json_key(&page->p->q->json, "marks");
         json_object(&page->p->q->json, J_BOOL("takes_no", takes_no), J_BOOL("has_message", has_message),
                     J_BOOL("is_awaited", events_await_mark(page->c, page->newest, page->count)),
-                    J_BOOL("takes_yes",
-                           takes_mark(page, EVENT_CONFIRM) && (waits || page->c->customer_view != CUSTOMER_CONFIRMS)),
+                    J_BOOL("takes_yes", case_accepts_mark(page, EVENT_CONFIRM) &&
+                                                (waits || page->c->customer_view != CUSTOMER_CONFIRMS)),
                     J_BOOL("takes_stop", has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED)));
 }
 
 /* Writes the time and delivery state of the latest "Is it resolved?" message since the case was closed. */
-static void question_write(const CasePage *page)
+static void resolved_question_status_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const ConversationEntry *last = NULL;
@@ -204,7 +205,7 @@ void page_messages_write(const CasePage *page)
 {
         if (page->p->link.team.data && !page->has_words)
                 return;
-        requests_write(page);
+        customer_requests_write(page);
         last_message_write(page);
 }
 
@@ -216,9 +217,9 @@ void page_conversation_write(const CasePage *page)
         const bool can_converse = page->has_words && !hides_latest_message(page);
         page_messages_write(page);
         if (can_converse)
-                marks_write(page);
+                mark_buttons_write(page);
         if (page->c->state == CASE_CLOSED)
-                question_write(page);
+                resolved_question_status_write(page);
         json_members(&page->p->q->json, J_BOOL("can_converse", can_converse), J_BOOL("settles_reply", page->has_words),
                      J_BOOL("confirms_appointment", page->confirms_appointment),
                      J_BOOL("is_contact_promised", customer_contact_is_promised(&all->history, page->c)));
@@ -226,7 +227,7 @@ void page_conversation_write(const CasePage *page)
 
 /* ---- Writing to the customer ---- */
 
-static Text draft_of(const CasePage *page, Response *response)
+static Text message_draft(const CasePage *page, Response *response)
 {
         Arena *arena = page->p->q->arena;
         const Language *language = page->customer_language;
@@ -252,7 +253,7 @@ void page_address_write(const CasePage *page, Response *response, bool is_report
         const Text given = response_text(response, is_email ? FIELD_EMAIL : FIELD_PHONE);
         JsonWriter *w = &p->q->json;
         json_members(w, J_BOOL("can_write", !refusal), J_BOOL("writes_email", is_email && !refusal),
-                     J_TEXT("draft", draft_of(page, response)));
+                     J_TEXT("draft", message_draft(page, response)));
         json_key(w, "messages");
         json_object(w, J_BOOL("by_email", is_email), J_TEXT("address", grapheme_clean(p->q->arena, given, given.len)),
                     J_WORD("address_state", is_dead ? "reported" : address_state_text(all->address_state)),

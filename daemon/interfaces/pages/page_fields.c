@@ -74,7 +74,7 @@ const char *page_field_label(Text name)
         return field ? field->label : NULL;
 }
 
-const char *page_typed_label(Text name)
+const char *page_free_text_label(Text name)
 {
         static const InputField OF_OTHER_PAGES[] = {
                 { "comment", PHRASE("What is the complaint?"), "textarea" },
@@ -121,7 +121,7 @@ void page_form_write(const CasePage *page, Text name)
 }
 
 /* Adds the values that the template needs for the label of the "amount" field. */
-static void amount_write(const CasePage *page)
+static void amount_label_data_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const double value = page->c->measure.value.number;
@@ -138,7 +138,7 @@ void page_forms_write(const CasePage *page)
                                              "move",   "write", "address", "consent",   "assign" };
         JsonWriter *w = &page->p->q->json;
         page_fields_write(page->p, 0);
-        amount_write(page);
+        amount_label_data_write(page);
         json_field_open(w, "forms", '{');
         for (size_t i = 0; i < COUNT_OF(FORMS); i++) {
                 json_field_open(w, FORMS[i], '{');

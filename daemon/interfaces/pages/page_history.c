@@ -53,7 +53,7 @@ Text page_money(const PageView *p, Real amount)
 }
 
 /* Returns the team channel through whose link the event was recorded, or absent. */
-static Text event_team(const CaseEvent *e)
+static Text event_team_channel(const CaseEvent *e)
 {
         return text_is(e->door, DOOR_TEAM) ? e->caller : TEXT_NONE;
 }
@@ -61,7 +61,7 @@ static Text event_team(const CaseEvent *e)
 /* Writes an event as a JSON object, which the caller must close. The note, amount and cause are included only with
  * has_words, because notes may quote the customer. `commitment` is the text of the commitment that the event
  * settles. */
-static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
+static void event_object_open(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
 {
         JsonWriter *w = &p->q->json;
         const WallTime done_at = case_event_done_at(e);
@@ -77,7 +77,7 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
                 J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
                 J_BOOL("is_customers", case_event_is_customers(e) ||
                                                (e->kind == EVENT_FLAGGED && e->note.data && e->response_id.data)));
-        json_members(w, J_BOOL("is_manual", source_is_manual(e->source)), J_TEXT("via_team", event_team(e)),
+        json_members(w, J_BOOL("is_manual", source_is_manual(e->source)), J_TEXT("via_team", event_team_channel(e)),
                      J_BOOL("is_mark", e->is_mark));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
                      J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
@@ -99,11 +99,11 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
 
 static void event_write(const PageView *p, const CaseEvent *e, bool has_words)
 {
-        event_open(p, e, has_words, TEXT_NONE);
+        event_object_open(p, e, has_words, TEXT_NONE);
         json_close(&p->q->json, '}');
 }
 
-bool page_shows_words(const CasePage *page, const CaseEvent *e)
+bool page_shows_note(const CasePage *page, const CaseEvent *e)
 {
         if (!page->has_words || !page->p->link.team.data)
                 return page->has_words;
@@ -121,11 +121,11 @@ void page_event_write(const CasePage *page, const char *key, const CaseEvent *e)
                 return;
         if (key)
                 json_key(&page->p->q->json, key);
-        event_write(page->p, e, page_shows_words(page, e));
+        event_write(page->p, e, page_shows_note(page, e));
 }
 
 /* Returns the index in page->newest of the user's last action if it is recent enough to undo, and otherwise -1. */
-static int saved_find(const CasePage *page)
+static int recent_own_action_find(const CasePage *page)
 {
         const EventRow *newest = page->newest;
         int i = 0;
@@ -133,14 +133,14 @@ static int saved_find(const CasePage *page)
                 i++;
         if (i == page->count || wall_since(page->p->now, newest[i].event.at).us >= UNDO_MINUTES * SPAN_MINUTE.us)
                 return -1;
-        if (page->p->link.team.data && !text_equal(event_team(&newest[i].event), page->p->link.team))
+        if (page->p->link.team.data && !text_equal(event_team_channel(&newest[i].event), page->p->link.team))
                 return -1;
         return newest[i].event.kind == EVENT_FLAGGED || events_is_undone(newest, i) || case_is_forgotten(page->c) ? -1
                                                                                                                   : i;
 }
 
 /* Returns whether two events come from one form submission, which records up to two events in one transaction. */
-static bool is_same_save(const CaseEvent *a, const CaseEvent *b)
+static bool is_same_submission(const CaseEvent *a, const CaseEvent *b)
 {
         return a->at.us == b->at.us && text_equal(a->by, b->by) && text_equal(a->door, b->door) &&
                (text_is(a->door, "page") || text_is(a->door, DOOR_TEAM));
@@ -150,12 +150,12 @@ void page_saved_write(const CasePage *page)
 {
         const PageView *p = page->p;
         JsonWriter *w = &p->q->json;
-        const int i = saved_find(page);
+        const int i = recent_own_action_find(page);
         if (i < 0)
                 return;
         const EventRow *last = &page->newest[i];
         const CaseEvent *earlier = page_event(page, last->sequence - 1);
-        const bool is_pair = is_same_save(earlier, &last->event);
+        const bool is_pair = is_same_submission(earlier, &last->event);
         if (last->event.kind != EVENT_UNDO && !event_kind_is_final(last->event.kind) &&
             !(last->event.is_mark && mark_undo_refusal(page->newest, last->sequence)))
                 json_members(w, J_INTEGER("undo", last->sequence),
@@ -182,7 +182,7 @@ void page_saved_write(const CasePage *page)
 
 /* Writes a history entry for each escalation notification that the event caused. It uses the replayed outcome,
  * because a step that the event lists as due may still have been held back. */
-static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
+static void notification_entries_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
 {
         for (size_t i = 0; i < outcome->tell_count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
                 const Delivery *s = &outcome->tells[i];
@@ -220,7 +220,7 @@ static int comment_load(const CasePage *page, CaseEvent *e)
 
 /* Writes a conversation entry that has no case event, such as an automatic message or an unsubscription. Other
  * entries are skipped. */
-static void aside_write(const CasePage *page, const ConversationEntry *e)
+static void eventless_entry_write(const CasePage *page, const ConversationEntry *e)
 {
         const PageView *p = page->p;
         JsonWriter *w = &p->q->json;
@@ -236,7 +236,7 @@ static void aside_write(const CasePage *page, const ConversationEntry *e)
         json_close(w, '}');
 }
 
-static int entry_write(const CasePage *page, const EventRow *row)
+static int history_entry_write(const CasePage *page, const EventRow *row)
 {
         const PageView *p = page->p;
         const int32_t end = page->history_end;
@@ -246,9 +246,9 @@ static int entry_write(const CasePage *page, const EventRow *row)
         const int r = comment_load(page, &quoted);
         if (r < 0 || quoted.kind == EVENT_DUE)
                 return r;
-        event_open(p, &quoted, page->has_words && (is_own || row->sequence < end),
-                   quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED ? page_event(page, quoted.keeps)->note
-                                                                          : TEXT_NONE);
+        event_object_open(p, &quoted, page->has_words && (is_own || row->sequence < end),
+                          quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED ? page_event(page, quoted.keeps)->note
+                                                                                 : TEXT_NONE);
         json_field_bool(&p->q->json, "awaits_answer", said && said->awaits_answer);
         if (said && said->row)
                 page_delivery_write(page, said);
@@ -274,16 +274,16 @@ int page_history_write(const CasePage *page)
                 replayed = outcome.next;
                 for (; next < all->count && wall_before(all->entries[next].at, row->event.at); next++)
                         if (i + 1 < shown)
-                                aside_write(page, &all->entries[next]);
+                                eventless_entry_write(page, &all->entries[next]);
                 if (i >= shown || (row->sequence > page->history_end && !text_equal(row->event.by, p->reader->id)))
                         continue;
-                const int r = entry_write(page, row);
+                const int r = history_entry_write(page, row);
                 if (r < 0)
                         return r;
-                told_write(p, &row->event, &outcome);
+                notification_entries_write(p, &row->event, &outcome);
         }
         for (; next < all->count; next++)
-                aside_write(page, &all->entries[next]);
+                eventless_entry_write(page, &all->entries[next]);
         json_close(&p->q->json, ']');
         return 0;
 }

@@ -33,7 +33,7 @@ bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret);
 bool page_can_reassign(const PageView *p, const Case *c);
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch) MUST_CHECK;
 /* Adds the customer's preferred time for the call, if the case is open, for part-row-wish.html (case_row.c). */
-int page_wish_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;
+int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;
 
 /* page_values.c */
 Text page_time(const PageView *p, WallTime t);
@@ -80,7 +80,7 @@ int page_details_write(const PageView *p, const Case *c, Response *response) MUS
 #define DOOR_TEAM "team-channel"
 int team_case_page(const PageView *view) MUST_CHECK;
 /* Returns the person whose language and time zone a team link's page uses, or NULL if the channel has no people. */
-const Person *team_reader(const Principal *p, const Link *link);
+const Person *team_link_locale_person(const Principal *p, const Link *link);
 
 /* page_history.c
  * Returns the event with this sequence number, or an empty event if there is none. */
@@ -91,7 +91,7 @@ Text page_amount(const PageView *p, double amount); /* Formats an exact amount w
 Text page_money(const PageView *p, Real amount);    /* Formats an amount rounded as in reports; absent if the amount is unknown. */
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
 /* Returns whether the user may see the event's note. */
-bool page_shows_words(const CasePage *page, const CaseEvent *e);
+bool page_shows_note(const CasePage *page, const CaseEvent *e);
 /* Writes the event as the member `key`, or as an array element if `key` is NULL. Writes nothing for an empty event. */
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e);
 /* Adds the confirmation of the user's last action, and its Undo button. Call page_conversation_load() first. */
@@ -108,7 +108,7 @@ int page_conversation_load(CasePage *page) MUST_CHECK;
 const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence);
 /* Returns the customer's latest call preference (EVENT_PREFER) since the last contact or closing, or NULL. With
  * with_time, only a preference that names a time counts. */
-const EventRow *events_wish(const EventRow *newest, int count, bool with_time);
+const EventRow *events_find_call_preference(const EventRow *newest, int count, bool with_time);
 void page_messages_write(const CasePage *page);     /* Adds the customer's unanswered messages, or else their latest message. */
 /* Adds the output of page_messages_write(), and the actions that the user can take on those messages. */
 void page_conversation_write(const CasePage *page);
@@ -121,7 +121,7 @@ Text page_mail_subject(const CasePage *page); /* Returns the URL-encoded subject
 
 /* page_actions.c
  * Adds the people who have this channel in their roster entry. */
-void page_members_write(const PageView *p, const Channel *channel);
+void page_channel_members_write(const PageView *p, const Channel *channel);
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
 /* Adds the colleagues whom the user may choose as an owner or substitute. Returns how many of them are not away. */
 int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;
@@ -157,4 +157,4 @@ void page_forms_write(const CasePage *page);
 /* Returns the label of a field of the case page, or NULL if there is no such field. */
 const char *page_field_label(Text name);
 /* Returns the label of a free-text field on any staff page, or NULL if `name` is not such a field. */
-const char *page_typed_label(Text name);
+const char *page_free_text_label(Text name);

@@ -8,13 +8,13 @@
 
 /* Makes `form` the initially expanded form, if is_due is true and none has been chosen yet. The first call wins, so
  * the most urgent parts of the page are written first. */
-static void focus_offer(CasePage *page, bool is_due, Text form)
+static void focus_set_if_unset(CasePage *page, bool is_due, Text form)
 {
         if (is_due && !page->focus.data)
                 page->focus = form;
 }
 
-static void progress_write(const CasePage *page)
+static void dates_and_deadlines_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
@@ -40,18 +40,19 @@ static void progress_write(const CasePage *page)
 
 /* Asks a user who recorded a contact after the deadline when the call took place, because it may have been in time.
  * The question is skipped if the case was reopened after its deadline. */
-static void call_time_write(CasePage *page)
+static void call_time_question_write(CasePage *page)
 {
         const CaseEvent *contact = page_last_event(page, EVENT_CONTACT);
         if (!deadline_was_met_late(page->c) || !text_equal(contact->by, page->p->reader->id) ||
             wall_before(deadline_current(page->c).due_at, page->c->submitted_at))
                 return;
         json_members(&page->p->q->json, J_BOOL("asks_call_time", true), J_TEXT("call_channel", contact->channel));
-        focus_offer(page, !wall_is_set(contact->happened_at) && wall_since(page->p->now, contact->at).us < SPAN_HOUR.us,
-                    TEXT("call-time"));
+        focus_set_if_unset(
+                page, !wall_is_set(contact->happened_at) && wall_since(page->p->now, contact->at).us < SPAN_HOUR.us,
+                TEXT("call-time"));
 }
 
-static void help_write(CasePage *page)
+static void help_requests_write(CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
@@ -71,12 +72,12 @@ static void help_write(CasePage *page)
         }
         json_close(&p->q->json, ']');
         json_field_bool(&p->q->json, "can_answer", can_answer);
-        focus_offer(page, can_answer, TEXT("answer"));
+        focus_set_if_unset(page, can_answer, TEXT("answer"));
 }
 
 /* Writes what the user should read before calling: the customer's answer to "Is it resolved?", the hand-over, and a
  * colleague's unread note. */
-static void messages_write(const CasePage *page)
+static void notes_before_call_write(const CasePage *page)
 {
         const Case *c = page->c;
         const EventRow *got = events_last_owner(page->newest, page->count);
@@ -93,7 +94,7 @@ static void messages_write(const CasePage *page)
 
 /* Writes the pending calls and the next retry. A case can have both a planned call and an appointment with the
  * customer. */
-static void planned_write(const CasePage *page)
+static void planned_calls_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
@@ -122,7 +123,7 @@ static void planned_write(const CasePage *page)
 
 /* Returns whether the commitment is assigned to the user, to one of their groups, or to an absent colleague for whom
  * they substitute. */
-static bool commitment_is_readers(const CasePage *page, const FollowUp *f)
+static bool commitment_belongs_to_user(const CasePage *page, const FollowUp *f)
 {
         const PageView *p = page->p;
         const Staff staff = query_staff(p->session, p->now);
@@ -147,7 +148,7 @@ static CommitmentRank commitment_rank(const CasePage *page, const FollowUp *f)
 {
         const PageView *p = page->p;
         const bool is_due = zone_day(p->reader->zone, f->due_at) <= zone_day(p->reader->zone, p->now);
-        if (commitment_is_readers(page, f))
+        if (commitment_belongs_to_user(page, f))
                 return is_due ? RANK_READERS_DUE : RANK_READERS;
         return is_due ? RANK_OTHERS_DUE : RANK_OTHERS;
 }
@@ -159,7 +160,7 @@ static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
         JsonWriter *w = &p->q->json;
         const bool is_own = text_equal(f->who, p->reader->id);
         const Text form = arena_textf(arena, "commitment-%d", (int)f->number);
-        focus_offer(page, is_wanted, form);
+        focus_set_if_unset(page, is_wanted, form);
         json_open(w, '{');
         json_members(w, J_INTEGER("event", f->number), J_TEXT("what", f->what), J_TEXT("due", page_time(p, f->due_at)),
                      J_BOOL("is_late", wall_before(f->due_at, p->now)), J_TEXT("who", page_name(p, f->who)),
@@ -193,7 +194,7 @@ static void commitments_write(CasePage *page)
         json_field_bool(w, "commitments_first", c->state != CASE_OPEN || text_starts(page->focus, TEXT("commitment-")));
 }
 
-static void outcomes_write(const CasePage *page)
+static void outcome_options_write(const CasePage *page)
 {
         JsonWriter *w = &page->p->q->json;
         const bool is_contacted = wall_is_set(page->c->contacted_at);
@@ -211,7 +212,7 @@ static void outcomes_write(const CasePage *page)
         json_close(w, ']');
 }
 
-static void closing_write(CasePage *page)
+static void closing_details_write(CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
@@ -220,8 +221,8 @@ static void closing_write(CasePage *page)
         const bool can_amend = access_decide(&p->principal, OPERATION_AMEND, c) != ACCESS_NONE;
         JsonWriter *w = &p->q->json;
         json_members(w, J_BOOL("can_amend", can_amend), J_BOOL("is_questioned", case_outcome_is_questioned(c)));
-        focus_offer(page, can_amend && case_outcome_is_questioned(c), TEXT("amend"));
-        outcomes_write(page);
+        focus_set_if_unset(page, can_amend && case_outcome_is_questioned(c), TEXT("amend"));
+        outcome_options_write(page);
         if (!page->has_words)
                 return;
         json_key(w, "closing");
@@ -236,7 +237,7 @@ static void closing_write(CasePage *page)
 
 /* Returns whether, since the last contact, the customer has changed a response, or has responded again without a new
  * call being requested. */
-static bool has_postscript(const CasePage *page)
+static bool has_new_response_since_contact(const CasePage *page)
 {
         for (int i = 0; i < page->count && page->newest[i].event.kind != EVENT_CONTACT; i++)
                 if (page->newest[i].event.kind == EVENT_CHANGED || page->newest[i].event.reached_in != 0)
@@ -246,9 +247,9 @@ static bool has_postscript(const CasePage *page)
 
 void page_progress_write(const CasePage *page)
 {
-        progress_write(page);
+        dates_and_deadlines_write(page);
         if (!case_page_is_cut(page) && !case_is_forgotten(page->c))
-                planned_write(page);
+                planned_calls_write(page);
 }
 
 void page_status_write(CasePage *page)
@@ -257,18 +258,18 @@ void page_status_write(CasePage *page)
         const bool is_shown = !case_page_is_cut(page) && !case_is_forgotten(c);
         page_progress_write(page);
         if (is_shown) {
-                help_write(page);
-                messages_write(page);
+                help_requests_write(page);
+                notes_before_call_write(page);
                 page_conversation_write(page);
-                call_time_write(page);
+                call_time_question_write(page);
         }
         if (is_shown && c->state == CASE_CLOSED)
-                closing_write(page);
+                closing_details_write(page);
         commitments_write(page);
 
         const bool waits = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) ||
                            follow_up_last(c->follow_ups, FOLLOW_UP_CALL) ||
                            follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        focus_offer(page, c->state != CASE_OPEN && has_postscript(page), TEXT("reopen"));
-        focus_offer(page, !waits && (c->state == CASE_CONTACTED || c->mode == MODE_UNIT), TEXT("close"));
+        focus_set_if_unset(page, c->state != CASE_OPEN && has_new_response_since_contact(page), TEXT("reopen"));
+        focus_set_if_unset(page, !waits && (c->state == CASE_CONTACTED || c->mode == MODE_UNIT), TEXT("close"));
 }

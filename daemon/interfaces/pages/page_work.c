@@ -38,7 +38,7 @@ Text page_work_excerpt(const WorkItem *item, Arena *arena)
 
 /* Adds the case's unread note. Customer messages and call preferences are skipped, because the page shows them
  * separately. */
-static int note_write(const PageView *p, const Case *c, Arena *scratch)
+static int unread_note_write(const PageView *p, const Case *c, Arena *scratch)
 {
         const CaseEvent *note;
         const int r = work_unread_note(session_store(p->session), c, scratch, &note);
@@ -91,11 +91,11 @@ static int item_write(const PageView *p, const WorkItem *item)
                 page_facts_write(p, &s);
         }
         if (s.role == RECIPIENT_OWNER)
-                r = note_write(p, c, scratch);
+                r = unread_note_write(p, c, scratch);
         else
                 json_field_text(w, "task_of", page_name(p, c->owner));
         if (r >= 0 && (s.role == RECIPIENT_OWNER || item->kind == WORK_REPLY))
-                r = page_wish_write(p, c, scratch);
+                r = page_call_preference_write(p, c, scratch);
         json_close(w, '}');
         return r;
 }
@@ -122,7 +122,7 @@ static bool keys_contain(Text keys, Text key)
 
 /* Writes the user's next due item outside the case `current`. The URL parameter "seen" lists the due items that the
  * user has already been led to. Without that list, a skipped item would be offered again after every other item. */
-static int next_write(const PageView *p, const WorkQueue *queue, int64_t current)
+static int next_due_item_write(const PageView *p, const WorkQueue *queue, int64_t current)
 {
         Arena *arena = p->q->arena;
         const Text before = web_parameter(arena, p->query, "seen");
@@ -155,7 +155,7 @@ int page_next_write(const PageView *p, int64_t current)
 {
         WorkQueue *queue = NULL;
         const int r = work_queue_head(p->session, p->reader->id, p->now, p->q->arena, &queue);
-        return r < 0 ? r : next_write(p, queue, current);
+        return r < 0 ? r : next_due_item_write(p, queue, current);
 }
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
@@ -203,7 +203,7 @@ static int section_write(const PageView *p, const WorkQueue *queue, WorkSection 
 }
 
 /* Adds the team's overdue counts, because a manager's own queue may be empty while their team is behind. */
-static int team_write(const PageView *p)
+static int team_overdue_counts_write(const PageView *p)
 {
         const CaseQuery query = {
                 p->principal, p->config, { .state = STATE_FILTER_OPEN, .now = p->now }, SCOPE_FILTER_TEAM
@@ -230,11 +230,11 @@ int own_page(const PageView *p)
         json_open(w, '{');
         json_key(w, "absences");
         absences_write(p->q, p->session, p->reader->id, p->eyes.language, p->now);
-        r = next_write(p, queue, 0);
+        r = next_due_item_write(p, queue, 0);
         if (r >= 0)
                 r = page_improvements_write(p);
         if (r >= 0 && principal_has_team(&p->principal))
-                r = team_write(p);
+                r = team_overdue_counts_write(p);
         json_field_open(w, "sections", '[');
         size_t first = 0;
         for (WorkSection section = 0; section < WORK_SECTION_MAX && r >= 0; first += queue->counts[section++])

@@ -32,7 +32,7 @@ typedef struct RepHistory {
 
 /* Counts the commitment made by the event newest[made] as kept on time, kept late or declined, if it ended in the
  * period. It counts for its last assignee, against its last due time. */
-static void commitment_count(RepHistory *h, const EventRow *newest, int made)
+static void commitment_outcome_tally(RepHistory *h, const EventRow *newest, int made)
 {
         const int32_t number = newest[made].sequence;
         Text keeper = newest[made].event.keeper;
@@ -57,14 +57,14 @@ static void commitment_count(RepHistory *h, const EventRow *newest, int made)
         }
 }
 
-static void case_read(RepHistory *h, const EventRow *newest, int count)
+static void case_events_collect(RepHistory *h, const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
                 if (e->kind == EVENT_UNDO || events_is_undone(newest, i))
                         continue;
                 if (e->kind == EVENT_COMMIT || e->kind == EVENT_REFER) {
-                        commitment_count(h, newest, i);
+                        commitment_outcome_tally(h, newest, i);
                 } else if (text_equal(e->by, h->id) && e->note.len > 0 && !text_is(e->note, WORDS_ERASED) &&
                            !wall_before(e->at, h->from) && wall_before(e->at, h->until)) {
                         h->notes = arena_grow(h->view->q->arena, h->notes, h->note_count, &h->note_capacity,
@@ -74,7 +74,7 @@ static void case_read(RepHistory *h, const EventRow *newest, int count)
         }
 }
 
-static int note_order(const void *a, const void *b)
+static int note_compare_newest_first(const void *a, const void *b)
 {
         const EventRow *x = a, *y = b;
         return (x->event.at.us < y->event.at.us) - (x->event.at.us > y->event.at.us);
@@ -97,7 +97,7 @@ static int note_write(const PageView *p, const EventRow *note)
         return written < 0 ? written : 1;
 }
 
-static int history_write(const PageView *p, const FigureQuery *query)
+static int commitments_and_notes_write(const PageView *p, const FigureQuery *query)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         RepHistory h = { p, query->name, query->from, query->until };
@@ -108,12 +108,12 @@ static int history_write(const PageView *p, const FigureQuery *query)
         for (int first = 0, end = 0; first < count; first = end) {
                 while (end < count && acts[end].case_number == acts[first].case_number)
                         end++;
-                case_read(&h, acts + first, end - first);
+                case_events_collect(&h, acts + first, end - first);
         }
         json_members(&p->q->json, J_INTEGER("kept_in_time", h.kept_in_time), J_INTEGER("kept_late", h.kept_late),
                      J_INTEGER("declined", h.declined));
         if (h.note_count > 1)
-                qsort(h.notes, h.note_count, sizeof(EventRow), note_order);
+                qsort(h.notes, h.note_count, sizeof(EventRow), note_compare_newest_first);
         int r = MIN_OF(count, 0);
         json_field_open(&p->q->json, "notes", '[');
         for (size_t i = 0, shown = 0; i < h.note_count && shown < NOTES_MAX && r >= 0; i++) {
@@ -126,7 +126,7 @@ static int history_write(const PageView *p, const FigureQuery *query)
 
 /* ---- results ----------------------------------------------------------------------------------------------------- */
 
-static void count_write(JsonWriter *w, const char *key, const Figure *share)
+static void fraction_write(JsonWriter *w, const char *key, const Figure *share)
 {
         json_key(w, key);
         json_object(w, J_INTEGER("part", (int64_t)share->moments.sum), J_INTEGER("n", share->moments.n));
@@ -140,8 +140,8 @@ static void counts_write(const PageView *p, const Figures *f)
         json_members(w, J_TEXT("name", f->name), J_INTEGER("cases", f->cases),
                      J_TEXT("median", quantity_text(QUANTITY_SECONDS, f->of[FIGURE_WORKING_WAIT].estimate.value,
                                                     &(Notation){ p->eyes.language }, p->q->arena)));
-        count_write(w, "on_time", &f->of[FIGURE_IN_TIME_OWN]);
-        count_write(w, "recovered", &f->of[FIGURE_RECOVERY]);
+        fraction_write(w, "on_time", &f->of[FIGURE_IN_TIME_OWN]);
+        fraction_write(w, "recovered", &f->of[FIGURE_RECOVERY]);
 }
 
 static void results_write(const PageView *p, const FigureTable *table)
@@ -165,7 +165,7 @@ static void results_write(const PageView *p, const FigureTable *table)
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
 
-static void tasks_keep(WorkQueue *tasks, Text who)
+static void tasks_filter_by_person(WorkQueue *tasks, Text who)
 {
         const size_t count = tasks->count;
         tasks->count = 0;
@@ -184,9 +184,9 @@ static int open_work_write(const PageView *p, Text id)
         const int r = count < 0 ? count : team_tasks_find(p, p->principal.is_case_reader, &tasks);
         if (r < 0)
                 return r;
-        tasks_keep(&tasks.commitments, id);
-        tasks_keep(&tasks.requests, id);
-        tasks_keep(&tasks.replies, id);
+        tasks_filter_by_person(&tasks.commitments, id);
+        tasks_filter_by_person(&tasks.requests, id);
+        tasks_filter_by_person(&tasks.replies, id);
         team_load_write(&p->q->json, count > 0 ? load : &(OwnerLoad){ 0 });
         return team_tasks_write(p, &tasks);
 }
@@ -260,7 +260,7 @@ int rep_page(const PageView *p)
         report_links_write(&request, TEXT("rep"), id);
         json_close(w, '}');
         if (r >= 0)
-                r = history_write(p, &summary.query);
+                r = commitments_and_notes_write(p, &summary.query);
         json_close(w, '}');
         return r;
 }

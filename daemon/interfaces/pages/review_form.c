@@ -10,7 +10,7 @@
 
 /* Writes the review's number as the request's result. The form names the review's delivery, which proves that the
  * review was sent to this user; otherwise the function returns -ENOENT. */
-static int request_find(const PageView *p)
+static int review_number_from_delivery(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         Delivery row;
@@ -28,7 +28,7 @@ static int request_find(const PageView *p)
 
 /* Writes the posted review number as the request's result, or 0 if the review is not the user's. A review that
  * already has a case is accepted, so that a double click is harmless. */
-static int own_review_find(const PageView *p)
+static int own_review_number_check(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         ReviewItem *own = NULL;
@@ -46,7 +46,7 @@ static int own_review_find(const PageView *p)
         return MIN_OF(r, 0);
 }
 
-static void on_opened(Request *q)
+static void on_case_opened(Request *q)
 {
         Visit *v = q->userdata;
         if (q->error) {
@@ -55,11 +55,11 @@ static void on_opened(Request *q)
         } else if (v->kind->post == own_form_post) {
                 visit_redirect(v, v->request->path);
         } else {
-                list_return(v, "review", "review");
+                list_redirect_to_entry(v, "review", "review");
         }
 }
 
-static void on_found(Request *found)
+static void review_case_open(Request *found)
 {
         Visit *v = found->userdata;
         Request *q = &v->actions[0];
@@ -72,7 +72,7 @@ static void on_found(Request *found)
                 visit_show(v);
                 return;
         }
-        visit_request_init(v, q, on_opened);
+        visit_request_init(v, q, on_case_opened);
         const Command *command = command_get(COMMAND_REVIEW_OPEN);
         (void)arguments_begin(q, command);
         (void)arguments_set(q, &command->parameters[0], buffer_text(&found->data));
@@ -81,13 +81,13 @@ static void on_found(Request *found)
 
 void review_form_post(Visit *v)
 {
-        visit_run(v, request_query, request_find, on_found);
+        visit_run(v, request_query, review_number_from_delivery, review_case_open);
 }
 
 void own_form_post(Visit *v)
 {
         if (web_field(v->request, "review").data)
-                visit_run(v, request_query, own_review_find, on_found);
+                visit_run(v, request_query, own_review_number_check, review_case_open);
         else
                 absence_form_post(v);
 }

@@ -8,7 +8,7 @@
 #include "page_parts.h"
 #include "store/quotations.h"
 
-const Person *team_reader(const Principal *p, const Link *link)
+const Person *team_link_locale_person(const Principal *p, const Link *link)
 {
         const Roster *roster = &p->config->roster;
         const Channel *channel = config_channel(p->config, link->team);
@@ -20,7 +20,7 @@ const Person *team_reader(const Principal *p, const Link *link)
 }
 
 /* Adds the comment and the contact details, which an alert shows only to a recipient who is asked to call. */
-static int response_write(const CasePage *page)
+static int response_details_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const Text *values = page->s->values;
@@ -47,7 +47,7 @@ static int quotations_load(CasePage *page)
         return 0;
 }
 
-static int body_write(CasePage *page)
+static int case_details_write(CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
@@ -73,9 +73,9 @@ static int body_write(CasePage *page)
         }
         page_facts_write(p, page->s);
         if (page->has_words && c->mode != MODE_UNIT)
-                r = response_write(page);
+                r = response_details_write(page);
         if (r < 0 || !p->principal.person.data) {
-                page_members_write(p, config_channel(p->config, p->link.team));
+                page_channel_members_write(p, config_channel(p->config, p->link.team));
                 return r;
         }
         page_forms_write(page);
@@ -84,7 +84,7 @@ static int body_write(CasePage *page)
 
 /* Loads the case with the access that the team link grants, regardless of the user's own role in the case. Sets *ret
  * to that access level. */
-static int sight_load(const PageView *p, CaseSight *s, AccessLevel *ret)
+static int case_load_with_link_access(const PageView *p, CaseSight *s, AccessLevel *ret)
 {
         const int r = query_case(p->session, p->link.case_number, p->reader->id, p->now, p->q->arena, s);
         if (r < 0)
@@ -99,7 +99,7 @@ static int sight_load(const PageView *p, CaseSight *s, AccessLevel *ret)
 int team_case_page(const PageView *view)
 {
         PageView p = *view;
-        p.reader = team_reader(&p.principal, &p.link);
+        p.reader = team_link_locale_person(&p.principal, &p.link);
         if (!p.reader)
                 return -ENOENT;
         p.eyes = (Reader){ p.reader->zone, language_find(p.reader->language), true };
@@ -108,7 +108,7 @@ int team_case_page(const PageView *view)
         EventRow *events;
         int r = access_team_narrow(p.session, &p.link, p.q->arena, &p.principal);
         if (r >= 0)
-                r = sight_load(&p, &s, &level);
+                r = case_load_with_link_access(&p, &s, &level);
         const int count =
                 r < 0 ? r : store_events(session_store(p.session), p.link.case_number, PAGE_ALL, p.q->arena, &events);
         if (count < 0)
@@ -121,7 +121,7 @@ int team_case_page(const PageView *view)
         json_members(w, J_BOOL("is_team", true), J_INTEGER("number", c->number), J_INTEGER("sequence", c->sequence),
                      J_BOOL("is_theirs", is_shown), J_BOOL("is_forgotten", case_is_forgotten(c)),
                      J_TEXT("has_it", page_name(&p, c->owner)), J_TEXT("ended", page_outcome(&p, c)));
-        r = is_shown ? body_write(&page) : 0;
+        r = is_shown ? case_details_write(&page) : 0;
         if (r >= 0 && p.principal.person.data) {
                 json_field_text(w, "actor", page_name(&p, p.reader->id));
                 page_saved_write(&page);

@@ -12,7 +12,7 @@ enum {
         EXPANDED_ROWS = 200
 };
 
-static int entry_write(const PageView *p, const EventRow *action, const char *reason, Arena *scratch)
+static int outcome_row_write(const PageView *p, const EventRow *action, const char *reason, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
         ListRow row;
@@ -30,7 +30,7 @@ static int entry_write(const PageView *p, const EventRow *action, const char *re
 
 /* Writes the case's latest action since `since` that a manager should review, unless has_room is false. Returns 1 if
  * there is such an action, 0 if not, or a negative errno. */
-static int case_check_write(const PageView *p, int64_t number, WallTime since, bool has_room)
+static int case_outcome_to_review_write(const PageView *p, int64_t number, WallTime since, bool has_room)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         EventRow *newest;
@@ -39,7 +39,7 @@ static int case_check_write(const PageView *p, int64_t number, WallTime since, b
                 const char *reason = outcome_check_reason(newest, count, i);
                 if (!reason)
                         continue;
-                const int r = has_room ? entry_write(p, &newest[i], reason, scratch) : 0;
+                const int r = has_room ? outcome_row_write(p, &newest[i], reason, scratch) : 0;
                 return r < 0 ? r : 1;
         }
         return MIN_OF(count, 0);
@@ -60,7 +60,7 @@ int team_outcomes_write(const PageView *p)
                 if (principal_has_team(&p->principal) &&
                     access_decide(&p->principal, OPERATION_ACT, &cases[i]) == ACCESS_NONE)
                         continue;
-                r = case_check_write(p, cases[i].number, since, found < rows_max);
+                r = case_outcome_to_review_write(p, cases[i].number, since, found < rows_max);
                 found += r > 0;
         }
         json_close(w, ']');

@@ -28,7 +28,7 @@ void visit_header_add(Visit *v, const char *name, const char *value)
 /* Returns the visit's response headers, followed by the security headers. Those forbid external resources, scripts
  * and framing, and keep the signed link out of the Referer header. With single sign-on they are relaxed, because a
  * form may be redirected to the identity provider, and must be posted with its Origin header. */
-static const char *const *headers_of(const Visit *v)
+static const char *const *response_headers(const Visit *v)
 {
         const bool has_login = v->kind && v->config->web.user_header.data;
         const char *const usual[] = {
@@ -51,14 +51,15 @@ static const char *const *headers_of(const Visit *v)
         return headers;
 }
 
-static void visit_end(Visit *v, unsigned status, const char *type, Text body, const char *const *headers)
+static void visit_respond_and_release(Visit *v, unsigned status, const char *type, Text body,
+                                      const char *const *headers)
 {
         WebRequest *request = v->request;
         v->config = config_unref(v->config);
         web_answer(request, status, type, body, headers);
 }
 
-void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
+void visit_unsaved_text_write(const Visit *v, JsonWriter *w, Text html)
 {
         enum {
                 LINE_BYTES = 30 /* A phone shows about this much of an input field. */
@@ -67,9 +68,9 @@ void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
         json_field_open(w, "typed", '[');
         for (Text rest = v->request->body, name, value; rest.len > 0 && web_pair(arena, &rest, &name, &value);) {
                 const Text escaped = sink_html(arena, text_trim(value));
-                if (escaped.len > 0 && page_typed_label(name) &&
+                if (escaped.len > 0 && page_free_text_label(name) &&
                     !memmem(html.data, html.len, escaped.data, escaped.len))
-                        json_object(w, J_WORD("label", page_typed_label(name)), J_TEXT("value", value),
+                        json_object(w, J_WORD("label", page_free_text_label(name)), J_TEXT("value", value),
                                     J_BOOL("is_long", value.len > LINE_BYTES || text_has_control(value)));
         }
         json_close(w, ']');
@@ -77,7 +78,7 @@ void visit_typed_write(const Visit *v, JsonWriter *w, Text html)
 
 /* Returns `html` with any posted text that it lacks inserted at the top, so that the user does not lose it. The
  * posted form may be missing because the case has changed or the database is busy. */
-static Text with_unsaved_text(const Visit *v, Text html)
+static Text html_insert_unsaved_text(const Visit *v, Text html)
 {
         Arena *arena = v->request->arena;
         Buffer data = buffer_in(arena), b = buffer_in(arena);
@@ -87,7 +88,7 @@ static Text with_unsaved_text(const Visit *v, Text html)
         const size_t start = (size_t)(content - html.data) + strlen(PAGE_MAIN);
         json_open(&w, '{');
         json_field_bool(&w, "is_public", !v->kind);
-        visit_typed_write(v, &w, text_from_offset(html, start));
+        visit_unsaved_text_write(v, &w, text_from_offset(html, start));
         json_close(&w, '}');
         must(json_read_in(arena, buffer_text(&data), &root) == JSON_FAULT_NONE);
         view_put_html(&b, PAGE_UNSAVED_HTML, root, v->language);
@@ -97,7 +98,7 @@ static Text with_unsaved_text(const Visit *v, Text html)
 /* Renders a template with a JSON document, and sends it. The response to a POST may be cached privately: a rejected
  * form is shown without a redirect, and with the usual no-store the browser's Back button would show an error
  * instead. */
-static void page_answer(Visit *v, unsigned status, const char *view, Text document)
+static void template_respond(Visit *v, unsigned status, const char *view, Text document)
 {
         const JsonValue *root;
         Buffer b = buffer_in(v->request->arena);
@@ -105,14 +106,15 @@ static void page_answer(Visit *v, unsigned status, const char *view, Text docume
         sheet_put_framed(&b, view, root, v->language);
         if (v->request->is_post)
                 visit_header_add(v, "Cache-Control", "private, max-age=0");
-        visit_end(v, status, HTML,
-                  v->request->is_post && v->is_verified ? with_unsaved_text(v, buffer_text(&b)) : buffer_text(&b),
-                  headers_of(v));
+        visit_respond_and_release(v, status, HTML,
+                                  v->request->is_post && v->is_verified ? html_insert_unsaved_text(v, buffer_text(&b))
+                                                                        : buffer_text(&b),
+                                  response_headers(v));
 }
 
 /* Adds the language, stylesheet and brand for head.html and nav.html. The URLs contain a content hash, so that
  * browsers can cache the stylesheet and the logo. */
-static void frame_write(const Visit *v, JsonWriter *w)
+static void page_layout_write(const Visit *v, JsonWriter *w)
 {
         Arena *arena = v->request->arena;
         const Brand *brand = &v->config->brand;
@@ -159,7 +161,7 @@ static void navigation_write(const Visit *v, JsonWriter *w)
 }
 
 /* Returns the relative URL of the current page. */
-static Text own_path(const Visit *v)
+static Text current_page_url(const Visit *v)
 {
         return v->request->path.len > 0 ? v->request->path : TEXT("./");
 }
@@ -173,46 +175,46 @@ static bool has_team_channel(const Config *config)
 }
 
 /* Responds with the section `what` of link.html. */
-static void notice_answer(Visit *v, unsigned status, const char *what, Text bad_filter, Text page)
+static void notice_respond(Visit *v, unsigned status, const char *what, Text bad_filter, Text page)
 {
         Buffer b = buffer_in(v->request->arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
-        frame_write(v, &w);
+        page_layout_write(v, &w);
         navigation_write(v, &w);
-        json_members(&w, J_BOOL(what, true), J_TEXT("bad_filter", bad_filter), J_TEXT("own_token", own_path(v)),
+        json_members(&w, J_BOOL(what, true), J_TEXT("bad_filter", bad_filter), J_TEXT("own_token", current_page_url(v)),
                      J_RAW("page", page), J_BOOL("is_incomplete", v->request->is_post),
                      J_TEXT("email", web_field(v->request, "email")), J_BOOL("is_team", v->kind && v->kind->is_of_team),
                      J_BOOL("has_team_channel", has_team_channel(v->config)));
         json_close(&w, '}');
-        page_answer(v, status, PAGE_LINK_HTML, buffer_text(&b));
+        template_respond(v, status, PAGE_LINK_HTML, buffer_text(&b));
 }
 
-void visit_answer_public(Visit *v, unsigned status, const char *view, Text page)
+void visit_respond_public(Visit *v, unsigned status, const char *view, Text page)
 {
         Buffer b = buffer_in(v->request->arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
-        frame_write(v, &w);
+        page_layout_write(v, &w);
         json_members(&w, J_RAW("page", page), J_BOOL("is_public", true));
         json_close(&w, '}');
-        page_answer(v, status, view, buffer_text(&b));
+        template_respond(v, status, view, buffer_text(&b));
 }
 
 void visit_notice(Visit *v, unsigned status, const char *what)
 {
-        notice_answer(v, status, what, TEXT_NONE, TEXT("{}"));
+        notice_respond(v, status, what, TEXT_NONE, TEXT("{}"));
 }
 
 void visit_notice_with(Visit *v, unsigned status, const char *what, Text page)
 {
-        notice_answer(v, status, what, TEXT_NONE, page);
+        notice_respond(v, status, what, TEXT_NONE, page);
 }
 
 static void redirect(Visit *v, unsigned status, Text where)
 {
         visit_header_add(v, "Location", where.len > 0 ? arena_text(v->request->arena, where).data : "./");
-        visit_end(v, status, WEB_PLAIN, TEXT(""), headers_of(v));
+        visit_respond_and_release(v, status, WEB_PLAIN, TEXT(""), response_headers(v));
 }
 
 void visit_forward(Visit *v, Text where)
@@ -230,7 +232,7 @@ void visit_redirect(Visit *v, Text where)
 /* ---- Loading and rendering pages ---- */
 
 /* Writes the posted values, so that a rejected form keeps its input and a second submission repeats no action. */
-static void given_write(const Visit *v, JsonWriter *w)
+static void posted_values_write(const Visit *v, JsonWriter *w)
 {
         json_field_open(w, "given", '{');
         Text rest = v->request->body, name, value;
@@ -272,11 +274,11 @@ static void period_control_write(const Visit *v, JsonWriter *w)
         json_close(w, '}');
 }
 
-static void file_answer(Visit *v, const JsonValue *page)
+static void raw_csv_respond(Visit *v, const JsonValue *page)
 {
         Buffer b = buffer_in(v->request->arena);
         table_export_raw(&b, json_get(page, text_from(v->kind->rows)));
-        visit_end(v, 200, WEB_CSV, buffer_text(&b), headers_of(v));
+        visit_respond_and_release(v, 200, WEB_CSV, buffer_text(&b), response_headers(v));
 }
 
 const char *const *visit_download_headers(Visit *v, const char *name)
@@ -286,22 +288,22 @@ const char *const *visit_download_headers(Visit *v, const char *name)
         const Text disposition =
                 arena_textf(arena, "attachment; filename=\"%s-" TEXT_F ".csv\"", name, TEXT_ARG(today));
         visit_header_add(v, "Content-Disposition", disposition.data);
-        return headers_of(v);
+        return response_headers(v);
 }
 
-static void export_answer(Visit *v, const JsonValue *page, Text table)
+static void table_export_respond(Visit *v, const JsonValue *page, Text table)
 {
         Buffer b = buffer_in(v->request->arena);
         if (table_export(&b, v->kind->name, table, page, v->language))
-                visit_end(v, 200, WEB_CSV, buffer_text(&b), visit_download_headers(v, v->kind->name));
+                visit_respond_and_release(v, 200, WEB_CSV, buffer_text(&b), visit_download_headers(v, v->kind->name));
         else
                 visit_notice(v, 404, "is_wrong");
 }
 
-static void failure_answer(Visit *v, const Request *q)
+static void error_page_respond(Visit *v, const Request *q)
 {
         if (q->error == ERROR_USAGE)
-                notice_answer(v, 400, "is_invalid", q->reason, TEXT("{}"));
+                notice_respond(v, 400, "is_invalid", q->reason, TEXT("{}"));
         else if (q->error == ERROR_NOT_FOUND || q->error == ERROR_FORBIDDEN || q->error == ERROR_CONFIG)
                 visit_notice(v, 404, "is_wrong");
         else
@@ -315,32 +317,32 @@ void visit_render(Request *q)
         Buffer b = buffer_in(q->arena);
         JsonWriter w = json_writer(&b);
         if (q->error) {
-                failure_answer(v, q);
+                error_page_respond(v, q);
                 return;
         }
         must(json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE);
         if (v->kind->rows && visit_parameter(v, "csv").data) {
-                file_answer(v, page);
+                raw_csv_respond(v, page);
                 return;
         }
         if (v->kind->name && visit_parameter(v, "export").data) {
-                export_answer(v, page, visit_parameter(v, "export"));
+                table_export_respond(v, page, visit_parameter(v, "export"));
                 return;
         }
         json_open(&w, '{');
-        frame_write(v, &w);
+        page_layout_write(v, &w);
         json_members(&w, J_RAW("page", buffer_text(&q->data)), J_TEXT("refused", v->refused),
-                     J_TEXT("own_token", own_path(v)), J_BOOL("is_stable", v->link.is_stable),
+                     J_TEXT("own_token", current_page_url(v)), J_BOOL("is_stable", v->link.is_stable),
                      J_TEXT("restored", arena_textf(q->arena, "%lld", (long long)v->restored_at.us)));
         navigation_write(v, &w);
         period_control_write(v, &w);
-        given_write(v, &w);
+        posted_values_write(v, &w);
         json_field_open(&w, "errors", '[');
         buffer_put(&b, buffer_text(&v->errors));
         json_close(&w, ']');
         json_close(&w, '}');
         const unsigned status = json_get(page, TEXT("bad_filter")) ? 400 : 200;
-        page_answer(v, v->errors.len > 0 ? 422 : v->refused.data ? 409 : status, v->kind->view, buffer_text(&b));
+        template_respond(v, v->errors.len > 0 ? 422 : v->refused.data ? 409 : status, v->kind->view, buffer_text(&b));
 }
 
 void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q))
@@ -360,7 +362,7 @@ void visit_command_run(const Visit *v, Request *q)
         command_run(&person, q);
 }
 
-static void page_run(Request *q, Session *session, WallTime now)
+static void page_work_run(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
         q->principal = v->link.team.data
@@ -374,7 +376,7 @@ static void page_run(Request *q, Session *session, WallTime now)
                 (void)store_answered(q, session, r);
 }
 
-static bool reads_much(const Visit *v)
+static bool visit_is_long_query(const Visit *v)
 {
         static const char *const PARAMETERS[] = { "search", "topic", "figure", "group" };
         bool is_long =
@@ -388,8 +390,8 @@ void visit_run(Visit *v, void (*where)(Request *q, RequestRun run), PageData wor
 {
         visit_request_init(v, &v->q, answered);
         v->work = work;
-        v->q.is_long = reads_much(v);
-        where(&v->q, page_run);
+        v->q.is_long = visit_is_long_query(v);
+        where(&v->q, page_work_run);
 }
 
 void visit_show(Visit *v)

@@ -61,9 +61,9 @@ void visit_notice(Visit *v, unsigned status, const char *what); /* Responds with
 /* Responds like visit_notice(), and passes the JSON object `page` to the template. */
 void visit_notice_with(Visit *v, unsigned status, const char *what, Text page);
 /* Responds with a page that has no navigation bar. */
-void visit_answer_public(Visit *v, unsigned status, const char *view, Text page);
+void visit_respond_public(Visit *v, unsigned status, const char *view, Text page);
 /* Writes the member "typed": the posted free-text values that do not appear in `html`. */
-void visit_typed_write(const Visit *v, JsonWriter *w, Text html);
+void visit_unsaved_text_write(const Visit *v, JsonWriter *w, Text html);
 void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q));
 Principal visit_principal(const Visit *v);
 void visit_command_run(const Visit *v, Request *q); /* Runs the request's command with the rights of the visiting user. */
@@ -92,18 +92,18 @@ typedef struct Login {
         bool is_other;        /* The cookie or the proxy's header identifies somebody other than the link's holder. */
 } Login;
 Login login_read(const Visit *v, const Person *holder);
-Text login_address(const Visit *v); /* Returns the email address in the proxy's single sign-on header. */
+Text login_header_email(const Visit *v); /* Returns the email address in the proxy's single sign-on header. */
 bool login_is_same_origin(const Visit *v);
 /* Returns the URL of a login that leads back to the page `to`, and also stores `to` in a cookie. */
-Text login_offer(Visit *v, Text to);
+Text login_url_prepare(Visit *v, Text to);
 /* Returns the page to go to after the login, from ?return=, or absent if it is missing or invalid. */
-Text login_return(const Visit *v);
+Text login_return_url(const Visit *v);
 void login_begin(Visit *v, const Person *person); /* Sets the login cookie and responds with a redirect. */
 void login_end(Visit *v);
 
 /* forms.c
  * Adds a validation error for a form field. It does not send a response. */
-void visit_error(Visit *v, const char *field, const char *phrase);
+void visit_field_error_add(Visit *v, const char *field, const char *phrase);
 /* Returns a posted field, trimmed, or absent if it is empty. Adds an error if the field is too long, or if it is
  * empty and `missing`, the text of that error, is not NULL. */
 Text form_field(Visit *v, const char *field,
@@ -112,7 +112,7 @@ Text form_lines(const Visit *v, const char *field); /* Returns a posted multi-li
 void case_form_post(Visit *v);
 void list_form_post(Visit *v);
 /* Redirects back to a grouped notification's page, to the entry whose number is in the posted `field`. */
-void list_return(Visit *v, const char *field, const char *anchor);
+void list_redirect_to_entry(Visit *v, const char *field, const char *anchor);
 void rating_form_post(Visit *v);
 
 /* review_form.c */

@@ -33,7 +33,7 @@ typedef struct OwnerRows {
 
 /* ---- tasks ------------------------------------------------------------------------------------------------------- */
 
-static int item_order(const void *a, const void *b)
+static int task_compare_by_urgency(const void *a, const void *b)
 {
         const WorkItem *x = a, *y = b;
         if (x->kind == WORK_HELP && (x->severity == SEVERITY_CRITICAL) != (y->severity == SEVERITY_CRITICAL))
@@ -49,7 +49,7 @@ static void item_add(const PageView *p, WorkQueue *list, WorkItem item)
         list->items[list->count++] = item;
 }
 
-static void task_offer(const PageView *p, const Case *c, FollowUp *f, bool is_of_company, TeamTasks *tasks)
+static void task_add_if_visible(const PageView *p, const Case *c, FollowUp *f, bool is_of_company, TeamTasks *tasks)
 {
         const Case with_only_this = { .owner = c->owner, .follow_ups = { f, 1 } };
         if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(f->due_at, p->now) &&
@@ -91,15 +91,15 @@ int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
         *ret = (TeamTasks){ 0 };
         for (int i = 0; i < count; i++)
                 for (size_t j = 0; j < cases[i].follow_ups.count; j++)
-                        task_offer(p, &cases[i], &cases[i].follow_ups.items[j], is_of_company, ret);
+                        task_add_if_visible(p, &cases[i], &cases[i].follow_ups.items[j], is_of_company, ret);
         WorkQueue *const lists[] = { &ret->commitments, &ret->requests, &ret->replies };
         for (size_t i = 0; i < COUNT_OF(lists); i++)
                 if (lists[i]->count > 1)
-                        qsort(lists[i]->items, lists[i]->count, sizeof(WorkItem), item_order);
+                        qsort(lists[i]->items, lists[i]->count, sizeof(WorkItem), task_compare_by_urgency);
         return MIN_OF(count, 0);
 }
 
-static int list_write(const PageView *p, const char *key, const WorkQueue *tasks)
+static int task_list_write(const PageView *p, const char *key, const WorkQueue *tasks)
 {
         enum {
                 ROWS = 5,
@@ -122,10 +122,10 @@ static int list_write(const PageView *p, const char *key, const WorkQueue *tasks
 
 int team_tasks_write(const PageView *p, const TeamTasks *tasks)
 {
-        int r = list_write(p, "requests", &tasks->requests);
+        int r = task_list_write(p, "requests", &tasks->requests);
         if (r >= 0)
-                r = list_write(p, "replies", &tasks->replies);
-        return r < 0 ? r : list_write(p, "commitments", &tasks->commitments);
+                r = task_list_write(p, "replies", &tasks->replies);
+        return r < 0 ? r : task_list_write(p, "commitments", &tasks->commitments);
 }
 
 /* ---- owners ------------------------------------------------------------------------------------------------------ */
@@ -137,7 +137,7 @@ static OwnerRow *row_find(OwnerRows by_id, Text id)
 
 /* Returns one row for each team member, and for each other owner of open cases, such as a group or a former
  * employee. */
-static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t load_count, const TeamTasks *tasks)
+static OwnerRows owner_rows_build(const PageView *p, const OwnerLoad *loads, size_t load_count, const TeamTasks *tasks)
 {
         const TextList ids = team_members(p);
         const OwnerRows members = { arena_array(p->q->arena, OwnerRow, ids.count + load_count + 1), ids.count };
@@ -167,7 +167,7 @@ static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t loa
         return rows;
 }
 
-static int64_t need_of(const OwnerRow *row)
+static int64_t urgent_item_count(const OwnerRow *row)
 {
         return row->requests + row->replies + row->load.overdue + row->load.unresolved + row->commitments;
 }
@@ -178,16 +178,16 @@ static int row_order_by_name(const void *a, const void *b)
         return text_compare(x->name, y->name) ?: text_order(a, b);
 }
 
-static int row_order_by_need(const void *a, const void *b)
+static int row_order_by_urgent_items(const void *a, const void *b)
 {
         const OwnerRow *x = a, *y = b;
-        const int64_t more = (need_of(y) - need_of(x)) ?: y->load.waiting - x->load.waiting;
+        const int64_t more = (urgent_item_count(y) - urgent_item_count(x)) ?: y->load.waiting - x->load.waiting;
         return more != 0 ? (more > 0 ? 1 : -1) : row_order_by_name(a, b);
 }
 
 static bool row_is_idle(const OwnerRow *row)
 {
-        return row->load.cases == 0 && need_of(row) == 0;
+        return row->load.cases == 0 && urgent_item_count(row) == 0;
 }
 
 static void queue_counts_write(JsonWriter *w, const WorkQueue *queue, Text owner)
@@ -219,7 +219,7 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
 }
 
 /* Loads every owner's work queue if the table is being exported. Otherwise leaves *ret unchanged. */
-static int queues_load(const PageView *p, OwnerRows rows, WorkQueue **ret)
+static int queues_load_for_export(const PageView *p, OwnerRows rows, WorkQueue **ret)
 {
         const Text export = web_parameter(p->q->arena, p->query, "export");
         if (!export.data || (export.len > 0 && !text_is(export, "owners")))
@@ -236,8 +236,8 @@ static int rows_write(const PageView *p, OwnerRows rows)
         const bool is_by_name = text_is(web_parameter(p->q->arena, p->query, "sort"), "name");
         WorkQueue *queues = NULL;
         int64_t sizes[FOLD_MAX] = { 0 };
-        qsort(rows.items, rows.count, sizeof(OwnerRow), is_by_name ? row_order_by_name : row_order_by_need);
-        int r = queues_load(p, rows, &queues);
+        qsort(rows.items, rows.count, sizeof(OwnerRow), is_by_name ? row_order_by_name : row_order_by_urgent_items);
+        int r = queues_load_for_export(p, rows, &queues);
         json_field_bool(w, "is_by_name", is_by_name);
         json_field_open(w, "owners", '[');
         for (size_t i = 0; i < rows.count && r >= 0; i++) {
@@ -280,6 +280,6 @@ int team_workload_write(const PageView *p, const CaseFilter *open)
         json_field_open(&p->q->json, "total", '{');
         team_load_write(&p->q->json, &total);
         json_close(&p->q->json, '}');
-        r = rows_write(p, rows_make(p, loads, (size_t)count, &tasks));
+        r = rows_write(p, owner_rows_build(p, loads, (size_t)count, &tasks));
         return r < 0 ? r : team_tasks_write(p, &tasks);
 }
