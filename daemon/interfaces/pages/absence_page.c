@@ -69,20 +69,22 @@ static int preview_effect_write(const PageView *p, const AbsencePreview *preview
 {
         static const char *const NAMES[ABSENCE_EFFECT_MAX] = { "moves", "covers", "keeps" };
         JsonWriter *w = &p->q->json;
-        int count = 0, r = 0;
+        int count = 0;
         json_open(w, '{');
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < preview->count && r >= 0; i++) {
+        for (size_t i = 0; i < preview->count; i++) {
                 const PreviewItem *item = &preview->items[i];
                 if (item->effect != effect || ++count > ROWS_MAX)
                         continue;
-                r = team_item_write(p, &item->work, effect == ABSENCE_KEEPS ? TEXT_NONE : party_id(item->to));
+                const int r = team_item_write(p, &item->work, effect == ABSENCE_KEEPS ? TEXT_NONE : party_id(item->to));
+                if (r < 0)
+                        return r;
         }
         json_close(w, ']');
         json_members(w, J_WORD("effect", NAMES[effect]), J_INTEGER("count", count),
                      J_INTEGER("omitted", MAX_OF(count - ROWS_MAX, 0)));
         json_close(w, '}');
-        return r;
+        return 0;
 }
 
 static int preview_write(const PageView *p, const Person *person, const Absence *a)
@@ -100,8 +102,11 @@ static int preview_write(const PageView *p, const Person *person, const Absence 
                      J_TEXT("stand_in_name", page_name(p, delegate)), J_BOOL("is_later", wall_before(p->now, a->from)),
                      J_BOOL("is_unavailable", a->delegate.data && !text_equal(a->delegate, delegate)));
         json_field_open(w, "effects", '[');
-        for (AbsenceEffect effect = 0; effect < ABSENCE_EFFECT_MAX && r >= 0; effect++)
+        for (AbsenceEffect effect = 0; effect < ABSENCE_EFFECT_MAX; effect++) {
                 r = preview_effect_write(p, &preview, effect);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
         json_close(w, '}');
         return r;
@@ -150,8 +155,9 @@ int absence_page(const PageView *p)
         if (person == p->reader)
                 members_write(p);
         int r = page_colleagues_write(p, person->id, true);
-        if (r >= 0)
-                r = form_write(p, person);
+        if (r < 0)
+                return r;
+        r = form_write(p, person);
         json_close(w, '}');
         return r;
 }

@@ -55,19 +55,19 @@ static int accounts_write(const PageView *p, const Account *first, const Account
 {
         JsonWriter *w = &p->q->json;
         bool has_values = false;
-        int r = 0;
         json_field_open(w, "accounts", '[');
-        for (const Account *account = first; account < end && r >= 0; account++) {
+        for (const Account *account = first; account < end; account++) {
                 has_values |= account->value.is_known;
                 json_open(w, '{');
-                r = account_overview_write(p, account, scratch);
+                int r = account_overview_write(p, account, scratch);
+                if (r < 0)
+                        return r;
                 json_key(w, "latest");
-                r = r < 0 ? r : case_row_write(p, account->latest_case, scratch);
-                if (r >= 0)
-                        json_close(w, '}');
+                r = case_row_write(p, account->latest_case, scratch);
+                if (r < 0)
+                        return r;
+                json_close(w, '}');
         }
-        if (r < 0)
-                return r;
         json_close(w, ']');
         json_field_bool(w, "has_values", has_values);
         return 0;
@@ -110,18 +110,19 @@ static int people_write(const PageView *p, const AccountDetails *d, Arena *scrat
 {
         JsonWriter *w = &p->q->json;
         const size_t shown = MIN_OF(d->person_count, (size_t)PAGE_ROWS);
-        int r = 0;
         json_field_open(w, "people", '{');
         json_members(w, J_INTEGER("count", d->person_count), J_INTEGER("omitted", d->person_count - shown));
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < shown && r >= 0; i++) {
-                r = case_row_open(p, d->people[i].latest_case, scratch);
+        for (size_t i = 0; i < shown; i++) {
+                const int r = case_row_open(p, d->people[i].latest_case, scratch);
+                if (r < 0)
+                        return r;
                 json_members(w, J_INTEGER("case_count", d->people[i].cases), J_INTEGER("open", d->people[i].open));
                 json_close(w, '}');
         }
         json_close(w, ']');
         json_close(w, '}');
-        return r;
+        return 0;
 }
 
 static int commitments_write(const PageView *p, const AccountDetails *d)
@@ -129,19 +130,22 @@ static int commitments_write(const PageView *p, const AccountDetails *d)
         JsonWriter *w = &p->q->json;
         AccountCommitment *items;
         const int count = account_commitments_find(p, d, &items), shown = MIN_OF(count, (int)PAGE_ROWS);
-        int r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         json_field_open(w, "commitments", '{');
         json_members(w, J_INTEGER("count", count), J_INTEGER("omitted", count - shown));
         json_field_open(w, "items", '[');
-        for (int i = 0; i < shown && r >= 0; i++) {
+        for (int i = 0; i < shown; i++) {
                 const AccountCommitment *c = &items[i];
                 const WorkItem item = { c->case_number, WORK_COMMITMENT, .due = c->due_at, .what = c->what,
                                         .is_overdue = wall_before(c->due_at, p->now) };
-                r = team_item_write(p, &item, c->who);
+                const int r = team_item_write(p, &item, c->who);
+                if (r < 0)
+                        return r;
         }
         json_close(w, ']');
         json_close(w, '}');
-        return r;
+        return 0;
 }
 
 /* The account is selected by ?key= or ?name=. Links use the key, which is short and remains valid after the name has
@@ -160,15 +164,20 @@ int account_page(const PageView *p)
         const int64_t shown = MIN_OF(details.account.cases, (int64_t)PAGE_ROWS);
         json_open(w, '{');
         r = account_overview_write(p, &details.account, scratch);
+        if (r < 0)
+                return r;
         json_field_bool(w, "has_more_cases", shown < details.account.cases);
         json_field_open(w, "rows", '[');
-        for (int64_t i = 0; i < shown && r >= 0; i++)
+        for (int64_t i = 0; i < shown; i++) {
                 r = case_row_write(p, details.cases[i].number, scratch);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
-        if (r >= 0)
-                r = people_write(p, &details, scratch);
-        if (r >= 0)
-                r = commitments_write(p, &details);
+        r = people_write(p, &details, scratch);
+        if (r < 0)
+                return r;
+        r = commitments_write(p, &details);
         json_close(w, '}');
         return r;
 }
@@ -192,13 +201,18 @@ int page_account_write(const PageView *p, const Case *c)
         filter.state = STATE_FILTER_OPEN;
         filter.is_urgent_first = true;
         const int count = store_case_numbers(store, &filter, p->q->arena, &open);
-        r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         json_field_integer(w, "account_key", c->account);
         json_field_open(w, "account_cases", '[');
-        for (int i = 0; i < count && r >= 0; i++)
-                if (open[i] != c->number && ++others <= OTHER_CASES_MAX)
-                        r = case_row_write(p, open[i], scratch);
+        for (int i = 0; i < count; i++) {
+                if (open[i] == c->number || ++others > OTHER_CASES_MAX)
+                        continue;
+                r = case_row_write(p, open[i], scratch);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
         json_field_integer(w, "account_open", others);
-        return r;
+        return 0;
 }

@@ -19,9 +19,11 @@ static bool selection_parse(Text rest, SelectedCase *cases, size_t *count)
         Text item, number;
         while (text_split(&rest, '-', &item)) {
                 int64_t sequence;
-                if (*count == REASSIGN_CASES_MAX || !text_split(&item, '.', &number) ||
-                    !text_integer(number, &cases[*count].number) || !text_integer(item, &sequence) || sequence < 1 ||
-                    sequence > INT32_MAX)
+                if (*count == REASSIGN_CASES_MAX)
+                        return false;
+                if (!text_split(&item, '.', &number) || !text_integer(number, &cases[*count].number))
+                        return false;
+                if (!text_integer(item, &sequence) || sequence < 1 || sequence > INT32_MAX)
                         return false;
                 cases[(*count)++].sequence = (int32_t)sequence;
         }

@@ -38,7 +38,7 @@ static void case_load_start(CustomerVisit *x);
 
 static bool messages_are_blocked(const CustomerVisit *x)
 {
-        return x->address_state >= ADDRESS_BOUNCED;
+        return x->address_state != ADDRESS_WORKING && x->address_state != ADDRESS_AT_LIMIT;
 }
 
 static void notice_respond(const CustomerVisit *x, unsigned status, const char *notice)
@@ -60,11 +60,12 @@ static void page_respond(const CustomerVisit *x)
         const bool is_answer = web_field(v->request, "resolved").data && case_takes_customer_view(&x->c);
         Buffer b = buffer_in(v->request->arena);
         JsonWriter w = json_writer(&b);
+        const char *posted_form = NULL;
+        if (x->error)
+                posted_form = is_answer ? "answer" : "message";
         json_object(&w, J_RAW("view", x->view), J_WORD("error", x->error ? phrase(v->language, x->error) : NULL),
-                    J_WORD("posted", !x->error   ? NULL
-                                     : is_answer ? "answer"
-                                                 : "message"),
-                    J_TEXT("comment", web_field(v->request, "comment")), J_TEXT("when", web_field(v->request, "when")),
+                    J_WORD("posted", posted_form), J_TEXT("comment", web_field(v->request, "comment")),
+                    J_TEXT("when", web_field(v->request, "when")),
                     J_BOOL("is_saved", !x->error && visit_parameter(v, "saved").data),
                     J_BOOL("can_resume", messages_are_blocked(x)),
                     J_BOOL("can_unsubscribe", x->address_state != ADDRESS_UNSUBSCRIBED),

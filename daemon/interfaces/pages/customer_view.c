@@ -31,7 +31,9 @@ static const char *progress_stage_name(const Case *c)
                 return c->customer_view == CUSTOMER_REJECTS ? "joined" : "ended";
         if (follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT))
                 return "working";
-        return c->customer_view == CUSTOMER_CONFIRMS ? "confirmed" : case_claims_resolution(c) ? "closed" : "ended";
+        if (c->customer_view == CUSTOMER_CONFIRMS)
+                return "confirmed";
+        return case_claims_resolution(c) ? "closed" : "ended";
 }
 
 static Text day_text(const Writing *x, WallTime t)
@@ -99,8 +101,11 @@ static WallTime next_commitment_due_at(const Writing *x, WallTime after)
         for (size_t i = 0; i < list.count; i++) {
                 const FollowUp *f = &list.items[i];
                 const CaseEvent *made = customer_history_event(&x->all->history, f->number);
-                if (f->kind == FOLLOW_UP_COMMITMENT && made && made->kind == EVENT_COMMIT &&
-                    (!wall_is_set(after) || zone_day(x->reader.zone, f->due_at) > zone_day(x->reader.zone, after)))
+                const bool is_promised_to_customer =
+                        f->kind == FOLLOW_UP_COMMITMENT && made && made->kind == EVENT_COMMIT;
+                if (!is_promised_to_customer)
+                        continue;
+                if (!wall_is_set(after) || zone_day(x->reader.zone, f->due_at) > zone_day(x->reader.zone, after))
                         next = wall_is_set(next) ? wall_earlier(next, f->due_at) : f->due_at;
         }
         return next;
@@ -134,7 +139,8 @@ static bool entry_belongs_to_current_address(const Writing *x, const Conversatio
  * tells its author that it was "not delivered". */
 static bool entry_is_shown(const Writing *x, const ConversationEntry *e)
 {
-        const bool is_written = e->kind == CONVERSATION_WRITTEN && e->row->state < DELIVERY_FAILED;
+        const bool is_written = e->kind == CONVERSATION_WRITTEN &&
+                                (e->row->state == DELIVERY_PENDING || e->row->state == DELIVERY_ACCEPTED);
         const bool is_own = e->kind == CONVERSATION_RECEIVED && !text_is(e->event->channel, CHANNEL_OTHER_SENDER) &&
                             !text_is(e->event->channel, CHANNEL_AUTOMATIC);
         return (is_written || is_own) && entry_belongs_to_current_address(x, e);

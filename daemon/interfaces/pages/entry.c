@@ -30,8 +30,11 @@ static Text expired_link_url(const Visit *v)
         const size_t start = b.len;
         for (Text rest = v->request->query, pair; rest.len > 0 && text_split(&rest, '&', &pair);) {
                 Text value = pair, name;
-                if (text_is_word(pair, "=%+-._") && text_split(&value, '=', &name) && !text_is_one_of(name, PERSONAL) &&
-                    !text_starts(pair, TEXT("only=account")))
+                if (!text_is_word(pair, "=%+-._") || !text_split(&value, '=', &name))
+                        continue;
+                const bool may_identify_customer =
+                        text_is_one_of(name, PERSONAL) || text_starts(pair, TEXT("only=account"));
+                if (!may_identify_customer)
                         buffer_putf(&b, "%c" TEXT_F, b.len > start ? '&' : '?', TEXT_ARG(pair));
         }
         return buffer_text(&b);
@@ -75,7 +78,11 @@ static int navigation_case_flags_load(Visit *v, Session *session)
 
 static RequestError request_error_from_errno(int r)
 {
-        return r == -ESTALE ? ERROR_REFUSED : r == -ENOENT ? ERROR_NOT_FOUND : r < 0 ? ERROR_IO : 0;
+        if (r == -ESTALE)
+                return ERROR_REFUSED;
+        if (r == -ENOENT)
+                return ERROR_NOT_FOUND;
+        return r < 0 ? ERROR_IO : ERROR_NONE;
 }
 
 /* Loads the data for the navigation bar, and resolves the link. Fails with ERROR_REFUSED if a database restore has

@@ -216,9 +216,9 @@ static const FormChoice *choice_find(const Visit *v)
 /* Returns the name of the posted field that holds the new owner, or NULL if none was chosen and the routes decide. */
 static const char *new_owner_field(const Visit *v)
 {
-        return text_trim(web_field(v->request, "to-name")).len > 0 ? "to-name"
-               : web_field(v->request, "to").len > 0               ? "to"
-                                                                   : NULL;
+        if (text_trim(web_field(v->request, "to-name")).len > 0)
+                return "to-name";
+        return web_field(v->request, "to").len > 0 ? "to" : NULL;
 }
 
 static void call_arguments_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
@@ -338,9 +338,9 @@ static const char *refused_field(const Visit *v, const Request *q)
                 return id == COMMAND_REFER ? "refer-to" : new_owner_field(v) ?: argument;
         if (strcmp(argument, "due") != 0 && (strcmp(argument, "at") != 0 || id != COMMAND_CONTACT))
                 return argument;
-        return id == choice->command       ? field_name_with_commitment_number(v, choice->time)
-               : id == COMMAND_APPOINTMENT ? "next-at"
-                                           : argument;
+        if (id == choice->command)
+                return field_name_with_commitment_number(v, choice->time);
+        return id == COMMAND_APPOINTMENT ? "next-at" : argument;
 }
 
 /* Returns the action's idempotency key, so that submitting a form twice records one action. The key includes the
@@ -404,7 +404,11 @@ static void next_action_run(Visit *v)
 static void on_action_done(Request *q)
 {
         Visit *v = q->userdata;
-        const Request *refused = q->next_act && q->next_act->reason ? q + 1 : q->error ? q : NULL;
+        const Request *refused = NULL;
+        if (q->next_act && q->next_act->reason)
+                refused = q + 1;
+        else if (q->error)
+                refused = q;
         if (refused && refused->act.invalid)
                 visit_field_error_add(v, refused_field(v, refused), refused->act.problem);
         else if (refused)
@@ -443,12 +447,16 @@ static void closing_form_check(Visit *v, const JsonValue *page)
         Outcome outcome;
         const bool is_uncontacted =
                 text_is(json_text(json_get(page, TEXT("state"))), "open") && !text_is(result, "spoke");
-        if (json_is_true(json_get(page, TEXT("needs_cause"))) && !is_uncontacted &&
-            outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) &&
-            outcome <= OUTCOME_LOST)
-                (void)form_field(v, "cause", PHRASE("Choose a cause"));
-        if (text_is(result, "partly") && web_field(v->request, "form-name").data && !commitment_is_entered(v) &&
-            json_count(json_get(page, TEXT("commitments"))) == 0 && !v->link.team.data)
+        const bool needs_cause = json_is_true(json_get(page, TEXT("needs_cause"))) && !is_uncontacted;
+        const Text chosen_outcome = text_is(result, "spoke") ? web_field(v->request, "next") : result;
+        if (needs_cause && outcome_parse(chosen_outcome, &outcome)) {
+                if (outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY || outcome == OUTCOME_LOST)
+                        (void)form_field(v, "cause", PHRASE("Choose a cause"));
+        }
+        if (!text_is(result, "partly") || !web_field(v->request, "form-name").data)
+                return;
+        const bool has_commitment = commitment_is_entered(v) || json_count(json_get(page, TEXT("commitments"))) != 0;
+        if (!has_commitment && !v->link.team.data)
                 commitment_action_add(v);
 }
 

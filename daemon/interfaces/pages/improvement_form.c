@@ -62,14 +62,22 @@ static void detail_arguments_set(Visit *v, Request *q)
         argument_set_from_field(v, q, "notes", NULL);
 }
 
+static CommandId form_command(Text number, Text action)
+{
+        if (number.len == 0)
+                return COMMAND_IMPROVEMENT_ADD;
+        if (text_is(action, "done"))
+                return COMMAND_IMPROVEMENT_DONE;
+        if (text_is(action, "drop"))
+                return COMMAND_IMPROVEMENT_DROP;
+        return COMMAND_IMPROVEMENT_UPDATE;
+}
+
 void improvement_form_post(Visit *v)
 {
         Request *q = &v->actions[0];
         const Text number = visit_parameter(v, "number"), action = web_field(v->request, "action");
-        const CommandId id = number.len == 0           ? COMMAND_IMPROVEMENT_ADD
-                             : text_is(action, "done") ? COMMAND_IMPROVEMENT_DONE
-                             : text_is(action, "drop") ? COMMAND_IMPROVEMENT_DROP
-                                                       : COMMAND_IMPROVEMENT_UPDATE;
+        const CommandId id = form_command(number, action);
         visit_request_init(v, q, on_saved);
         (void)arguments_begin(q, command_get(id));
         (void)arguments_parse(q, arguments_find(q, PARAMETER_NUMBER), number);

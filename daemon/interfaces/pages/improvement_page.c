@@ -139,20 +139,25 @@ static bool matching_rows_write(const PageView *p, const Improvement *m, const c
             (lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE))
                 return true;
         int r = case_list(session_store(p->session), &query, q->arena, &found);
+        if (!store_answered(q, p->session, r))
+                return false;
         json_field_open(&q->json, key, '{');
         json_field_integer(&q->json, "total", found.total);
         json_field_open(&q->json, "rows", '[');
-        for (size_t i = 0; i < found.count && r >= 0; i++) {
+        for (size_t i = 0; i < found.count; i++) {
                 ListRow row;
                 r = list_row_load(p, &found.hits[i], q->arena, &row);
+                if (!store_answered(q, p->session, r))
+                        return false;
                 json_open(&q->json, '{');
-                if (r >= 0)
-                        r = list_row_write(p, &row, lists_comments, q->arena);
+                r = list_row_write(p, &row, lists_comments, q->arena);
+                if (!store_answered(q, p->session, r))
+                        return false;
                 json_close(&q->json, '}');
         }
         json_close(&q->json, ']');
         json_close(&q->json, '}');
-        return store_answered(q, p->session, r);
+        return true;
 }
 
 static bool improvement_details_write(const PageView *p, int64_t number)

@@ -149,8 +149,8 @@ static void active_filters_write(const Listing *l)
         Request *q = l->view.q;
         json_field_open(&q->json, "active", '[');
         for (FilterId id = 0; id < FILTER_MAX; id++) {
-                if (!l->values[id].data || id == FILTER_SORT || id == FILTER_PERIOD || id == FILTER_FROM ||
-                    id == FILTER_UNTIL)
+                const bool is_time_filter = id == FILTER_PERIOD || id == FILTER_FROM || id == FILTER_UNTIL;
+                if (!l->values[id].data || id == FILTER_SORT || is_time_filter)
                         continue;
                 /* Removing the row filter also removes the metric filter, which a user may be allowed to use only
                  * for their own row of the report. */
@@ -291,7 +291,9 @@ static int reassign_all_selection_write(const Listing *l)
         query.filter.skip = 0;
         query.filter.limit = REASSIGN_CASES_MAX;
         const int r = case_list(session_store(l->view.session), &query, scratch, &open);
-        for (size_t i = 0; i < open.count && r >= 0; i++)
+        if (r < 0)
+                return r;
+        for (size_t i = 0; i < open.count; i++)
                 buffer_putf(&all, "%s%lld.%d", i > 0 ? "-" : "", (long long)open.hits[i].number,
                             (int)open.hits[i].c->sequence);
         json_members(&q->json, J_INTEGER("open_count", open.count), J_BOOL("is_all_cut", open.has_more),
@@ -320,8 +322,9 @@ int cases_page(const PageView *p)
                 return filter_error_page_write(&l);
         metric_count_write(&l);
         int r = bulk_result_write(p);
-        if (r >= 0)
-                r = bulk_form_write(&l);
+        if (r < 0)
+                return r;
+        r = bulk_form_write(&l);
         json_close(&p->q->json, '}');
         return r;
 }

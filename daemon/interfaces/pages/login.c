@@ -92,9 +92,12 @@ Login login_read(const Visit *v, const Person *holder)
                 state == LINK_BAD ? NULL : roster_person(roster, roster_id_of_key(roster, cookie.person), now);
         const Text address = login_header_email(v);
         const Person *named = roster_person_by_email(roster, address, now);
+        const bool header_agrees_with_cookie = address.len == 0 || named == known;
+        const bool cookie_names_other = state != LINK_BAD && known != holder;
+        const bool header_names_other = address.len > 0 && named != holder;
         return (Login){
-                .person = state == LINK_GOOD && (address.len == 0 || named == known) ? known : NULL,
-                .is_other = (state != LINK_BAD && known != holder) || (address.len > 0 && named != holder),
+                .person = state == LINK_GOOD && header_agrees_with_cookie ? known : NULL,
+                .is_other = cookie_names_other || header_names_other,
         };
 }
 
@@ -115,11 +118,16 @@ bool login_is_same_origin(const Visit *v)
 static Text return_url_validate(Text to)
 {
         Text rest = to, page = TEXT_NONE;
-        bool is_good = to.len <= RETURN_BYTES_MAX && text_split(&rest, '/', &page) && rest.data && page.len > 0 &&
-                       text_is_word(page, "");
-        for (size_t i = 0; is_good && i < to.len; i++)
-                is_good = to.data[i] > ' ' && to.data[i] < 0x7f;
-        return is_good ? to : TEXT_NONE;
+        if (to.len > RETURN_BYTES_MAX || !text_split(&rest, '/', &page) || !rest.data)
+                return TEXT_NONE;
+        if (page.len == 0 || !text_is_word(page, ""))
+                return TEXT_NONE;
+        for (size_t i = 0; i < to.len; i++) {
+                const bool is_visible_ascii = to.data[i] > ' ' && to.data[i] < 0x7f;
+                if (!is_visible_ascii)
+                        return TEXT_NONE;
+        }
+        return to;
 }
 
 Text login_return_url(const Visit *v)

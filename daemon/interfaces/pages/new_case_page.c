@@ -56,19 +56,22 @@ static int account_suggestions_write(const PageView *p)
                 case_list_filter(&(CaseQuery){ p->principal, p->config, { .limit = SUGGESTING_CASES } }, arena);
         Case *cases;
         const int count = store_cases(store, &filter, arena, &cases);
-        int r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         json_field_open(&p->q->json, "accounts", '[');
-        for (int i = 0; i < count && r >= 0; i++) {
+        for (int i = 0; i < count; i++) {
                 Text name = TEXT_NONE;
                 if (cases[i].account == 0 || number_set_has(&seen, cases[i].account))
                         continue;
                 number_set_add(&seen, cases[i].account);
-                r = store_account_name(store, cases[i].number, cases[i].account, arena, &name);
+                const int r = store_account_name(store, cases[i].number, cases[i].account, arena, &name);
+                if (r < 0)
+                        return r;
                 if (name.data && grapheme_count(arena, name) <= NAME_CHARACTERS)
                         json_put_text(&p->q->json, name);
         }
         json_close(&p->q->json, ']');
-        return r;
+        return 0;
 }
 
 /* Writes one complaint that the user has entered, with the customer's name as they typed it. If it joined an
@@ -103,15 +106,18 @@ static int entered_complaints_write(const PageView *p)
                 (void)text_integer(visit_parameter(v, "saved"), &saved);
         const int count =
                 store_responses_entered_by(session_store(p->session), p->reader->id, ENTRIES_MAX, p->q->arena, &rows);
-        int r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         json_field_open(&p->q->json, "entries", '[');
-        for (int i = 0; i < count && r >= 0; i++) {
-                r = entered_complaint_write(p, &rows[i], rows[i].case_number == saved);
+        for (int i = 0; i < count; i++) {
+                const int r = entered_complaint_write(p, &rows[i], rows[i].case_number == saved);
+                if (r < 0)
+                        return r;
                 if (rows[i].case_number == saved)
                         saved = 0;
         }
         json_close(&p->q->json, ']');
-        return r;
+        return 0;
 }
 
 int new_case_page(const PageView *p)
@@ -128,12 +134,16 @@ int new_case_page(const PageView *p)
                      J_BOOL("may_own", roster_has(&p->config->roster, p->reader->id, p->now)));
         territory_suggestions_write(p);
         int r = page_colleagues_write(p, p->reader->id, true);
-        if (r >= 0)
-                r = account_suggestions_write(p);
-        if (r >= 0)
-                r = entered_complaints_write(p);
+        if (r < 0)
+                return r;
+        r = account_suggestions_write(p);
+        if (r < 0)
+                return r;
+        r = entered_complaints_write(p);
+        if (r < 0)
+                return r;
         json_close(w, '}');
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 /* ---- the form ---------------------------------------------------------------------------------------------------- */

@@ -195,10 +195,11 @@ int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_own
         const int present = page_colleagues_write(p, c->owner, true);
         const size_t other_count = staff_directory_write(p, &staff, c->owner);
         const bool can_reroute = s->role == RECIPIENT_OWNER && !text_equal(c->owner, party_id(staff.catch_all));
+        const bool can_hand_over = !is_former_owner && (can_reroute || present > 0 || other_count > 0);
+        const bool can_claim =
+                !is_former_owner && c->owner_is_group && !absence_at(staff.absences, p->reader->id, p->now);
         json_members(&p->q->json, J_BOOL("is_former_owner", is_former_owner), J_BOOL("can_reroute", can_reroute),
-                     J_BOOL("can_hand_over", !is_former_owner && (can_reroute || present > 0 || other_count > 0)),
-                     J_BOOL("can_claim", !is_former_owner && c->owner_is_group &&
-                                                 !absence_at(staff.absences, p->reader->id, p->now)),
+                     J_BOOL("can_hand_over", can_hand_over), J_BOOL("can_claim", can_claim),
                      J_BOOL("can_ask_for_help", can_ask_for_help(p, &staff, c)));
         closing_options_write(p, c);
         return MIN_OF(present, 0);

@@ -40,14 +40,19 @@ const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t s
         return NULL;
 }
 
+static const char *delivery_state_name(const ConversationEntry *entry, WallTime now)
+{
+        if (entry->row->state == DELIVERY_ACCEPTED)
+                return "sent";
+        const bool is_queued = entry->row->state == DELIVERY_PENDING && !entry->problem.data;
+        if (!is_queued)
+                return "unsent";
+        return wall_before(now, entry->at) ? "scheduled" : "pending";
+}
+
 void page_delivery_write(const CasePage *page, const ConversationEntry *entry)
 {
-        const bool is_queued = entry->row->state == DELIVERY_PENDING && !entry->problem.data;
-        const char *state = entry->row->state == DELIVERY_ACCEPTED ? "sent"
-                            : !is_queued                           ? "unsent"
-                            : wall_before(page->p->now, entry->at) ? "scheduled"
-                                                                   : "pending";
-        json_members(&page->p->q->json, J_WORD("delivery", state),
+        json_members(&page->p->q->json, J_WORD("delivery", delivery_state_name(entry, page->p->now)),
                      J_TEXT("problem", page->has_words ? entry->problem : TEXT_NONE));
 }
 
@@ -152,7 +157,8 @@ static void last_message_write(const CasePage *page)
                 const ConversationEntry *entry = page_conversation_entry(page, row->sequence);
                 const bool is_message =
                         e->kind == EVENT_NOTE || (e->kind == EVENT_PREFER && page->c->state != CASE_OPEN);
-                if (is_message && e->note.len > 0 && entry && !entry->awaits_answer && page_shows_note(page, e))
+                const bool needs_no_answer = entry && !entry->awaits_answer;
+                if (is_message && e->note.len > 0 && needs_no_answer && page_shows_note(page, e))
                         page_event_write(page, "last_message", e);
                 return;
         }
@@ -172,12 +178,13 @@ static void mark_buttons_write(const CasePage *page)
         if (!(takes_no || (waits && case_accepts_mark(page, EVENT_UNSUBSCRIBE))))
                 return;
         const bool has_message = mark_has_message(page->c, page->newest, page->count) || !takes_no;
+        const bool takes_yes =
+                case_accepts_mark(page, EVENT_CONFIRM) && (waits || page->c->customer_view != CUSTOMER_CONFIRMS);
+        const bool takes_stop = has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED);
         json_key(&page->p->q->json, "marks");
         json_object(&page->p->q->json, J_BOOL("takes_no", takes_no), J_BOOL("has_message", has_message),
                     J_BOOL("is_awaited", events_await_mark(page->c, page->newest, page->count)),
-                    J_BOOL("takes_yes", case_accepts_mark(page, EVENT_CONFIRM) &&
-                                                (waits || page->c->customer_view != CUSTOMER_CONFIRMS)),
-                    J_BOOL("takes_stop", has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED)));
+                    J_BOOL("takes_yes", takes_yes), J_BOOL("takes_stop", takes_stop));
 }
 
 /* Writes the time and delivery state of the latest "Is it resolved?" message since the case was closed. */
@@ -248,7 +255,9 @@ void page_address_write(const CasePage *page, Response *response, bool is_report
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
         const bool is_email = customer_uses_email(p->config);
-        const bool is_dead = is_reported_dead && all->address_state <= ADDRESS_AT_LIMIT;
+        const bool is_otherwise_usable =
+                all->address_state == ADDRESS_WORKING || all->address_state == ADDRESS_AT_LIMIT;
+        const bool is_dead = is_reported_dead && is_otherwise_usable;
         const char *refusal = is_dead ? address_state_problem(ADDRESS_BOUNCED) : all->refusal;
         const Text given = response_text(response, is_email ? FIELD_EMAIL : FIELD_PHONE);
         JsonWriter *w = &p->q->json;

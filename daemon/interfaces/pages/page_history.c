@@ -68,6 +68,7 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
         const bool has_outcome = e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND;
         const Text who = case_event_is_customers(e) ? text_from(phrase(p->eyes.language, PHRASE("The customer")))
                                                     : page_name(p, e->by);
+        const bool quotes_response = e->kind == EVENT_FLAGGED && e->note.data && e->response_id.data;
         json_open(w, '{');
         json_members(
                 w, J_TEXT("at", page_time(p, e->kind == EVENT_FLAGGED ? e->submitted_at : done_at)),
@@ -75,8 +76,7 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
                 J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", who),
                 J_BOOL("is_you", text_equal(e->by, p->reader->id)),
                 J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
-                J_BOOL("is_customers", case_event_is_customers(e) ||
-                                               (e->kind == EVENT_FLAGGED && e->note.data && e->response_id.data)));
+                J_BOOL("is_customers", case_event_is_customers(e) || quotes_response));
         json_members(w, J_BOOL("is_manual", source_is_manual(e->source)), J_TEXT("via_team", event_team_channel(e)),
                      J_BOOL("is_mark", e->is_mark));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
@@ -156,8 +156,8 @@ void page_saved_write(const CasePage *page)
         const EventRow *last = &page->newest[i];
         const CaseEvent *earlier = page_event(page, last->sequence - 1);
         const bool is_pair = is_same_submission(earlier, &last->event);
-        if (last->event.kind != EVENT_UNDO && !event_kind_is_final(last->event.kind) &&
-            !(last->event.is_mark && mark_undo_refusal(page->newest, last->sequence)))
+        const bool is_undoable_kind = last->event.kind != EVENT_UNDO && !event_kind_is_final(last->event.kind);
+        if (is_undoable_kind && !(last->event.is_mark && mark_undo_refusal(page->newest, last->sequence)))
                 json_members(w, J_INTEGER("undo", last->sequence),
                              J_INTEGER("undo_earlier", is_pair ? last->sequence - 1 : 0));
         /* Show the confirmation only right after saving, not when the user returns later through a newer link. */
@@ -184,11 +184,13 @@ void page_saved_write(const CasePage *page)
  * because a step that the event lists as due may still have been held back. */
 static void notification_entries_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
 {
-        for (size_t i = 0; i < outcome->tell_count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
+        if (e->kind != EVENT_DUE && e->kind != EVENT_FLAGGED)
+                return;
+        for (size_t i = 0; i < outcome->tell_count; i++) {
                 const Delivery *s = &outcome->tells[i];
-                if ((delivery_is_of_step(s) || s->message == MESSAGE_JOINED || s->message == MESSAGE_UNRESOLVED ||
-                     s->message == MESSAGE_UNANSWERED) &&
-                    !text_starts(s->recipient, TEXT("channel:")))
+                const bool is_shown = delivery_is_of_step(s) || s->message == MESSAGE_JOINED ||
+                                      s->message == MESSAGE_UNRESOLVED || s->message == MESSAGE_UNANSWERED;
+                if (is_shown && !text_starts(s->recipient, TEXT("channel:")))
                         json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),
                                     J_TEXT("who", page_name(p, s->recipient)),
                                     J_BOOL("is_you", text_equal(s->recipient, p->reader->id)),
@@ -204,7 +206,9 @@ static int comment_load(const CasePage *page, CaseEvent *e)
 {
         const PageView *p = page->p;
         const bool is_only = page_last_event(page, EVENT_FLAGGED) == page_event(page, 1);
-        if (e->kind != EVENT_FLAGGED || !e->response_id.data || is_only || !page->has_words || case_page_is_cut(page))
+        const bool has_response = e->kind == EVENT_FLAGGED && e->response_id.data;
+        const bool may_read = page->has_words && !case_page_is_cut(page);
+        if (!has_response || is_only || !may_read)
                 return 0;
         ResponseRow row;
         Response response;
@@ -246,9 +250,9 @@ static int history_entry_write(const CasePage *page, const EventRow *row)
         const int r = comment_load(page, &quoted);
         if (r < 0 || quoted.kind == EVENT_DUE)
                 return r;
-        event_object_open(p, &quoted, page->has_words && (is_own || row->sequence < end),
-                          quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED ? page_event(page, quoted.keeps)->note
-                                                                                 : TEXT_NONE);
+        const bool shows_note = page->has_words && (is_own || row->sequence < end);
+        const bool shows_commitment = quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED;
+        event_object_open(p, &quoted, shows_note, shows_commitment ? page_event(page, quoted.keeps)->note : TEXT_NONE);
         json_field_bool(&p->q->json, "awaits_answer", said && said->awaits_answer);
         if (said && said->row)
                 page_delivery_write(page, said);

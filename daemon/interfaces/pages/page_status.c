@@ -65,10 +65,11 @@ static void help_requests_write(CasePage *page)
                 CaseEvent request = *page_event(page, f->number);
                 request.keeper = f->who;
                 page_event_write(page, NULL, &request);
-                can_answer |=
-                        !text_equal(request.by, p->reader->id) &&
-                        (principal_owns(&p->principal, f->who) || principal_supervises(&p->principal, request.by) ||
-                         page->s->role == RECIPIENT_MANAGER || page->s->role == RECIPIENT_DIRECTOR);
+                if (text_equal(request.by, p->reader->id))
+                        continue;
+                const bool manages_case = page->s->role == RECIPIENT_MANAGER || page->s->role == RECIPIENT_DIRECTOR;
+                can_answer |= principal_owns(&p->principal, f->who) ||
+                              principal_supervises(&p->principal, request.by) || manages_case;
         }
         json_close(&p->q->json, ']');
         json_field_bool(&p->q->json, "can_answer", can_answer);
@@ -153,6 +154,16 @@ static CommitmentRank commitment_rank(const CasePage *page, const FollowUp *f)
         return is_due ? RANK_OTHERS_DUE : RANK_OTHERS;
 }
 
+static bool commitment_is_visible(const CasePage *page, const FollowUp *f)
+{
+        const PageView *p = page->p;
+        const bool is_hidden_from_former_owner = f->number >= page->history_end && !text_equal(f->who, p->reader->id);
+        if (is_hidden_from_former_owner)
+                return false;
+        const bool is_team_summary = p->link.team.data && !page->has_words;
+        return !is_team_summary || principal_owns(&p->principal, f->who);
+}
+
 static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
 {
         const PageView *p = page->p;
@@ -185,27 +196,36 @@ static void commitments_write(CasePage *page)
                 for (size_t i = 0; i < c->follow_ups.count; i++) {
                         const FollowUp *f = &c->follow_ups.items[i];
                         if (f->kind == FOLLOW_UP_COMMITMENT && commitment_rank(page, f) == rank &&
-                            (f->number < page->history_end || text_equal(f->who, page->p->reader->id)) &&
-                            (!page->p->link.team.data || page->has_words ||
-                             principal_owns(&page->p->principal, f->who)))
+                            commitment_is_visible(page, f))
                                 commitment_write(page, f, rank <= wanted);
                 }
         json_close(w, ']');
         json_field_bool(w, "commitments_first", c->state != CASE_OPEN || text_starts(page->focus, TEXT("commitment-")));
 }
 
+/* Only closedloopd itself sets the outcomes after OUTCOME_UNREACHABLE. */
+static bool outcome_is_chosen_by_staff(Outcome o)
+{
+        return o <= OUTCOME_UNREACHABLE;
+}
+
+static bool outcome_is_possible(const Case *c, Outcome o)
+{
+        if (c->mode == MODE_UNIT)
+                return o == OUTCOME_ALREADY_HANDLED || o == OUTCOME_NOT_A_COMPLAINT;
+        if (o == OUTCOME_RECOVERED || o == OUTCOME_PARTLY)
+                return wall_is_set(c->contacted_at);
+        return outcome_is_chosen_by_staff(o);
+}
+
 static void outcome_options_write(const CasePage *page)
 {
         JsonWriter *w = &page->p->q->json;
-        const bool is_contacted = wall_is_set(page->c->contacted_at);
         json_field_open(w, "outcomes", '[');
         for (Outcome o = 0; o < OUTCOME_MAX; o++) {
                 const bool is_current = text_is(page->c->outcome, outcome_text(o));
-                const bool is_possible = page->c->mode == MODE_UNIT
-                                                 ? o == OUTCOME_ALREADY_HANDLED || o == OUTCOME_NOT_A_COMPLAINT
-                                                 : (is_contacted || o >= OUTCOME_LOST) && o <= OUTCOME_UNREACHABLE;
-                if (is_current || is_possible)
-                        json_object(w, J_WORD("name", o <= OUTCOME_UNREACHABLE ? outcome_text(o) : ""),
+                if (is_current || outcome_is_possible(page->c, o))
+                        json_object(w, J_WORD("name", outcome_is_chosen_by_staff(o) ? outcome_text(o) : ""),
                                     J_TEXT("label", text_from(phrase(page->p->eyes.language, outcome_words(o)))),
                                     J_BOOL("is_current", is_current));
         }

@@ -42,7 +42,10 @@ static int unread_note_write(const PageView *p, const Case *c, Arena *scratch)
 {
         const CaseEvent *note;
         const int r = work_unread_note(session_store(p->session), c, scratch, &note);
-        if (r < 0 || !note || note->kind == EVENT_PREFER || (note->kind == EVENT_NOTE && case_event_is_customers(note)))
+        if (r < 0 || !note)
+                return r;
+        const bool is_customer_message = note->kind == EVENT_NOTE && case_event_is_customers(note);
+        if (note->kind == EVENT_PREFER || is_customer_message)
                 return r;
         if (case_event_is_nobodys(note)) {
                 json_field_bool(&p->q->json, "declines_contact", true);
@@ -191,15 +194,21 @@ static int section_write(const PageView *p, const WorkQueue *queue, WorkSection 
         json_members(w, J_WORD("section", work_section_text(section)), J_INTEGER("total", total),
                      J_INTEGER("n", total - shown), J_BOOL("shows_all", shows_all));
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < MIN_OF(count, shown) && r >= 0; i++)
+        for (size_t i = 0; i < MIN_OF(count, shown); i++) {
                 r = item_write(p, &queue->items[first + i]);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
         json_field_open(w, "reviews", '[');
-        for (size_t i = count; i < shown && r >= 0; i++)
+        for (size_t i = count; i < shown; i++) {
                 r = review_write(p, &reviews[i - count]);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
         json_close(w, '}');
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 /* Adds the team's overdue counts, because a manager's own queue may be empty while their team is behind. */
@@ -231,14 +240,24 @@ int own_page(const PageView *p)
         json_key(w, "absences");
         absences_write(p->q, p->session, p->reader->id, p->eyes.language, p->now);
         r = next_due_item_write(p, queue, 0);
-        if (r >= 0)
-                r = page_improvements_write(p);
-        if (r >= 0 && principal_has_team(&p->principal))
+        if (r < 0)
+                return r;
+        r = page_improvements_write(p);
+        if (r < 0)
+                return r;
+        if (principal_has_team(&p->principal)) {
                 r = team_overdue_counts_write(p);
+                if (r < 0)
+                        return r;
+        }
         json_field_open(w, "sections", '[');
         size_t first = 0;
-        for (WorkSection section = 0; section < WORK_SECTION_MAX && r >= 0; first += queue->counts[section++])
+        for (WorkSection section = 0; section < WORK_SECTION_MAX; section++) {
                 r = section_write(p, queue, section, first);
+                if (r < 0)
+                        return r;
+                first += queue->counts[section];
+        }
         json_close(w, ']');
         json_close(w, '}');
         return r;

@@ -30,6 +30,11 @@ typedef struct RepHistory {
 
 /* ---- commitments and notes --------------------------------------------------------------------------------------- */
 
+static bool is_in_period(const RepHistory *h, WallTime t)
+{
+        return !wall_before(t, h->from) && wall_before(t, h->until);
+}
+
 /* Counts the commitment made by the event newest[made] as kept on time, kept late or declined, if it ended in the
  * period. It counts for its last assignee, against its last due time. */
 static void commitment_outcome_tally(RepHistory *h, const EventRow *newest, int made)
@@ -44,10 +49,14 @@ static void commitment_outcome_tally(RepHistory *h, const EventRow *newest, int 
                         continue;
                 if (e->keeps == number && (e->kind == EVENT_KEPT || e->kind == EVENT_DECLINE)) {
                         const WallTime done = case_event_done_at(e);
-                        if (text_equal(keeper, h->id) && !wall_before(done, h->from) && wall_before(done, h->until))
-                                ++*(e->kind == EVENT_DECLINE ? &h->declined
-                                    : wall_before(due, done) ? &h->kept_late
-                                                             : &h->kept_in_time);
+                        if (!text_equal(keeper, h->id) || !is_in_period(h, done))
+                                return;
+                        if (e->kind == EVENT_DECLINE)
+                                h->declined++;
+                        else if (wall_before(due, done))
+                                h->kept_late++;
+                        else
+                                h->kept_in_time++;
                         return;
                 }
                 if (changed && wall_is_set(changed->due_at)) {
@@ -66,7 +75,7 @@ static void case_events_collect(RepHistory *h, const EventRow *newest, int count
                 if (e->kind == EVENT_COMMIT || e->kind == EVENT_REFER) {
                         commitment_outcome_tally(h, newest, i);
                 } else if (text_equal(e->by, h->id) && e->note.len > 0 && !text_is(e->note, WORDS_ERASED) &&
-                           !wall_before(e->at, h->from) && wall_before(e->at, h->until)) {
+                           is_in_period(h, e->at)) {
                         h->notes = arena_grow(h->view->q->arena, h->notes, h->note_count, &h->note_capacity,
                                               sizeof(EventRow));
                         h->notes[h->note_count++] = newest[i];
@@ -105,6 +114,8 @@ static int commitments_and_notes_write(const PageView *p, const FigureQuery *que
         const int count =
                 store_acts_involving(session_store(p->session), h.id,
                                      wall_sub(h.from, (Span){ CASE_AGE_DAYS * SPAN_DAY.us }), h.until, scratch, &acts);
+        if (count < 0)
+                return count;
         for (int first = 0, end = 0; first < count; first = end) {
                 while (end < count && acts[end].case_number == acts[first].case_number)
                         end++;
@@ -114,10 +125,12 @@ static int commitments_and_notes_write(const PageView *p, const FigureQuery *que
                      J_INTEGER("declined", h.declined));
         if (h.note_count > 1)
                 qsort(h.notes, h.note_count, sizeof(EventRow), note_compare_newest_first);
-        int r = MIN_OF(count, 0);
+        int r = 0;
         json_field_open(&p->q->json, "notes", '[');
-        for (size_t i = 0, shown = 0; i < h.note_count && shown < NOTES_MAX && r >= 0; i++) {
+        for (size_t i = 0, shown = 0; i < h.note_count && shown < NOTES_MAX; i++) {
                 r = note_write(p, &h.notes[i]);
+                if (r < 0)
+                        return r;
                 shown += r > 0;
         }
         json_close(&p->q->json, ']');
@@ -251,16 +264,16 @@ int rep_page(const PageView *p)
         team_member_write(p, id);
         json_members(w, J_BOOL("is_own", text_equal(id, p->reader->id)), J_BOOL("is_person", team_manages(p, id)));
         int r = open_work_write(p, id);
+        if (r < 0)
+                return r;
         json_field_open(w, "report", '{');
-        if (r >= 0)
-                r = summary_write(&request, &(FigureQuery){ .scope = BY_REP, .name = id, .by = { BY_MONTH } },
-                                  &summary);
-        if (r >= 0)
-                results_write(p, &summary.table);
+        r = summary_write(&request, &(FigureQuery){ .scope = BY_REP, .name = id, .by = { BY_MONTH } }, &summary);
+        if (r < 0)
+                return r;
+        results_write(p, &summary.table);
         report_links_write(&request, TEXT("rep"), id);
         json_close(w, '}');
-        if (r >= 0)
-                r = commitments_and_notes_write(p, &summary.query);
+        r = commitments_and_notes_write(p, &summary.query);
         json_close(w, '}');
         return r;
 }

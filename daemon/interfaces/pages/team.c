@@ -71,19 +71,20 @@ static int section_write(const PageView *p, const WorkQueue *queue, WorkSection 
 {
         JsonWriter *w = &p->q->json;
         size_t shown = 0;
-        int r = 0;
         json_open(w, '{');
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < queue->count && shown < SECTION_ROWS_MAX && r >= 0; i++)
+        for (size_t i = 0; i < queue->count && shown < SECTION_ROWS_MAX; i++)
                 if (queue->items[i].section == section) {
-                        r = team_item_write(p, &queue->items[i], TEXT_NONE);
+                        const int r = team_item_write(p, &queue->items[i], TEXT_NONE);
+                        if (r < 0)
+                                return r;
                         shown++;
                 }
         json_close(w, ']');
         json_members(w, J_WORD("section", work_section_text(section)), J_INTEGER("count", queue->counts[section]),
                      J_INTEGER("omitted", queue->counts[section] - shown));
         json_close(w, '}');
-        return r;
+        return 0;
 }
 
 int team_queue_page(const PageView *p)
@@ -94,12 +95,17 @@ int team_queue_page(const PageView *p)
         if (!team_manages(p, person))
                 return -ENOENT;
         int r = work_queues(p->session, (TextList){ &person, 1 }, p->now, p->q->arena, &queue);
+        if (r < 0)
+                return r;
         json_open(w, '{');
         team_member_write(p, person);
         json_field_bool(w, "has_open", team_has_cases(p, person, STATE_FILTER_OPEN) > 0);
         json_field_open(w, "sections", '[');
-        for (WorkSection section = 0; section < WORK_REFERRED && r >= 0; section++)
+        for (WorkSection section = 0; section < WORK_REFERRED; section++) {
                 r = section_write(p, queue, section);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
         json_close(w, '}');
         return r;

@@ -107,10 +107,12 @@ int team_case_page(const PageView *view)
         AccessLevel level = ACCESS_NONE;
         EventRow *events;
         int r = access_team_narrow(p.session, &p.link, p.q->arena, &p.principal);
-        if (r >= 0)
-                r = case_load_with_link_access(&p, &s, &level);
-        const int count =
-                r < 0 ? r : store_events(session_store(p.session), p.link.case_number, PAGE_ALL, p.q->arena, &events);
+        if (r < 0)
+                return r;
+        r = case_load_with_link_access(&p, &s, &level);
+        if (r < 0)
+                return r;
+        const int count = store_events(session_store(p.session), p.link.case_number, PAGE_ALL, p.q->arena, &events);
         if (count < 0)
                 return count;
         const Case *c = &s.outlook.c;

@@ -53,19 +53,23 @@ int team_outcomes_write(const PageView *p)
         const int rows_max = is_expanded ? EXPANDED_ROWS : ROWS;
         Case *cases = NULL;
         const int count = store_cases_with_outcome_events(session_store(p->session), since, p->q->arena, &cases);
-        int r = MIN_OF(count, 0), found = 0;
+        if (count < 0)
+                return count;
+        int found = 0;
         json_field_open(w, "outcomes_to_check", '{');
         json_field_open(w, "items", '[');
-        for (int i = 0; i < count && found <= rows_max && r >= 0; i++) {
+        for (int i = 0; i < count && found <= rows_max; i++) {
                 if (principal_has_team(&p->principal) &&
                     access_decide(&p->principal, OPERATION_ACT, &cases[i]) == ACCESS_NONE)
                         continue;
-                r = case_outcome_to_review_write(p, cases[i].number, since, found < rows_max);
+                const int r = case_outcome_to_review_write(p, cases[i].number, since, found < rows_max);
+                if (r < 0)
+                        return r;
                 found += r > 0;
         }
         json_close(w, ']');
         json_members(w, J_INTEGER("days", DAYS), J_BOOL("has_more", found > rows_max),
                      J_BOOL("can_expand", !is_expanded));
         json_close(w, '}');
-        return MIN_OF(r, 0);
+        return 0;
 }

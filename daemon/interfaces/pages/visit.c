@@ -148,16 +148,16 @@ static void navigation_write(const Visit *v, JsonWriter *w)
         const Link link = { .key = roster_key(&v->config->roster, v->link.person),
                             .until = v->link.until,
                             .is_stable = v->link.is_stable };
+        const bool has_feedback = (v->has_cases || reader.is_feedback_reader) &&
+                                  access_decide(&reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE;
         json_key(w, "nav");
-        json_object(
-                w, J_TEXT("token", link_token(v->config->web.key.value, &link, v->request->arena)),
-                J_WORD("section", v->kind->section), J_TEXT("name", person ? person->name : TEXT_NONE),
-                J_BOOL("owns_improvements", v->improvements_owned > 0), J_BOOL("has_own_cases", v->has_own_cases),
-                J_BOOL("has_cases", v->has_cases),
-                J_BOOL("has_accounts", v->has_cases && config_has_accounts(v->config)),
-                J_BOOL("has_feedback", (v->has_cases || reader.is_feedback_reader) &&
-                                               access_decide(&reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE),
-                J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
+        json_object(w, J_TEXT("token", link_token(v->config->web.key.value, &link, v->request->arena)),
+                    J_WORD("section", v->kind->section), J_TEXT("name", person ? person->name : TEXT_NONE),
+                    J_BOOL("owns_improvements", v->improvements_owned > 0), J_BOOL("has_own_cases", v->has_own_cases),
+                    J_BOOL("has_cases", v->has_cases),
+                    J_BOOL("has_accounts", v->has_cases && config_has_accounts(v->config)),
+                    J_BOOL("has_feedback", has_feedback),
+                    J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
 }
 
 /* Returns the relative URL of the current page. */
@@ -267,7 +267,8 @@ static void period_control_write(const Visit *v, JsonWriter *w)
         json_field_open(w, "kept", '[');
         for (Text rest = v->request->query, name, value; web_pair(v->request->arena, &rest, &name, &value);) {
                 const bool is_page_number = text_is(name, "page") && text_integer(value, &(int64_t){ 0 });
-                if (name.len > 0 && text_is_word(name, "-") && !text_is_one_of(name, DROPPED) && !is_page_number)
+                const bool is_dropped = text_is_one_of(name, DROPPED) || is_page_number;
+                if (name.len > 0 && text_is_word(name, "-") && !is_dropped)
                         json_object(w, J_TEXT("name", name), J_TEXT("value", value.data ? value : TEXT("")));
         }
         json_close(w, ']');
@@ -341,8 +342,14 @@ void visit_render(Request *q)
         buffer_put(&b, buffer_text(&v->errors));
         json_close(&w, ']');
         json_close(&w, '}');
-        const unsigned status = json_get(page, TEXT("bad_filter")) ? 400 : 200;
-        template_respond(v, v->errors.len > 0 ? 422 : v->refused.data ? 409 : status, v->kind->view, buffer_text(&b));
+        unsigned status = 200;
+        if (v->errors.len > 0)
+                status = 422;
+        else if (v->refused.data)
+                status = 409;
+        else if (json_get(page, TEXT("bad_filter")))
+                status = 400;
+        template_respond(v, status, v->kind->view, buffer_text(&b));
 }
 
 void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q))

@@ -108,24 +108,29 @@ static int task_list_write(const PageView *p, const char *key, const WorkQueue *
         JsonWriter *w = &p->q->json;
         const bool is_expanded = web_parameter(p->q->arena, p->query, key).data != NULL;
         const size_t shown = MIN_OF(tasks->count, (size_t)(is_expanded ? EXPANDED_ROWS : ROWS));
-        int r = 0;
         json_field_open(w, key, '{');
         json_members(w, J_INTEGER("count", tasks->count), J_INTEGER("omitted", tasks->count - shown),
                      J_BOOL("can_expand", !is_expanded && shown < tasks->count));
         json_field_open(w, "items", '[');
-        for (size_t i = 0; i < shown && r >= 0; i++)
-                r = task_write(p, tasks->items[i]);
+        for (size_t i = 0; i < shown; i++) {
+                const int r = task_write(p, tasks->items[i]);
+                if (r < 0)
+                        return r;
+        }
         json_close(w, ']');
         json_close(w, '}');
-        return r;
+        return 0;
 }
 
 int team_tasks_write(const PageView *p, const TeamTasks *tasks)
 {
         int r = task_list_write(p, "requests", &tasks->requests);
-        if (r >= 0)
-                r = task_list_write(p, "replies", &tasks->replies);
-        return r < 0 ? r : task_list_write(p, "commitments", &tasks->commitments);
+        if (r < 0)
+                return r;
+        r = task_list_write(p, "replies", &tasks->replies);
+        if (r < 0)
+                return r;
+        return task_list_write(p, "commitments", &tasks->commitments);
 }
 
 /* ---- owners ------------------------------------------------------------------------------------------------------ */
@@ -238,15 +243,21 @@ static int rows_write(const PageView *p, OwnerRows rows)
         int64_t sizes[FOLD_MAX] = { 0 };
         qsort(rows.items, rows.count, sizeof(OwnerRow), is_by_name ? row_order_by_name : row_order_by_urgent_items);
         int r = queues_load_for_export(p, rows, &queues);
+        if (r < 0)
+                return r;
         json_field_bool(w, "is_by_name", is_by_name);
         json_field_open(w, "owners", '[');
-        for (size_t i = 0; i < rows.count && r >= 0; i++) {
+        for (size_t i = 0; i < rows.count; i++) {
                 const OwnerRow *row = &rows.items[i];
-                const Fold fold = row_is_idle(row)                                 ? FOLD_IDLE
-                                  : is_by_name || sizes[FOLD_FIRST] < UNFOLDED_MAX ? FOLD_FIRST
-                                                                                   : FOLD_MORE;
+                Fold fold = FOLD_MORE;
+                if (row_is_idle(row))
+                        fold = FOLD_IDLE;
+                else if (is_by_name || sizes[FOLD_FIRST] < UNFOLDED_MAX)
+                        fold = FOLD_FIRST;
                 const bool is_probed = ++sizes[fold] <= PROBED_MAX && fold == FOLD_IDLE;
                 r = is_probed ? team_has_cases(p, row->load.owner, STATE_FILTER_ANY) : 1;
+                if (r < 0)
+                        return r;
                 row_write(p, row, fold, r > 0, queues ? &queues[i] : NULL);
         }
         json_close(w, ']');
