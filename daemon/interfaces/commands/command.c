@@ -46,19 +46,6 @@ static void argument_names_canonicalize(const Request *q, const Roster *roster)
         }
 }
 
-bool request_fail_joiner(Request *q, RequestError error, const Roster *roster, Text id, WallTime now)
-{
-        const Text start = roster_start_text(roster, id, now, q->arena);
-        return start.data && !request_fail(q, error, TEXT_F, TEXT_ARG(start));
-}
-
-bool request_fail_stranger(Request *q, RequestError error, const char *option, const Roster *roster, Text id)
-{
-        const Suggestion nearest = roster_suggestion(roster, id, clock_wall());
-        return request_fail(q, error, "%snobody in people.csv has the id %s%s", option, report_quote(q->arena, id),
-                            suggestion_text(&nearest, q->arena));
-}
-
 /* Defaults the ACTOR argument to the principal's own person, and checks that the principal may act as that person. */
 static bool actor_check(Request *q, const Roster *roster)
 {

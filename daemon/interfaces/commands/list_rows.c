@@ -4,44 +4,9 @@
 
 #include "commands/lists.h"
 #include "config/taxonomy.h"
-#include "roster/person_label.h"
 #include "store/case_scan.h"
 #include "store/cases.h"
-#include "store/responses.h"
-#include "txn/case_view.h"
 #include "txn/credit.h"
-
-PageView page_view(Request *q, Session *session, WallTime now)
-{
-        const Config *config = session_config(session);
-        const Person *reader =
-                q->principal.kind == PRINCIPAL_PERSON ? roster_person(&config->roster, q->principal.person, now) : NULL;
-        const Reader eyes =
-                reader ? (Reader){ reader->zone, language_find(reader->language), true } : (Reader){ config->zone };
-        return (PageView){ q, session, config, reader, eyes, q->principal, now };
-}
-
-Text page_name(const PageView *p, Text id)
-{
-        Party party = roster_party(&p->config->roster, id, p->now);
-        if (!party_is_somebody(party))
-                party.person = roster_person_last(&p->config->roster, id, p->now);
-        return party_is_somebody(party) ? party_name(party) : person_label(&p->config->roster, id, p->q->arena);
-}
-
-int page_response_load(const PageView *p, const Case *c, int64_t row, Arena *arena, Response *ret)
-{
-        Txn tx = txn_new(p->session, arena, p->now);
-        ResponseRow stored;
-        const int r =
-                row > 0 ? store_response_by_number(tx.store, row, arena, &stored) : case_view_load(&tx, c, arena, ret);
-        if (row > 0)
-                response_restore(&tx,
-                                 r >= 0 && stored.case_number == c->number ? &stored
-                                                                           : &(ResponseRow){ .fields = TEXT("{}") },
-                                 arena, ret);
-        return r == -ENOENT ? 0 : MIN_OF(r, 0);
-}
 
 static const char *status_phrase(const Case *c, WallTime now)
 {

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdarg.h>
 
+#include "base/clock.h"
 #include "commands/parameter.h"
 #include "rehearsal/stage.h"
 
@@ -120,6 +121,19 @@ bool request_misused(Request *q, Text reason)
 {
         q->is_misused = true;
         return request_fail(q, ERROR_USAGE, TEXT_F, TEXT_ARG(reason));
+}
+
+bool request_fail_joiner(Request *q, RequestError error, const Roster *roster, Text id, WallTime now)
+{
+        const Text start = roster_start_text(roster, id, now, q->arena);
+        return start.data && !request_fail(q, error, TEXT_F, TEXT_ARG(start));
+}
+
+bool request_fail_stranger(Request *q, RequestError error, const char *option, const Roster *roster, Text id)
+{
+        const Suggestion nearest = roster_suggestion(roster, id, clock_wall());
+        return request_fail(q, error, "%snobody in people.csv has the id %s%s", option, report_quote(q->arena, id),
+                            suggestion_text(&nearest, q->arena));
 }
 
 bool request_time_read(Request *q, const char *option, Text value, const TimeContext *context, FutureTime *ret)
