@@ -98,7 +98,7 @@ void arguments_json_read(Request *q, Text json)
 
 const char *action_record_read(const Backend *backend, const DeadLetterRow *record, Arena *arena, Act *ret)
 {
-        /* Whoever may write to the topic acts for any person, but not as the administrator. */
+        /* A producer on the actions topic may act as any person, but not as the administrator. */
         static const Principal producer = { .kind = PRINCIPAL_TOKEN, .scope = API_ACT };
         Request q;
         request_init(&q, backend, arena, NULL, NULL);

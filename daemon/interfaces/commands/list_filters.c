@@ -272,7 +272,7 @@ static bool unknown_name_check(const Listing *l, FilterId id, CaseFilter only_by
                 return true;
         if (id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
                 return filter_reject(l, id, TEXT_NONE);
-        /* Programs rely on an empty list for an unknown owner. */
+        /* Scripts and API clients expect an empty list for an unknown owner, so only warn. */
         p->q->warning =
                 arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the id \"" TEXT_F "\"",
                             TEXT_ARG(only_by_name.owner));

@@ -215,6 +215,7 @@ static void on_bulk_cases_selected(void *userdata)
                 bulk_submit(bulk);
 }
 
+/* Implements `assign --from-owner` and `assign --territory`, which reassign all matching open cases. */
 bool reassign_owner(Request *q, const ActionArgs *a)
 {
         BulkRequest *bulk = arena_new_of(q->arena, BulkRequest);

@@ -213,7 +213,7 @@ static void on_scan_done(RecentScan *recent)
 static void side_init(Side *side, const Config *config)
 {
         side->config = config_ref(config);
-        /* The copy shares the arena, so it must never lose its last reference. */
+        /* The copy shares the original's arena, so an extra reference keeps it from ever being freed. */
         memcpy(&side->copy, config, offsetof(Config, references));
         side->copy.references = 2;
         side->rehearsal = rehearsal_new(&side->copy, REACTION_DEFAULT);

@@ -123,6 +123,7 @@ bool request_misused(Request *q, Text reason)
         return request_fail(q, ERROR_USAGE, TEXT_F, TEXT_ARG(reason));
 }
 
+/* If the person's start date is in the future, fails the request with that date and returns true. */
 bool request_fail_joiner(Request *q, RequestError error, const Roster *roster, Text id, WallTime now)
 {
         const Text start = roster_start_text(roster, id, now, q->arena);
@@ -146,6 +147,7 @@ bool request_time_read(Request *q, const char *option, Text value, const TimeCon
         return true;
 }
 
+/* Returns true if the store's result `r` is not an error. Otherwise fails the request and returns false. */
 bool store_answered(Request *q, Session *session, int r)
 {
         const int64_t *number = q->command ? arguments_find(q, PARAMETER_CASE) : NULL;

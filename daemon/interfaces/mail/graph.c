@@ -109,7 +109,8 @@ bool graph_mark_taken(MailReader *r, Arena *scratch)
 static bool page_fetch(MailReader *r, Text url, Arena *arena, const JsonValue **ret)
 {
         HttpResponse response;
-        url = url_resolve_same_origin(r->config->inbox.graph, url, arena); /* the request carries the access token */
+        /* The request carries the access token, so it must not go to another server. */
+        url = url_resolve_same_origin(r->config->inbox.graph, url, arena);
         if (!url.data)
                 return session_fail(&r->session, MAIL_FAULT_REFUSED, TEXT("@odata.nextLink leads to another server"));
         if (!graph_request_send(r, "GET", url, NULL, arena, &response))

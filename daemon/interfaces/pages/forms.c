@@ -316,7 +316,7 @@ static void form_actions_build(Visit *v)
                 action_with_mark_add(v, choice, web_field(v->request, "meaning"));
                 return;
         }
-        /* The page's form shows the commitment's fields only under "partly". */
+        /* The page shows the commitment's fields only for the outcome "partly", so ignore them for other outcomes. */
         if (choice->command == COMMAND_CLOSE && commitment_is_entered(v) &&
             (text_is(result, "partly") || !web_field(v->request, "form-name").data))
                 commitment_action_add(v);
@@ -573,6 +573,7 @@ static void on_saved(Request *q)
                 list_redirect_to_entry(q->userdata, "thanked", "thanks");
 }
 
+/* Handles a form on a grouped notification's page: opens a review's case, or records that a promoter was thanked. */
 void list_form_post(Visit *v)
 {
         if (web_field(v->request, "review").data)

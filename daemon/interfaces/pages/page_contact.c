@@ -41,7 +41,8 @@ void page_correctable_write(const PageView *p, Response *response)
         JsonWriter *w = &p->q->json;
         json_field_open(w, "correctable", '{');
         for (ContactDetail d = 0; d < DETAIL_MAX; d++) {
-                /* A browser drops line breaks from a field, which would look like an edit. */
+                /* Remove line breaks here. The browser would drop them from the field, and the posted value would
+                 * look edited. */
                 const Text value = response_text(response, detail_field(d));
                 json_key(w, detail_name(d));
                 json_object(w, J_TEXT("initial", grapheme_clean(p->q->arena, value, value.len)));

@@ -35,7 +35,7 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
 /* Adds the customer's preferred time for the call, if the case is open, for part-row-wish.html (case_row.c). */
 int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;
 
-/* page_values.c */
+/* Defined in page_values.c: */
 Text page_time(const PageView *p, WallTime t);
 Text page_deadline(const PageView *p, WallTime t); /* Formats a time so that it can follow "by" or "since". */
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* Returns the token for the user's link to a case. */
@@ -70,20 +70,22 @@ static inline bool case_page_is_cut(const CasePage *page)
         return page->history_end != INT32_MAX;
 }
 
-/* page.c */
+/* Defined in page.c: */
 Text page_outcome(const PageView *p, const Case *c); /* Returns the case's localized outcome, or its state if it has no outcome. */
 /* Adds the customer's earlier complaints and the response's labelled fields. */
 int page_details_write(const PageView *p, const Case *c, Response *response) MUST_CHECK;
 
-/* team_case_page.c
- * The interface name that is recorded with an action made through a team link. The action's caller is the channel. */
+/* Defined in team_case_page.c: */
+
+/* The interface name that is recorded with an action made through a team link. The action's caller is the channel. */
 #define DOOR_TEAM "team-channel"
 int team_case_page(const PageView *view) MUST_CHECK;
 /* Returns the person whose language and time zone a team link's page uses, or NULL if the channel has no people. */
 const Person *team_link_locale_person(const Principal *p, const Link *link);
 
-/* page_history.c
- * Returns the event with this sequence number, or an empty event if there is none. */
+/* Defined in page_history.c: */
+
+/* Returns the event with this sequence number, or an empty event if there is none. */
 const CaseEvent *page_event(const CasePage *page, int32_t sequence);
 /* Returns the latest event of this kind that was not undone, or an empty event. */
 const CaseEvent *page_last_event(const CasePage *page, EventKind kind);
@@ -102,7 +104,7 @@ int page_history_write(const CasePage *page) MUST_CHECK;
 void page_status_write(CasePage *page);
 void page_progress_write(const CasePage *page); /* Adds only the case's deadlines and planned calls. */
 
-/* page_conversation.c */
+/* Defined in page_conversation.c: */
 int page_conversation_load(CasePage *page) MUST_CHECK;
 /* Returns the conversation entry of the event with this sequence number, or NULL. */
 const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence);
@@ -119,15 +121,17 @@ void page_delivery_write(const CasePage *page, const ConversationEntry *entry);
 void page_address_write(const CasePage *page, Response *response, bool is_reported_dead);
 Text page_mail_subject(const CasePage *page); /* Returns the URL-encoded subject for a mailto: link. */
 
-/* page_actions.c
- * Adds the people who have this channel in their roster entry. */
+/* Defined in page_actions.c: */
+
+/* Adds the people who have this channel in their roster entry. */
 void page_channel_members_write(const PageView *p, const Channel *channel);
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
 /* Adds the colleagues whom the user may choose as an owner or substitute. Returns how many of them are not away. */
 int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;
 
-/* page_work.c
- * Adds a work item's kind and due times, for part-work-tag.html. */
+/* Defined in page_work.c: */
+
+/* Adds a work item's kind and due times, for part-work-tag.html. */
 void page_work_write(const PageView *p, const WorkItem *item, const Case *c);
 /* Returns item->what, shortened if it is a customer's message. */
 Text page_work_excerpt(const WorkItem *item, Arena *arena);
@@ -135,21 +139,23 @@ void page_facts_write(const PageView *p, const CaseSight *s);       /* Adds the 
 /* Adds the user's next due work item outside the case `current`. */
 int page_next_write(const PageView *p, int64_t current) MUST_CHECK;
 
-/* account_pages.c
- * Adds the link to the case's account, and the account's other open cases. */
+/* Defined in account_pages.c: */
+
+/* Adds the link to the case's account, and the account's other open cases. */
 int page_account_write(const PageView *p, const Case *c) MUST_CHECK;
 
-/* improvement_page.c */
+/* Defined in improvement_page.c: */
 int page_improvements_write(const PageView *p) MUST_CHECK; /* Adds the open improvements that the user owns. */
 
-/* page_contact.c */
+/* Defined in page_contact.c: */
 void page_contact_write(const CasePage *page, Response *response);
 /* Adds the customer's current name, phone and email as the initial values of the correction form. */
 void page_correctable_write(const PageView *p, Response *response);
 void page_correction_write(const PageView *p, const Correction *correction);
 
-/* page_fields.c
- * Adds the input fields of one commitment, given by its event number, or those of the case itself if `commitment` is
+/* Defined in page_fields.c: */
+
+/* Adds the input fields of one commitment, given by its event number, or those of the case itself if `commitment` is
  * 0. */
 void page_fields_write(const PageView *p, int32_t commitment);
 void page_form_write(const CasePage *page, Text name);         /* Adds the state of one form, for part-form.html. */

@@ -22,7 +22,7 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person) MUST_C
 int team_queue_page(const PageView *p) MUST_CHECK; /* Writes the data of the work queue page for ?person=ID. */
 int rep_page(const PageView *p) MUST_CHECK;        /* Writes the data of the results page for ?person=ID, by default the user. */
 
-/* workload.c */
+/* Defined in workload.c: */
 typedef struct TeamTasks {
         WorkQueue commitments; /* Overdue commitments, oldest first. */
         WorkQueue requests;    /* Requests for help, critical cases first. `who` is the case's owner. */
@@ -37,6 +37,7 @@ int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK;
 void team_load_write(JsonWriter *w, const OwnerLoad *load);
 int team_workload_write(const PageView *p, const CaseFilter *open) MUST_CHECK;
 
-/* team_outcomes.c
- * Adds the recent outcomes that a manager should review; see cases/outcome_check.h. */
+/* Defined in team_outcomes.c: */
+
+/* Adds the recent outcomes that a manager should review; see cases/outcome_check.h. */
 int team_outcomes_write(const PageView *p) MUST_CHECK;

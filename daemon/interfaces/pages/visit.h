@@ -56,7 +56,7 @@ struct Visit {
         size_t header_count;
 };
 
-/* visit.c */
+/* Defined in visit.c: */
 void visit_notice(Visit *v, unsigned status, const char *what); /* Responds with the section `what` of link.html. */
 /* Responds like visit_notice(), and passes the JSON object `page` to the template. */
 void visit_notice_with(Visit *v, unsigned status, const char *what, Text page);
@@ -82,11 +82,11 @@ Text visit_parameter(const Visit *v, const char *name);
 /* Returns the response headers for a download named NAME-DATE.csv. */
 const char *const *visit_download_headers(Visit *v, const char *name);
 
-/* entry.c */
+/* Defined in entry.c: */
 void staff_page_serve(Visit *v);
 void start_page_serve(Visit *v);
 
-/* login.c */
+/* Defined in login.c: */
 typedef struct Login {
         const Person *person; /* The person who is signed in, or NULL. */
         bool is_other;        /* The cookie or the proxy's header identifies somebody other than the link's holder. */
@@ -101,13 +101,13 @@ Text login_return_url(const Visit *v);
 void login_begin(Visit *v, const Person *person); /* Sets the login cookie and responds with a redirect. */
 void login_end(Visit *v);
 
-/* forms.c
- * Adds a validation error for a form field. It does not send a response. */
+/* Defined in forms.c: */
+
+/* Adds a validation error for a form field. It does not send a response. */
 void visit_field_error_add(Visit *v, const char *field, const char *phrase);
 /* Returns a posted field, trimmed, or absent if it is empty. Adds an error if the field is too long, or if it is
  * empty and `missing`, the text of that error, is not NULL. */
-Text form_field(Visit *v, const char *field,
-                const char *missing);
+Text form_field(Visit *v, const char *field, const char *missing);
 Text form_lines(const Visit *v, const char *field); /* Returns a posted multi-line field, trimmed and without carriage returns. */
 void case_form_post(Visit *v);
 void list_form_post(Visit *v);
@@ -115,30 +115,33 @@ void list_form_post(Visit *v);
 void list_redirect_to_entry(Visit *v, const char *field, const char *anchor);
 void rating_form_post(Visit *v);
 
-/* review_form.c */
+/* Defined in review_form.c: */
 void review_form_post(Visit *v);
+/* Handles a form on "My work": opens a review's case, or records an absence. */
 void own_form_post(Visit *v);
 
-/* absence_page.c */
+/* Defined in absence_page.c: */
 int absence_page(const PageView *p) MUST_CHECK;
 void absence_form_post(Visit *v);
 
-/* new_case_page.c */
+/* Defined in new_case_page.c: */
 int new_case_page(const PageView *p) MUST_CHECK;
 void new_case_form_post(Visit *v);
 
-/* customer_page.c */
+/* Defined in customer_page.c: */
 void customer_page_serve(Visit *v);
 
-/* improvement_form.c */
+/* Defined in improvement_form.c: */
 void improvement_form_post(Visit *v);
 
-/* download.c
- * Serves a list of cases or comments as a page, or with ?export as CSV. */
+/* Defined in download.c: */
+
+/* Serves a list of cases or comments as a page, or with ?export as CSV. */
 void list_get(Visit *v);
 
-/* bulk_form.c
- * Handles the case list's form, which reassigns the selected cases. */
+/* Defined in bulk_form.c: */
+
+/* Handles the case list's form, which reassigns the selected cases. */
 void list_post(Visit *v);
 /* Adds the result of a reassignment, which it reads from the URL that list_post() has redirected to. */
 int bulk_result_write(const PageView *p) MUST_CHECK;
