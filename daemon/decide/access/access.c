@@ -92,7 +92,7 @@ bool principal_may_record(const Principal *p, EventKind kind)
         return !p->is_summary &&
                (kind == EVENT_PLAN || kind == EVENT_APPOINTMENT || kind == EVENT_CANCEL || kind == EVENT_COMMIT ||
                 kind == EVENT_REFER || kind == EVENT_AMEND || kind == EVENT_REOPEN || kind == EVENT_DISMISS ||
-                kind == EVENT_CONFIRM /* any mark */);
+                kind == EVENT_CONFIRM /* stands for every kind of mark: see cases/mark.h */);
 }
 
 static AccessLevel owner_level(const Principal *p, Text owner)
@@ -104,7 +104,7 @@ static AccessLevel owner_level(const Principal *p, Text owner)
         Party party = roster_party(&p->config->roster, owner, p->now);
         if (!party_is_somebody(party))
                 party.person = roster_person_last(&p->config->roster, owner, p->now);
-        /* The catch-all may be asked to call any customer, so nothing is hidden from it. */
+        /* The catch-all owner may be asked to call any customer, so nothing is hidden from them. */
         return p->is_catch_all || leads(party, &p->teams) ? ACCESS_FULL : ACCESS_PARTIAL;
 }
 
@@ -123,7 +123,8 @@ static AccessLevel case_level(const Principal *p, const Case *c)
         if (p->person.data && case_mode_tells_nobody(c->mode))
                 return ACCESS_NONE;
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        if (reply && principal_owns(p, reply->who)) /* for an owner who is away or has left */
+        /* Whoever must reply to the customer, in place of an absent or former owner, sees everything. */
+        if (reply && principal_owns(p, reply->who))
                 return ACCESS_FULL;
         const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : owner_level(p, c->owner);
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;

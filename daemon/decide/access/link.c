@@ -6,7 +6,7 @@
 #include "store/outbox.h"
 
 enum {
-        NOTIFICATIONS_MAX = 1000 /* the newest of one case */
+        NOTIFICATIONS_MAX = 1000 /* how many of a case's newest notifications are searched */
 };
 
 Principal principal_at_work(Session *session, Text id, WallTime now)
@@ -32,7 +32,7 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
         return p;
 }
 
-/* The other is that person, or is away or has a day off with that person as their stand-in. */
+/* Returns whether `person` is `other`, or stands in for `other` during an absence or a day off. */
 static bool acts_for(const Subject *s, Text person, Text other)
 {
         const Staff staff = ladder_staff(&s->scene);
@@ -79,7 +79,8 @@ RecipientKind access_role(const Subject *s, Text person)
                 { owner.person && text_equal(owner.person->delegate, person), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), person) || group_has(catch_all.group, person), RECIPIENT_CATCH_ALL },
                 { has_follow_up(s, person), RECIPIENT_PERSON },
-                { acts_for(s, person, s->c.owner), RECIPIENT_DELEGATE }, /* also after answering the customer */
+                /* This holds even after the substitute has replied to the customer. */
+                { acts_for(s, person, s->c.owner), RECIPIENT_DELEGATE },
         };
         for (size_t i = 0; i < COUNT_OF(roles); i++)
                 if (roles[i].holds)
@@ -87,7 +88,8 @@ RecipientKind access_role(const Subject *s, Text person)
         return RECIPIENT_INFORM;
 }
 
-/* A colleague claimed it from the group, perhaps while this member was calling the customer, who must be able to record that. */
+/* Returns whether a colleague has claimed the case from the principal's group. The principal may have been calling
+ * the customer at that moment, and must be able to record the call. */
 static bool was_claimed_from_group(const Principal *p, const EventRow *newest, int count)
 {
         const EventRow *last = events_last_owner(newest, count);
@@ -97,8 +99,8 @@ static bool was_claimed_from_group(const Principal *p, const EventRow *newest, i
         return before && before->event.owner_is_group && principal_owns(p, before->event.owner);
 }
 
-/* Somebody without a role needs a link issued since the last hand-over, and must not be a former owner. So does a delegate,
- * who stands in only when notified. */
+/* A holder without a role needs a link that was issued since the last hand-over, and must not be a former owner. A
+ * delegate needs such a recent link too, because they stand in only once they are notified. */
 int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *ret)
 {
         const Principal *p = link->holder;
@@ -119,7 +121,7 @@ int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *re
         return 0;
 }
 
-/* The sequence of the person's newest notification whose link is still valid; -ENOENT: they have none. */
+/* Returns the sequence of the person's newest notification whose link is still valid, or -ENOENT if they have none. */
 static int notified_sequence(Store *store, const Principal *p, int64_t number, Arena *arena)
 {
         Delivery *rows;
@@ -132,7 +134,8 @@ static int notified_sequence(Store *store, const Principal *p, int64_t number, A
         return count < 0 ? count : -ENOENT;
 }
 
-/* 0: they have owned it or acted on it, and may be told who has it now. */
+/* Returns 0 if the person has ever owned the case or acted on it, and so may learn who has it now; otherwise
+ * -ENOENT. */
 static int former_sequence(Store *store, const Principal *p, int64_t number, Arena *arena)
 {
         EventRow *events;
@@ -176,8 +179,8 @@ static bool steps_ask(StepList steps, Text person, WallTime at)
         return false;
 }
 
-/* A former owner may still open the case, for a commitment, as a delegate or as the catch-all; but their history ends with
- * the hand-over, unless somebody has asked for their help since. */
+/* A former owner may still open the case: for a commitment, as a delegate or as the catch-all owner. But they see
+ * its history only up to the hand-over, unless somebody has asked for their help since. */
 int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t *ret)
 {
         const Principal *p = link->holder;

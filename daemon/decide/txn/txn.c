@@ -17,7 +17,7 @@ Txn txn_new(Session *session, Arena *arena, WallTime now)
                       .writer = session_writer(session) };
 }
 
-/* Outside a batch, the recheck job finds the case. */
+/* Without a batch the case is not woken here; the recheck job finds it. */
 void txn_undelivered(Txn *tx, const Delivery *row)
 {
         if (row->message != MESSAGE_CUSTOMER_MESSAGE)
@@ -75,7 +75,7 @@ int txn_number_set(Txn *tx, const char *key, int64_t number)
         return store_meta_set(tx->store, key, arena_textf(tx->arena, "%lld", (long long)number));
 }
 
-/* A case without a source is about no customer. */
+/* A case without a source concerns no customer, so retention does not apply to it. */
 int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since)
 {
         if (!source.data || case_number == 0 || case_number > session_erasures(tx->session).last_case)

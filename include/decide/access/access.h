@@ -1,18 +1,24 @@
-/* access.h - who may see or do what. An interface authenticates a Principal; access_decide() is the only rule.
+/* access.h - decides who may see or do what. An interface authenticates a Principal, and access_decide() alone
+ * applies the rules:
  *
- *     the administrator; a token without a person                every case in full (a token: within its territory)
- *     the owner, members of the owning group, and their tokens   the case in full
- *     the owner's manager and director                           the case in full
- *     managers further up, operators                             the case and the customer's name; managers its comment, masked
- *     a manager's delegate, during the absence                   what the manager has as a manager
- *     reports.case_readers                                       every case in full, read-only
- *     reports.feedback_readers                                   all comments, masked
- *     reports.readers, operators; managers                       all reports; those of their teams
- *     the same; an improvement's owner                           all improvements, editable as far as reports go; that one
- *     the holder of a team link                                  that case as its message showed it, without notes; no mail to the customer
+ *     Principal                                    Access
+ *     the administrator, a token without a person  every case in full; for a token, only within its territory
+ *     the owner, the owning group, their tokens    the case in full
+ *     the owner's manager and director             the case in full
+ *     managers further up, operators               the case and the customer's name; managers also the masked
+ *     comment
+ *     a manager's delegate, during the absence     the manager's rights over the team
+ *     reports.case_readers                         every case in full, read-only
+ *     reports.feedback_readers                     all comments, masked
+ *     reports.readers, operators                   all reports; may read and edit all improvements
+ *     managers                                     their teams' reports; may read all improvements, and edit their
+ *     teams'
+ *     an improvement's owner                       may read and edit that improvement
+ *     the holder of a team link                    the linked case as its message showed it, without notes; may not
+ *     write to the customer
  *
  * Drills, shadow and control cases are hidden from people and personal tokens, since nobody is meant to act on them.
- * Owns:    nothing. Pure. A principal points into its Config, which the caller keeps alive. */
+ * Owns:    nothing; the functions are pure. A principal points into its Config, which the caller keeps alive. */
 #pragma once
 
 #include "case/case.h"
@@ -23,59 +29,71 @@ typedef enum PrincipalKind {
         PRINCIPAL_ADMINISTRATOR,
         PRINCIPAL_PERSON,
         PRINCIPAL_TOKEN,
-        PRINCIPAL_TEAM, /* a reader of a team channel; `person` is who they say they are, and confers no rights */
+        PRINCIPAL_TEAM, /* A reader of a team channel. `person` is their unverified claim, and confers no rights. */
 } PrincipalKind;
 
 typedef struct Principal {
         PrincipalKind kind;
         const Config *config; /* NULL for the administrator */
         WallTime now;
-        Text person, territory; /* absent: not restricted by it */
+        Text person, territory; /* The person and the territory that limit the principal's access; absent: no such limit. */
         ApiScope scope;
         int64_t linked_case; /* a case that a signed link or reply address has opened to the person; 0: none */
-        bool is_summary;     /* PRINCIPAL_TEAM: without the comment and contact details of that case */
-        bool is_operator, is_catch_all, is_manager, is_report_reader, is_feedback_reader, is_case_reader; /* never of a token */
-        /* Set for one query whose cases are those behind a figure or improvement of the person: their comments are shown, masked. */
+        bool is_summary;     /* For PRINCIPAL_TEAM: the linked case is shown without the comment and the contact details. */
+        /* The person's roles. All are false for a token. */
+        bool is_operator, is_catch_all, is_manager, is_report_reader, is_feedback_reader, is_case_reader;
+        /* Set for a single query that lists the cases behind one of the person's report figures or improvements. The
+         * person may then read the masked comments of those cases. */
         bool has_counted_cases;
-        Leaders teams; /* the person first, then the managers for whom they stand in */
-        bool is_delegate; /* of the linked case's owner */
+        Leaders teams; /* The managers whose teams the person leads: the person, then each manager for whom they stand in. */
+        bool is_delegate; /* The person stands in for the owner of the linked case. */
 } Principal;
 
 #define PRINCIPAL_OF_ADMINISTRATOR ((Principal){ .kind = PRINCIPAL_ADMINISTRATOR, .scope = API_ADMIN })
-/* PRINCIPAL_NOBODY if the person is not in the roster at that time. */
+/* Returns the person's principal, or PRINCIPAL_NOBODY if the person is not in the roster at `now`. */
 Principal principal_of_person(const Config *config, Text id, WallTime now);
-/* Adds the teams of the absent managers whose delegate the person is: see principal_at_work(). */
+/* Gives the principal a manager's rights over the teams of these absent managers: see principal_at_work(). */
 void principal_cover(Principal *p, const Leaders *managers);
 Principal principal_of_token(const Config *config, const ApiToken *token, WallTime now);
 
-bool principal_owns(const Principal *p, Text owner);       /* the person, or one of their groups */
-bool principal_supervises(const Principal *p, Text owner); /* the owner is below them, or they are an operator */
+/* Returns whether `owner` is the principal's person or one of their groups. Always true for the administrator and
+ * for a token without a person. */
+bool principal_owns(const Principal *p, Text owner);
+/* Returns whether the principal is an operator, or a manager at any level above `owner`. */
+bool principal_supervises(const Principal *p, Text owner);
 bool principal_has_team(const Principal *p);
-bool principal_may_act_as(const Principal *p, Text by); /* by: a person's id, or "administrator" */
-bool principal_may_record(const Principal *p, EventKind kind); /* on a case where access_decide() lets it act */
+/* Returns whether the principal may record an action in the name of `by`, which is a person's ID or "administrator". */
+bool principal_may_act_as(const Principal *p, Text by);
+/* Returns whether the principal may record this kind of event, provided that access_decide() lets it act on the
+ * case. */
+bool principal_may_record(const Principal *p, EventKind kind);
 
 typedef enum Operation {
         OPERATION_UNSET,      /* always refused */
-        OPERATION_READ_CASES, /* with their events and deliveries */
+        OPERATION_READ_CASES, /* read cases, with their events and deliveries */
         OPERATION_ACT,
-        OPERATION_SETTLE, /* keep, reschedule or decline a commitment; also open to its keeper and their managers */
-        OPERATION_AMEND,  /* correct a closed case's outcome: the owner and those above, not whoever holds a link */
+        /* Keep, reschedule or decline a commitment. The commitment's assignee and their managers may also do this. */
+        OPERATION_SETTLE,
+        OPERATION_AMEND,  /* Correct a closed case's outcome. The owner and their superiors may; a link alone does not suffice. */
         OPERATION_READ_COMMENTS,
         OPERATION_READ_REPORTS,
-        OPERATION_RECORD_ABSENCE, /* of the case's owner: oneself or a member of one's team */
-        OPERATION_READ_IMPROVEMENTS, /* for these two, the case is a stand-in that has the improvement's owner */
+        OPERATION_RECORD_ABSENCE, /* Record an absence of the case's owner, who must be the principal or a member of their team. */
+        /* For both operations on improvements, pass a dummy case whose owner is the improvement's owner. */
+        OPERATION_READ_IMPROVEMENTS,
         OPERATION_EDIT_IMPROVEMENTS,
-        OPERATION_OPEN_CASE, /* enter a complaint: anybody on the staff; the case is a stand-in that has its territory */
+        OPERATION_OPEN_CASE, /* Enter a complaint, which all staff may do. Pass a dummy case that has the complaint's territory. */
         OPERATION_ADMINISTER,
 } Operation;
 
 typedef enum AccessLevel {
         ACCESS_NONE,
-        ACCESS_PARTIAL, /* a case without the customer's words and contact details; a masked comment */
+        ACCESS_PARTIAL, /* A case is shown without the customer's words and contact details; a comment is masked. */
         ACCESS_FULL,
 } AccessLevel;
 
-/* c NULL: is the operation allowed for no case, for some (ACCESS_PARTIAL) or for all? */
+/* Returns the principal's level of access to the case for this operation. If c is NULL, returns whether the
+ * operation is allowed for no case, for some (ACCESS_PARTIAL) or for all (ACCESS_FULL). */
 AccessLevel access_decide(const Principal *p, Operation operation, const Case *c);
-/* The value of the case's account, on Accounts: with full access, or with a summary and a place in reports.readers. */
+/* Returns whether the Accounts page shows the principal the value of the case's account. That takes full access to
+ * the case, or partial access and membership of reports.readers. */
 bool principal_sees_value(const Principal *p, const Case *c);

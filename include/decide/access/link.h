@@ -1,6 +1,7 @@
-/* link.h - what a signed link, reply address or chat button opens. Beyond what access_decide() gives its holder, it opens its
- * case to whoever is involved in it: stand-ins, people who were asked for help or informed, and the owner of a drill.
- * Errors:  those of the store.
+/* link.h - decides what access a signed link, reply address or chat button gives. In addition to what
+ * access_decide() allows, a link opens its case to anybody who is involved in the case: substitutes, people who were
+ * asked for help or informed, and the owner of a drill.
+ * Errors:  negative errno from the store.
  * Called:  on a reader connection. */
 #pragma once
 
@@ -8,31 +9,37 @@
 #include "deliver/link.h"
 #include "txn/subject.h"
 
-/* principal_of_person(), with the teams of the absent managers whose delegate the person is now. */
+/* Returns principal_of_person(), extended by the teams of the absent managers for whom the person stands in now. */
 Principal principal_at_work(Session *session, Text id, WallTime now);
 
-/* Why the case concerns the person today. RECIPIENT_INFORM: it does not, and they are not shown the customer's words. */
+/* Returns the person's current role in the case. RECIPIENT_INFORM means that they have none, and may not see the
+ * customer's words. */
 RecipientKind access_role(const Subject *s, Text person);
-/* A message from the customer waits for this person, who may therefore read the whole history, even as a former owner. */
+/* Returns whether this person has to reply to a message from the customer. They may then read the whole history,
+ * even as a former owner. */
 bool access_has_to_answer(const Subject *s, Text person);
 
 typedef struct CaseLink {
         const Principal *holder;
         const Case *c;
         RecipientKind role; /* from access_role() */
-        int64_t sequence;   /* of the case when the link was issued */
+        int64_t sequence;   /* the case's event sequence number when the link was issued */
 } CaseLink;
 
-/* *ret false: the case has moved on to somebody else. -ENOENT: no link opens a shadow or control case. */
+/* Sets *ret to whether the link still opens its case; false means that the case has moved on to somebody else.
+ * Returns -ENOENT for a shadow or control case, which no link opens. */
 int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *ret) MUST_CHECK;
-/* For a person who is signed in and has no link: the sequence of the best link that they have, or could get from a page.
- * -ENOENT: there is no such case, or they never had anything to do with it. */
+/* Finds the CaseLink.sequence to use for a person who is signed in and presents no link: the sequence of the best
+ * link that they were sent or could get from a page. Returns -ENOENT if there is no such case, or if they were never
+ * involved in it. */
 int access_own_sequence(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret) MUST_CHECK;
-/* The last event that the holder may see; INT32_MAX: all of them. */
+/* Sets *ret to the sequence of the last event that the link's holder may see, or to INT32_MAX if they may see all
+ * events. */
 int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t *ret) MUST_CHECK;
 
-/* The holder of a team link, who says that they are `actor`. Unless that is one of the channel's people, they can only read. */
+/* Returns the principal for the holder of a team link who claims to be `actor`. Unless `actor` belongs to the
+ * channel, the principal can only read. */
 Principal principal_of_team(const Config *config, const Link *link, Text actor, WallTime now);
-/* Narrows that principal if the case's owner is outside the channel: the link then opens no more than its recipient's own
- * link would, and nothing once the recipient has left the channel. */
+/* Restricts a principal from principal_of_team() if the case's owner is outside the channel. The link then opens no
+ * more than its recipient's personal link would, and nothing once the recipient has left the channel. */
 int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p) MUST_CHECK;

@@ -1,7 +1,7 @@
-/* maintenance.h - looks after the store while it is in use: a backup when somebody asks for one, a check of each table
- * between the questions that people ask.
- * Owns:    the backup under way.
- * Called:  from the loop thread. */
+/* maintenance.h - makes backups of the running database, on request or on a schedule, and checks the integrity of
+ * its tables, one at a time between other queries.
+ * Owns:    the running backup.
+ * Called:  from the event loop. */
 #pragma once
 
 #include "runtime/committer.h"
@@ -10,39 +10,41 @@
 
 typedef struct Backup Backup;
 typedef struct LastBackup {
-        WallTime at; /* unset: there is none */
+        WallTime at; /* unset if no backup was made yet */
         int64_t bytes;
         char file[512];
 } LastBackup;
 
 typedef struct Maintenance {
         sd_event *event;
-        Config *const *config; /* the one in force */
+        Config *const *config; /* points to the active configuration */
         Committer *committer;
         Viewer *viewer;
         bool is_stopping;
-        Backup *backup; /* under way; NULL: none */
+        Backup *backup; /* the running backup, or NULL */
         LastBackup last_backup;
-        char backup_failure[640]; /* why the last rotated backup failed; "": one has succeeded since */
+        char backup_failure[640]; /* why the last rotated backup failed; "" if a backup has succeeded since */
         MonoTime started_at, backup_retry_at;
-        StoreCheck check, check_found; /* the latter is the viewer's until the call is done */
+        StoreCheck check, check_found; /* The reader thread owns check_found while check_under_way is set. */
         bool check_under_way;
 } Maintenance;
 
-void maintenance_load(Maintenance *m, Store *store); /* when the last backup was made */
-void maintenance_tick(Maintenance *m);               /* each second */
-void maintenance_stop(Maintenance *m);               /* a backup under way ends by itself then */
-void maintenance_end(Maintenance *m);                /* it did not end in time */
+void maintenance_load(Maintenance *m, Store *store); /* Loads the last backup's details and failure from the database. */
+void maintenance_tick(Maintenance *m);               /* Call it every second. */
+void maintenance_stop(Maintenance *m);               /* Begins the shutdown, which makes a running backup abort. */
+void maintenance_end(Maintenance *m);                /* Kills and frees a backup that has not ended in time. */
 
-/* Copies the store to a new file, checks the copy and only then gives it its name. Words: the file, or what went wrong.
- * Without a file, it is the next rotated backup (runtime/rotation.h). done may be NULL. */
+/* backup_start() copies the database, verifies the copy, and only then renames it to `file`. Without a file, it
+ * makes the next rotated backup (runtime/rotation.h). It returns false and sets *ret_reason if it cannot start.
+ * `done` may be NULL; its argument `words` is the file's path, or the error message. */
 typedef void (*BackupDone)(void *userdata, int error, Text words);
 bool backup_start(Maintenance *m, Text file, BackupDone done, void *userdata, const char **ret_reason);
 
-void backup_tick(Maintenance *m); /* for backup.every */
+void backup_tick(Maintenance *m); /* Starts a rotated backup if backup.every says that one is due. */
 
-Text backup_trouble(const Maintenance *m); /* absent unless rotated backups fail or have stopped */
-double backup_age(const Maintenance *m, WallTime now); /* seconds; infinite: there is none */
-/* Members of an open object. */
+Text backup_trouble(const Maintenance *m); /* Returns a warning if rotated backups fail or have stopped; otherwise absent. */
+/* Returns the last backup's age in seconds: infinity if there is none, and NaN with PostgreSQL. */
+double backup_age(const Maintenance *m, WallTime now);
+/* These write the status of the backup and of the integrity check, as members of the JSON object that is open in w. */
 void backup_status(const Maintenance *m, JsonWriter *w);
 void check_status(const Maintenance *m, JsonWriter *w);

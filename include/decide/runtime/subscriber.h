@@ -1,7 +1,9 @@
-/* subscriber.h - fetches the calendars of absences, one after the other, and has stored what they say. Of one that cannot
- * be had, what it said last goes on; the log says so at once, operators hear of it the fourth time.
- * Owns:    a thread, from the first calendar on: a server that hangs must not hold up questions to Kafka on the worker.
- * Called:  from the loop thread. */
+/* subscriber.h - downloads the configured absence calendars one after the other, and passes their absences to the
+ * writer. If a calendar cannot be read, its last good copy stays in use. The first failure is logged, and operators
+ * are notified of the fourth in a row.
+ * Owns:    a thread, started for the first download, so that a hanging server cannot delay the worker thread's Kafka
+ *          requests.
+ * Called:  from the event loop. */
 #pragma once
 
 #include "runtime/committer.h"
@@ -9,5 +11,7 @@
 typedef struct Subscriber Subscriber;
 
 Subscriber *subscriber_new(sd_event *event, Committer *committer);
-void subscriber_tick(Subscriber *s, const Config *config); /* each second; another configuration is a reason to fetch */
-bool subscriber_stop(Subscriber *s, Span patience);        /* as job_thread_stop(), and after the committer's */
+/* Starts the downloads if they are due or the configuration has changed. Call it every second. */
+void subscriber_tick(Subscriber *s, const Config *config);
+/* Stops the thread and frees s, or returns false after the timeout `patience`. Call it after committer_stop(). */
+bool subscriber_stop(Subscriber *s, Span patience);

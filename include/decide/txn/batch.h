@@ -1,6 +1,7 @@
-/* batch.h - what arrived while the last batch was being committed: the inputs of one turn, and what came of them.
- * Made and freed on the loop thread, lent to the turn thread in between; never both at once.
- * Owns:    its arena, a reference to the Config it was judged with, and the memory of its answers. */
+/* batch.h - a batch holds the inputs of one transaction, which arrived while the previous one was being committed,
+ * and its results. The event loop creates and frees a batch, and lends it to the writer thread in between; they
+ * never use it at the same time.
+ * Owns:    its arena, a reference to the Config that classified its responses, and the memory of those responses. */
 #pragma once
 
 #include "math/score.h"
@@ -16,108 +17,114 @@
 /* A survey response on its way to the writer and back. */
 typedef struct ResponseInput {
         KeptResponse kept;
-        Config *classified_with; /* A reference, if that is no longer the batch's configuration; otherwise NULL. */
+        Config *classified_with; /* A reference to the classifier's Config if that differs from the batch's; otherwise NULL. */
         /* Each attempt overwrites the result. A rollback does not clear it, because a doubtful commit may have succeeded. */
         CaseResult result;
 } ResponseInput;
 
-/* What a person did, or an administrator for them. */
+/* An action by a person, or by an administrator on their behalf: first the request, then its result. */
 typedef struct Act Act;
 struct Act {
-        EventKind kind; /* what a person can do */
+        EventKind kind; /* the event to record; only kinds that a person can cause */
         int64_t case_number;
-        Text by;           /* whose act it is */
-        Text door, caller; /* over which way it was told, and who told it there, as that way knows them */
+        Text by;           /* the person in whose name the action is recorded */
+        Text door, caller; /* The interface that recorded the action, and the caller's identity there. */
         Text key, channel, result, note;
-        bool omits_channel, omits_result, omits_outcome; /* the value is only the default */
-        Text to;       /* ASSIGN, REFER; of ASSIGN absent: whoever is next ("not mine") */
-        int64_t event; /* the act to undo, or the commitment that is meant; 0: their last one, the only one that is open */
-        WallTime due;  /* PLAN, APPOINTMENT, COMMIT, REFER, RESCHEDULE: when it is to be */
-        bool is_due_relative; /* it was given as a span, so a repeated request has a later one */
-        Text details[DETAIL_MAX]; /* CORRECT: as typed; absent: stays */
-        int32_t minutes; /* ATTEMPT, CONTACT: of work; 0: not said */
+        bool omits_channel, omits_result, omits_outcome; /* The request left the field out, so its value is the default. */
+        Text to;       /* ASSIGN, REFER: the new assignee. If an ASSIGN has none ("not mine"), the next in line is chosen. */
+        /* The sequence of the action to undo, or of the commitment concerned. 0 means the actor's last action, or
+         * the only open commitment. */
+        int64_t event;
+        WallTime due;  /* PLAN, APPOINTMENT, COMMIT, REFER, RESCHEDULE: the due time */
+        bool is_due_relative; /* `due` was given as a duration, so a repeat of the request has a later `due`. */
+        Text details[DETAIL_MAX]; /* CORRECT: the new contact details as typed; an absent one is unchanged */
+        int32_t minutes; /* ATTEMPT, CONTACT: the time spent; 0: not given */
         Outcome outcome;
         Text cause, reference, credit;
         double amount;
         bool has_amount, may_quote;
-        bool is_customers; /* see act_by_customer() */
-        bool is_mark; /* see cases/mark.h */
-        bool has_meaning; /* CONTACT, MESSAGE: the form has said what the customer's reply to the closing question meant */
-        bool is_bulk; /* ASSIGN: one of several whose notifications are grouped */
-        int32_t expected; /* the case's sequence, as whoever acts has seen it; 0: they do not say */
-        int64_t unread_from; /* the first event that their page or notification has not shown; 0: they do not say */
-        WallTime at;                            /* when it was done; unset: when it was told */
-        WallTime told_at;                       /* unset: now */
-        CaseId case_id; /* if set, it names the case of a Kafka record; any other act's case must have it */
-        /* Read from there; nobody waits for what comes of it. If it is refused the record is set aside; reason given:
-         * it cannot be read. row given: judged again from the dead letter, for somebody who does wait. NULL: none. */
+        bool is_customers; /* The customer is the actor: see act_by_customer(). */
+        bool is_mark; /* Staff record what a customer's message means: see cases/mark.h. */
+        bool has_meaning; /* CONTACT, MESSAGE: the form also said what the customer's reply to "Is it resolved?" meant. */
+        bool is_bulk; /* ASSIGN: part of a bulk reassignment, whose notifications are grouped */
+        int32_t expected; /* the case's sequence as the actor last saw it; 0: not checked */
+        int64_t unread_from; /* the first event that the actor's page or notification did not show; 0: unknown */
+        WallTime at;                            /* when the action was done; unset: the same as told_at */
+        WallTime told_at;                       /* when the action was reported; unset: now */
+        CaseId case_id; /* Optional. For a Kafka record, this ID selects the case; otherwise the case must have this ID. */
+        /* The Kafka record that the action came from, or NULL. If the action is refused, the record becomes a dead
+         * letter. If record->reason is set, the record is unreadable. If record->row is set, a dead letter is being
+         * replayed; only then is a caller waiting for the result. */
         const DeadLetterRow *record;
-        const struct StaffComplaint *complaint; /* FLAGGED: see cases/manual_case.h */
-        int64_t review; /* FLAGGED, without a complaint: see cases/review.h */
-        Act *next; /* a further action on the case: all are recorded, or none and this one has the reason; never an UNDO */
-        void (*done)(void *userdata, Act *act); /* on the loop, once it is committed */
+        const struct StaffComplaint *complaint; /* FLAGGED: the complaint that staff entered; see cases/manual_case.h */
+        int64_t review; /* FLAGGED without a complaint: the review list entry that gets a case; see cases/review.h */
+        /* A further action on the same case, never an UNDO. Either all actions of the chain are recorded, or none is
+         * and the first one has the reason. */
+        Act *next;
+        void (*done)(void *userdata, Act *act); /* called on the event loop after the transaction */
         void *userdata;
 
-        /* out: in the batch's arena */
+        /* The remaining members are the result. Their strings are in the batch's arena. */
         bool is_done;
-        bool is_put_off;    /* not done, because nothing can be stored now: nothing has changed ... */
-        bool is_in_doubt;   /* ... unless the store does not know that yet */
-        bool is_repeated;   /* the same key again */
-        bool is_outdated;   /* the case is not as expected */
-        const char *reason; /* not done: why */
-        const char *invalid, *problem; /* the parameter that is to blame, if any, and a phrase about it */
-        const char *warning; /* done, but the actor should know this; a phrase */
-        const char *customer_warning; /* likewise, about what the customer expects */
-        Case after;         /* the case as it stands; number 0: there is none */
-        Text customer;      /* whom it is about */
-        int pauses_used;    /* an attempt that does not pause any more: how many did; else -1 */
-        WallTime next_at;   /* when the ladder goes on; unset: not */
-        int32_t stands; /* UNDO that leaves the case settled: the event that settles it; 0: none */
-        Text stands_by; /* whose that is */
-        Text passed_to; /* if the action answers a request for help, who is notified; empty: nobody */
-        WallTime reached_before; /* case_reached_at() without it */
-        bool has_reopened; /* CORRECT: the customer was unreachable, and can be called now; also by a complaint */
+        bool is_put_off;    /* The action was not recorded, because the database is unavailable. */
+        bool is_in_doubt;   /* With is_put_off: the commit's outcome is unknown, so it may be recorded after all. */
+        bool is_repeated;   /* An action with the same key was recorded before. */
+        bool is_outdated;   /* The case has changed since the actor saw it. */
+        const char *reason; /* why the action was not recorded */
+        const char *invalid, *problem; /* the invalid parameter, if any, and a translatable phrase about it */
+        const char *warning; /* a translatable warning for the actor about a recorded action */
+        const char *customer_warning; /* a second such warning, about what the customer expects */
+        Case after;         /* the case after the action; its number is 0 if there is no such case */
+        Text customer;      /* the case's customer, for display */
+        int pauses_used;    /* If this attempt no longer pauses the escalation, the number of attempts that did; otherwise -1. */
+        WallTime next_at;   /* when the escalation continues; unset: it does not */
+        int32_t stands; /* UNDO: the remaining event that keeps the case contacted or closed; 0: none */
+        Text stands_by; /* the author of the event `stands` */
+        Text passed_to; /* the person who is notified because the action answers their request for help; empty: nobody */
+        WallTime reached_before; /* case_reached_at() before the action */
+        bool has_reopened; /* A corrected address, a complaint or a review has reopened the case. */
         bool is_first_contact;
-        Span contact_took; /* it: from the customer's answer */
+        Span contact_took; /* with is_first_contact: the time from the survey response to the contact */
 };
 
-/* From their page or mail. */
+/* Marks the action as the customer's own, made on their page or by mail. */
 static inline void act_by_customer(Act *act)
 {
         act->is_customers = true;
         act->by = act->door = TEXT("customer");
 }
 
-/* Both warnings, translated. Absent: there is none. */
+/* Returns the action's warnings, translated and joined; absent if there is none. */
 Text act_warnings(const Act *act, const Language *language, Arena *arena);
 
-enum { UNDO_MINUTES = 10 /* for the actor to undo an action; later only an administrator can */ };
+enum { UNDO_MINUTES = 10 /* how long the actor can undo an action; later only an administrator can */ };
 
-/* Anything else that needs the store: run on the turn thread, outside the transaction. NULL: only waits its turn. */
+/* A function to run on the writer thread, after the batch's transaction. If `run` is NULL, only `done` is called. */
 typedef struct Call {
         void (*run)(void *userdata, Session *session, WallTime now);
-        void (*done)(void *userdata); /* on the loop, once the batch is back */
+        void (*done)(void *userdata); /* called on the event loop when the batch has returned */
         void *userdata;
 } Call;
 
-/* A partition is read on from another offset. What it jumps over is recorded as a gap. */
+/* A request to continue a partition at another offset. Any skipped offsets are recorded as a gap. */
 typedef struct PartitionMove {
-        OffsetRow from; /* as it is stored; topic in the batch's arena */
+        OffsetRow from; /* the stored offset; its topic is in the batch's arena */
         int64_t to;
-        GapWhy why;  /* where it goes forward */
+        GapWhy why;  /* the reason for the gap, if offsets are skipped */
         Text notice; /* the detail of the problem records_expired; absent: none */
 } PartitionMove;
 
-#define DRILL_KEY "closedloop-drill/" /* what the key of a drill's record begins with */
+#define DRILL_KEY "closedloop-drill/" /* the prefix of the Kafka key of a drill's record */
 
 typedef enum InputKind {
+        /* the result of a delivery attempt */
         INPUT_RESULT,
         INPUT_RESPONSE,
-        INPUT_DEAD,   /* a record to set aside */
-        INPUT_DRILL,  /* a record of a drill, in `dead` as well */
-        INPUT_LETTER, /* a dead letter is in its topic now, or will never be */
-        INPUT_PLACE,  /* a partition goes on somewhere else */
-        INPUT_NOTICE, /* operators have to be told */
+        INPUT_DEAD,   /* a record to store as a dead letter */
+        INPUT_DRILL,  /* a drill's record; it also uses the member `dead` */
+        INPUT_LETTER, /* a dead letter was written to the dead-letter topic, or has failed for good */
+        INPUT_PLACE,  /* a partition continues at another offset */
+        INPUT_NOTICE, /* a notification for the operators */
         INPUT_ACT,
         INPUT_CALL,
 } InputKind;
@@ -125,9 +132,9 @@ typedef enum InputKind {
 typedef struct Input {
         InputKind kind;
         union {
-                Delivery *sent; /* still the loop's; its fate is read here */
+                Delivery *sent; /* The event loop still owns the delivery; the writer only reads its result. */
                 ResponseInput response;
-                DeadLetterRow dead; /* texts in the batch's arena; row is handed out by the turn */
+                DeadLetterRow dead; /* Its strings are in the batch's arena. The writer assigns the row number. */
                 struct {
                         int64_t row;
                         DeadLetterState state;
@@ -145,13 +152,14 @@ typedef struct MessageKey {
         Text recipient;
 } MessageKey;
 
-/* What a turn has dropped while it waited for a place in its channel's lane: not to be sent any more. All messages of a
- * case up to that delivery; or, of the same message, what waits on the reader's other channels. */
+/* Identifies deliveries that a transaction has dropped while they were queued on the event loop, and that must not
+ * be sent. These are either a case's deliveries up to the row `up_to`, or the copies of an accepted message on the
+ * recipient's other channels. */
 typedef struct Withdrawal {
         int64_t case_number;
         int64_t up_to;
-        MessageKey accepted; /* zeros: all of the case */
-        bool is_all;         /* else those of outlasts_contact() go on */
+        MessageKey accepted; /* the accepted message; all zeros: the withdrawal covers the whole case */
+        bool is_all;         /* If false, messages for which outlasts_contact() holds are still sent. */
 } Withdrawal;
 
 typedef struct OffsetMove {
@@ -159,27 +167,27 @@ typedef struct OffsetMove {
         int64_t from;
 } OffsetMove;
 
-/* A case was opened for an answer that had waited. */
+/* A list with one entry for each case that was opened for a partial response after its wait. */
 typedef struct Settled {
         const struct Settled *next;
         const Rule *rule;
 } Settled;
 
-/* What was done, for metrics. */
+/* What a batch has done, for metrics and the log. */
 typedef struct BatchCounts {
         int64_t opened, joined, reopened, repeated, anonymous, too_old;
         int64_t rungs[MESSAGE_MAX];
-        int64_t rung_late_us; /* the latest of them */
+        int64_t rung_late_us; /* the longest delay of an escalation step */
         int64_t dead;
-        int64_t dead_dropped; /* dead letters that were nowhere else and have lost their bytes */
-        /* no counts, and gone with an attempt that fails */
-        Text drill_key;   /* the answer of a drill has to be written to Kafka, with this key */
-        Text drill_fault; /* one has failed */
+        int64_t dead_dropped; /* dead letters whose only copy was deleted because of the size limit */
+        /* The remaining members are not counters, and are lost if the attempt to commit fails. */
+        Text drill_key;   /* If set, a drill's response must be written to Kafka with this key. */
+        Text drill_fault; /* why a drill has failed; absent: none has */
         const Settled *settled;
         struct CaseLogLine *first_line, *last_line; /* see cases/case_log.h */
         EventStamp last_event;
-        Text taken_over;   /* the name of an instance that was taken for dead */
-        bool has_rejoined; /* this one had been */
+        Text taken_over;   /* the name of an instance that was declared dead, and whose work was taken over */
+        bool has_rejoined; /* This instance had been declared dead, and has rejoined the cluster. */
 } BatchCounts;
 
 /* Work that only one of the instances may do at a time. */
@@ -194,50 +202,57 @@ typedef enum Duty {
         DUTY_MAX,
 } Duty;
 
-const char *duty_text(Duty duty); /* the name of its lease */
+const char *duty_text(Duty duty); /* Returns the name of the duty's lease. */
 
-/* What the loop has to say to the other instances. */
+/* The state that this instance publishes to the cluster. */
 typedef struct Presence {
         Text config, state; /* see InstanceRow */
-        unsigned duties;    /* that it would do, a bit each */
-        bool is_stopping;   /* it sends nothing more */
-        bool is_leaving;    /* what it has not finished is theirs from now on */
+        unsigned duties;    /* a bit for each Duty for which the instance applies */
+        bool is_stopping;   /* The instance sends no more notifications. */
+        bool is_leaving;    /* The other instances may take over its unfinished work now. */
 } Presence;
 
-/* What it may do. */
+/* This instance's lease, and the duties that it was granted. */
 typedef struct Tenure {
-        MonoTime until;  /* by clock_boot(); unless it is renewed, nothing is sent and no duty done from then on */
-        unsigned duties; /* a bit each */
+        MonoTime until;  /* the time, by clock_boot(), at which sending and duties stop unless the lease is renewed */
+        unsigned duties; /* a bit for each Duty */
 } Tenure;
 
 /* Filled by the engine. */
 typedef struct BatchResult {
         Tenure tenure;
-        int error; /* 0, or what the store said: nothing of it has happened */
+        int error; /* 0, or the store's error, in which case the batch has had no effect */
         Text error_text;
-        const Config *in_force; /* with -ESTALE: the instances go by this one now, the turn's; NULL: that is not why */
-        int64_t doubt; /* but for store_doubt(): then it is run again all the same, and nothing of it happens twice */
+        /* With -ESTALE: the configuration to which the cluster has switched; NULL if the error has another cause. */
+        const Config *in_force;
+        /* The value of store_doubt() if a failed COMMIT may have succeeded, or else 0. The batch is retried anyway,
+         * and this value keeps the retry from applying anything twice. */
+        int64_t doubt;
         BatchCounts figures_in_doubt;
-        bool calls_ran; /* also when the rest could not be stored: they read, or say themselves what they could not do
-                         */
-        int store_failure; /* of store_failure(): the process has to leave, even if this batch is good */
-        bool is_low;       /* the disk is so full that no further answer should come */
+        /* The calls were run. They run even if the transaction failed, because they only read or report their own
+         * errors. */
+        bool calls_ran;
+        /* The value of store_failure(). If it is not 0, the process must exit even if this batch was committed. */
+        int store_failure;
+        bool is_low;       /* The disk is so full that consumption must pause. */
         Delivery *deliveries;   /* to be sent now, in order */
         size_t delivery_count;
         int64_t delivery_bytes;
-        Withdrawal *withdrawals; /* before anything else is sent */
+        Withdrawal *withdrawals; /* Apply these before sending any delivery. */
         size_t withdrawal_count, withdrawal_capacity;
-        bool recalls;           /* all that waits in a lane goes back to the store: another instance may have sent it */
-        bool has_forgotten;     /* a customer: lists and thanks that wait in a lane may name them, and have to be made anew */
-        DeadLetterRow *letters; /* to be written to the topic */
+        /* All deliveries queued on the event loop must return to the database, because another instance may have
+         * sent them. */
+        bool recalls;
+        bool has_forgotten;     /* A customer was erased. Queued lists and thank-you requests may name them, and must be rebuilt. */
+        DeadLetterRow *letters; /* dead letters to write to the dead-letter topic */
         size_t letter_count;
         DoubtNews clock_news;
-        Doubt clock;        /* as it is now */
-        int64_t cases_held; /* whose ladder waits for the end of the doubt; -1: not counted this time */
+        Doubt clock;        /* the clock guard's current state */
+        int64_t cases_held; /* the number of cases whose escalation waits until the clock is trusted; -1: not counted */
         WallTime wake_at;   /* when something is due next */
-        bool has_more;      /* more was due than one turn takes: come again at once */
+        bool has_more;      /* More work was due than fits one transaction, so the next must follow at once. */
         BatchCounts figures;
-        bool holds_up; /* other instances: the next one should be smaller */
+        bool holds_up; /* This transaction kept other instances waiting, so the next batch should be smaller. */
         Span commit_took;
 } BatchResult;
 
@@ -245,26 +260,25 @@ typedef struct Batch Batch;
 struct Batch {
         Arena *arena;
         Config *config;
-        WallTime now;         /* sampled once, when the turn starts */
-        MonoTime boot;        /* with it; 0: nobody asks whether it may be believed */
-        int64_t boot_id;      /* of which boot; 0: not known */
-        bool is_synchronised; /* likewise */
+        WallTime now;         /* sampled once, when the writer starts the batch */
+        MonoTime boot;        /* the time since boot, sampled with `now`; 0 disables the clock guard */
+        int64_t boot_id;      /* identifies the machine's current boot; 0: unknown */
+        bool is_synchronised; /* The kernel reports that the clock is synchronised. */
         OffsetMove *moves;
         size_t move_count, move_capacity;
-        TallySet tallies; /* of the records that these cover and that are no inputs */
-        ScoreList scores; /* of all responses that these cover */
+        TallySet tallies; /* the tallies of the records that `moves` covers and that are not among the inputs */
+        ScoreList scores; /* the scores of all responses that `moves` covers */
         bool is_behind;   /* Kafka may have records of yesterday that are not read yet */
-        int64_t published; /* events up to this one are in Kafka by now; 0: no more than before */
+        int64_t published; /* the last event that was published to Kafka; 0: no progress */
         Input *inputs;
         size_t input_count, input_capacity;
         size_t answer_count;
-        size_t deliveries_wanted; /* how many the outbox has room for ... */
-        int64_t bytes_wanted;  /* ... and how much of what is not in memory yet */
-        bool wants_poll;  /* ask the database what is due */
-        bool wants_probe; /* likewise, and check the database and its disk */
-        bool is_played; /* in a rehearsal: what only people would read is left out, of messages, trails and acts */
-        bool is_urgent; /* what people do and ask, while the rest waits for the store: nothing that is due is looked for
-                         */
+        size_t deliveries_wanted; /* the most deliveries that the batch may hand to the event loop */
+        int64_t bytes_wanted;  /* the most bytes that deliveries loaded from the database may take */
+        bool wants_poll;  /* Query the database for due work. */
+        bool wants_probe; /* Query for due work, and also check the database and its disk. */
+        bool is_played; /* The batch is simulated, so messages, trails and actions omit the text that only people would read. */
+        bool is_urgent; /* The batch has only actions and calls, which overtake a failed batch. It runs no timed work. */
         Presence presence;
         BatchResult result;
 };
@@ -274,21 +288,25 @@ Batch *batch_free(Batch *batch);
 DEFINE_CLEANUP(Batch, batch_free)
 
 Input *batch_add(Batch *batch, InputKind kind);
-/* Does it stand and fall with the offsets? What is judged again from a dead letter does not. */
+/* Returns whether the input comes from a Kafka record that the batch's offsets cover, so that both are committed or
+ * discarded together. That is not so for a replayed dead letter or a record that is read a second time. */
 bool input_is_of_log(const Input *input);
-/* The first count inputs stay. */
+/* Truncates the batch to its first `count` inputs. */
 void batch_cut(Batch *batch, size_t count);
-/* It is decided by another configuration. Its records have been forgotten. */
+/* Switches the batch to another configuration. Responses that are still in the batch keep a reference to the
+ * configuration that classified them. */
 void batch_reconfigure(Batch *batch, const Config *config);
-bool batch_has_moved(const Batch *batch); /* how far Kafka was read, or written */
+/* Returns whether the batch has Kafka progress to store: offsets, their counts, or published events. */
+bool batch_has_moved(const Batch *batch);
 bool batch_is_empty(const Batch *batch);
-size_t batch_room(const Batch *batch); /* deliveries that it may still hand out */
+size_t batch_room(const Batch *batch); /* Returns how many more deliveries the batch may hand out. */
 void batch_withdraw(Batch *batch, Withdrawal withdrawal);
+/* Returns whether one of the batch's withdrawals covers the delivery or, for a list, an entry that it shows. */
 bool batch_withdraws(const Batch *batch, const Delivery *d);
-/* An answer, not an error: 0. */
+/* Refuses the action by setting act->reason. Returns 0, because a refusal is not an error. */
 int act_refuse(const Batch *batch, Act *act, const char *format, ...) PRINTF_LIKE(3, 4);
 
-/* Refuses it because of one parameter. Returns 0. */
+/* Refuses the action because one parameter is invalid. Returns 0. */
 static inline int act_reject(Act *act, const char *parameter, const char *problem)
 {
         act->invalid = parameter;

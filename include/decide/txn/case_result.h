@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 typedef enum CaseResultKind {
-        CASE_RESULT_NONE,      /* The response is not flagged, and is no version of a stored one. */
+        CASE_RESULT_NONE,      /* The response is not flagged, and does not edit a stored one. */
         CASE_RESULT_OPENED,    /* It opened a new case. */
         CASE_RESULT_JOINED,    /* It was added to the customer's case. */
         CASE_RESULT_REOPENED,  /* It reopened the customer's contacted or closed case. */

@@ -1,12 +1,13 @@
-/* case_view.h - a case's customer and response, as pages, exports, messages and sync show them. Merged when read:
- *   ID, time, comment          from the newest response or complaint
- *   other survey fields        together, from the newest survey response
- *   contact details, language  their last known values for that person, with corrections
- *   account, value             the first known account, and its latest value
- * Errors:  those of the store. */
+/* case_view.h - merges a case's responses into the single Response that pages, exports, messages and CRM sync show.
+ * The result is not stored. Its fields come from:
+ *   ID, time, comment          the newest response or complaint
+ *   other survey fields        the newest survey response, all from the same one
+ *   contact details, language  the last known values for the same person, with corrections
+ *   account, value             the first known account, and that account's latest value
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "txn/subject.h"
 
-/* 1: loaded. 0: the case has no response, and all fields are unknown. */
+/* Returns 1, or 0 if the case has no response, in which case all fields of *ret are unknown. */
 int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret) MUST_CHECK;

@@ -1,4 +1,5 @@
-/* job_tbl.h - all periodic work, in the order in which a transaction runs it: id, and its JobType, mostly in daemon/decide/jobs/. */
+/* job_tbl.h - lists all periodic jobs, in the order in which a transaction runs them. Each row has a job's ID and
+ * its JobType, which is usually defined in daemon/decide/jobs/. */
 #pragma once
 
 #define JOBS(X)                                 \

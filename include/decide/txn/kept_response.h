@@ -13,14 +13,16 @@ typedef enum ReviewEffect {
 } ReviewEffect;
 
 typedef struct KeptResponse {
-        Arena *memory; /* It holds all of this, and later the deliveries. NULL: the response was not kept. */
+        Arena *memory; /* The arena of this response, and later of its deliveries. NULL: the response was not kept. */
         ArenaMark end; /* A failed transaction rewinds the memory to this mark. */
         Response *response;
 
         /* These come from the classification. */
         const Rule *rule;  /* The rule that flagged the response, or NULL if it is kept for another reason. */
         Text rules_trail;  /* A JSON array of the rules that were tried. */
-        bool is_too_old;   /* It was older than max_age when it was read. The writer excuses a wait in Kafka: cases/age.h. */
+        /* The response was older than max_age when it was read. The writer may discount the time spent in Kafka: see
+         * cases/age.h. */
+        bool is_too_old;
         TallyList tallies; /* The daily counts to which it adds, if the writer finds that it is new. */
 
         /* These are the other reasons to keep a response. */
@@ -28,7 +30,7 @@ typedef struct KeptResponse {
         bool is_promoter;      /* The customer is to be thanked. */
         bool declines_contact; /* The customer asks for no contact, and an overriding rule honours that. */
         bool has_left;         /* The rule pilot.left says that the customer has left. */
-        bool may_be_second;    /* The customer may have had a case lately, whose second score this would be. */
+        bool may_be_second;    /* The customer may have had a recent case, for which this response would be the follow-up score. */
 
         /* The intake adds how the record arrived. */
         WallTime arrived_at; /* The earliest time at which it can have reached Kafka. Unset if unknown, and in a replay. */

@@ -5,7 +5,8 @@
 
 #define CHOICE_BULK "reassigned together with other cases" /* stored at the start of CaseEvent.choice */
 
-/* 1 if a bulk reassignment caused this notification. c may be NULL. */
+/* Returns 1 if a bulk reassignment caused this notification, 0 if not, or a negative errno. c may be NULL. */
 int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row) MUST_CHECK;
-/* Sets s->handover for the new owner's alert: who passed the case on and why, in the recipient's language. */
+/* Calls situation_describe(). For a new assignee, also lists the case's appointments and commitments, and sets
+ * s->handover to who passed the case on and why, in the recipient's language. */
 int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row) MUST_CHECK;

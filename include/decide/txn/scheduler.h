@@ -12,7 +12,7 @@
 typedef enum JobId { JOBS(JOB_ID) JOB_MAX } JobId;
 
 typedef enum JobPhase {
-        JOB_PHASE_TIMERS, /* last */
+        JOB_PHASE_TIMERS, /* after the two other phases; the default */
         JOB_PHASE_BEFORE_INPUTS,
         JOB_PHASE_AFTER_INPUTS,
 } JobPhase;
@@ -20,14 +20,15 @@ typedef enum JobPhase {
 typedef struct JobType {
         JobPhase phase;
         bool needs_clock;   /* pauses while the clock is in doubt */
-        size_t state_bytes; /* starts zeroed; records progress, so losing it can only repeat work */
-        unsigned resets_on; /* Stale: resets the state and makes the job run */
-        /* Only reads, possibly outside a transaction. *ret starts as WALL_NEVER. */
+        size_t state_bytes; /* The size of the job's state, which starts zeroed. Losing the state may only repeat work. */
+        unsigned resets_on; /* the Stale bits that reset the job's state and make it run */
+        /* Sets *ret, which starts as WALL_NEVER, to the job's next due time. It may only read, and may be called
+         * outside a transaction. */
         int (*next_due)(Txn *tx, void *state, WallTime *ret);
         /* Does a bounded amount of work. May be called when nothing is due. */
         int (*run)(Txn *tx, void *state);
-        void (*reset)(void *state, const Session *session, unsigned stale); /* NULL: the state is zeroed */
-        void (*done)(void *state);                                          /* frees what it holds; may be NULL */
+        void (*reset)(void *state, const Session *session, unsigned stale); /* If NULL, a reset zeroes the state. */
+        void (*done)(void *state);                                          /* Frees what the state holds. May be NULL. */
 } JobType;
 
 #define JOB_DECLARE(id, type) extern const JobType type;
@@ -44,4 +45,4 @@ WallTime scheduler_wake_at(const Scheduler *s);
 void scheduler_hint(Scheduler *s, JobId job, WallTime at);
 void scheduler_discard_hint(Scheduler *s, JobId job);
 void scheduler_invalidate(Scheduler *s, unsigned stale);
-void *job_state(const Session *session, JobId job); /* for the job's own file, which alone knows the type */
+void *job_state(const Session *session, JobId job); /* Returns the job's state. Only the job's own file knows the state's type. */

@@ -1,10 +1,10 @@
-/* situation.h - what a notification says about the present: what the customer has written or wished for, and the planned
- * call. Read from the case's events when the notification is sent. */
+/* situation.h - adds the case's current situation to a notification: what the customer has written or asked for, and
+ * the planned call. It is read from the case's events when the notification is sent. */
 #pragma once
 
 #include "txn/subject.h"
 
-enum { NOTE_QUOTE_CHARACTERS = 200 }; /* of a customer's message, in the stored note of its notification */
+enum { NOTE_QUOTE_CHARACTERS = 200 }; /* the most characters of a customer's message that the notification's stored note quotes */
 
 #define NO_CONTACT_NOTE PHRASE("In a later response, the customer asked not to be contacted.")
 
@@ -15,9 +15,11 @@ static inline bool event_declines_contact(const CaseEvent *e)
 
 #define NOTE_HIDDEN_FROM_TEAM PHRASE("(The note is not shown in this channel. Please ask its author.)")
 
-/* Sets s->occasion and both forms of the next steps; recipient_quoting() chooses between them. c may be NULL. */
+/* Sets s->occasion, and the next steps both with and without quotes from the customer; recipient_quoting() chooses
+ * between them. c may be NULL. */
 int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call) MUST_CHECK;
-void situation_add(Subject *s, Text sentence); /* to both forms of the next steps */
+void situation_add(Subject *s, Text sentence); /* Appends the sentence to both s->next_steps and s->unquoted_next_steps. */
 
-/* The case's other complaints since it was last opened, the oldest first: their time, score and comment. */
+/* Builds a table of the case's earlier responses since it was last opened, oldest first, each with its time, score
+ * and comment. */
 int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena, FactTable *ret) MUST_CHECK;

@@ -33,7 +33,8 @@ static void field_fill(Response *view, const Response *from, FieldId field)
                 view->values[field] = from->values[field];
 }
 
-/* The complaint keeps the name of its source, but needs the survey's scales and labels. */
+/* Fills the unknown fields of a complaint's view from the newest survey response. The view keeps its source's name,
+ * but takes the scales and labels of the survey's source. */
 static void survey_merge(const CaseResponses *all, Response *view)
 {
         int found = -1;
@@ -54,7 +55,9 @@ static void survey_merge(const CaseResponses *all, Response *view)
         view->source = source;
 }
 
-/* Returns whether colleagues share the case. The details of a complaint that has joined count only as its corrections. */
+/* Fills the view's unknown contact details and language from the same person's other responses. Returns whether
+ * several people share the case. A complaint that joined the case later contributes its details only through its
+ * corrections. */
 static bool person_merge(const Case *c, const CaseResponses *all, Corrections known, Response *view, Arena *scratch)
 {
         static const FieldId PERSONAL_FIELDS[] = { FIELD_NAME, FIELD_PHONE, FIELD_EMAIL, FIELD_LANGUAGE };
@@ -75,7 +78,8 @@ static bool person_merge(const Case *c, const CaseResponses *all, Corrections kn
         return is_shared;
 }
 
-/* If no response names the case's account, as after an edit, the first one that is named takes its place. */
+/* Sets the view's account. If no response names the case's account any more, as after an edit, the first account
+ * that is named is used. */
 static int account_merge(Store *store, const Case *c, const CaseResponses *all, Response *view, Arena *scratch)
 {
         Text name = TEXT_NONE;
@@ -88,7 +92,8 @@ static int account_merge(Store *store, const Case *c, const CaseResponses *all, 
         return r;
 }
 
-/* A response that names no account counts as one of the case's. Zero is how many systems write "unknown". */
+/* Sets the view's field to the account's latest value. A response without an account counts for the case's account.
+ * Zero does not replace a positive value, because many systems write it for "unknown". */
 static void value_merge(const Case *c, const CaseResponses *all, FieldId field, Response *view, Arena *scratch)
 {
         const int64_t account = response_account(view, scratch);
@@ -106,7 +111,8 @@ static void value_merge(const Case *c, const CaseResponses *all, FieldId field, 
         view->values[field] = latest;
 }
 
-/* 1: colleagues share the case. */
+/* Merges the case's other responses into the view. Returns 1 if several people share the case, 0 if not, or a
+ * negative errno. */
 static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *view)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
@@ -132,7 +138,8 @@ int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret)
         if (r < 0 && r != -ENOENT)
                 return r;
         response_restore(tx, &row, arena, ret);
-        if (r < 0 || case_is_forgotten(c)) /* earlier responses and corrections are erased after the newest */
+        /* An erasure clears the newest response first, so older data may still be there. */
+        if (r < 0 || case_is_forgotten(c))
                 return r >= 0;
         CLEANUP(arena_freep) Arena *scratch = c->is_corrected ? arena_new(4096) : NULL;
         Corrections known;

@@ -47,7 +47,8 @@ const Correction *correction_latest(const EventRow *newest, int count, ContactDe
         return NULL;
 }
 
-/* Has one of the corrections replaced this value, or was it given by one that is outdated? */
+/* Returns whether the value is the old or the new value of any correction, so that the latest correction supersedes
+ * it. */
 static bool is_replaced(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch)
 {
         for (int i = 0; i < count; i++) {
@@ -60,7 +61,8 @@ static bool is_replaced(const EventRow *newest, int count, ContactDetail detail,
         return false;
 }
 
-/* Is the correction newer than the last survey response? One that is only just joining the case has no event yet. */
+/* Returns whether the correction is newer than both the last survey response and r. A response that is only now
+ * joining the case has no event yet, and counts as newer than the correction. */
 static bool is_corrected_since(Corrections known, const Correction *correction, const Response *r)
 {
         const EventRow *row = known.newest, *end = row + known.count;
@@ -92,7 +94,8 @@ void contact_details_apply(Corrections known, bool is_shared, Response *r, Arena
         }
 }
 
-/* Only by a correction of this very value: another one may concern a colleague. */
+/* Returns the response's detail after correction. Only a correction of exactly this value applies, because another
+ * may concern a colleague of the customer. */
 static Text detail_corrected(Corrections known, Response *r, ContactDetail detail, Arena *scratch)
 {
         const Text own = response_text(r, DETAILS[detail]);
@@ -125,7 +128,8 @@ Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena 
         return has_emails ? TRUTH_TRUE : TRUTH_UNKNOWN;
 }
 
-/* Every complaint has a name, perhaps a caller's or a short form. So the name comes last, and changes only with an address. */
+/* Every complaint has a name, which may be a short form or that of another caller. So the name is compared last, and
+ * a known name changes only if the phone number or email address does too. */
 void contact_details_correct(Response *entered, Response *r, CaseEvent *event)
 {
         static const ContactDetail ORDER[] = { DETAIL_PHONE, DETAIL_EMAIL, DETAIL_NAME };
@@ -163,7 +167,8 @@ int contact_details_inherit(Store *store, int64_t earlier_case, Response *r, Cor
 
 /* ---- bounces ----------------------------------------------------------------------------------------------------- */
 
-/* Up to release 0.2.0 an attempt did not say which value had bounced; it counts until a correction or response. */
+/* Attempts stored by release 0.2.0 or earlier do not say which value bounced. Such a bounce counts until the next
+ * correction or response. */
 bool detail_is_dead(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch)
 {
         bool may_have_changed = false;

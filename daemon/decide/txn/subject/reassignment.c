@@ -7,7 +7,7 @@
 #include "txn/situation.h"
 
 enum {
-        EVENTS_MAX = 32, /* the newest of a case */
+        EVENTS_MAX = 32, /* how many of a case's newest events are searched */
         NOTE_CHARACTERS = 200,
         STEP_CHARACTERS = 80,
         NEXT_STEPS_MAX = 3
@@ -28,7 +28,8 @@ static bool is_to_new_keeper(const Delivery *row)
         return row->message == MESSAGE_COMMITMENT || row->message == MESSAGE_APPOINTMENT;
 }
 
-/* 1 if this notification follows from a hand-over, of the case or of a leaver's commitment. */
+/* Returns 1 and sets *ret to the event if the notification results from a reassignment, either of the case or of the
+ * commitment of somebody who has left. Otherwise returns 0 or a negative errno. */
 static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const CaseEvent **ret)
 {
         EventRow *events;
@@ -45,7 +46,8 @@ static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const 
         return MIN_OF(count, 0);
 }
 
-/* A program that reads a webhook gets the cases of an absence one by one, as it gets their alerts. */
+/* Reassignments that the roster causes count as bulk only on channels that people read. A webhook's receiver gets
+ * them one by one, like alerts. */
 int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
 {
         const CaseEvent *event;
@@ -65,7 +67,7 @@ static bool takes_notes(const Txn *tx, const Delivery *row)
         return !channel || !channel->is_team;
 }
 
-/* The sentence for one appointment or commitment; absent: the notification's title says it all. */
+/* Sets *ret to the sentence that describes one appointment or commitment. */
 static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, bool with_note, Text *ret)
 {
         EventRow *row = NULL;
@@ -117,7 +119,7 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
         if (r > 0 && event->kind == EVENT_DUE)
                 s->handover = wording_cover(s->memory, &tx->config->roster, reader, event->cover, tx->now);
         if (r <= 0 || event->cover.why != COVER_NONE ||
-            text_equal(event->by, reader->id)) /* cover has its own wording */
+            text_equal(event->by, reader->id)) /* A substitution has its own wording. */
                 return MIN_OF(r, 0);
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
         Text note = outside_words(tx->arena, event->note, NOTE_CHARACTERS);

@@ -89,7 +89,8 @@ static const char *wish_phrase(const CaseEvent *e, bool has_words)
                          : PHRASE("The customer says the problem is not resolved.");
 }
 
-/* For a reader who may not see the customer's words. NULL: nothing is left to say. */
+/* Returns the phrase for a recipient who may not see the customer's words, or NULL if there is nothing to say
+ * without them. */
 static const char *unquoted_wish_phrase(const CaseEvent *e, bool awaits_answer)
 {
         if (wall_is_set(e->due_at) || e->kind == EVENT_REJECT)
@@ -97,8 +98,8 @@ static const char *unquoted_wish_phrase(const CaseEvent *e, bool awaits_answer)
         return awaits_answer ? PHRASE("The customer is waiting for a reply.") : NULL;
 }
 
-/* The last thing that the customer has written since the case was opened, or that awaits an answer, and any wish for no
- * contact after that. */
+/* Adds the customer's last message to the next steps, if it came after the case was opened or still awaits a reply.
+ * Also mentions any later wish not to be contacted. */
 static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
 {
         const bool awaits_answer = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
@@ -119,7 +120,8 @@ static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *read
         }
 }
 
-/* Otherwise a reminder or an escalation would read as if nobody had ever called. */
+/* Says that the case was reopened because the customer denied that it is resolved. Without this, a reminder or an
+ * escalation would read as if nobody had ever called. */
 static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
 {
         int i = 0;
@@ -127,7 +129,7 @@ static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader
                              events_is_undone(newest, i)))
                 i++;
         if (i >= count || newest[i].event.kind != EVENT_REJECT ||
-            newest[i].event.wants_answer) /* see wish_describe() */
+            newest[i].event.wants_answer) /* wish_describe() covers a rejection with a message. */
                 return;
         sentence_add(tx, s, reader, PHRASE("Reopened %when% because the customer says the problem is not resolved."),
                      newest[i].event.at);
@@ -135,7 +137,8 @@ static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader
                 sentence_add(tx, s, reader, PHRASE("They were first contacted %when%."), c->first_contact_at);
 }
 
-/* Colleagues may share a customer ID, and each expects a call. Absent: it is the same person. */
+/* Returns " (name, phone or email)" for the author of r, or absent if the same person wrote the latest response.
+ * Colleagues may share a customer ID, and each of them expects a call. */
 static Text other_author(Corrections known, Response *r, Response *latest, Arena *arena)
 {
         const Text name = response_text(r, FIELD_NAME);
@@ -198,17 +201,19 @@ int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena
         return 0;
 }
 
-/* The first reminders of a flood must not cost a query each. A wish that the owner has read takes four events: the opening,
- * the wish, the owner's action, and the one that causes this notification. */
+/* Returns whether the customer may have written, without a query, which would be too costly for each reminder in a
+ * flood. A message that the owner has read implies four events: the opening, the message, the owner's action, and
+ * the cause of this notification. */
 static bool may_have_wish(const Case *c)
 {
         return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->sequence >= 4;
 }
 
-/* Adds what the customer has written or said, and whether their reply to the closing question needs a mark. */
+/* Adds the customer's last message or rejection, and notes whether staff still have to say what the reply to "Is it
+ * resolved?" meant. */
 static int customer_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
 {
-        const bool is_quoted = s->occasion.is_from_customer; /* the note has their words */
+        const bool is_quoted = s->occasion.is_from_customer; /* The note already quotes the customer. */
         const bool shows_wish = !is_quoted && may_have_wish(c);
         const bool shows_no = !is_quoted && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS;
         const bool may_await_mark = c->state == CASE_CLOSED && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
