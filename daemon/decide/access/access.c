@@ -1,6 +1,6 @@
 #include "access/access.h"
 
-static bool leads(Party party, const Leaders *leaders)
+static bool party_is_led_by(Party party, const Leaders *leaders)
 {
         return party_is_somebody(party) && (text_is_among(party_manager(party), leaders->ids, leaders->count) ||
                                             text_is_among(party_director(party), leaders->ids, leaders->count));
@@ -11,9 +11,9 @@ static bool is_manager(const Roster *roster, Text id)
         const Leaders leader = LEADER(id);
         bool found = false;
         for (size_t i = 0; i < roster->person_count && !found; i++)
-                found = leads((Party){ .person = &roster->persons[i] }, &leader);
+                found = party_is_led_by((Party){ .person = &roster->persons[i] }, &leader);
         for (size_t i = 0; i < roster->group_count && !found; i++)
-                found = leads((Party){ .group = &roster->groups[i] }, &leader);
+                found = party_is_led_by((Party){ .group = &roster->groups[i] }, &leader);
         return found;
 }
 
@@ -95,7 +95,7 @@ bool principal_may_record(const Principal *p, EventKind kind)
                 kind == EVENT_CONFIRM /* stands for every kind of mark: see cases/mark.h */);
 }
 
-static AccessLevel owner_level(const Principal *p, Text owner)
+static AccessLevel access_level_for_owner(const Principal *p, Text owner)
 {
         if (principal_owns(p, owner))
                 return ACCESS_FULL;
@@ -105,7 +105,7 @@ static AccessLevel owner_level(const Principal *p, Text owner)
         if (!party_is_somebody(party))
                 party.person = roster_person_last(&p->config->roster, owner, p->now);
         /* The catch-all owner may be asked to call any customer, so nothing is hidden from them. */
-        return p->is_catch_all || leads(party, &p->teams) ? ACCESS_FULL : ACCESS_PARTIAL;
+        return p->is_catch_all || party_is_led_by(party, &p->teams) ? ACCESS_FULL : ACCESS_PARTIAL;
 }
 
 static bool is_in_territory(const Principal *p, const Case *c)
@@ -114,7 +114,7 @@ static bool is_in_territory(const Principal *p, const Case *c)
                text_equal(c->territory, roster_canonical_territory(&p->config->roster, p->territory));
 }
 
-static AccessLevel case_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_case(const Principal *p, const Case *c)
 {
         if (!c)
                 return p->person.data || p->territory.data ? ACCESS_PARTIAL : ACCESS_FULL;
@@ -126,34 +126,34 @@ static AccessLevel case_level(const Principal *p, const Case *c)
         /* Whoever must reply to the customer, in place of an absent or former owner, sees everything. */
         if (reply && principal_owns(p, reply->who))
                 return ACCESS_FULL;
-        const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : owner_level(p, c->owner);
+        const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : access_level_for_owner(p, c->owner);
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;
 }
 
-static AccessLevel reading_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_reading(const Principal *p, const Case *c)
 {
         return p->is_case_reader && c && !c->is_drill && !case_mode_tells_nobody(c->mode) ? ACCESS_FULL
-                                                                                          : case_level(p, c);
+                                                                                          : access_level_for_case(p, c);
 }
 
-static AccessLevel commitment_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_commitments(const Principal *p, const Case *c)
 {
-        const AccessLevel level = case_level(p, c);
+        const AccessLevel level = access_level_for_case(p, c);
         for (size_t i = 0; level == ACCESS_NONE && !p->territory.data && !c->is_drill && i < c->follow_ups.count; i++)
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT &&
-                    owner_level(p, c->follow_ups.items[i].who) != ACCESS_NONE)
+                    access_level_for_owner(p, c->follow_ups.items[i].who) != ACCESS_NONE)
                         return ACCESS_PARTIAL;
         return level;
 }
 
-static AccessLevel comment_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_comment(const Principal *p, const Case *c)
 {
         if (!p->is_manager && !p->is_feedback_reader && !p->is_case_reader && !p->has_counted_cases &&
             !(p->is_operator && p->is_catch_all))
                 return ACCESS_NONE;
         if (!c)
                 return ACCESS_PARTIAL;
-        if (reading_level(p, c) == ACCESS_FULL)
+        if (access_level_for_reading(p, c) == ACCESS_FULL)
                 return ACCESS_FULL;
         const bool is_theirs =
                 !case_mode_tells_nobody(c->mode) &&
@@ -161,14 +161,14 @@ static AccessLevel comment_level(const Principal *p, const Case *c)
         return (p->is_feedback_reader || is_theirs) && !c->is_drill ? ACCESS_PARTIAL : ACCESS_NONE;
 }
 
-static AccessLevel report_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_reports(const Principal *p, const Case *c)
 {
-        if (case_level(p, NULL) == ACCESS_FULL || p->is_operator || p->is_report_reader)
+        if (access_level_for_case(p, NULL) == ACCESS_FULL || p->is_operator || p->is_report_reader)
                 return ACCESS_FULL;
         return (c ? principal_supervises(p, c->owner) : p->is_manager) ? ACCESS_PARTIAL : ACCESS_NONE;
 }
 
-static AccessLevel absence_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_absence(const Principal *p, const Case *c)
 {
         if (p->kind != PRINCIPAL_PERSON)
                 return ACCESS_NONE;
@@ -176,9 +176,9 @@ static AccessLevel absence_level(const Principal *p, const Case *c)
                                                                                           : ACCESS_NONE;
 }
 
-static AccessLevel improvement_level(const Principal *p, const Case *c)
+static AccessLevel access_level_for_improvement(const Principal *p, const Case *c)
 {
-        const AccessLevel level = report_level(p, c);
+        const AccessLevel level = access_level_for_reports(p, c);
         const bool is_owner = p->person.data && !p->territory.data && (!c || principal_owns(p, c->owner));
         return level == ACCESS_NONE && is_owner ? ACCESS_PARTIAL : level;
 }
@@ -192,7 +192,7 @@ static bool has_own_commitment(const Principal *p, const Case *c)
         return false;
 }
 
-static AccessLevel team_level(const Principal *p, Operation operation, const Case *c)
+static AccessLevel access_level_for_team_link(const Principal *p, Operation operation, const Case *c)
 {
         const bool may_act = operation == OPERATION_ACT || (operation == OPERATION_AMEND && !p->is_summary) ||
                              (operation == OPERATION_SETTLE && (!p->is_summary || !c || has_own_commitment(p, c)));
@@ -210,31 +210,32 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
         if (p->kind == PRINCIPAL_ADMINISTRATOR)
                 return ACCESS_FULL;
         if (p->kind == PRINCIPAL_TEAM)
-                return team_level(p, operation, c);
+                return access_level_for_team_link(p, operation, c);
         switch (operation) {
         case OPERATION_READ_CASES:
-                return reading_level(p, c);
+                return access_level_for_reading(p, c);
         case OPERATION_ACT:
-                return p->scope == API_READ ? ACCESS_NONE : case_level(p, c);
+                return p->scope == API_READ ? ACCESS_NONE : access_level_for_case(p, c);
         case OPERATION_OPEN_CASE:
                 return p->scope == API_READ || (c && !is_in_territory(p, c)) ? ACCESS_NONE : ACCESS_FULL;
         case OPERATION_SETTLE:
-                return p->scope == API_READ ? ACCESS_NONE : commitment_level(p, c);
+                return p->scope == API_READ ? ACCESS_NONE : access_level_for_commitments(p, c);
         case OPERATION_AMEND:
                 if (c && p->is_delegate && c->number == p->linked_case)
-                        return case_level(p, c);
-                return p->scope == API_READ || (c && owner_level(p, c->owner) == ACCESS_NONE) ? ACCESS_NONE
-                                                                                              : case_level(p, c);
+                        return access_level_for_case(p, c);
+                return p->scope == API_READ || (c && access_level_for_owner(p, c->owner) == ACCESS_NONE)
+                               ? ACCESS_NONE
+                               : access_level_for_case(p, c);
         case OPERATION_READ_COMMENTS:
-                return comment_level(p, c);
+                return access_level_for_comment(p, c);
         case OPERATION_READ_REPORTS:
-                return report_level(p, c);
+                return access_level_for_reports(p, c);
         case OPERATION_RECORD_ABSENCE:
-                return absence_level(p, c);
+                return access_level_for_absence(p, c);
         case OPERATION_READ_IMPROVEMENTS:
-                return p->is_manager ? ACCESS_FULL : improvement_level(p, c);
+                return p->is_manager ? ACCESS_FULL : access_level_for_improvement(p, c);
         case OPERATION_EDIT_IMPROVEMENTS:
-                return p->scope == API_READ ? ACCESS_NONE : improvement_level(p, c);
+                return p->scope == API_READ ? ACCESS_NONE : access_level_for_improvement(p, c);
         case OPERATION_UNSET:
         case OPERATION_ADMINISTER:
                 break;

@@ -33,7 +33,7 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
 }
 
 /* Returns whether `person` is `other`, or stands in for `other` during an absence or a day off. */
-static bool acts_for(const Subject *s, Text person, Text other)
+static bool is_or_stands_in_for(const Subject *s, Text person, Text other)
 {
         const Staff staff = ladder_staff(&s->scene);
         const Party party = roster_party(staff.roster, other, staff.now);
@@ -47,15 +47,15 @@ static bool acts_for(const Subject *s, Text person, Text other)
         return party_is_somebody(found) && (text_equal(party_id(found), person) || group_has(found.group, person));
 }
 
-static bool keeps_follow_up(const Subject *s, Text person, const FollowUp *f)
+static bool is_responsible_for_follow_up(const Subject *s, Text person, const FollowUp *f)
 {
-        return acts_for(s, person, f->who) || group_has(roster_group(s->scene.roster, f->who), person);
+        return is_or_stands_in_for(s, person, f->who) || group_has(roster_group(s->scene.roster, f->who), person);
 }
 
 static bool has_follow_up(const Subject *s, Text person)
 {
         for (size_t i = 0; i < s->c.follow_ups.count; i++)
-                if (keeps_follow_up(s, person, &s->c.follow_ups.items[i]))
+                if (is_responsible_for_follow_up(s, person, &s->c.follow_ups.items[i]))
                         return true;
         return false;
 }
@@ -63,7 +63,7 @@ static bool has_follow_up(const Subject *s, Text person)
 bool access_has_to_answer(const Subject *s, Text person)
 {
         const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
-        return reply && keeps_follow_up(s, person, reply);
+        return reply && is_responsible_for_follow_up(s, person, reply);
 }
 
 RecipientKind access_role(const Subject *s, Text person)
@@ -74,13 +74,14 @@ RecipientKind access_role(const Subject *s, Text person)
                 RecipientKind role;
         } roles[] = {
                 { text_equal(party_id(owner), person) || group_has(owner.group, person), RECIPIENT_OWNER },
-                { acts_for(s, person, roster_manager(s->scene.roster, owner, s->scene.now)), RECIPIENT_MANAGER },
-                { acts_for(s, person, party_director(owner)), RECIPIENT_DIRECTOR },
+                { is_or_stands_in_for(s, person, roster_manager(s->scene.roster, owner, s->scene.now)),
+                  RECIPIENT_MANAGER },
+                { is_or_stands_in_for(s, person, party_director(owner)), RECIPIENT_DIRECTOR },
                 { owner.person && text_equal(owner.person->delegate, person), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), person) || group_has(catch_all.group, person), RECIPIENT_CATCH_ALL },
                 { has_follow_up(s, person), RECIPIENT_PERSON },
                 /* This holds even after the substitute has replied to the customer. */
-                { acts_for(s, person, s->c.owner), RECIPIENT_DELEGATE },
+                { is_or_stands_in_for(s, person, s->c.owner), RECIPIENT_DELEGATE },
         };
         for (size_t i = 0; i < COUNT_OF(roles); i++)
                 if (roles[i].holds)
@@ -122,7 +123,7 @@ int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *re
 }
 
 /* Returns the sequence of the person's newest notification whose link is still valid, or -ENOENT if they have none. */
-static int notified_sequence(Store *store, const Principal *p, int64_t number, Arena *arena)
+static int last_notification_sequence(Store *store, const Principal *p, int64_t number, Arena *arena)
 {
         Delivery *rows;
         const int count =
@@ -136,7 +137,7 @@ static int notified_sequence(Store *store, const Principal *p, int64_t number, A
 
 /* Returns 0 if the person has ever owned the case or acted on it, and so may learn who has it now; otherwise
  * -ENOENT. */
-static int former_sequence(Store *store, const Principal *p, int64_t number, Arena *arena)
+static int past_involvement_check(Store *store, const Principal *p, int64_t number, Arena *arena)
 {
         EventRow *events;
         const int count = store_events(store, number, PAGE_ALL, arena, &events);
@@ -161,15 +162,15 @@ int access_own_sequence(Session *session, const Principal *p, int64_t number, Ar
             access_decide(p, OPERATION_SETTLE, &s.c) != ACCESS_NONE)
                 r = s.c.sequence;
         else
-                r = notified_sequence(tx.store, p, number, arena);
+                r = last_notification_sequence(tx.store, p, number, arena);
         if (r == -ENOENT)
-                r = p->is_case_reader && !s.c.is_drill ? 0 : former_sequence(tx.store, p, number, arena);
+                r = p->is_case_reader && !s.c.is_drill ? 0 : past_involvement_check(tx.store, p, number, arena);
         if (r >= 0)
                 *ret = r;
         return MIN_OF(r, 0);
 }
 
-static bool steps_ask(StepList steps, Text person, WallTime at)
+static bool steps_ask_person_to_act(StepList steps, Text person, WallTime at)
 {
         for (const Step *s = steps.items; s && s < steps.items + steps.count; s++)
                 if (text_equal(s->recipient, person) && s->due_at.us <= at.us &&
@@ -200,8 +201,8 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
                         is_owner = principal_owns(p, e->owner);
                 }
                 const bool is_asked = (e->kind == EVENT_REFER && principal_owns(p, e->keeper)) ||
-                                      steps_ask(e->tells, p->person, WALL_NEVER) ||
-                                      steps_ask(e->steps, p->person, e->at);
+                                      steps_ask_person_to_act(e->tells, p->person, WALL_NEVER) ||
+                                      steps_ask_person_to_act(e->steps, p->person, e->at);
                 if (is_owner || (is_asked && !text_equal(e->by, p->person)))
                         *ret = INT32_MAX;
         }
@@ -232,7 +233,7 @@ static bool channel_has_owner(const Channel *channel, const Roster *roster, Text
         return channel_has_person(channel, party.person);
 }
 
-static int team_narrow(const Txn *tx, const Link *link, Subject *s, Principal *p)
+static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, Principal *p)
 {
         const Roster *roster = &tx->config->roster;
         const Channel *channel = config_channel(tx->config, link->team);
@@ -262,7 +263,7 @@ int access_team_narrow(Session *session, const Link *link, Arena *arena, Princip
         int r = subject_load(&tx, link->case_number, false, &s);
         if (r < 0)
                 return r;
-        r = team_narrow(&tx, link, &s, p);
+        r = team_principal_restrict(&tx, link, &s, p);
         subject_done(&s);
         return r;
 }

@@ -68,7 +68,7 @@ static int space_check(const Config *config, Arena *arena, Text *reterr_message)
         return -ENOSPC;
 }
 
-static Text unused_name(const Config *config, WallTime now, Arena *arena)
+static Text unused_backup_path(const Config *config, WallTime now, Arena *arena)
 {
         for (time_t seconds = now.us / SPAN_SECOND.us;; seconds++) {
                 char name[64];
@@ -92,6 +92,6 @@ int rotation_prepare(const Config *config, WallTime now, Arena *arena, Text *ret
         (void)!rotation_prune(config, TEXT_NONE, arena, &(Text){ 0 });
         const int r = space_check(config, arena, reterr_message);
         if (r >= 0)
-                *ret_file = unused_name(config, now, arena);
+                *ret_file = unused_backup_path(config, now, arena);
         return r;
 }

@@ -27,7 +27,7 @@ static int responses_load(Txn *tx, const Case *c, bool is_complaint, Arena *aren
         return count;
 }
 
-static void field_fill(Response *view, const Response *from, FieldId field)
+static void field_fill_if_unknown(Response *view, const Response *from, FieldId field)
 {
         if (view->values[field].type == VALUE_UNKNOWN)
                 view->values[field] = from->values[field];
@@ -39,7 +39,7 @@ static void survey_merge(const CaseResponses *all, Response *view)
 {
         int found = -1;
         for (int i = 0; i < all->count; i++) {
-                field_fill(view, &all->items[i], FIELD_TERRITORY);
+                field_fill_if_unknown(view, &all->items[i], FIELD_TERRITORY);
                 if (!source_is_manual(all->rows[i].source) &&
                     (found < 0 || (all->rows[found].is_withdrawn && !all->rows[i].is_withdrawn)))
                         found = i;
@@ -48,7 +48,7 @@ static void survey_merge(const CaseResponses *all, Response *view)
                 return;
         for (FieldId field = FIELD_DEPARTMENT; field < view->fields->count; field++)
                 if (field != FIELD_COMMENT)
-                        field_fill(view, &all->items[found], field);
+                        field_fill_if_unknown(view, &all->items[found], field);
         Source *source = arena_new_of(view->arena, Source);
         *source = *all->items[found].source;
         source->name = view->source->name;
@@ -58,7 +58,8 @@ static void survey_merge(const CaseResponses *all, Response *view)
 /* Fills the view's unknown contact details and language from the same person's other responses. Returns whether
  * several people share the case. A complaint that joined the case later contributes its details only through its
  * corrections. */
-static bool person_merge(const Case *c, const CaseResponses *all, Corrections known, Response *view, Arena *scratch)
+static bool contact_fields_merge(const Case *c, const CaseResponses *all, Corrections known, Response *view,
+                                 Arena *scratch)
 {
         static const FieldId PERSONAL_FIELDS[] = { FIELD_NAME, FIELD_PHONE, FIELD_EMAIL, FIELD_LANGUAGE };
         const int opening = source_is_manual(c->source) ? c->responses - 1 : -1;
@@ -73,7 +74,7 @@ static bool person_merge(const Case *c, const CaseResponses *all, Corrections kn
                         const Truth is_same = contact_is_same_person(known, view, &all->items[i], scratch);
                         is_shared |= is_same == TRUTH_FALSE;
                         for (size_t f = 0; f < COUNT_OF(PERSONAL_FIELDS) && (is_same == TRUTH_TRUE || !is_shared); f++)
-                                field_fill(view, &all->items[i], PERSONAL_FIELDS[f]);
+                                field_fill_if_unknown(view, &all->items[i], PERSONAL_FIELDS[f]);
                 }
         return is_shared;
 }
@@ -94,7 +95,7 @@ static int account_merge(Store *store, const Case *c, const CaseResponses *all, 
 
 /* Sets the view's field to the account's latest value. A response without an account counts for the case's account.
  * Zero does not replace a positive value, because many systems write it for "unknown". */
-static void value_merge(const Case *c, const CaseResponses *all, FieldId field, Response *view, Arena *scratch)
+static void account_value_merge(const Case *c, const CaseResponses *all, FieldId field, Response *view, Arena *scratch)
 {
         const int64_t account = response_account(view, scratch);
         Value latest = { c->measure.value.is_known ? VALUE_NUMBER : VALUE_UNKNOWN, .number = c->measure.value.number };
@@ -125,8 +126,8 @@ static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *
         if (is_complaint)
                 survey_merge(&all, view);
         if (!tx->config->reports.is_value_per_case && view->fields->fields[value].type == FIELD_TYPE_NUMBER)
-                value_merge(c, &all, value, view, scratch);
-        const bool is_shared = person_merge(c, &all, known, view, scratch);
+                account_value_merge(c, &all, value, view, scratch);
+        const bool is_shared = contact_fields_merge(c, &all, known, view, scratch);
         response_keep(view, view->arena);
         return is_shared;
 }

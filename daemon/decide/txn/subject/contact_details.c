@@ -27,7 +27,7 @@ bool detail_equal(ContactDetail detail, Text a, Text b, Arena *scratch)
                (detail == DETAIL_PHONE && phone_contains(a, b, scratch) && phone_contains(b, a, scratch));
 }
 
-static void value_set(Response *r, ContactDetail detail, Text text)
+static void response_set_detail(Response *r, ContactDetail detail, Text text)
 {
         r->values[DETAILS[detail]] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
 }
@@ -49,7 +49,7 @@ const Correction *correction_latest(const EventRow *newest, int count, ContactDe
 
 /* Returns whether the value is the old or the new value of any correction, so that the latest correction supersedes
  * it. */
-static bool is_replaced(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch)
+static bool value_is_superseded(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch)
 {
         for (int i = 0; i < count; i++) {
                 const Correction *c = &newest[i].event.correction;
@@ -63,7 +63,7 @@ static bool is_replaced(const EventRow *newest, int count, ContactDetail detail,
 
 /* Returns whether the correction is newer than both the last survey response and r. A response that is only now
  * joining the case has no event yet, and counts as newer than the correction. */
-static bool is_corrected_since(Corrections known, const Correction *correction, const Response *r)
+static bool correction_is_newer_than_response(Corrections known, const Correction *correction, const Response *r)
 {
         const EventRow *row = known.newest, *end = row + known.count;
         while (&row->event.correction != correction &&
@@ -88,15 +88,15 @@ void contact_details_apply(Corrections known, bool is_shared, Response *r, Arena
         for (ContactDetail d = 0; d < DETAIL_MAX; d++) {
                 const Correction *last = correction_latest(known.newest, known.count, d);
                 const Text own = response_text(r, DETAILS[d]);
-                if (last && (own.len > 0 ? is_replaced(known.newest, known.count, d, own, scratch)
-                                         : !is_shared || is_corrected_since(known, last, r)))
-                        value_set(r, d, last->value[d]);
+                if (last && (own.len > 0 ? value_is_superseded(known.newest, known.count, d, own, scratch)
+                                         : !is_shared || correction_is_newer_than_response(known, last, r)))
+                        response_set_detail(r, d, last->value[d]);
         }
 }
 
 /* Returns the response's detail after correction. Only a correction of exactly this value applies, because another
  * may concern a colleague of the customer. */
-static Text detail_corrected(Corrections known, Response *r, ContactDetail detail, Arena *scratch)
+static Text detail_after_correction(Corrections known, Response *r, ContactDetail detail, Arena *scratch)
 {
         const Text own = response_text(r, DETAILS[detail]);
         for (int i = 0; i < known.count && own.len > 0; i++) {
@@ -112,10 +112,10 @@ Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena 
 {
         if (known.count > 0 && contact_is_same_person((Corrections){ 0 }, a, b, scratch) == TRUTH_TRUE)
                 return TRUTH_TRUE;
-        const Text name = detail_corrected(known, a, DETAIL_NAME, scratch),
-                   other_name = detail_corrected(known, b, DETAIL_NAME, scratch);
-        const Text email = detail_corrected(known, a, DETAIL_EMAIL, scratch),
-                   other_email = detail_corrected(known, b, DETAIL_EMAIL, scratch);
+        const Text name = detail_after_correction(known, a, DETAIL_NAME, scratch),
+                   other_name = detail_after_correction(known, b, DETAIL_NAME, scratch);
+        const Text email = detail_after_correction(known, a, DETAIL_EMAIL, scratch),
+                   other_email = detail_after_correction(known, b, DETAIL_EMAIL, scratch);
         const Text id = response_text(a, FIELD_CUSTOMER);
         const bool has_names = name.data && other_name.data, has_emails = email.data && other_email.data;
         if (has_emails && !detail_equal(DETAIL_EMAIL, email, other_email, scratch))
@@ -142,7 +142,7 @@ void contact_details_correct(Response *entered, Response *r, CaseEvent *event)
                 event->correction.value[d] = value;
                 event->correction.original[d] = known;
                 event->resets_attempts |= d != DETAIL_NAME;
-                value_set(r, d, value);
+                response_set_detail(r, d, value);
         }
 }
 
@@ -156,9 +156,9 @@ int contact_details_inherit(Store *store, int64_t earlier_case, Response *r, Cor
                 const Correction *last = correction_latest(events, count, d);
                 const Text own = response_text(r, DETAILS[d]);
                 if (!last || own.len == 0 || text_equal(own, last->value[d]) ||
-                    !is_replaced(events, count, d, own, scratch))
+                    !value_is_superseded(events, count, d, own, scratch))
                         continue;
-                value_set(r, d, last->value[d]);
+                response_set_detail(r, d, last->value[d]);
                 ret->value[d] = response_text(r, DETAILS[d]);
                 ret->original[d] = own;
         }

@@ -13,17 +13,17 @@ enum {
         NEXT_STEPS_MAX = 3
 };
 
-static bool is_later_alert(const Delivery *row)
+static bool is_repeated_owner_alert(const Delivery *row)
 {
         return row->message == MESSAGE_ALERT && row->why == RECIPIENT_OWNER && row->epoch > 1;
 }
 
 static bool is_to_new_owner(const Delivery *row)
 {
-        return is_later_alert(row) || row->message == MESSAGE_HANDED_OVER;
+        return is_repeated_owner_alert(row) || row->message == MESSAGE_HANDED_OVER;
 }
 
-static bool is_to_new_keeper(const Delivery *row)
+static bool is_to_follow_up_assignee(const Delivery *row)
 {
         return row->message == MESSAGE_COMMITMENT || row->message == MESSAGE_APPOINTMENT;
 }
@@ -33,14 +33,14 @@ static bool is_to_new_keeper(const Delivery *row)
 static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const CaseEvent **ret)
 {
         EventRow *events;
-        if (!c || !(is_to_new_owner(row) || is_to_new_keeper(row) || row->message == MESSAGE_CLAIMED))
+        if (!c || !(is_to_new_owner(row) || is_to_follow_up_assignee(row) || row->message == MESSAGE_CLAIMED))
                 return 0;
         const int count = store_events(tx->store, c->number, (Page){ .limit = EVENTS_MAX }, tx->arena, &events);
         for (int i = 0; i < count; i++) {
                 *ret = &events[i].event;
-                if (is_to_new_keeper(row) && delivery_is_of_event(row, events[i].sequence))
+                if (is_to_follow_up_assignee(row) && delivery_is_of_event(row, events[i].sequence))
                         return (*ret)->kind == EVENT_DUE && (*ret)->cover.why == COVER_LEFT;
-                if (!is_to_new_keeper(row) && (*ret)->owner.data)
+                if (!is_to_follow_up_assignee(row) && (*ret)->owner.data)
                         return (*ret)->kind == EVENT_ASSIGN;
         }
         return MIN_OF(count, 0);
@@ -53,7 +53,7 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         const CaseEvent *event;
         const Channel *channel = config_channel(tx->config, row->channel);
         const bool is_read_by_person = channel && !channel->driver->is_system;
-        if (is_to_new_keeper(row) && delivery_is_of_cover(row))
+        if (is_to_follow_up_assignee(row) && delivery_is_of_cover(row))
                 return is_read_by_person;
         const int r = reassignment_find(tx, c, row, &event);
         return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) ||
@@ -61,14 +61,15 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
                      : r;
 }
 
-static bool takes_notes(const Txn *tx, const Delivery *row)
+static bool channel_may_show_notes(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
         return !channel || !channel->is_team;
 }
 
 /* Sets *ret to the sentence that describes one appointment or commitment. */
-static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, bool with_note, Text *ret)
+static int follow_up_sentence_make(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, bool with_note,
+                                   Text *ret)
 {
         EventRow *row = NULL;
         const int count = f->is_appointment && with_note
@@ -94,7 +95,7 @@ static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Deliver
                 Text words;
                 if (!is_listed || !(f->is_appointment || f->kind == FOLLOW_UP_COMMITMENT))
                         continue;
-                const int r = next_step_words(tx, c, f, reader, takes_notes(tx, row), &words);
+                const int r = follow_up_sentence_make(tx, c, f, reader, channel_may_show_notes(tx, row), &words);
                 if (r < 0)
                         return r;
                 situation_add(s, words);
@@ -108,7 +109,7 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
         const CaseEvent *event;
         s->handover = TEXT_NONE;
         int r = situation_describe(tx, s, c, row, !is_to_new_owner(row));
-        const Person *reader = is_to_new_owner(row) || is_to_new_keeper(row) ? txn_recipient(tx, row) : NULL;
+        const Person *reader = is_to_new_owner(row) || is_to_follow_up_assignee(row) ? txn_recipient(tx, row) : NULL;
         if (r < 0 || !reader)
                 return r;
         const Language *language = language_find(reader->language);
@@ -123,7 +124,7 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
                 return MIN_OF(r, 0);
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
         Text note = outside_words(tx->arena, event->note, NOTE_CHARACTERS);
-        if (note.data && !takes_notes(tx, row))
+        if (note.data && !channel_may_show_notes(tx, row))
                 note = text_from(phrase(language, NOTE_HIDDEN_FROM_TEAM));
         const Text who = sender ? sender->name : text_from(phrase(language, PHRASE("an administrator")));
         const char *words = text_is(event->by, "policy")

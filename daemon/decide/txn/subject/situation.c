@@ -42,7 +42,7 @@ static void message_quote(Subject *s, const EventRow *row, size_t characters)
         s->occasion.excerpt = outside_words(s->memory, s->occasion.message, characters);
 }
 
-static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row)
+static int causing_event_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         EventRow *found = NULL;
         const int32_t sequence = delivery_causing_event(row, c);
@@ -70,7 +70,7 @@ static int occasion_read(Txn *tx, Subject *s, const Case *c, const Delivery *row
         return MIN_OF(r, 0);
 }
 
-static bool asks_about_customer(const Case *c, const Delivery *row)
+static bool should_describe_customer(const Case *c, const Delivery *row)
 {
         const Message m = row->message;
         if (row->why == RECIPIENT_INFORM || row->changes.data)
@@ -80,7 +80,7 @@ static bool asks_about_customer(const Case *c, const Delivery *row)
                (c->state == CASE_OPEN && (m <= MESSAGE_JOINED || m == MESSAGE_REOPENED));
 }
 
-static const char *wish_phrase(const CaseEvent *e, bool has_words)
+static const char *customer_request_phrase(const CaseEvent *e, bool has_words)
 {
         if (wall_is_set(e->due_at))
                 return has_words ? PHRASE("The customer asked for a call %when%: %what%")
@@ -91,16 +91,17 @@ static const char *wish_phrase(const CaseEvent *e, bool has_words)
 
 /* Returns the phrase for a recipient who may not see the customer's words, or NULL if there is nothing to say
  * without them. */
-static const char *unquoted_wish_phrase(const CaseEvent *e, bool awaits_answer)
+static const char *customer_request_phrase_unquoted(const CaseEvent *e, bool awaits_answer)
 {
         if (wall_is_set(e->due_at) || e->kind == EVENT_REJECT)
-                return wish_phrase(e, false);
+                return customer_request_phrase(e, false);
         return awaits_answer ? PHRASE("The customer is waiting for a reply.") : NULL;
 }
 
 /* Adds the customer's last message to the next steps, if it came after the case was opened or still awaits a reply.
  * Also mentions any later wish not to be contacted. */
-static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
+static void customer_request_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest,
+                                      int count)
 {
         const bool awaits_answer = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         for (int i = 0; i < count && (awaits_answer || !wall_before(newest[i].event.at, c->submitted_at)); i++) {
@@ -110,8 +111,8 @@ static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *read
                 if (!e->wants_answer)
                         continue;
                 message_quote(s, &newest[i], EXCERPT_CHARACTERS);
-                const char *quoted = wish_phrase(e, s->occasion.excerpt.data);
-                const char *unquoted = unquoted_wish_phrase(e, awaits_answer);
+                const char *quoted = customer_request_phrase(e, s->occasion.excerpt.data);
+                const char *unquoted = customer_request_phrase_unquoted(e, awaits_answer);
                 text_append(s->memory, &s->next_steps, sentence_make(tx, s, reader, quoted, e->due_at));
                 if (unquoted)
                         text_append(s->memory, &s->unquoted_next_steps,
@@ -122,14 +123,15 @@ static void wish_describe(Txn *tx, Subject *s, const Case *c, const Reader *read
 
 /* Says that the case was reopened because the customer denied that it is resolved. Without this, a reminder or an
  * escalation would read as if nobody had ever called. */
-static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest, int count)
+static void rejection_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader, const EventRow *newest,
+                               int count)
 {
         int i = 0;
         while (i < count && ((newest[i].event.kind != EVENT_REJECT && newest[i].event.kind != EVENT_CONTACT) ||
                              events_is_undone(newest, i)))
                 i++;
         if (i >= count || newest[i].event.kind != EVENT_REJECT ||
-            newest[i].event.wants_answer) /* wish_describe() covers a rejection with a message. */
+            newest[i].event.wants_answer) /* customer_request_describe() covers a rejection with a message. */
                 return;
         sentence_add(tx, s, reader, PHRASE("Reopened %when% because the customer says the problem is not resolved."),
                      newest[i].event.at);
@@ -139,7 +141,7 @@ static void no_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader
 
 /* Returns " (name, phone or email)" for the author of r, or absent if the same person wrote the latest response.
  * Colleagues may share a customer ID, and each of them expects a call. */
-static Text other_author(Corrections known, Response *r, Response *latest, Arena *arena)
+static Text other_author_suffix(Corrections known, Response *r, Response *latest, Arena *arena)
 {
         const Text name = response_text(r, FIELD_NAME);
         if (!name.data || !response_text(latest, FIELD_NAME).data || r->entered_by.data ||
@@ -151,8 +153,8 @@ static Text other_author(Corrections known, Response *r, Response *latest, Arena
                           reach.data ? TEXT(", ") : TEXT_NONE, reach, TEXT(")"));
 }
 
-static TableRow earlier_row(Txn *tx, Corrections known, const ResponseRow *row, Response *latest, const Reader *reader,
-                            Arena *arena)
+static TableRow earlier_response_table_row(Txn *tx, Corrections known, const ResponseRow *row, Response *latest,
+                                           const Reader *reader, Arena *arena)
 {
         Response response;
         response_restore(tx, row, tx->arena, &response);
@@ -161,7 +163,7 @@ static TableRow earlier_row(Txn *tx, Corrections known, const ResponseRow *row, 
         const Text comment = layout_quote(tx->arena, response_text(&response, FIELD_COMMENT), QUOTE_CHARACTERS);
         return (TableRow){ phrase_with(arena, reader->language, PHRASE("Earlier feedback (%when%)"), { "when", when }),
                            text_trim(arena_join(arena, score, TEXT(" "), comment,
-                                                other_author(known, &response, latest, tx->arena))) };
+                                                other_author_suffix(known, &response, latest, tx->arena))) };
 }
 
 int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena, FactTable *ret)
@@ -193,7 +195,7 @@ int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena
                         more++;
                         continue;
                 }
-                ret->rows[ret->count] = earlier_row(tx, known, &rows[i], &latest, reader, arena);
+                ret->rows[ret->count] = earlier_response_table_row(tx, known, &rows[i], &latest, reader, arena);
                 ret->count += ret->rows[ret->count].value.len > 0;
         }
         if (more > 0)
@@ -204,30 +206,30 @@ int situation_earlier(Txn *tx, const Case *c, const Reader *reader, Arena *arena
 /* Returns whether the customer may have written, without a query, which would be too costly for each reminder in a
  * flood. A message that the owner has read implies four events: the opening, the message, the owner's action, and
  * the cause of this notification. */
-static bool may_have_wish(const Case *c)
+static bool customer_may_have_written(const Case *c)
 {
         return c->informs_customer || c->follow_ups.count > 0 || c->unread_note > 0 || c->sequence >= 4;
 }
 
 /* Adds the customer's last message or rejection, and notes whether staff still have to say what the reply to "Is it
  * resolved?" meant. */
-static int customer_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
+static int customer_messages_describe(Txn *tx, Subject *s, const Case *c, const Reader *reader)
 {
         const bool is_quoted = s->occasion.is_from_customer; /* The note already quotes the customer. */
-        const bool shows_wish = !is_quoted && may_have_wish(c);
-        const bool shows_no = !is_quoted && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS;
+        const bool shows_wish = !is_quoted && customer_may_have_written(c);
+        const bool shows_rejection = !is_quoted && c->state == CASE_OPEN && c->customer_view == CUSTOMER_REJECTS;
         const bool may_await_mark = c->state == CASE_CLOSED && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         EventRow *newest = NULL;
-        const int count = shows_wish || shows_no || may_await_mark
+        const int count = shows_wish || shows_rejection || may_await_mark
                                   ? store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest)
                                   : 0;
         if (count < 0)
                 return count;
         s->occasion.awaits_mark = may_await_mark && events_await_mark(c, newest, count);
         if (shows_wish)
-                wish_describe(tx, s, c, reader, newest, count);
-        if (shows_no)
-                no_describe(tx, s, c, reader, newest, count);
+                customer_request_describe(tx, s, c, reader, newest, count);
+        if (shows_rejection)
+                rejection_describe(tx, s, c, reader, newest, count);
         return 0;
 }
 
@@ -236,15 +238,15 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         s->occasion = (Occasion){ 0 };
         s->next_steps = s->unquoted_next_steps = TEXT_NONE;
         const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
-        int r = person ? occasion_read(tx, s, c, row) : 0;
+        int r = person ? causing_event_describe(tx, s, c, row) : 0;
         if (r < 0 || !person)
                 return r;
 
         const Reader reader = { person->zone, language_find(person->language) };
         r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
-        if (r < 0 || !asks_about_customer(c, row))
+        if (r < 0 || !should_describe_customer(c, row))
                 return r;
-        r = customer_describe(tx, s, c, &reader);
+        r = customer_messages_describe(tx, s, c, &reader);
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (reply && (row->message == MESSAGE_HANDED_OVER || row->message == MESSAGE_NOTE))
