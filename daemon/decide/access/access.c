@@ -83,16 +83,27 @@ bool principal_may_act_as(const Principal *p, Text by)
         return p->scope >= (text_is(by, "administrator") ? API_ADMIN : API_ACT);
 }
 
+static bool event_kind_is_listed(EventKind kind, const EventKind *kinds, size_t count)
+{
+        for (size_t i = 0; i < count; i++)
+                if (kinds[i] == kind)
+                        return true;
+        return false;
+}
+
 bool principal_may_record(const Principal *p, EventKind kind)
 {
-        if (p->kind != PRINCIPAL_TEAM || kind == EVENT_CLAIM || kind == EVENT_ASSIGN || kind == EVENT_ATTEMPT ||
-            kind == EVENT_CONTACT || kind == EVENT_NOTE || kind == EVENT_CLOSE || kind == EVENT_UNDO ||
-            kind == EVENT_KEPT || kind == EVENT_RESCHEDULE || kind == EVENT_DECLINE)
+        static const EventKind WITH_ANY_TEAM_LINK[] = { EVENT_CLAIM,      EVENT_ASSIGN, EVENT_ATTEMPT, EVENT_CONTACT,
+                                                        EVENT_NOTE,       EVENT_CLOSE,  EVENT_UNDO,    EVENT_KEPT,
+                                                        EVENT_RESCHEDULE, EVENT_DECLINE };
+        /* EVENT_CONFIRM stands for every kind of mark: see cases/mark.h. */
+        static const EventKind WITH_FULL_TEAM_LINK[] = { EVENT_PLAN,   EVENT_APPOINTMENT, EVENT_CANCEL,
+                                                         EVENT_COMMIT, EVENT_REFER,       EVENT_AMEND,
+                                                         EVENT_REOPEN, EVENT_DISMISS,     EVENT_CONFIRM };
+
+        if (p->kind != PRINCIPAL_TEAM || event_kind_is_listed(kind, WITH_ANY_TEAM_LINK, COUNT_OF(WITH_ANY_TEAM_LINK)))
                 return true;
-        return !p->is_summary &&
-               (kind == EVENT_PLAN || kind == EVENT_APPOINTMENT || kind == EVENT_CANCEL || kind == EVENT_COMMIT ||
-                kind == EVENT_REFER || kind == EVENT_AMEND || kind == EVENT_REOPEN || kind == EVENT_DISMISS ||
-                kind == EVENT_CONFIRM /* stands for every kind of mark: see cases/mark.h */);
+        return !p->is_summary && event_kind_is_listed(kind, WITH_FULL_TEAM_LINK, COUNT_OF(WITH_FULL_TEAM_LINK));
 }
 
 static AccessLevel access_level_for_owner(const Principal *p, Text owner)
@@ -132,8 +143,10 @@ static AccessLevel access_level_for_case(const Principal *p, const Case *c)
 
 static AccessLevel access_level_for_reading(const Principal *p, const Case *c)
 {
-        return p->is_case_reader && c && !c->is_drill && !case_mode_tells_nobody(c->mode) ? ACCESS_FULL
-                                                                                          : access_level_for_case(p, c);
+        const bool is_visible_to_staff = c && !c->is_drill && !case_mode_tells_nobody(c->mode);
+        if (p->is_case_reader && is_visible_to_staff)
+                return ACCESS_FULL;
+        return access_level_for_case(p, c);
 }
 
 static AccessLevel access_level_for_commitments(const Principal *p, const Case *c)
@@ -148,8 +161,9 @@ static AccessLevel access_level_for_commitments(const Principal *p, const Case *
 
 static AccessLevel access_level_for_comment(const Principal *p, const Case *c)
 {
-        if (!p->is_manager && !p->is_feedback_reader && !p->is_case_reader && !p->has_counted_cases &&
-            !(p->is_operator && p->is_catch_all))
+        const bool is_listed_reader = p->is_feedback_reader || p->is_case_reader;
+        const bool is_catch_all_operator = p->is_operator && p->is_catch_all;
+        if (!p->is_manager && !is_listed_reader && !p->has_counted_cases && !is_catch_all_operator)
                 return ACCESS_NONE;
         if (!c)
                 return ACCESS_PARTIAL;
@@ -192,11 +206,19 @@ static bool has_own_commitment(const Principal *p, const Case *c)
         return false;
 }
 
+static bool team_link_allows_action(const Principal *p, Operation operation, const Case *c)
+{
+        if (operation == OPERATION_AMEND)
+                return !p->is_summary;
+        if (operation == OPERATION_SETTLE)
+                return !p->is_summary || !c || has_own_commitment(p, c);
+        return operation == OPERATION_ACT;
+}
+
 static AccessLevel access_level_for_team_link(const Principal *p, Operation operation, const Case *c)
 {
-        const bool may_act = operation == OPERATION_ACT || (operation == OPERATION_AMEND && !p->is_summary) ||
-                             (operation == OPERATION_SETTLE && (!p->is_summary || !c || has_own_commitment(p, c)));
-        if (operation != OPERATION_READ_CASES && !(may_act && p->person.data))
+        const bool may_act = team_link_allows_action(p, operation, c) && p->person.data;
+        if (operation != OPERATION_READ_CASES && !may_act)
                 return ACCESS_NONE;
         if (c && (c->number != p->linked_case || case_mode_tells_nobody(c->mode)))
                 return ACCESS_NONE;

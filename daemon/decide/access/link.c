@@ -116,9 +116,9 @@ int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *re
         if (count < 0)
                 return count;
         const EventRow *hand_over = events_last_owner(events, count);
-        *ret = was_claimed_from_group(p, events, count) ||
-               (link->sequence >= (hand_over ? hand_over->sequence : 0) &&
-                !(is_informed && events_name_owner(events, count, p->person)));
+        const bool is_issued_since_hand_over = link->sequence >= (hand_over ? hand_over->sequence : 0);
+        const bool is_former_owner = is_informed && events_name_owner(events, count, p->person);
+        *ret = was_claimed_from_group(p, events, count) || (is_issued_since_hand_over && !is_former_owner);
         return 0;
 }
 
@@ -165,17 +165,22 @@ int access_own_sequence(Session *session, const Principal *p, int64_t number, Ar
                 r = last_notification_sequence(tx.store, p, number, arena);
         if (r == -ENOENT)
                 r = p->is_case_reader && !s.c.is_drill ? 0 : past_involvement_check(tx.store, p, number, arena);
-        if (r >= 0)
-                *ret = r;
-        return MIN_OF(r, 0);
+        if (r < 0)
+                return r;
+        *ret = r;
+        return 0;
+}
+
+static bool message_asks_to_act(Message message)
+{
+        return message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_WAITING_LIST ||
+               message == MESSAGE_UNANSWERED;
 }
 
 static bool steps_ask_person_to_act(StepList steps, Text person, WallTime at)
 {
         for (const Step *s = steps.items; s && s < steps.items + steps.count; s++)
-                if (text_equal(s->recipient, person) && s->due_at.us <= at.us &&
-                    (s->message == MESSAGE_HELP_NEEDED || s->message == MESSAGE_WINDOW_MISSED ||
-                     s->message == MESSAGE_WAITING_LIST || s->message == MESSAGE_UNANSWERED))
+                if (text_equal(s->recipient, person) && s->due_at.us <= at.us && message_asks_to_act(s->message))
                         return true;
         return false;
 }
@@ -186,9 +191,10 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
 {
         const Principal *p = link->holder;
         EventRow *events = NULL;
-        const bool is_responsible = link->role == RECIPIENT_OWNER || link->role == RECIPIENT_MANAGER ||
-                                    link->role == RECIPIENT_DIRECTOR || p->is_case_reader ||
-                                    principal_supervises(p, link->c->owner);
+        const bool is_owner_or_superior =
+                link->role == RECIPIENT_OWNER || link->role == RECIPIENT_MANAGER || link->role == RECIPIENT_DIRECTOR;
+        const bool is_responsible =
+                is_owner_or_superior || p->is_case_reader || principal_supervises(p, link->c->owner);
         const int count = is_responsible ? 0 : store_events(store, link->c->number, PAGE_ALL, arena, &events);
         bool is_owner = false;
         *ret = INT32_MAX;

@@ -91,7 +91,8 @@ int rotation_prepare(const Config *config, WallTime now, Arena *arena, Text *ret
         /* backup.keep may have been lowered to make room. A failure is reported after the backup, not instead of it. */
         (void)!rotation_prune(config, TEXT_NONE, arena, &(Text){ 0 });
         const int r = space_check(config, arena, reterr_message);
-        if (r >= 0)
-                *ret_file = unused_backup_path(config, now, arena);
-        return r;
+        if (r < 0)
+                return r;
+        *ret_file = unused_backup_path(config, now, arena);
+        return 0;
 }

@@ -73,30 +73,35 @@ WallTime scheduler_wake_at(const Scheduler *s)
 static int job_poll(Scheduler *s, Txn *tx, JobId job)
 {
         WallTime at = WALL_NEVER;
-        int r = s->types[job]->next_due(tx, s->states[job], &at);
-        if (r >= 0)
-                scheduler_hint(s, job, at);
-        return MIN_OF(r, 0);
+        const int r = s->types[job]->next_due(tx, s->states[job], &at);
+        if (r < 0)
+                return r;
+        scheduler_hint(s, job, at);
+        return 0;
 }
 
 int scheduler_poll(Scheduler *s, Txn *tx)
 {
-        int r = 0;
-        for (JobId job = 0; job < JOB_MAX && r >= 0; job++)
-                r = job_poll(s, tx, job);
-        return r;
+        for (JobId job = 0; job < JOB_MAX; job++) {
+                const int r = job_poll(s, tx, job);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 int scheduler_run(Scheduler *s, Txn *tx, JobPhase phase)
 {
-        int r = 0;
-        for (JobId job = 0; job < JOB_MAX && r >= 0 && !tx->batch->is_urgent; job++) {
+        for (JobId job = 0; job < JOB_MAX && !tx->batch->is_urgent; job++) {
                 if (s->types[job]->phase != phase || wall_before(tx->now, job_wake_at(s, job)))
                         continue;
-                r = s->types[job]->run(tx, s->states[job]);
+                int r = s->types[job]->run(tx, s->states[job]);
                 scheduler_discard_hint(s, job);
-                if (r >= 0)
-                        r = job_poll(s, tx, job);
+                if (r < 0)
+                        return r;
+                r = job_poll(s, tx, job);
+                if (r < 0)
+                        return r;
         }
-        return r;
+        return 0;
 }

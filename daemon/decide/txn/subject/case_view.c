@@ -103,8 +103,11 @@ static void account_value_merge(const Case *c, const CaseResponses *all, FieldId
         for (int i = all->count - 1; i >= 0; i--) {
                 Response *r = &all->items[i];
                 const int64_t named = response_account(r, scratch);
-                if (r->values[field].type != VALUE_NUMBER || (named != 0 && named != account) ||
-                    (latest.number > 0 && (r->values[field].number <= 0 || wall_before(r->submitted, latest_at))))
+                const bool is_of_other_account = named != 0 && named != account;
+                if (r->values[field].type != VALUE_NUMBER || is_of_other_account)
+                        continue;
+                const bool is_unknown_or_older = r->values[field].number <= 0 || wall_before(r->submitted, latest_at);
+                if (latest.number > 0 && is_unknown_or_older)
                         continue;
                 latest = r->values[field];
                 latest_at = r->submitted;
@@ -121,7 +124,10 @@ static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *
         const FieldId value = tx->config->reports.value;
         CaseResponses all = { 0 };
         int r = responses_load(tx, c, is_complaint, scratch, &all);
-        if (r < 0 || (r = account_merge(tx->store, c, &all, view, scratch)) < 0)
+        if (r < 0)
+                return r;
+        r = account_merge(tx->store, c, &all, view, scratch);
+        if (r < 0)
                 return r;
         if (is_complaint)
                 survey_merge(&all, view);
@@ -140,14 +146,20 @@ int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret)
                 return r;
         response_restore(tx, &row, arena, ret);
         /* An erasure clears the newest response first, so older data may still be there. */
-        if (r < 0 || case_is_forgotten(c))
-                return r >= 0;
+        if (r == -ENOENT)
+                return 0;
+        /* An erasure clears the newest response first, so older responses and corrections may still be there. */
+        if (case_is_forgotten(c))
+                return 1;
         CLEANUP(arena_freep) Arena *scratch = c->is_corrected ? arena_new(4096) : NULL;
         Corrections known;
         r = contact_corrections_load(tx->store, c, scratch, &known);
-        if (r >= 0 && c->responses > 1)
-                r = responses_merge(tx, c, known, ret);
-        if (r >= 0 && c->is_corrected)
-                contact_details_apply(known, r > 0, ret, scratch);
-        return r < 0 ? r : 1;
+        if (r < 0)
+                return r;
+        const int is_shared = c->responses > 1 ? responses_merge(tx, c, known, ret) : 0;
+        if (is_shared < 0)
+                return is_shared;
+        if (c->is_corrected)
+                contact_details_apply(known, is_shared > 0, ret, scratch);
+        return 1;
 }

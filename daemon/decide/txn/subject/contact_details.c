@@ -108,6 +108,15 @@ static Text detail_after_correction(Corrections known, Response *r, ContactDetai
         return own;
 }
 
+/* Returns whether both responses have the same customer ID, and that ID is not just the email address of either. */
+static bool responses_share_independent_id(Response *a, Response *b)
+{
+        const Text id = response_text(a, FIELD_CUSTOMER);
+        if (!id.data || !customer_equal(id, response_text(b, FIELD_CUSTOMER)))
+                return false;
+        return !customer_equal(id, response_text(a, FIELD_EMAIL)) && !customer_equal(id, response_text(b, FIELD_EMAIL));
+}
+
 Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena *scratch)
 {
         if (known.count > 0 && contact_is_same_person((Corrections){ 0 }, a, b, scratch) == TRUTH_TRUE)
@@ -116,12 +125,10 @@ Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena 
                    other_name = detail_after_correction(known, b, DETAIL_NAME, scratch);
         const Text email = detail_after_correction(known, a, DETAIL_EMAIL, scratch),
                    other_email = detail_after_correction(known, b, DETAIL_EMAIL, scratch);
-        const Text id = response_text(a, FIELD_CUSTOMER);
         const bool has_names = name.data && other_name.data, has_emails = email.data && other_email.data;
         if (has_emails && !detail_equal(DETAIL_EMAIL, email, other_email, scratch))
                 return has_names && names_match(name, other_name) ? TRUTH_TRUE : TRUTH_FALSE;
-        if (has_emails && id.data && customer_equal(id, response_text(b, FIELD_CUSTOMER)) &&
-            !customer_equal(id, response_text(a, FIELD_EMAIL)) && !customer_equal(id, response_text(b, FIELD_EMAIL)))
+        if (has_emails && responses_share_independent_id(a, b))
                 return TRUTH_TRUE;
         if (has_names)
                 return person_names_agree(name, other_name, scratch) ? TRUTH_TRUE : TRUTH_FALSE;
@@ -136,8 +143,9 @@ void contact_details_correct(Response *entered, Response *r, CaseEvent *event)
         for (size_t i = 0; i < COUNT_OF(ORDER); i++) {
                 const ContactDetail d = ORDER[i];
                 const Text value = response_text(entered, DETAILS[d]), known = response_text(r, DETAILS[d]);
-                if (!value.data || detail_equal(d, value, known, r->arena) ||
-                    (d == DETAIL_NAME && known.data && !event->resets_attempts))
+                if (!value.data || detail_equal(d, value, known, r->arena))
+                        continue;
+                if (d == DETAIL_NAME && known.data && !event->resets_attempts)
                         continue;
                 event->correction.value[d] = value;
                 event->correction.original[d] = known;

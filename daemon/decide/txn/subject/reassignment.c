@@ -56,9 +56,9 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         if (is_to_follow_up_assignee(row) && delivery_is_of_cover(row))
                 return is_read_by_person;
         const int r = reassignment_find(tx, c, row, &event);
-        return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) ||
-                               (text_is(event->by, "roster") && is_read_by_person)
-                     : r;
+        if (r <= 0)
+                return r;
+        return text_starts(event->choice, TEXT(CHOICE_BULK)) || (text_is(event->by, "roster") && is_read_by_person);
 }
 
 static bool channel_may_show_notes(const Txn *tx, const Delivery *row)
@@ -115,13 +115,16 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
         const Language *language = language_find(reader->language);
         const Reader eyes = { reader->zone, language };
         r = row->message == MESSAGE_COMMITMENT ? 0 : next_steps_describe(tx, s, c, row, &eyes);
-        if (r >= 0)
-                r = reassignment_find(tx, c, row, &event);
-        if (r > 0 && event->kind == EVENT_DUE)
+        if (r < 0)
+                return r;
+        r = reassignment_find(tx, c, row, &event);
+        if (r <= 0)
+                return r;
+        if (event->kind == EVENT_DUE)
                 s->handover = wording_cover(s->memory, &tx->config->roster, reader, event->cover, tx->now);
-        if (r <= 0 || event->cover.why != COVER_NONE ||
-            text_equal(event->by, reader->id)) /* A substitution has its own wording. */
-                return MIN_OF(r, 0);
+        const bool is_substitution = event->cover.why != COVER_NONE; /* It has its own wording. */
+        if (is_substitution || text_equal(event->by, reader->id))
+                return 0;
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
         Text note = outside_words(tx->arena, event->note, NOTE_CHARACTERS);
         if (note.data && !channel_may_show_notes(tx, row))

@@ -75,9 +75,13 @@ static bool should_describe_customer(const Case *c, const Delivery *row)
         const Message m = row->message;
         if (row->why == RECIPIENT_INFORM || row->changes.data)
                 return false;
-        return m == MESSAGE_UNANSWERED || delivery_is_customer_note(row) ||
-               (m == MESSAGE_HANDED_OVER && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)) ||
-               (c->state == CASE_OPEN && (m <= MESSAGE_JOINED || m == MESSAGE_REOPENED));
+        if (m == MESSAGE_UNANSWERED || delivery_is_customer_note(row))
+                return true;
+        if (m == MESSAGE_HANDED_OVER && follow_up_last(c->follow_ups, FOLLOW_UP_REPLY))
+                return true;
+        /* The kinds up to MESSAGE_JOINED are the escalation steps, and the update about a further complaint. */
+        const bool is_about_pending_call = m <= MESSAGE_JOINED || m == MESSAGE_REOPENED;
+        return c->state == CASE_OPEN && is_about_pending_call;
 }
 
 static const char *customer_request_phrase(const CaseEvent *e, bool has_words)
