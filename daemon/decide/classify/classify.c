@@ -49,7 +49,7 @@ void classify_record(const SurveyRecord *record, Arena *scratch, Classification 
                 return;
         }
 
-        /* An ignored record is no fault even without an ID, which test responses and deleted rows often lack. */
+        /* An ignored record is not an error even without an ID, which test responses and deleted rows often lack. */
         ret->fault = response_read(source, &config->fields, root, record->place, scratch, &ret->response);
         if (json_type(root) == JSON_OBJECT && (response_is_ignored(&ret->response) || connect_is_deletion(root))) {
                 ret->kind = RECORD_IGNORED;
@@ -97,7 +97,8 @@ static bool is_shown(const Config *config, const FieldPlace *place)
         return place->field == config->reports.value || (place->label.len > 0 && place->in_alerts);
 }
 
-/* Finds what would be omitted or misstated: an array or an object in place of a text, or a number such as "1,200". */
+/* Returns a bit for each displayed field that would be omitted or misstated: an array or an object in place of a
+ * text, or an ambiguous number such as "1,200". */
 static uint64_t unreadable_shown_fields(const Config *config, Response *r)
 {
         uint64_t fields = 0;

@@ -71,11 +71,11 @@ static ReviewEffect review_effect(Classification *c)
         if (!c->record->config->rules.has_review || source_grows_for(c->record->source).us == 0)
                 return REVIEW_UNAFFECTED;
         if (classification_needs_case(c))
-                return REVIEW_UNAFFECTED; /* Its entry leads to the case from now on. */
+                return REVIEW_UNAFFECTED; /* The review entry links to the case from now on. */
         return c->kind == RECORD_SATISFIED ? REVIEW_UNNEEDED : REVIEW_UPDATED;
 }
 
-/* The copy has all its fields read. */
+/* Copies the response into `memory`, with all its fields read from the JSON. */
 static Response *response_copy(const Response *original, Arena *memory)
 {
         /* A Response has room for FIELDS_MAX values, but only those of the configured fields are ever used. */

@@ -5,11 +5,11 @@
 #include "classify/score_counter.h"
 
 enum {
-        TALLIES_MAX = 4096 /* for one transaction */
+        TALLIES_MAX = 4096 /* per transaction */
 };
 
 struct Observer {
-        Fit *fits; /* They belong to the caller. */
+        Fit *fits; /* One for each source; the caller owns the array. */
         int samples_left;
         ScoreCounter *scores;
         bool skips_scores;

@@ -22,12 +22,12 @@ struct CellEntry {
 };
 
 struct ScoreCounter {
-        Arena *memory; /* of the cells */
+        Arena *memory; /* holds the cells and the versions */
         CellEntry *buckets[CELLS_MAX], *newest;
         size_t count;
-        ScoreList passed; /* only its versions */
-        /* Hashes of ids, whose low bits say which scores were counted. When the current table is half full, it replaces the
- * other one. */
+        ScoreList passed; /* Scores that go to the writer one by one. Only the list's `versions` are used. */
+        /* Two hash tables of recent response IDs. An entry's low bits say which kinds of score were counted. When
+         * the current table is half full, the other one is cleared and becomes current. */
         uint64_t recent[2][RECENT_SLOTS];
         size_t current, recent_count;
 };
@@ -62,7 +62,7 @@ static uint64_t *recent_slot(uint64_t table[static RECENT_SLOTS], uint64_t hash)
         return &table[i];
 }
 
-/* Records that these kinds of score are counted for the response, and returns those that were before. */
+/* Records that these kinds of score are counted for the response. Returns the kinds that were counted before. */
 static unsigned recent_note(ScoreCounter *counter, uint64_t hash, unsigned kinds)
 {
         if (counter->recent_count == SCORE_RECENT_IDS) {
@@ -88,7 +88,8 @@ static Text field_name(Response *r, FieldId field)
         return name_of(measure_may_keep(r, field) ? response_text(r, field) : TEXT_NONE);
 }
 
-/* Of an anonymous response only the matching row of territories.csv is kept: free text could identify its author. */
+/* Returns the pattern of the matching row in territories.csv. Only that is kept for an anonymous response, because
+ * free text could identify its author. */
 static Text listed_territory(const Config *config, Text written, WallTime now)
 {
         const Territory *row = roster_territory(&config->roster, written, now);
@@ -118,7 +119,7 @@ static int64_t day_of(const Config *config, Response *r, WallTime now)
         return zone_day(config->zone, wall_earlier(r->submitted, now));
 }
 
-/* Routed as a case would be now. */
+/* Returns an empty cell for the response. Its owner is whoever would get a case for the response now. */
 static ScoreCell cell_make(const Config *config, Response *r, WallTime now, Arena *arena)
 {
         const Party owner = route_party(&config->routes, &config->roster, r, now, r->arena);
@@ -164,12 +165,13 @@ static void version_add(ScoreCounter *counter, const Config *config, Response *r
         *version_append(&counter->passed, counter->memory) = version;
 }
 
-/* A 64-bit hash stands for the names. */
+/* Returns the hash that identifies the response's cell. Cells are compared by this 64-bit hash alone, not by their
+ * names. */
 static uint64_t cell_hash(const Config *config, Response *r, uint64_t of_source, WallTime now)
 {
         const int64_t day = day_of(config, r, now);
         const Text territory = field_name(r, FIELD_TERRITORY), department = field_name(r, FIELD_DEPARTMENT);
-        /* Routing is the costliest step, and usually once per cell is enough. */
+        /* Routing is the costliest step. If the territory alone decides the owner, the hash can do without it. */
         const bool is_implied = territory.len > 0 && routes_need_only_territory(&config->routes);
         const Text owner_id =
                 is_implied ? TEXT_NONE : party_id(route_party(&config->routes, &config->roster, r, now, r->arena));

@@ -80,7 +80,7 @@ static int act_follow(Txn *tx, Act *act)
         return r;
 }
 
-/* A record that tells what is not possible is set aside like one that cannot be read. */
+/* Applies an action that was read from Kafka. An action that is refused becomes a dead letter. */
 static int action_record_apply(Txn *tx, Act *act)
 {
         enum {
@@ -100,7 +100,7 @@ static int action_record_apply(Txn *tx, Act *act)
         return act->is_done ? 0 : dead_letter_record(tx, &letter);
 }
 
-/* What is in its topic now makes room. */
+/* Saves a dead letter's state. Once it is in the dead-letter topic, its stored bytes may be trimmed. */
 static int letter_update(Txn *tx, int64_t row, DeadLetterState state)
 {
         int r = store_dead_letter_save(tx->store, row, state);
@@ -139,7 +139,7 @@ static int input_follow(Txn *tx, Input *input)
         case INPUT_ACT:
                 return action_dispatch(tx, input->act);
         case INPUT_CALL:
-                return 0; /* after the transaction */
+                return 0; /* engine_run() runs the calls after the transaction. */
         default:
                 must(false);
         }
@@ -149,14 +149,15 @@ static void input_pass(Txn *tx, Input *input)
 {
         if (input->kind == INPUT_RESULT) {
                 channels_expect(tx->channels, input->sent->channel, tx->now);
-        } else if (input->kind == INPUT_ACT) { /* of the log; if it was not possible, it is among the dead letters */
+                /* The action is from Kafka. If it was refused, it is already a dead letter. */
+        } else if (input->kind == INPUT_ACT) {
                 input->act->is_done = input->act->is_repeated = true;
         }
 }
 
 static int input_apply(Txn *tx, Input *input)
 {
-        /* People were answered when the doubt arose: an act of theirs that is here has come since. */
+        /* People's actions were answered and removed when the COMMIT failed, so any such action in the batch is new. */
         if (inputs_are_stored(tx) && (input->kind != INPUT_ACT || input_is_of_log(input))) {
                 input_pass(tx, input);
                 return 0;

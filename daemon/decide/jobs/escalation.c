@@ -6,13 +6,14 @@
 
 enum {
         CASES_MAX = 256,          /* per transaction */
-        BACKLOG_CASES_MAX = 1024, /* about 20 ms, which an alert may have to wait */
-        BACKLOG_SEND_EVERY = 16,  /* transactions */
+        BACKLOG_CASES_MAX = 1024, /* takes about 20 ms, which an alert may have to wait */
+        BACKLOG_SEND_EVERY = 16,  /* During a backlog, only every 16th transaction sends. */
 };
 
 typedef struct EscalationJob {
         unsigned backlog_runs; /* consecutive runs that left due cases behind */
-        CasePlace after;       /* while the clock is in doubt, cases stay due and are visited once */
+        /* The last case visited while the clock is in doubt. Cases stay due then, and must be visited only once. */
+        CasePlace after;
 } EscalationJob;
 
 static int escalation_next_due(Txn *tx, void *state, WallTime *ret)
@@ -27,7 +28,8 @@ static int escalation_next_due(Txn *tx, void *state, WallTime *ret)
         return count;
 }
 
-/* A backlog is decided first and mostly sent afterwards, because sending is slower and would make the last steps late. */
+/* During a backlog, the steps are stored first and most of their messages are sent afterwards, because sending is
+ * slower and would make the last steps late. */
 static int escalation_run(Txn *tx, void *state)
 {
         EscalationJob *job = state;

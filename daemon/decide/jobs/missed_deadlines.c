@@ -11,7 +11,8 @@ enum {
         CASES_AT_ONCE = 256
 };
 
-/* One pass over the overdue cases, for the working days that began in (after, until]. All zeros: one may be due. */
+/* One pass over the overdue cases, for the working days that began in (after, until]. A zeroed state makes the job
+ * check whether a pass is due. */
 typedef struct DeadlineRound {
         WallTime due_at, after, until;
         MissedDeadline last;
@@ -53,20 +54,20 @@ static int round_end(Txn *tx, DeadlineRound *round, WallTime until)
         return txn_number_set(tx, CHECKED_UNTIL, until.us);
 }
 
-/* Sets round->until, unless the last working day has been checked, by any instance. */
+/* Begins a pass by setting round->until, unless some instance has already checked the latest working day. */
 static int round_begin(Txn *tx, DeadlineRound *round)
 {
         const int r = txn_number_get(tx, CHECKED_UNTIL, &round->after.us);
         if (r < 0)
                 return r;
-        if (!wall_is_set(round->after) || wall_before(tx->now, round->after)) /* new, or the clock was ahead */
+        if (!wall_is_set(round->after) || wall_before(tx->now, round->after)) /* first run, or the clock was ahead */
                 return round_end(tx, round, tx->now);
         round->due_at = next_morning(tx, round->after);
         round->until = wall_before(tx->now, round->due_at) ? WALL_NONE : tx->now;
         return 0;
 }
 
-/* The steps that are due come first. The summaries wait for both, by has_backlog. */
+/* Due escalation steps run before this job. The daily summaries wait for both, through tx->effects.has_backlog. */
 static int missed_deadlines_run(Txn *tx, void *state)
 {
         DeadlineRound *round = state;

@@ -1,5 +1,5 @@
-/* recheck.c - a held case waits for the result of its owner's alert, which normally resumes it at once. In case that is
- * missed, every held case has a recheck time in the database. */
+/* recheck.c - resumes held cases. A held case waits for the result of its owner's alert, which normally resumes it
+ * at once. As a safety net, every held case also has a recheck time in the database. */
 #include "cases/events.h"
 #include "store/cases.h"
 #include "store/due.h"
@@ -10,7 +10,8 @@ enum {
 };
 
 typedef struct RecheckJob {
-        int64_t last_second; /* one run a second, so that an outage with many held cases stays cheap */
+        /* The second of the last run. One run a second keeps an outage with many held cases cheap. */
+        int64_t last_second;
 } RecheckJob;
 
 static int recheck_next_due(Txn *tx, void *state, WallTime *ret)

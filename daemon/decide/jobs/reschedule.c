@@ -1,4 +1,5 @@
-/* reschedule.c - after the clock was corrected, goes once through all cases and takes back what it has put off. */
+/* reschedule.c - after a clock that was ahead is corrected, visits all cases once and brings forward the due times
+ * that it had set too late. */
 #include "cases/stranded.h"
 #include "cluster/cluster.h"
 #include "store/cases.h"
@@ -19,7 +20,8 @@ static int reschedule_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
         return r;
 }
 
-/* Ends those that last longer than any may. The silences job then notifies their authors and releases their cases. */
+/* Ends the silences that would last longer than SILENCE_DAYS_MAX from now. The silences job then notifies their
+ * authors and releases their cases. */
 static int silences_limit(Txn *tx)
 {
         const SilenceList all = session_silences(tx->session);
@@ -49,7 +51,7 @@ static int reschedule_run(Txn *tx, void *state UNUSED)
         if (r < 0)
                 return r;
 
-        /* The last pass takes the cases that are stranded for another reason. */
+        /* The last transaction handles the cases that are stranded for another reason than the clock. */
         const bool is_last = after >= next;
         const int count =
                 is_last ? stranded_find(tx, &cases)

@@ -14,7 +14,7 @@ enum {
         SWEPT_MAX = 256 /* per transaction */
 };
 
-/* Somebody wants their list tried again. */
+/* Makes a failed entry pending again, so that it is retried with its list, unless the entry is obsolete. */
 static int entry_revive(Txn *tx, Delivery *row)
 {
         Case c;
@@ -36,10 +36,11 @@ static int entry_end(Txn *tx, Delivery *row, const Delivery *list)
         return r < 0 || row->state != DELIVERY_ACCEPTED ? r : store_delivery_drop_others(tx->store, row, tx->now);
 }
 
-/* Its list has bounced, so it waits for that list again. 0: it stays as it is now. */
+/* Handles an accepted entry whose list has bounced, by making it wait for that list again. Returns 1 if the entry is
+ * pending now, 0 if it needs nothing more, or a negative errno. */
 static int entry_take_back(Txn *tx, const ListSight *list, Delivery *row)
 {
-        if (list->state == DELIVERY_ACCEPTED) /* on another channel */
+        if (list->state == DELIVERY_ACCEPTED) /* Another channel has accepted the list. */
                 return 0;
         delivery_end(row, DELIVERY_FAILED, tx->now);
         row->detail = TEXT("the mail with its list came back");
@@ -49,8 +50,9 @@ static int entry_take_back(Txn *tx, const ListSight *list, Delivery *row)
         return r < 0 ? r : row->state == DELIVERY_PENDING;
 }
 
-/* A list is dropped with entries on it when its reader has left or is away: each finds its own way then. And no ladder makes up for what
- * was too old, or for the lines of a summary. */
+/* Passes the list's result on to one entry. If the list was dropped, because its recipient has left or is away, the
+ * entry is released to be routed on its own. If the list failed, the same applies to summary lines and to cases that
+ * were too old to alert, because no escalation makes up for their loss. */
 static int entry_sweep(Txn *tx, const ListSight *list, Delivery *row)
 {
         int r = row->state == DELIVERY_ACCEPTED ? entry_take_back(tx, list, row) : 1;
@@ -70,7 +72,7 @@ static int entry_sweep(Txn *tx, const ListSight *list, Delivery *row)
         return r < 0 || list->state == DELIVERY_PENDING ? r : entry_end(tx, row, list->best);
 }
 
-/* Gives the number of entries that it has seen to. */
+/* Processes the sweep's next entries, and returns their number. */
 static int sweep_step(Txn *tx, SweepRow *sweep)
 {
         ListSight list;

@@ -5,10 +5,10 @@
 #include "txn/scheduler.h"
 
 enum {
-        GATHER_SECONDS = 3 /* so that the mails of one fetch make one notice */
+        GATHER_SECONDS = 3 /* the delay that lets the mails of one fetch share a notice */
 };
 
-/* The mails that operators have not heard of, and the earliest time for the next notice. */
+/* Meta keys: the number of unreported mails, and the earliest time for the next notice. */
 static const char COUNT_KEY[] = "unmatched_mail_count", DUE_KEY[] = "unmatched_mail_due";
 
 typedef struct Unreported {

@@ -6,12 +6,12 @@
 
 enum {
         IDS_AT_ONCE = 2048,
-        REVIEWS_MAX = 256, /* an older one stays on its list even if a good score follows */
+        REVIEWS_MAX = 256, /* An older entry stays on the review list even if a good score follows. */
 };
 
 typedef struct UpdateFilterJob {
-        int64_t before; /* responses with a smaller number are not loaded yet; 0: all are */
-        WallTime since; /* older ones do not belong in the filter; unset: not known yet */
+        int64_t before; /* Responses with a smaller row number are not loaded yet; 0: all are loaded. */
+        WallTime since; /* Responses from before this time do not belong in the filter; unset: not known yet. */
 } UpdateFilterJob;
 
 static int reviews_add(Txn *tx, const Config *config)
@@ -26,8 +26,9 @@ static int reviews_add(Txn *tx, const Config *config)
         return count;
 }
 
-/* Back from the newest. Numbers are in the order of the last change, which is up to `longest` after recorded_at; and
- * what is read late may have been written in time. */
+/* Loads the next page of IDs, going back from the newest. Rows are numbered in the order of their last change, which
+ * is up to `longest` after recorded_at, so the job goes back twice that far. It adds a day, because an edit that was
+ * made in time may be read late. */
 static int filter_run(Txn *tx, void *state)
 {
         UpdateFilterJob *job = state;

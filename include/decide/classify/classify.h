@@ -58,16 +58,16 @@ uint64_t classification_unreadable_fields(Classification *c);
 
 /* ---- questions about any response ---- */
 
-/* Returns whether it has no customer, and its source only counts such responses. */
+/* Returns whether the response names no customer, and its source only counts such responses. */
 bool response_is_anonymous(Response *r);
 
-/* Returns whether it matches its source's `ignore`. */
+/* Returns whether the response matches its source's `ignore` condition. */
 bool response_is_ignored(Response *r);
 
-/* Evaluates its source's `complete`. The result is unknown if there is no such condition. */
+/* Evaluates the source's `complete` condition for the response. The result is unknown if there is no such condition. */
 Truth response_is_complete(Response *r, Arena *scratch);
 
-/* Returns whether its source's `settle` makes it wait for further pages. */
+/* Returns whether the source's `settle` option makes the response wait for further pages. */
 bool response_is_partial(Response *r, Arena *scratch);
 
 /* Returns the customer's reply to "Did we get in touch?". It is unknown for a response to any other survey. */

@@ -1,8 +1,8 @@
-/* growing.h - which answers are stored and may still change, roughly: a satisfied record costs a look into the store only
- * where it may be the correction of an unhappy one. A Bloom filter whose places hold the last day for which they count, so
- * that nothing ever has to be taken out. It may say yes in vain, and never says no wrongly.
- * The same for customers whose second score is waited for.
- * Owns:    one MiB, of which no page is touched where neither is asked for.
+/* growing.h - a Bloom filter of the stored responses that may still be edited. With it, a satisfied record needs a
+ * database lookup only if it may be an edit of a dissatisfied response. The filter also holds the customers whose
+ * follow-up score is awaited. Each slot stores the last day on which it counts, so entries expire without being
+ * removed. There are false positives, but no false negatives.
+ * Owns:    1 MiB, whose pages stay untouched if neither feature is used.
  * Called:  from any thread. */
 #pragma once
 
@@ -13,13 +13,16 @@ typedef struct Growing Growing;
 Growing *growing_new(void);
 Growing *growing_free(Growing *g);
 
-/* While what the store has is being added, it says yes to everything; so it does at first. */
+/* Sets whether the filter is fully loaded from the database. Until it is, as at first, every lookup returns true. */
 void growing_set_whole(Growing *g, bool is_whole);
-/* And to what is from later than this: it has not heard what other instances have stored since. */
+/* Sets the time up to which the filter has the other instances' entries. A lookup for a later time returns true. */
 void growing_set_known(Growing *g, WallTime until);
 
+/* Adds a response's ID for as long as its source accepts edits. */
 void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at);
-void growing_add_until(Growing *g, const Source *source, Text id, WallTime until); /* also a customer's id */
-uint32_t growing_mark(const Source *source, Text id); /* stands for both, between instances */
+/* Adds a response's or a customer's ID, which expires after `until`. */
+void growing_add_until(Growing *g, const Source *source, Text id, WallTime until);
+/* Returns the hash of the source and the ID, which instances exchange instead of them. */
+uint32_t growing_mark(const Source *source, Text id);
 void growing_mark_add(Growing *g, uint32_t mark, WallTime until);
 bool growing_may_have(const Growing *g, const Source *source, Text id, WallTime at);

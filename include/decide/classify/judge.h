@@ -6,11 +6,13 @@
 
 typedef struct Sifted {
         RecordClass judged;
-        bool is_for_turn; /* The writer needs the response; second scores are not considered. */
-        int64_t mark;     /* It also does if a response with this mark was flagged before. 0: the source has no versions. */
+        bool is_for_turn; /* The writer needs the response. Follow-up scores are not considered. */
+        /* The writer also needs it if a response with this hash was flagged before. 0: the source has no edits. */
+        int64_t mark;
 } Sifted;
 
-/* An undated place gets the time that the response names, if that can be read. */
+/* Classifies the record, and returns whether the writer would need it. If `place` has no timestamp, it gets the
+ * response's own time, if that is readable. */
 Sifted judge_sift(Classifier *classifier, const Config *config, const Source *source, Place *place, Text value);
 
 /* Writes as JSON what would be read from the record, field by field, and the verdict. Returns the verdict's name, or NULL if
@@ -18,5 +20,6 @@ Sifted judge_sift(Classifier *classifier, const Config *config, const Source *so
 const char *judge_explain(Classifier *classifier, const Config *config, const Source *source, const Place *place, Text value,
                           WallTime now, JsonWriter *w);
 
-/* Writes the same for a record that cannot be decoded. near: the keys that are there instead of a missing path, if any. */
+/* Writes the JSON of judge_explain() for a record that cannot be decoded. If a path is missing, `near` lists the
+ * keys that were found instead. */
 void judge_explain_undecodable(const Source *source, const char *reason, Text near, JsonWriter *w);

@@ -7,7 +7,7 @@
 #include "txn/kept_response.h"
 
 typedef struct KeepOptions {
-        Growing *growing; /* It remembers recent flagged responses and their customers. If NULL, any may be stored. */
+        Growing *growing; /* The filter of recent flagged responses and their customers. If NULL, every lookup is a hit. */
         bool omits_trail; /* The trail of the rules is not written, because nobody is going to read it. */
 } KeepOptions;
 
@@ -15,7 +15,8 @@ typedef struct KeepOptions {
  * ret->memory, and the copy depends neither on the record nor on the scratch arena. */
 bool keep_response(const KeepOptions *options, Classification *c, TallyList tallies, KeptResponse *ret);
 
-/* Returns whether the writer needs the response whatever it has stored before. The record must have a verdict. */
+/* Returns whether the writer needs the response regardless of what is stored already. The record must have a
+ * verdict. */
 bool keep_is_always_needed(Classification *c);
 
 /* Adds the record's W3C trace context. This is a separate step, because searching the headers of every record would cost

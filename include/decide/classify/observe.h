@@ -29,10 +29,10 @@ void observer_sample_mapping(Observer *observer, Fit *fits, int samples);
 /* Set this while records are read whose scores have been counted before. */
 void observer_skip_scores(Observer *observer, bool skips);
 
-/* Returns whether it holds as many counts as one transaction should store. */
+/* Returns whether the observer holds as many counts as one transaction should store. */
 bool observer_is_full(const Observer *observer);
 
 void observer_move_counts(Observer *observer, Batch *batch);
 
-/* Call it when the uncommitted records are going to be read again. */
+/* Discards the collected counts. Call it when the uncommitted records are going to be read again. */
 void observer_discard_counts(Observer *observer);

@@ -1,6 +1,7 @@
-/* score_counter.h - adds the scores of all responses to daily histograms, until these join the batch that has their offsets.
- * A repeat is recognised only while its id is among the last SCORE_RECENT_IDS. Satisfied and dissatisfied responses are treated
- * alike: checking only the stored ones would bias the scores upwards. Scores of sources with `updates` are passed on one by one
+/* score_counter.h - collects the scores of all responses in daily histograms, until they move to the batch that
+ * commits their offsets. A repeated response is recognised only while its ID is among the last SCORE_RECENT_IDS.
+ * Satisfied and dissatisfied responses are treated alike, because checking only the stored ones for repeats would
+ * bias the scores upwards. The scores of sources with `updates` or polling are passed to the writer one by one
  * instead: see cases/corrections.h.
  * Called:  from one thread. */
 #pragma once
@@ -18,6 +19,8 @@ ScoreCounter *score_counter_new(void);
 ScoreCounter *score_counter_free(ScoreCounter *counter);
 
 void score_counter_add(ScoreCounter *counter, const Config *config, Response *r, WallTime now);
-bool score_counter_is_full(const ScoreCounter *counter); /* of as many cells as one transaction should store */
+/* Returns whether the counter holds as many cells as one transaction should store. */
+bool score_counter_is_full(const ScoreCounter *counter);
 void score_counter_move(ScoreCounter *counter, ScoreList *to, Arena *arena);
-void score_counter_discard(ScoreCounter *counter); /* uncommitted records will be read again */
+/* Discards the counts and the recent IDs, because the uncommitted records will be read again. */
+void score_counter_discard(ScoreCounter *counter);

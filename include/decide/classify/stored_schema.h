@@ -6,10 +6,11 @@
 #include "format/decode.h"
 #include "store/dead_letters.h"
 
-const char *stored_schema_key(Text schema_url, Arena *arena); /* in the meta table; the value is the schema's bundle */
+/* Returns the key under which the meta table stores the schema's bundle. */
+const char *stored_schema_key(Text schema_url, Arena *arena);
 
-/* Loads it into the schema cache. Returns 1 if it is stored, 0 if not, or the store's error. */
+/* Loads the stored schema into the schema cache. Returns 1 if it was loaded, 0 if not, or the store's error. */
 int stored_schema_load(Store *store, Text schema_url, Arena *arena) MUST_CHECK;
 
-/* A dead letter's value as JSON, or unchanged if it cannot be decoded. */
+/* Returns a dead letter's value as JSON, or unchanged if it cannot be decoded. */
 Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *row, Arena *arena);

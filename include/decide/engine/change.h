@@ -1,9 +1,9 @@
-/* change.h - what a new configuration would change for those who are there: said before it happens (promise S9).
- * A list that was cut off at the end of a line can be read, and would hand everybody's cases over; one of which a single
- * column was sorted would send them to the wrong people. What would change much at once is done only when somebody has
- * said that it is meant.
- * Owns:    nothing; texts live in the arena.
- * Called:  change_plan() from the turn thread; change_look() by anybody, also beside a daemon that runs. */
+/* change.h - previews what a new configuration would change, before it is applied (guarantee S9).
+ * A roster file that was truncated at the end of a line still parses, and would reassign many cases. A file with
+ * only one column sorted would send cases to the wrong people. So a large change is applied only after an operator
+ * has confirmed it.
+ * Owns:    nothing; the strings are in the caller's arena.
+ * Called:  change_plan() on the writer thread; change_look() from any process, even while the daemon runs. */
 #pragma once
 
 #include "config/diff.h"
@@ -17,57 +17,62 @@ typedef enum ChangeKind {
         CHANGE_CHANNELS,
         CHANGE_SOURCES,
         CHANGE_RULES,
-        CHANGE_OWNERS,    /* gone: who is there and loses territories to others */
-        CHANGE_ADDRESSES, /* gone: who has an address that was somebody else's, who is there */
+        CHANGE_OWNERS,    /* `gone` counts the people who stay, but lose territories to others. */
+        CHANGE_ADDRESSES, /* `gone` counts the people who get an address that belonged to somebody who stays. */
         CHANGE_KIND_MAX,
 } ChangeKind;
 
 typedef struct ChangeCount {
         size_t before, gone, fresh;
-        Text gone_names; /* the first of them */
+        Text gone_names; /* the names of the first few that `gone` counts */
 } ChangeCount;
 
 typedef struct ChangeDetail {
         const char *kind; /* "route", "channel", "recipients", "source", "territory", "retention" */
         Buffer text;
-        Text command; /* that the text recommends; absent: none */
+        Text command; /* a command that the text recommends; absent: none */
 } ChangeDetail;
 
 typedef struct Change {
-        const Config *next; /* these two only after change_plan() */
+        const Config *next; /* Only change_plan() sets `next` and `diff`. */
         ConfigDiff diff;
         ChangeDetail *details;
         size_t detail_count, detail_capacity;
         ChangeCount counts[CHANGE_KIND_MAX];
-        int64_t cases;   /* open ones that would go to others, because whose they are is gone */
-        Text owners;     /* "5 of ana, 2 of ben" */
+        int64_t cases;   /* the number of open cases that would be reassigned because their owner is gone */
+        Text owners;     /* those cases by owner, such as "5 of ana, 2 of ben" */
         RosterPlan open_cases;
-        Text policies;   /* a line for each that was changed without a new version: refused; absent: none */
-        bool is_large;   /* somebody has to say that it is meant */
-        bool has_unknown_owner; /* likewise: a route names somebody new who is not in the roster */
+        Text policies;   /* A line for each policy that changed without a new version, which is refused; absent: none. */
+        bool is_large;   /* The change is so large that an operator must confirm it. */
+        bool has_unknown_owner; /* A route has a new owner who is not in the roster, which also needs confirmation. */
 } Change;
 
-/* Against what is in force; before anything is, against what was when the service ended. */
+/* Compares `next` with the session's configuration, and works out the effect on open cases. */
 int change_plan(Session *session, const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
-/* A start asks only about people and policies. */
+/* Compares two configurations at startup, when only the roster and the policies are checked. */
 int change_at_start(const Config *in_force, const Config *next, Store *store, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
-/* Against what is, or was, in force by the store at next->sqlite_path. Opens no store and counts no cases. -EACCES: this
- * user may not look there; -ENOENT: there was none yet. */
+/* Compares `next` with the copy of the last accepted configuration that is kept beside next->sqlite_path. Does not
+ * open the database, and so counts no cases. Returns -EACCES if this user may not read the copy, or -ENOENT if there
+ * is none yet. */
 int change_look(const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
 
-/* All that speaks against it, at once: -EEXIST a policy without a new version, -ECANCELED it changes much. */
+/* Checks whether the change may be applied; is_meant says that an operator has confirmed it. Returns -EEXIST if a
+ * policy changed without a new version, or -ECANCELED if a confirmation is missing. *reterr_message lists all
+ * objections. */
 int change_check(const Change *change, bool is_meant, Arena *arena, Text *reterr_message) MUST_CHECK;
 
 #define CHANGE_ADVICE \
         "A change this large can mean a truncated or wrongly sorted file.\nIf it is intended: closedloopctl reload --yes"
-/* A line for each kind of which something changes. */
+/* Appends a summary of the change to b, with a line for each kind of thing that changes. */
 void change_put(const Change *change, Buffer *b);
 void change_write(const Change *change, JsonWriter *w);
 
-/* For a start whose files are wrong, because of `why`: with the lists of people that were in force, which may be all that
- * is wrong. -ENOENT: there were none; -EINVAL: it does not help. */
+/* Loads the configuration with the last accepted roster files instead of the current ones. It is the fallback when
+ * loading at startup failed with the message `why`, since the roster may be the only fault. Returns -ENOENT if there
+ * are no such files, or -EINVAL if loading still fails. */
 int config_load_in_force(const char *path, WallTime now, Text why, Config **ret) MUST_CHECK;
 
-/* engine_reload() for the start. Where a reload would be refused, people and policies are as they were before, until there
- * is one that is not: config->rescued says why. The configuration is nobody else's yet. */
+/* Applies the first configuration, like engine_reload(). If a reload would refuse it, the previous roster and
+ * policies stay in use until a reload succeeds, and config->rescued says why. This modifies `config`, so nothing
+ * else may be using it yet. */
 int engine_start(Engine *engine, Config *config, WallTime now, Arena *arena, Text *reterr_message) MUST_CHECK;

@@ -9,7 +9,7 @@
 
 typedef struct Engine Engine;
 
-/* Takes the store over, unless it fails. */
+/* On success, the engine owns the store. */
 int engine_new(Store *store, Arena *arena, Engine **ret, Text *reterr_message) MUST_CHECK;
 Engine *engine_free(Engine *engine);
 DEFINE_CLEANUP(Engine, engine_free)
@@ -19,12 +19,17 @@ Engine *engine_of(const Session *writer);
 /* Applies a configuration and archives its policies. -EEXIST: a policy changed without a new version. */
 int engine_reload(Engine *engine, const Config *config, WallTime now, Arena *arena, Text *reterr_message) MUST_CHECK;
 void engine_run(Engine *engine, Batch *batch);
-bool engine_trust_clock(Engine *engine); /* an operator vouches for it; false if it was not in doubt */
+/* Records that an operator has confirmed the clock. Returns false if the clock was not in doubt. */
+bool engine_trust_clock(Engine *engine);
 
-/* engine_start() for a shared database. The cluster's configuration may differ from own: see config_sync.h. */
+/* Replaces engine_start() for a shared database. The cluster's configuration may differ from `own`: see
+ * config_sync.h. */
 int engine_start_shared(Engine *engine, Config *own, Arena *arena, Text *reterr_message) MUST_CHECK;
-/* After the first configuration and before the first batch. seat: see InstanceRow. */
+/* Makes the engine a member of the cluster. Call it after applying the first configuration, and before the first
+ * batch. For `seat`, see InstanceRow. */
 void engine_join(Engine *engine, Text name, int64_t seat, Span lease);
-/* Proposes a checked configuration. *ret_awaited: the instances with other files, "b, c"; absent: reload it now. */
+/* Proposes a checked configuration to the cluster. *ret_awaited names the instances that still have other files, as
+ * in "b, c". If it is absent, all agree, and the caller should reload now. */
 int engine_offer(Engine *engine, const Config *own, Arena *arena, Text *ret_awaited) MUST_CHECK;
-int engine_listen(Engine *engine, WallTime now) MUST_CHECK; /* reads the change log, as engine_run() does */
+/* Reads the other instances' changes from the change log, as engine_run() does. */
+int engine_listen(Engine *engine, WallTime now) MUST_CHECK;

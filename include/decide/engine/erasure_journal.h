@@ -6,12 +6,15 @@
 
 #include "txn/session.h"
 
-/* At the start, before the first batch, which then erases the cases. */
+/* Applies the journal's entries that the database lacks. Call it at startup, before the first batch, which then
+ * erases the cases. */
 int erasure_journal_apply(Session *session, WallTime now) MUST_CHECK;
-/* False: that found no journal of this database, so after a restore some erasures may be missing. */
+/* Returns whether erasure_journal_apply() found this database's journal. If not, a restore may have lost some
+ * erasures. */
 bool erasure_journal_was_found(const Session *session);
 
-/* Without a database. `place` is that of in_force_place(). */
-Text erasure_journal_read(Text place, Arena *arena); /* absent: there is none */
-/* Each line has the time of an erasure and an ID; later responses stay. Returns their count, or -EUCLEAN for a bad line. */
+/* The next two functions need no database. `place` is the result of in_force_place(). */
+Text erasure_journal_read(Text place, Arena *arena); /* Returns the file's text; absent if there is no journal. */
+/* Appends erasure requests to the journal. Each line of `requests` has the time of an erasure and an ID; responses
+ * after that time are not erased. Returns the number of requests, or -EUCLEAN and *reterr_line for a malformed line. */
 int erasure_journal_add(Text place, Text requests, WallTime now, unsigned *reterr_line) MUST_CHECK;

@@ -1,15 +1,18 @@
-/* renumbering.h - makes the database follow people whose ID has changed. It keeps Config.known_people of the configuration
- * in force, and a person whose key has another ID in the next one is renamed everywhere. Nobody is notified.
- * Errors:  those of the store.
+/* renumbering.h - updates the database when people's IDs change. The database stores Config.known_people of the
+ * active configuration. If a person's key has another ID in the next configuration, the ID is replaced everywhere.
+ * Nobody is notified.
+ * Errors:  negative errno from the store.
  * Called:  by the writer. */
 #pragma once
 
 #include "txn/txn.h"
 
-/* What holds IDs in memory. */
+/* The caches that hold people's IDs. */
 #define STALE_PERSON_IDS (STALE_ABSENCES | STALE_SILENCES | STALE_ADDRESSES | STALE_FAILURES)
 
-int renumbering_record(Store *store, Arena *arena, Text *ret) MUST_CHECK; /* absent: there is none yet */
+/* Loads the stored Config.known_people. *ret is absent if nothing is stored yet. */
+int renumbering_record(Store *store, Arena *arena, Text *ret) MUST_CHECK;
 
-/* Inside a transaction. Returns how many people were renamed. */
+/* Replaces the changed IDs, and stores the new list of people. Call it inside a transaction. Returns how many people
+ * were renamed. */
 int renumbering_apply(Txn *tx, const Config *config) MUST_CHECK;

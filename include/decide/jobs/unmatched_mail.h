@@ -4,5 +4,5 @@
 
 #include "txn/session.h"
 
-/* Adds one to the next notice, in a transaction of its own. */
+/* Records one more unmatched mail for the next notice, in a transaction of its own. */
 int unmatched_mail_count(Session *session, WallTime now) MUST_CHECK;

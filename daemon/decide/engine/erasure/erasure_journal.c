@@ -31,7 +31,8 @@ Text erasure_journal_read(Text place, Arena *arena)
         return in_force_get(place, FILE_NAME, arena);
 }
 
-/* A receipt's time is cut off, so the whole minute or second counts. Absent: the line has no such time, or no ID. */
+/* Parses a line with a past time and an ID. Returns the ID, or absent if either is missing. An erasure receipt shows
+ * a truncated time, so *ret_at is the end of that minute or second. */
 static Text request_read(Text line, WallTime now, WallTime *ret_at)
 {
         for (size_t end = 0; end < line.len; end++) {
@@ -103,7 +104,7 @@ static void journal_reset(void *state, const Session *session UNUSED, unsigned s
         ((JournalJob *)state)->write_at = WALL_NONE;
 }
 
-/* Before the inputs, so that it copies only what is committed. */
+/* The job runs before the inputs, so that it copies only committed erasures. */
 const JobType ERASURE_JOURNAL_JOB = {
         .phase = JOB_PHASE_BEFORE_INPUTS,
         .state_bytes = sizeof(JournalJob),
@@ -123,7 +124,7 @@ typedef struct Marker {
 typedef struct Merge {
         Txn *tx;
         Arena *scratch;
-        Text keys; /* separated by spaces, the database's own first */
+        Text keys; /* the hash keys, separated by spaces, with the database's own key first */
         bool has_own_key;
         WallTime unblocked_at, latest;
         Marker *markers;
@@ -151,7 +152,8 @@ static int marker_merge(Merge *m, Text hash, WallTime at)
         return store_forgotten_add(m->tx->store, hash, at);
 }
 
-/* Staff can undo their own stop. If the database lacks one from before its last unblocking, the journal is outdated. */
+/* Adds an unsubscription or a stop by staff to the address's log, unless the log has it. A stop from before the
+ * database's last unblocking is skipped, because staff may have undone it. */
 static int address_merge(Merge *m, Text hash, WallTime at, Text kind)
 {
         const CustomerLogRow entry = { .address = hash,
@@ -192,7 +194,7 @@ static int marker_order(const void *a, const void *b)
         return x.len == y.len ? memcmp(x.data, y.data, x.len) : (x.len > y.len) - (x.len < y.len);
 }
 
-/* Unset: the ID has no new marker. */
+/* Returns when the ID was erased, according to the markers that were just merged; unset if it is not among them. */
 static WallTime marker_find(const Merge *m, Text id)
 {
         WallTime at = WALL_NONE;
@@ -205,7 +207,7 @@ static WallTime marker_find(const Merge *m, Text id)
         return at;
 }
 
-/* A complaint from after the erasure stays. */
+/* Erases the case if its customer has one of the merged markers. A case from after the erasure is kept. */
 static int case_visit(const void *row, void *userdata)
 {
         const Case *c = row;

@@ -4,7 +4,7 @@
 #include "store/retention.h"
 
 enum {
-        NAMED_MAX = 5, /* people or cases in one line */
+        NAMED_MAX = 5, /* the most people or cases that one line names */
 };
 
 static Buffer *detail_add(Change *change, const char *kind, Arena *arena)
@@ -38,7 +38,8 @@ static Buffer *route_detail(const Route *route, Arena *arena, Change *change)
         return b;
 }
 
-/* The person or group that the file names; the loader replaces a catch-all who is not there. Absent: it is looked up. */
+/* Returns the person or group that the configuration file names as the route's owner, even a missing catch-all owner
+ * whom the loader has replaced. Returns absent if the owner comes from a territory or a field. */
 static Text named_owner(const Config *config, size_t index)
 {
         const Route *route = &config->routes.routes[index];
@@ -47,7 +48,8 @@ static Text named_owner(const Config *config, size_t index)
         return route->owner_kind == ROUTE_OWNER_PARTY ? route->owner : TEXT_NONE;
 }
 
-/* A name that neither configuration knows is a typo. One that an export has dropped must not block a reload. */
+/* Reports route owners whom neither configuration knows, which are probably typos. An owner who has merely dropped
+ * out of the roster must not block a reload. */
 static void owners_check(const Config *running, const Config *planned, Arena *arena, Change *change)
 {
         for (size_t i = 0; i < planned->routes.count && planned->defaults.questions_unknown_owners; i++) {
@@ -64,8 +66,9 @@ static void owners_check(const Config *running, const Config *planned, Arena *ar
         }
 }
 
-/* Routes need no names, so they are matched by their condition. Removing or overtaking a shadow route also makes its
- * responses live. */
+/* Reports added, removed, moved and changed routes. Routes need not have names, so they are matched by their
+ * condition. Order matters, because a shadow route's responses become live if it is removed or another route moves
+ * above it. */
 static void routes_compare(const Config *running, const Config *planned, Arena *arena, Change *change)
 {
         const RouteTable *before = &running->routes, *next = &planned->routes;
@@ -249,7 +252,7 @@ typedef struct Handovers {
         size_t count, capacity;
 } Handovers;
 
-/* NULL also if no route uses the table. */
+/* Returns the territory's row in territories.csv, or NULL if it has none or no route uses that table. */
 static const Territory *routed_territory(const Config *config, Text territory, WallTime now)
 {
         return routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY)
@@ -257,7 +260,8 @@ static const Territory *routed_territory(const Config *config, Text territory, W
                        : NULL;
 }
 
-/* NULL: it keeps its owner. A territory without a row was the catch-all's. */
+/* Returns the territory's Handover, which is added if it is new, or NULL if the territory keeps its owner. A
+ * territory that had no row belonged to the catch-all owner. */
 static Handover *handover_of(Handovers *h, Text territory)
 {
         const Territory *was = routed_territory(h->before, territory, h->now),
@@ -280,7 +284,7 @@ static int territory_case_visit(const void *row, void *userdata)
         const Case *c = row;
         Handovers *h = userdata;
         const Text owner = roster_id_in(&h->next->roster, &h->before->roster, c->owner);
-        /* A leaver's cases move by themselves. */
+        /* The cases of somebody who leaves are reassigned automatically. */
         if (c->mode != MODE_LIVE || c->is_drill || !roster_has(&h->next->roster, owner, h->now))
                 return 0;
         Handover *handover = handover_of(h, c->territory);

@@ -1,4 +1,4 @@
-/* change_details.h - the edits in a reload that decide whether and where notifications go. */
+/* change_details.h - lists the edits in a reload that affect whether and where notifications are sent. */
 #pragma once
 
 #include "engine/change.h"

@@ -1,4 +1,5 @@
-/* sync.c - goes through the existing cases for a channel with `sync`: when it is switched on, after a restore, and on request. */
+/* sync.c - queues the existing cases for a channel with `sync`: when the option is switched on, after a restore, and
+ * on request. */
 #include "outbox/sync.h"
 #include "store/cases.h"
 #include "store/meta.h"
@@ -10,10 +11,11 @@ enum {
         CASES_MAX = 64,
 };
 
-static const char CHANNELS_KEY[] = "sync channels"; /* their names, each between line feeds */
+/* The meta key of the sync channels' names. Each name is enclosed in line feeds. */
+static const char CHANNELS_KEY[] = "sync channels";
 
 typedef struct SyncJob {
-        bool knows_channels; /* the stored names are those of the configuration */
+        bool knows_channels; /* The stored names are known to match the configuration. */
 } SyncJob;
 
 static Text names_text(const Txn *tx, const Channel *const *channels, size_t count)
@@ -24,7 +26,7 @@ static Text names_text(const Txn *tx, const Channel *const *channels, size_t cou
         return count > 0 ? buffer_text(&b) : TEXT_NONE;
 }
 
-/* 1: they differ from the stored ones. */
+/* Returns 1 if the configured sync channels differ from the stored ones, 0 if not, or a negative errno. */
 static int channels_compare(Txn *tx, SyncJob *job, Text *ret_stored, Text *ret_configured)
 {
         if (job->knows_channels || tx->config != session_config(tx->session))
@@ -92,7 +94,8 @@ static int sync_run(Txn *tx, void *state)
         return r;
 }
 
-/* Before the inputs, so that the first pass of a new installation does not queue the cases that they open. */
+/* The job runs before the inputs, so that the first pass of a new installation does not queue the cases that those
+ * inputs open. */
 const JobType SYNC_JOB = { .phase = JOB_PHASE_BEFORE_INPUTS,
                            .state_bytes = sizeof(SyncJob),
                            .resets_on = STALE_ROLLBACK | STALE_RELOAD | STALE_CONFIG,

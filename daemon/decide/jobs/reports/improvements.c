@@ -7,7 +7,8 @@
 #include "text/grapheme.h"
 #include "txn/scheduler.h"
 
-/* Who asks, and about which complaints. by absent: the administrator or a token. */
+/* Returns the sentence that says who assigned the improvement, and which complaints it should reduce. `by` is absent
+ * for the administrator or a token. */
 static Text request_text(const Txn *tx, const Improvement *m, Text by, const Language *language)
 {
         const Person *asker = roster_person(&tx->config->roster, by, tx->now);
@@ -35,7 +36,7 @@ static int person_notify(Txn *tx, const Improvement *m, const Person *reader, co
         Text text = phrase_with(tx->arena, language, body, { "day", due });
         if (request.data)
                 text = arena_join(tx->arena, request, TEXT(" "), text);
-        if (m->notes.data) /* last, since a long text is cut */
+        if (m->notes.data) /* The notes come last, since a long text is truncated. */
                 text = arena_join(tx->arena, text, TEXT(" "),
                                   phrase_with(tx->arena, language, PHRASE("Notes: %notes%"), { "notes", m->notes }));
         Delivery row = {
@@ -94,7 +95,8 @@ static int improvements_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
         return r == -ENOENT ? 0 : r;
 }
 
-/* One reminder per transaction. Its time is cleared in the same one, so no other instance repeats it. */
+/* Sends one reminder per transaction. The same transaction clears the reminder's time, so no other instance repeats
+ * it. */
 static int improvements_run(Txn *tx, void *state UNUSED)
 {
         Improvement m;
