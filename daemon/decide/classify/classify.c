@@ -6,7 +6,7 @@
 /* ---- the stage --------------------------------------------------------------------------------------------------- */
 
 /* Returns what the rule pilot.left made of the response. It is unknown if there is no such rule. */
-static Truth left_rule_truth(const Classification *c)
+static Truth churn_rule_result(const Classification *c)
 {
         const Config *config = c->record->config;
         if (!config->pilot.left)
@@ -17,7 +17,7 @@ static Truth left_rule_truth(const Classification *c)
 /* A record that says that a customer has stayed, or whether we got in touch, is complete without a score. */
 static bool needs_no_score(Classification *c)
 {
-        if (c->record->source->is_of_churn && left_rule_truth(c) == TRUTH_FALSE)
+        if (c->record->source->is_of_churn && churn_rule_result(c) == TRUTH_FALSE)
                 return true;
         return response_confirms_contact(c->record->config, &c->response) != TRUTH_UNKNOWN;
 }
@@ -86,11 +86,11 @@ bool classification_needs_case(Classification *c)
 
 bool classification_has_left(const Classification *c)
 {
-        return left_rule_truth(c) == TRUTH_TRUE;
+        return churn_rule_result(c) == TRUTH_TRUE;
 }
 
 /* Returns whether an alert or a report shows the field. */
-static bool is_shown(const Config *config, const FieldPlace *place)
+static bool field_is_displayed(const Config *config, const FieldPlace *place)
 {
         if (place->field < FIELD_KNOWN_MAX)
                 return place->field >= FIELD_CUSTOMER;
@@ -104,7 +104,7 @@ static uint64_t unreadable_shown_fields(const Config *config, Response *r)
         uint64_t fields = 0;
         for (size_t i = 0; i < r->source->place_count; i++) {
                 const FieldPlace *place = &r->source->places[i];
-                if (!is_shown(config, place))
+                if (!field_is_displayed(config, place))
                         continue;
                 const Value *value = response_value(r, place->field);
                 if (value_is_unreadable(value) && (value->why == WHY_AMBIGUOUS || value->why == WHY_NOT_A_TEXT))

@@ -23,7 +23,7 @@ bool keep_is_always_needed(Classification *c)
 }
 
 /* Returns whether the record may edit a stored response. Remembers the response's ID if it is going to be stored. */
-static bool edits_track(Growing *growing, Classification *c)
+static bool edit_filter_check_and_add(Growing *growing, Classification *c)
 {
         const SurveyRecord *record = c->record;
         if (source_grows_for(record->source).us == 0)
@@ -42,7 +42,7 @@ static bool edits_track(Growing *growing, Classification *c)
 }
 
 /* Returns whether the customer may have been flagged lately. Remembers the customer if this response is flagged. */
-static bool second_scores_track(Growing *growing, Classification *c)
+static bool customer_filter_check_and_add(Growing *growing, Classification *c)
 {
         const SurveyRecord *record = c->record;
         const Span period = record->config->reports.second_score;
@@ -100,8 +100,8 @@ bool keep_response(const KeepOptions *options, Classification *c, TallyList tall
         if (c->kind == RECORD_UNREADABLE || c->kind == RECORD_IGNORED)
                 return false;
 
-        const bool may_be_second = second_scores_track(options->growing, c);
-        const bool may_be_edit = edits_track(options->growing, c);
+        const bool may_be_second = customer_filter_check_and_add(options->growing, c);
+        const bool may_be_edit = edit_filter_check_and_add(options->growing, c);
         if (!may_be_second && !may_be_edit && !keep_is_always_needed(c))
                 return false;
 

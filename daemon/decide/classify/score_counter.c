@@ -63,7 +63,7 @@ static uint64_t *recent_slot(uint64_t table[static RECENT_SLOTS], uint64_t hash)
 }
 
 /* Records that these kinds of score are counted for the response. Returns the kinds that were counted before. */
-static unsigned recent_note(ScoreCounter *counter, uint64_t hash, unsigned kinds)
+static unsigned recent_mark_counted(ScoreCounter *counter, uint64_t hash, unsigned kinds)
 {
         if (counter->recent_count == SCORE_RECENT_IDS) {
                 counter->current ^= 1;
@@ -77,15 +77,15 @@ static unsigned recent_note(ScoreCounter *counter, uint64_t hash, unsigned kinds
         return before;
 }
 
-static Text name_of(Text text)
+static Text name_truncate(Text text)
 {
         return text.len == 0 ? TEXT("") : text.len > TALLY_NAME_BYTES_MAX ? text_cut(text, TALLY_NAME_BYTES_MAX) : text;
 }
 
 /* Histograms outlive erasure, so a field that is erased with its customer is left out. */
-static Text field_name(Response *r, FieldId field)
+static Text retainable_field_text(Response *r, FieldId field)
 {
-        return name_of(measure_may_keep(r, field) ? response_text(r, field) : TEXT_NONE);
+        return name_truncate(measure_may_keep(r, field) ? response_text(r, field) : TEXT_NONE);
 }
 
 /* Returns the pattern of the matching row in territories.csv. Only that is kept for an anonymous response, because
@@ -100,7 +100,7 @@ static void names_copy(ScoreCell *cell, Arena *arena)
 {
         Text *const names[] = { &cell->source, &cell->unit, &cell->owner, &cell->territory, &cell->department };
         for (size_t i = 0; i < COUNT_OF(names); i++)
-                *names[i] = arena_text(arena, name_of(*names[i]));
+                *names[i] = arena_text(arena, name_truncate(*names[i]));
 }
 
 static bool routes_need_only_territory(const RouteTable *table)
@@ -112,7 +112,7 @@ static bool routes_need_only_territory(const RouteTable *table)
         return true;
 }
 
-static int64_t day_of(const Config *config, Response *r, WallTime now)
+static int64_t response_day(const Config *config, Response *r, WallTime now)
 {
         if (!wall_is_set(r->submitted))
                 response_date(r);
@@ -123,15 +123,15 @@ static int64_t day_of(const Config *config, Response *r, WallTime now)
 static ScoreCell cell_make(const Config *config, Response *r, WallTime now, Arena *arena)
 {
         const Party owner = route_party(&config->routes, &config->roster, r, now, r->arena);
-        const Text territory = field_name(r, FIELD_TERRITORY);
+        const Text territory = retainable_field_text(r, FIELD_TERRITORY);
         ScoreCell cell = {
-                .day = day_of(config, r, now),
+                .day = response_day(config, r, now),
                 .source = r->source->name,
                 .unit = party_unit(&config->roster, owner, now),
                 .owner = party_id(owner),
                 .territory =
                         response_text(r, FIELD_CUSTOMER).data ? territory : listed_territory(config, territory, now),
-                .department = field_name(r, FIELD_DEPARTMENT),
+                .department = retainable_field_text(r, FIELD_DEPARTMENT),
         };
         names_copy(&cell, arena);
         return cell;
@@ -144,7 +144,7 @@ static ScoreVersion *version_append(ScoreList *list, Arena *arena)
         return &list->versions[list->version_count++];
 }
 
-static void version_add(ScoreCounter *counter, const Config *config, Response *r, unsigned kinds, WallTime now)
+static void score_version_record(ScoreCounter *counter, const Config *config, Response *r, unsigned kinds, WallTime now)
 {
         const Truth is_complete = r->source->complete ? expr_eval(r->source->complete, r, r->arena) : TRUTH_UNKNOWN;
         ScoreVersion version = {
@@ -169,8 +169,9 @@ static void version_add(ScoreCounter *counter, const Config *config, Response *r
  * names. */
 static uint64_t cell_hash(const Config *config, Response *r, uint64_t of_source, WallTime now)
 {
-        const int64_t day = day_of(config, r, now);
-        const Text territory = field_name(r, FIELD_TERRITORY), department = field_name(r, FIELD_DEPARTMENT);
+        const int64_t day = response_day(config, r, now);
+        const Text territory = retainable_field_text(r, FIELD_TERRITORY),
+                   department = retainable_field_text(r, FIELD_DEPARTMENT);
         /* Routing is the costliest step. If the territory alone decides the owner, the hash can do without it. */
         const bool is_implied = territory.len > 0 && routes_need_only_territory(&config->routes);
         const Text owner_id =
@@ -180,7 +181,8 @@ static uint64_t cell_hash(const Config *config, Response *r, uint64_t of_source,
         return hash_with(hash_with(hash_with(seed, owner_id), territory), department);
 }
 
-static ScoreCell *cell_find(ScoreCounter *counter, const Config *config, Response *r, uint64_t hash, WallTime now)
+static ScoreCell *cell_find_or_add(ScoreCounter *counter, const Config *config, Response *r, uint64_t hash,
+                                   WallTime now)
 {
         CellEntry **bucket = &counter->buckets[hash % CELLS_MAX];
         for (CellEntry *e = *bucket; e; e = e->in_bucket)
@@ -208,15 +210,15 @@ void score_counter_add(ScoreCounter *counter, const Config *config, Response *r,
         if (kinds == 0)
                 return;
         if (r->source->updates.us > 0 || r->source->poll) {
-                version_add(counter, config, r, kinds, now);
+                score_version_record(counter, config, r, kinds, now);
                 return;
         }
         const uint64_t of_cell = cell_hash(config, r, of_source, now);
-        const unsigned before = recent_note(counter, of_id, kinds);
+        const unsigned before = recent_mark_counted(counter, of_id, kinds);
         kinds &= ~before;
         if (kinds == 0)
                 return;
-        ScoreCounts *counts = &cell_find(counter, config, r, of_cell, now)->counts;
+        ScoreCounts *counts = &cell_find_or_add(counter, config, r, of_cell, now)->counts;
         counts->responses += before == 0;
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
                 if (places[kind] && kinds >> kind & 1)

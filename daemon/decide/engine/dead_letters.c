@@ -3,7 +3,7 @@
 #include "cases/erasure.h"
 #include "store/dead_letters.h"
 
-static void letter_publish(Batch *batch, const DeadLetterRow *letter)
+static void letter_queue_for_topic(Batch *batch, const DeadLetterRow *letter)
 {
         BatchResult *result = &batch->result;
         if (!result->letters)
@@ -31,7 +31,7 @@ int dead_letter_record(Txn *tx, const DeadLetterRow *record)
         tx->batch->result.figures.dead++;
         tx->effects.has_dead_letters = true;
         if (is_published)
-                letter_publish(tx->batch, &letter);
+                letter_queue_for_topic(tx->batch, &letter);
         return 0;
 }
 

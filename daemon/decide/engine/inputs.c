@@ -52,7 +52,7 @@ static int gap_report(Txn *tx, const PartitionMove *move)
         return problem_repeat(tx, &row);
 }
 
-static int partition_move(Txn *tx, const PartitionMove *move)
+static int partition_offset_move(Txn *tx, const PartitionMove *move)
 {
         int r = store_offset_place(tx->store, &move->from, move->to, move->from.log);
         if (r >= 0 && move->notice.data)
@@ -67,7 +67,7 @@ static int partition_move(Txn *tx, const PartitionMove *move)
                                                    .found_at = tx->now });
 }
 
-static int act_follow(Txn *tx, Act *act)
+static int action_chain_apply(Txn *tx, Act *act)
 {
         int r = act->next ? case_check_actions(tx, act) : 0;
         if (act->next && act->reason)
@@ -81,7 +81,7 @@ static int act_follow(Txn *tx, Act *act)
 }
 
 /* Applies an action that was read from Kafka. An action that is refused becomes a dead letter. */
-static int action_record_apply(Txn *tx, Act *act)
+static int kafka_action_apply(Txn *tx, Act *act)
 {
         enum {
                 REASON_BYTES_MAX = 300 /* it may quote the record */
@@ -91,7 +91,7 @@ static int action_record_apply(Txn *tx, Act *act)
         if (letter.reason.data)
                 act->reason = letter.reason.data;
         else
-                r = act_follow(tx, act);
+                r = action_chain_apply(tx, act);
         if (r < 0)
                 return r;
         if (letter.row > 0)
@@ -101,7 +101,7 @@ static int action_record_apply(Txn *tx, Act *act)
 }
 
 /* Saves a dead letter's state. Once it is in the dead-letter topic, its stored bytes may be trimmed. */
-static int letter_update(Txn *tx, int64_t row, DeadLetterState state)
+static int dead_letter_state_save(Txn *tx, int64_t row, DeadLetterState state)
 {
         int r = store_dead_letter_save(tx->store, row, state);
         tx->effects.has_dead_letters = true;
@@ -113,10 +113,10 @@ static int action_dispatch(Txn *tx, Act *act)
         if (act->complaint)
                 return case_on_complaint(tx, act);
         if (act->record) /* It was read from Kafka. */
-                return action_record_apply(tx, act);
+                return kafka_action_apply(tx, act);
         if (act->kind == EVENT_FLAGGED) /* Staff have picked a response from the review list. */
                 return case_on_review(tx, act);
-        return act_follow(tx, act);
+        return action_chain_apply(tx, act);
 }
 
 static int input_follow(Txn *tx, Input *input)
@@ -131,9 +131,9 @@ static int input_follow(Txn *tx, Input *input)
         case INPUT_DRILL:
                 return drill_on_record(tx, &input->dead);
         case INPUT_LETTER:
-                return letter_update(tx, input->letter.row, input->letter.state);
+                return dead_letter_state_save(tx, input->letter.row, input->letter.state);
         case INPUT_PLACE:
-                return partition_move(tx, &input->place);
+                return partition_offset_move(tx, &input->place);
         case INPUT_NOTICE:
                 return outbox_notify_operators(tx, input->notice);
         case INPUT_ACT:
@@ -145,7 +145,7 @@ static int input_follow(Txn *tx, Input *input)
         }
 }
 
-static void input_pass(Txn *tx, Input *input)
+static void input_skip_already_stored(Txn *tx, Input *input)
 {
         if (input->kind == INPUT_RESULT) {
                 channels_expect(tx->channels, input->sent->channel, tx->now);
@@ -159,7 +159,7 @@ static int input_apply(Txn *tx, Input *input)
 {
         /* People's actions were answered and removed when the COMMIT failed, so any such action in the batch is new. */
         if (inputs_are_stored(tx) && (input->kind != INPUT_ACT || input_is_of_log(input))) {
-                input_pass(tx, input);
+                input_skip_already_stored(tx, input);
                 return 0;
         }
         ArenaMark start = arena_mark(tx->arena);

@@ -18,7 +18,7 @@ typedef struct DeadlineRound {
         MissedDeadline last;
 } DeadlineRound;
 
-static WallTime next_morning(const Txn *tx, WallTime after)
+static WallTime next_summary_time(const Txn *tx, WallTime after)
 {
         const Roster *roster = &tx->config->roster;
         WallTime next = WALL_NEVER;
@@ -28,7 +28,7 @@ static WallTime next_morning(const Txn *tx, WallTime after)
         return next;
 }
 
-static int case_check(Txn *tx, const DeadlineRound *round, const MissedDeadline *miss)
+static int missed_deadline_enqueue_lines(Txn *tx, const DeadlineRound *round, const MissedDeadline *miss)
 {
         const Party owner = roster_party(&tx->config->roster, miss->owner, tx->now);
         if (miss->notified_manager.data && party_is_somebody(owner) &&
@@ -50,7 +50,7 @@ static int case_check(Txn *tx, const DeadlineRound *round, const MissedDeadline 
 
 static int round_end(Txn *tx, DeadlineRound *round, WallTime until)
 {
-        *round = (DeadlineRound){ .due_at = next_morning(tx, until) };
+        *round = (DeadlineRound){ .due_at = next_summary_time(tx, until) };
         return txn_number_set(tx, CHECKED_UNTIL, until.us);
 }
 
@@ -62,7 +62,7 @@ static int round_begin(Txn *tx, DeadlineRound *round)
                 return r;
         if (!wall_is_set(round->after) || wall_before(tx->now, round->after)) /* first run, or the clock was ahead */
                 return round_end(tx, round, tx->now);
-        round->due_at = next_morning(tx, round->after);
+        round->due_at = next_summary_time(tx, round->after);
         round->until = wall_before(tx->now, round->due_at) ? WALL_NONE : tx->now;
         return 0;
 }
@@ -84,7 +84,7 @@ static int missed_deadlines_run(Txn *tx, void *state)
         r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 round->last = (MissedDeadline){ cases[i].window_ends_at, cases[i].number };
-                r = case_check(tx, round, &cases[i]);
+                r = missed_deadline_enqueue_lines(tx, round, &cases[i]);
         }
         tx->effects.has_backlog = count == CASES_AT_ONCE;
         tx->batch->result.has_more |= tx->effects.has_backlog;

@@ -22,7 +22,7 @@ static int reschedule_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
 
 /* Ends the silences that would last longer than SILENCE_DAYS_MAX from now. The silences job then notifies their
  * authors and releases their cases. */
-static int silences_limit(Txn *tx)
+static int overlong_silences_end(Txn *tx)
 {
         const SilenceList all = session_silences(tx->session);
         for (size_t i = 0; i < all.count; i++) {
@@ -45,7 +45,7 @@ static int reschedule_run(Txn *tx, void *state UNUSED)
         int r = txn_number_get(tx, STRANDED_JOB_KEY, &after);
         if (r < 0 || after < 0)
                 return r;
-        r = after == 0 ? silences_limit(tx) : 0;
+        r = after == 0 ? overlong_silences_end(tx) : 0;
         if (r >= 0)
                 r = store_case_next(tx->store, &next);
         if (r < 0)

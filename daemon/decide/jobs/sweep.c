@@ -15,7 +15,7 @@ enum {
 };
 
 /* Makes a failed entry pending again, so that it is retried with its list, unless the entry is obsolete. */
-static int entry_revive(Txn *tx, Delivery *row)
+static int entry_make_pending(Txn *tx, Delivery *row)
 {
         Case c;
         int r = row->case_number > 0 ? store_case_load(tx->store, row->case_number, tx->arena, &c) : 0;
@@ -26,7 +26,7 @@ static int entry_revive(Txn *tx, Delivery *row)
         return store_delivery_save(tx->store, row);
 }
 
-static int entry_end(Txn *tx, Delivery *row, const Delivery *list)
+static int entry_end_with_list(Txn *tx, Delivery *row, const Delivery *list)
 {
         delivery_end(row, list->state, list->ended_at);
         row->first_tried_at = list->first_tried_at;
@@ -38,7 +38,7 @@ static int entry_end(Txn *tx, Delivery *row, const Delivery *list)
 
 /* Handles an accepted entry whose list has bounced, by making it wait for that list again. Returns 1 if the entry is
  * pending now, 0 if it needs nothing more, or a negative errno. */
-static int entry_take_back(Txn *tx, const ListSight *list, Delivery *row)
+static int entry_handle_bounce(Txn *tx, const ListSight *list, Delivery *row)
 {
         if (list->state == DELIVERY_ACCEPTED) /* Another channel has accepted the list. */
                 return 0;
@@ -46,20 +46,20 @@ static int entry_take_back(Txn *tx, const ListSight *list, Delivery *row)
         row->detail = TEXT("the mail with its list came back");
         int r = store_delivery_come_back(tx->store, row);
         if (r >= 0)
-                r = entry_revive(tx, row);
+                r = entry_make_pending(tx, row);
         return r < 0 ? r : row->state == DELIVERY_PENDING;
 }
 
 /* Passes the list's result on to one entry. If the list was dropped, because its recipient has left or is away, the
  * entry is released to be routed on its own. If the list failed, the same applies to summary lines and to cases that
  * were too old to alert, because no escalation makes up for their loss. */
-static int entry_sweep(Txn *tx, const ListSight *list, Delivery *row)
+static int entry_apply_list_result(Txn *tx, const ListSight *list, Delivery *row)
 {
-        int r = row->state == DELIVERY_ACCEPTED ? entry_take_back(tx, list, row) : 1;
+        int r = row->state == DELIVERY_ACCEPTED ? entry_handle_bounce(tx, list, row) : 1;
         if (r <= 0)
                 return r;
         if (row->state == DELIVERY_FAILED)
-                return list->state == DELIVERY_PENDING ? entry_revive(tx, row) : 0;
+                return list->state == DELIVERY_PENDING ? entry_make_pending(tx, row) : 0;
         if (!list->best || list->state == DELIVERY_DROPPED ||
             (list->state == DELIVERY_FAILED &&
              (message_has(row->message, KIND_IS_RELISTED) || list_kind(list->best, NULL) == LIST_OF_SUMMARY)))
@@ -69,11 +69,11 @@ static int entry_sweep(Txn *tx, const ListSight *list, Delivery *row)
         r = wakes && list->state == DELIVERY_ACCEPTED ? store_case_is_held(tx->store, row->case_number, &wakes) : 0;
         if (wakes)
                 txn_wake_case(tx, row->case_number);
-        return r < 0 || list->state == DELIVERY_PENDING ? r : entry_end(tx, row, list->best);
+        return r < 0 || list->state == DELIVERY_PENDING ? r : entry_end_with_list(tx, row, list->best);
 }
 
 /* Processes the sweep's next entries, and returns their number. */
-static int sweep_step(Txn *tx, SweepRow *sweep)
+static int sweep_process_entries(Txn *tx, SweepRow *sweep)
 {
         ListSight list;
         Delivery *rows;
@@ -81,7 +81,7 @@ static int sweep_step(Txn *tx, SweepRow *sweep)
         int r = count < 0 ? count : outbox_list_load(tx, sweep->list, &list);
         for (int i = 0; i < count && r >= 0; i++) {
                 sweep->after = rows[i].row;
-                r = entry_sweep(tx, &list, &rows[i]);
+                r = entry_apply_list_result(tx, &list, &rows[i]);
         }
         if (r >= 0)
                 r = count == SWEPT_MAX ? store_sweep_save(tx->store, sweep) : store_sweep_end(tx->store, sweep);
@@ -105,7 +105,7 @@ static int sweep_run(Txn *tx, void *state UNUSED)
                 if (r == -ENOENT)
                         return 0;
                 if (r >= 0)
-                        r = sweep_step(tx, &sweep);
+                        r = sweep_process_entries(tx, &sweep);
         }
         return r;
 }

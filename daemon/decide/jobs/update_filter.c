@@ -14,7 +14,7 @@ typedef struct UpdateFilterJob {
         WallTime since; /* Responses from before this time do not belong in the filter; unset: not known yet. */
 } UpdateFilterJob;
 
-static int reviews_add(Txn *tx, const Config *config)
+static int filter_add_reviews(Txn *tx, const Config *config)
 {
         ReviewRow *rows;
         const int count = store_reviews(tx->store, REVIEWS_MAX, tx->arena, &rows);
@@ -29,7 +29,7 @@ static int reviews_add(Txn *tx, const Config *config)
 /* Loads the next page of IDs, going back from the newest. Rows are numbered in the order of their last change, which
  * is up to `longest` after recorded_at, so the job goes back twice that far. It adds a day, because an edit that was
  * made in time may be read late. */
-static int filter_run(Txn *tx, void *state)
+static int filter_load_next_page(Txn *tx, void *state)
 {
         UpdateFilterJob *job = state;
         if (job->before == 0)
@@ -40,8 +40,9 @@ static int filter_run(Txn *tx, void *state)
         Span longest = awaited;
         for (size_t i = 0; i < config->source_count; i++)
                 longest.us = MAX_OF(longest.us, source_grows_for(&config->sources[i]).us);
-        const int r =
-                longest.us > 0 && config->rules.has_review && job->before == INT64_MAX ? reviews_add(tx, config) : 0;
+        const int r = longest.us > 0 && config->rules.has_review && job->before == INT64_MAX
+                              ? filter_add_reviews(tx, config)
+                              : 0;
         if (r < 0)
                 return r;
         int count = longest.us > 0
@@ -85,6 +86,6 @@ const JobType UPDATE_FILTER_JOB = {
         .state_bytes = sizeof(UpdateFilterJob),
         .resets_on = STALE_GROWING | STALE_RELOAD,
         .next_due = filter_next_due,
-        .run = filter_run,
+        .run = filter_load_next_page,
         .reset = filter_reset,
 };

@@ -33,7 +33,7 @@ Text erasure_journal_read(Text place, Arena *arena)
 
 /* Parses a line with a past time and an ID. Returns the ID, or absent if either is missing. An erasure receipt shows
  * a truncated time, so *ret_at is the end of that minute or second. */
-static Text request_read(Text line, WallTime now, WallTime *ret_at)
+static Text request_line_parse(Text line, WallTime now, WallTime *ret_at)
 {
         for (size_t end = 0; end < line.len; end++) {
                 bool has_zone = false;
@@ -60,7 +60,7 @@ int erasure_journal_add(Text place, Text requests, WallTime now, unsigned *reter
                 WallTime at;
                 if (text_trim(line).len == 0)
                         continue;
-                const Text id = request_read(text_trim(line), now, &at);
+                const Text id = request_line_parse(text_trim(line), now, &at);
                 if (!id.data) {
                         *reterr_line = number;
                         return -EUCLEAN;
@@ -80,7 +80,7 @@ static int journal_next_due(Txn *tx UNUSED, void *state, WallTime *ret)
 }
 
 /* A file that cannot be updated is removed, because a restore would take it for complete. */
-static int journal_run(Txn *tx, void *state)
+static int journal_file_write(Txn *tx, void *state)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         JournalJob *job = state;
@@ -110,7 +110,7 @@ const JobType ERASURE_JOURNAL_JOB = {
         .state_bytes = sizeof(JournalJob),
         .resets_on = STALE_CUSTOMER | STALE_CONSENT,
         .next_due = journal_next_due,
-        .run = journal_run,
+        .run = journal_file_write,
         .reset = journal_reset,
 };
 
@@ -140,7 +140,7 @@ static void keys_merge(Merge *m, Text keys)
         }
 }
 
-static int marker_merge(Merge *m, Text hash, WallTime at)
+static int erasure_marker_merge(Merge *m, Text hash, WallTime at)
 {
         WallTime known;
         const int r = store_forgotten_at(m->tx->store, hash, &known);
@@ -154,7 +154,7 @@ static int marker_merge(Merge *m, Text hash, WallTime at)
 
 /* Adds an unsubscription or a stop by staff to the address's log, unless the log has it. A stop from before the
  * database's last unblocking is skipped, because staff may have undone it. */
-static int address_merge(Merge *m, Text hash, WallTime at, Text kind)
+static int unsubscription_merge(Merge *m, Text hash, WallTime at, Text kind)
 {
         const CustomerLogRow entry = { .address = hash,
                                        .kind = text_is(kind, "4") ? CUSTOMER_LOG_STOPPED : CUSTOMER_LOG_UNSUBSCRIBED,
@@ -181,41 +181,42 @@ static int lines_merge(Merge *m, Text lines)
                         keys_merge(m, line);
                 else if (text_split(&line, ' ', &type) && text_split(&line, ' ', &hash) &&
                          text_split(&line, ' ', &time) && text_integer(time, &at.us))
-                        r = text_is(type, "erased") ? marker_merge(m, hash, at) : address_merge(m, hash, at, line);
+                        r = text_is(type, "erased") ? erasure_marker_merge(m, hash, at)
+                                                    : unsubscription_merge(m, hash, at, line);
         }
         return r;
 }
 
 /* ---- erasing again ----------------------------------------------------------------------------------------------- */
 
-static int marker_order(const void *a, const void *b)
+static int marker_compare(const void *a, const void *b)
 {
         const Text x = ((const Marker *)a)->hash, y = ((const Marker *)b)->hash;
         return x.len == y.len ? memcmp(x.data, y.data, x.len) : (x.len > y.len) - (x.len < y.len);
 }
 
 /* Returns when the ID was erased, according to the markers that were just merged; unset if it is not among them. */
-static WallTime marker_find(const Merge *m, Text id)
+static WallTime marker_erased_at(const Merge *m, Text id)
 {
         WallTime at = WALL_NONE;
         Text *hashes;
         for (size_t i = erasure_marks(m->keys, id, m->scratch, &hashes); i > 0; i--) {
-                const Marker *found =
-                        bsearch(&(Marker){ hashes[i - 1] }, m->markers, m->marker_count, sizeof(Marker), marker_order);
+                const Marker *found = bsearch(&(Marker){ hashes[i - 1] }, m->markers, m->marker_count, sizeof(Marker),
+                                              marker_compare);
                 at = found ? wall_later(at, found->at) : at;
         }
         return at;
 }
 
 /* Erases the case if its customer has one of the merged markers. A case from after the erasure is kept. */
-static int case_visit(const void *row, void *userdata)
+static int case_erase_if_marked(const void *row, void *userdata)
 {
         const Case *c = row;
         const Merge *m = userdata;
         char uuid[ID_TEXT_BYTES];
         arena_reset(m->scratch);
         const Text id = c->customer.data ? c->customer : id_text(c->id, uuid);
-        const WallTime at = case_is_forgotten(c) ? WALL_NONE : marker_find(m, id);
+        const WallTime at = case_is_forgotten(c) ? WALL_NONE : marker_erased_at(m, id);
         if (!wall_is_set(at) || wall_before(at, wall_earlier(c->submitted_at, c->opened_at)))
                 return 0;
         int r = store_deliveries_drop(m->tx->store, c->number, m->tx->now);
@@ -226,17 +227,17 @@ static int case_visit(const void *row, void *userdata)
         return MIN_OF(r, 0);
 }
 
-static int stored_erase(Merge *m)
+static int marked_customers_erase(Merge *m)
 {
         Txn *tx = m->tx;
         Text *ids;
-        qsort(m->markers, m->marker_count, sizeof(Marker), marker_order);
+        qsort(m->markers, m->marker_count, sizeof(Marker), marker_compare);
         int r = erasure_begin(tx, m->latest);
         if (r >= 0)
-                r = store_cases_visit(tx->store, (CaseFilter){ 0 }, case_visit, m);
+                r = store_cases_visit(tx->store, (CaseFilter){ 0 }, case_erase_if_marked, m);
         const int count = r < 0 ? r : store_customers_beside(tx->store, tx->arena, &ids);
         for (int i = 0; i < count && r >= 0; i++, arena_reset(m->scratch))
-                if (wall_is_set(marker_find(m, ids[i])))
+                if (wall_is_set(marker_erased_at(m, ids[i])))
                         r = store_customer_forget_beside(tx->store, ids[i]);
         return count < 0 ? count : r;
 }
@@ -259,7 +260,7 @@ static int journals_merge(Merge *m, Text file)
                 r = store_meta_set(store, STORE_FORMER_KEYS, text_from(former + 1));
                 cluster_invalidate(m->tx->writer->cluster, STALE_CUSTOMER);
         }
-        return r >= 0 && m->marker_count > 0 ? stored_erase(m) : r;
+        return r >= 0 && m->marker_count > 0 ? marked_customers_erase(m) : r;
 }
 
 int erasure_journal_apply(Session *session, WallTime now)

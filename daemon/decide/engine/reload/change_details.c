@@ -16,19 +16,19 @@ static Buffer *detail_add(Change *change, const char *kind, Arena *arena)
         return &detail->text;
 }
 
-static const char *route_mode(const Route *route)
+static const char *route_mode_name(const Route *route)
 {
         return route->is_control ? "control" : route->is_shadow ? "shadow" : "live";
 }
 
-static Text route_owner(const Route *route, Arena *arena)
+static Text route_owner_label(const Route *route, Arena *arena)
 {
         if (route->owner_kind == ROUTE_OWNER_TERRITORY)
                 return TEXT("territory");
         return route->owner_kind == ROUTE_OWNER_FIELD ? arena_join(arena, TEXT("field:"), route->owner) : route->owner;
 }
 
-static Buffer *route_detail(const Route *route, Arena *arena, Change *change)
+static Buffer *route_detail_add(const Route *route, Arena *arena, Change *change)
 {
         Buffer *b = detail_add(change, "route", arena);
         buffer_putf(b, TEXT_F ": ",
@@ -40,7 +40,7 @@ static Buffer *route_detail(const Route *route, Arena *arena, Change *change)
 
 /* Returns the person or group that the configuration file names as the route's owner, even a missing catch-all owner
  * whom the loader has replaced. Returns absent if the owner comes from a territory or a field. */
-static Text named_owner(const Config *config, size_t index)
+static Text route_configured_owner(const Config *config, size_t index)
 {
         const Route *route = &config->routes.routes[index];
         if (index + 1 == config->routes.count && config->absent_catch_all.data)
@@ -50,17 +50,17 @@ static Text named_owner(const Config *config, size_t index)
 
 /* Reports route owners whom neither configuration knows, which are probably typos. An owner who has merely dropped
  * out of the roster must not block a reload. */
-static void owners_check(const Config *running, const Config *planned, Arena *arena, Change *change)
+static void unknown_owners_report(const Config *running, const Config *planned, Arena *arena, Change *change)
 {
         for (size_t i = 0; i < planned->routes.count && planned->defaults.questions_unknown_owners; i++) {
-                const Text owner = named_owner(planned, i);
+                const Text owner = route_configured_owner(planned, i);
                 bool is_known = !owner.data || roster_resolve(&planned->roster, owner).data ||
                                 roster_resolve(&running->roster, owner).data;
                 for (size_t j = 0; j < running->routes.count && !is_known; j++)
-                        is_known = text_equal(named_owner(running, j), owner);
+                        is_known = text_equal(route_configured_owner(running, j), owner);
                 if (is_known)
                         continue;
-                buffer_putf(route_detail(&planned->routes.routes[i], arena, change),
+                buffer_putf(route_detail_add(&planned->routes.routes[i], arena, change),
                             "owner \"" TEXT_F "\" is not in people.csv or groups.csv", TEXT_ARG(owner));
                 change->has_unknown_owner = true;
         }
@@ -78,29 +78,30 @@ static void routes_compare(const Config *running, const Config *planned, Arena *
                 size_t i = 0;
                 while (i < before->count && (is_kept[i] || !text_equal(before->routes[i].when_text, is->when_text)))
                         i++;
-                const Text owner = route_owner(is, arena);
+                const Text owner = route_owner_label(is, arena);
                 if (i == before->count) {
-                        buffer_putf(route_detail(is, arena, change), "added (%s, owner " TEXT_F ")", route_mode(is),
-                                    TEXT_ARG(owner));
+                        buffer_putf(route_detail_add(is, arena, change), "added (%s, owner " TEXT_F ")",
+                                    route_mode_name(is), TEXT_ARG(owner));
                         continue;
                 }
                 const Route *was = &before->routes[i];
-                const Text former = roster_id_in(&planned->roster, &running->roster, route_owner(was, arena));
-                if (strcmp(route_mode(was), route_mode(is)) != 0)
-                        buffer_putf(route_detail(is, arena, change), "%s to %s", route_mode(was), route_mode(is));
+                const Text former = roster_id_in(&planned->roster, &running->roster, route_owner_label(was, arena));
+                if (strcmp(route_mode_name(was), route_mode_name(is)) != 0)
+                        buffer_putf(route_detail_add(is, arena, change), "%s to %s", route_mode_name(was),
+                                    route_mode_name(is));
                 if (!text_equal(former, owner))
-                        buffer_putf(route_detail(is, arena, change), "owner " TEXT_F " to " TEXT_F, TEXT_ARG(former),
-                                    TEXT_ARG(owner));
+                        buffer_putf(route_detail_add(is, arena, change), "owner " TEXT_F " to " TEXT_F,
+                                    TEXT_ARG(former), TEXT_ARG(owner));
                 if (i < furthest)
-                        buffer_putf(route_detail(is, arena, change), "moved down (%s)", route_mode(is));
+                        buffer_putf(route_detail_add(is, arena, change), "moved down (%s)", route_mode_name(is));
                 furthest = MAX_OF(furthest, i);
                 is_kept[i] = true;
         }
         for (size_t i = 0; i < before->count; i++)
                 if (!is_kept[i])
-                        buffer_putf(route_detail(&before->routes[i], arena, change), "removed (was %s)",
-                                    route_mode(&before->routes[i]));
-        owners_check(running, planned, arena, change);
+                        buffer_putf(route_detail_add(&before->routes[i], arena, change), "removed (was %s)",
+                                    route_mode_name(&before->routes[i]));
+        unknown_owners_report(running, planned, arena, change);
 }
 
 /* Only scheme, host and port are shown: a webhook's path or an ntfy topic is a secret. */
@@ -129,7 +130,8 @@ static void channel_compare(const Channel *was, const Channel *is, Arena *arena,
                                     edits[i].text);
 }
 
-static void people_compare(const Roster *before, const Roster *next, WallTime now, Arena *arena, Change *change)
+static void people_addresses_compare(const Roster *before, const Roster *next, WallTime now, Arena *arena,
+                                     Change *change)
 {
         Buffer names = buffer_in(arena);
         size_t count = 0;
@@ -150,7 +152,7 @@ static void people_compare(const Roster *before, const Roster *next, WallTime no
                             count > NAMED_MAX ? ", ..." : "");
 }
 
-static void ids_compare(const Roster *before, const Roster *next, Arena *arena, Change *change)
+static void person_ids_compare(const Roster *before, const Roster *next, Arena *arena, Change *change)
 {
         Buffer names = buffer_in(arena);
         size_t count = 0;
@@ -201,7 +203,7 @@ typedef struct SourceCases {
         int count;
 } SourceCases;
 
-static int source_case_visit(const void *row, void *userdata)
+static int source_case_count(const void *row, void *userdata)
 {
         const Case *c = row;
         SourceCases *found = userdata;
@@ -211,11 +213,11 @@ static int source_case_visit(const void *row, void *userdata)
 }
 
 /* A response joins only a case of its own source, so after a rename these customers would get a second case. */
-static int source_cases_find(Session *session, Text source, bool may_be_renamed, Arena *arena, Change *change)
+static int removed_source_report(Session *session, Text source, bool may_be_renamed, Arena *arena, Change *change)
 {
         SourceCases found = { source, buffer_in(arena) };
         const int r =
-                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, source_case_visit, &found);
+                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, source_case_count, &found);
         if (r < 0 || found.count == 0)
                 return r;
         Buffer *b = detail_add(change, "source", arena);
@@ -262,7 +264,7 @@ static const Territory *routed_territory(const Config *config, Text territory, W
 
 /* Returns the territory's Handover, which is added if it is new, or NULL if the territory keeps its owner. A
  * territory that had no row belonged to the catch-all owner. */
-static Handover *handover_of(Handovers *h, Text territory)
+static Handover *handover_find_or_add(Handovers *h, Text territory)
 {
         const Territory *was = routed_territory(h->before, territory, h->now),
                         *is = routed_territory(h->next, territory, h->now);
@@ -279,7 +281,7 @@ static Handover *handover_of(Handovers *h, Text territory)
         return &h->items[h->count++];
 }
 
-static int territory_case_visit(const void *row, void *userdata)
+static int handover_count_case(const void *row, void *userdata)
 {
         const Case *c = row;
         Handovers *h = userdata;
@@ -287,13 +289,13 @@ static int territory_case_visit(const void *row, void *userdata)
         /* The cases of somebody who leaves are reassigned automatically. */
         if (c->mode != MODE_LIVE || c->is_drill || !roster_has(&h->next->roster, owner, h->now))
                 return 0;
-        Handover *handover = handover_of(h, c->territory);
+        Handover *handover = handover_find_or_add(h, c->territory);
         if (handover && text_equal(handover->former, owner))
                 handover->cases++;
         return 0;
 }
 
-static void handover_add(const Handovers *all, const Handover *h, Change *change)
+static void handover_report(const Handovers *all, const Handover *h, Change *change)
 {
         Arena *arena = all->arena;
         const Roster *roster = &all->next->roster;
@@ -328,12 +330,12 @@ static int territories_compare(Session *session, const Config *next, WallTime no
             routes_have_owner(&h.before->routes, ROUTE_OWNER_TERRITORY))
                 return 0;
         for (size_t i = 0; i < before->territory_count; i++)
-                (void)handover_of(&h, before->territories[i].pattern);
+                (void)handover_find_or_add(&h, before->territories[i].pattern);
         const int r =
-                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, territory_case_visit, &h);
+                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, handover_count_case, &h);
         for (size_t i = 0; i < h.count; i++)
                 if (h.items[i].cases > 0 || roster_territory(before, h.items[i].territory->pattern, now))
-                        handover_add(&h, &h.items[i], change);
+                        handover_report(&h, &h.items[i], change);
         return r;
 }
 
@@ -393,13 +395,13 @@ int change_details_find(Session *session, const Config *next, WallTime now, Aren
                         channel_compare(config_channel(before, is->name), is, arena, change);
         policies_compare(before, next, arena, change);
         models_compare(&before->fields, &next->fields, arena, change);
-        ids_compare(&before->roster, &next->roster, arena, change);
-        people_compare(&before->roster, &next->roster, now, arena, change);
+        person_ids_compare(&before->roster, &next->roster, arena, change);
+        people_addresses_compare(&before->roster, &next->roster, now, arena, change);
         for (const Source *is = next->sources; is < next->sources + next->source_count; is++)
                 topic_compare(config_source(before, is->name), is, arena, change);
         for (size_t i = 0; i < before->source_count && r >= 0; i++)
                 if (!config_source(next, before->sources[i].name))
-                        r = source_cases_find(session, before->sources[i].name, adds_source(before, next), arena,
-                                              change);
+                        r = removed_source_report(session, before->sources[i].name, adds_source(before, next), arena,
+                                                  change);
         return r;
 }

@@ -18,7 +18,7 @@ typedef struct SyncJob {
         bool knows_channels; /* The stored names are known to match the configuration. */
 } SyncJob;
 
-static Text names_text(const Txn *tx, const Channel *const *channels, size_t count)
+static Text channel_names_join(const Txn *tx, const Channel *const *channels, size_t count)
 {
         Buffer b = buffer_in(tx->arena);
         for (size_t i = 0; i < count; i++)
@@ -27,26 +27,26 @@ static Text names_text(const Txn *tx, const Channel *const *channels, size_t cou
 }
 
 /* Returns 1 if the configured sync channels differ from the stored ones, 0 if not, or a negative errno. */
-static int channels_compare(Txn *tx, SyncJob *job, Text *ret_stored, Text *ret_configured)
+static int sync_channels_have_changed(Txn *tx, SyncJob *job, Text *ret_stored, Text *ret_configured)
 {
         if (job->knows_channels || tx->config != session_config(tx->session))
                 return 0;
         const int r = store_meta_get(tx->store, CHANNELS_KEY, tx->arena, ret_stored);
         if (r < 0)
                 return r;
-        *ret_configured = names_text(tx, tx->config->sync_channels, tx->config->sync_channel_count);
+        *ret_configured = channel_names_join(tx, tx->config->sync_channels, tx->config->sync_channel_count);
         job->knows_channels = text_equal(*ret_stored, *ret_configured);
         return !job->knows_channels;
 }
 
-static int channels_adopt(Txn *tx, SyncJob *job)
+static int new_channels_start_sync(Txn *tx, SyncJob *job)
 {
         Text stored = TEXT_NONE, configured = TEXT_NONE;
-        int r = channels_compare(tx, job, &stored, &configured);
+        int r = sync_channels_have_changed(tx, job, &stored, &configured);
         if (r <= 0)
                 return r;
         for (size_t i = 0; i < tx->config->sync_channel_count && r >= 0; i++) {
-                const Text name = names_text(tx, &tx->config->sync_channels[i], 1);
+                const Text name = channel_names_join(tx, &tx->config->sync_channels[i], 1);
                 if (!stored.data || !memmem(stored.data, stored.len, name.data, name.len))
                         r = sync_pass_start(tx, tx->config->sync_channels[i], false);
         }
@@ -56,7 +56,7 @@ static int channels_adopt(Txn *tx, SyncJob *job)
 static int sync_next_due(Txn *tx, void *state, WallTime *ret)
 {
         Text stored, configured;
-        int r = channels_compare(tx, state, &stored, &configured);
+        int r = sync_channels_have_changed(tx, state, &stored, &configured);
         for (size_t i = 0; i < tx->config->sync_channel_count && r == 0; i++) {
                 SyncPass pass;
                 r = sync_pass_load(tx, tx->config->sync_channels[i], &pass) ?: pass.after >= 0;
@@ -66,7 +66,7 @@ static int sync_next_due(Txn *tx, void *state, WallTime *ret)
         return r;
 }
 
-static int pass_step(Txn *tx, const Channel *channel)
+static int sync_pass_advance(Txn *tx, const Channel *channel)
 {
         SyncPass pass;
         int64_t next = 0, *numbers = NULL;
@@ -88,9 +88,9 @@ static int pass_step(Txn *tx, const Channel *channel)
 
 static int sync_run(Txn *tx, void *state)
 {
-        int r = channels_adopt(tx, state);
+        int r = new_channels_start_sync(tx, state);
         for (size_t i = 0; i < tx->config->sync_channel_count && r >= 0; i++)
-                r = pass_step(tx, tx->config->sync_channels[i]);
+                r = sync_pass_advance(tx, tx->config->sync_channels[i]);
         return r;
 }
 

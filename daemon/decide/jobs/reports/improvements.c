@@ -9,7 +9,7 @@
 
 /* Returns the sentence that says who assigned the improvement, and which complaints it should reduce. `by` is absent
  * for the administrator or a token. */
-static Text request_text(const Txn *tx, const Improvement *m, Text by, const Language *language)
+static Text assignment_sentence(const Txn *tx, const Improvement *m, Text by, const Language *language)
 {
         const Person *asker = roster_person(&tx->config->roster, by, tx->now);
         const Category *topic = m->topic.data ? topic_find(tx->config, m->topic) : NULL;
@@ -69,7 +69,7 @@ int improvement_save(Txn *tx, Text by, const Improvement *before, Improvement *m
         if (r < 0 || !is_assigned || !owner)
                 return r;
         return person_notify(tx, m, owner, PHRASE("Improvement assigned to you: %title%"),
-                             request_text(tx, m, by, language_find(owner->language)),
+                             assignment_sentence(tx, m, by, language_find(owner->language)),
                              PHRASE("Due date: %day%. Mark it as done when the change is in place."));
 }
 
