@@ -79,7 +79,9 @@ static unsigned recent_mark_counted(ScoreCounter *counter, uint64_t hash, unsign
 
 static Text name_truncate(Text text)
 {
-        return text.len == 0 ? TEXT("") : text.len > TALLY_NAME_BYTES_MAX ? text_cut(text, TALLY_NAME_BYTES_MAX) : text;
+        if (text.len == 0)
+                return TEXT("");
+        return text.len > TALLY_NAME_BYTES_MAX ? text_cut(text, TALLY_NAME_BYTES_MAX) : text;
 }
 
 /* Histograms outlive erasure, so a field that is erased with its customer is left out. */

@@ -34,13 +34,20 @@ int offsets_store(Txn *tx)
         prefetch_inputs(tx);
         int64_t published = tx->batch->published;
         int r = published > 0 ? store_events_out_trim(tx->store, published) : 0;
-        for (size_t i = 0; i < tx->batch->move_count && r >= 0; i++)
+        if (r < 0)
+                return r;
+        for (size_t i = 0; i < tx->batch->move_count; i++) {
                 r = store_offset_move(tx->store, &tx->batch->moves[i].to, tx->batch->moves[i].from);
-        if (r >= 0)
-                r = store_scores_add(tx->store, &tx->batch->scores);
-        if (r >= 0)
-                r = corrections_store(tx);
-        return r < 0 ? r : tallies_store(tx, (TallyList){ tx->batch->tallies.slots, tx->batch->tallies.capacity });
+                if (r < 0)
+                        return r;
+        }
+        r = store_scores_add(tx->store, &tx->batch->scores);
+        if (r < 0)
+                return r;
+        r = corrections_store(tx);
+        if (r < 0)
+                return r;
+        return tallies_store(tx, (TallyList){ tx->batch->tallies.slots, tx->batch->tallies.capacity });
 }
 
 static int gap_report(Txn *tx, const PartitionMove *move)
@@ -55,7 +62,9 @@ static int gap_report(Txn *tx, const PartitionMove *move)
 static int partition_offset_move(Txn *tx, const PartitionMove *move)
 {
         int r = store_offset_place(tx->store, &move->from, move->to, move->from.log);
-        if (r >= 0 && move->notice.data)
+        if (r < 0)
+                return r;
+        if (move->notice.data)
                 r = gap_report(tx, move);
         if (r < 0 || move->to <= move->from.next_offset)
                 return r;
@@ -70,12 +79,15 @@ static int partition_offset_move(Txn *tx, const PartitionMove *move)
 static int action_chain_apply(Txn *tx, Act *act)
 {
         int r = act->next ? case_check_actions(tx, act) : 0;
-        if (act->next && act->reason)
+        if (r < 0 || (act->next && act->reason))
                 return r;
-        for (; act && r >= 0; act = act->is_done ? act->next : NULL) {
+        for (; act; act = act->is_done ? act->next : NULL) {
                 r = case_on_action(tx, act);
-                if (r >= 0)
-                        r = cooldown_on_action(tx, act);
+                if (r < 0)
+                        return r;
+                r = cooldown_on_action(tx, act);
+                if (r < 0)
+                        return r;
         }
         return r;
 }
@@ -175,11 +187,15 @@ static int input_apply(Txn *tx, Input *input)
 int inputs_apply(Txn *tx)
 {
         int r = 0;
-        for (int pass = 0; pass < 2; pass++)
-                for (size_t i = 0; i < tx->batch->input_count && r >= 0; i++)
-                        if ((tx->batch->inputs[i].kind == INPUT_RESULT) == (pass == 0))
-                                r = input_apply(tx, &tx->batch->inputs[i]);
-        if (r >= 0 && tx->effects.has_dead_letters)
-                r = dead_letters_trim(tx);
-        return r;
+        for (int pass = 0; pass < 2; pass++) {
+                const bool takes_results = pass == 0;
+                for (size_t i = 0; i < tx->batch->input_count; i++) {
+                        if ((tx->batch->inputs[i].kind == INPUT_RESULT) != takes_results)
+                                continue;
+                        r = input_apply(tx, &tx->batch->inputs[i]);
+                        if (r < 0)
+                                return r;
+                }
+        }
+        return tx->effects.has_dead_letters ? dead_letters_trim(tx) : r;
 }

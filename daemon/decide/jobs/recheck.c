@@ -31,11 +31,17 @@ static int case_recheck(Txn *tx, int64_t number)
         Case c;
         AlertState alert;
         int r = store_case_load(tx->store, number, tx->arena, &c);
-        if (r >= 0)
-                r = case_alert_state(tx, &c, &alert, &(WallTime){ 0 });
-        if (r >= 0 && alert != ALERT_PENDING)
+        if (r < 0)
+                return r;
+        r = case_alert_state(tx, &c, &alert, &(WallTime){ 0 });
+        if (r < 0)
+                return r;
+        if (alert != ALERT_PENDING) {
                 r = case_on_timer(tx, number);
-        return r < 0 ? r : store_case_recheck_set(tx->store, number, wall_add(tx->now, SPAN_MINUTE));
+                if (r < 0)
+                        return r;
+        }
+        return store_case_recheck_set(tx->store, number, wall_add(tx->now, SPAN_MINUTE));
 }
 
 static int recheck_run(Txn *tx, void *state)
@@ -43,12 +49,17 @@ static int recheck_run(Txn *tx, void *state)
         RecheckJob *job = state;
         int64_t *cases;
         job->last_second = tx->now.us / SPAN_SECOND.us;
-        int count = store_cases_to_recheck(tx->store, tx->now, wall_add(tx->now, SPAN_HOUR), CASES_MAX, tx->arena,
-                                           &cases),
-            r = count;
+        int count =
+                store_cases_to_recheck(tx->store, tx->now, wall_add(tx->now, SPAN_HOUR), CASES_MAX, tx->arena, &cases);
+        if (count < 0)
+                return count;
         const MonoTime end = txn_slice(tx);
-        for (int i = 0; i < count && r >= 0 && !slice_is_over(end); i++)
+        int r = count;
+        for (int i = 0; i < count && !slice_is_over(end); i++) {
                 r = case_recheck(tx, cases[i]);
+                if (r < 0)
+                        return r;
+        }
         return r;
 }
 

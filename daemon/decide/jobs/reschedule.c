@@ -46,8 +46,9 @@ static int reschedule_run(Txn *tx, void *state UNUSED)
         if (r < 0 || after < 0)
                 return r;
         r = after == 0 ? overlong_silences_end(tx) : 0;
-        if (r >= 0)
-                r = store_case_next(tx->store, &next);
+        if (r < 0)
+                return r;
+        r = store_case_next(tx->store, &next);
         if (r < 0)
                 return r;
 
@@ -56,10 +57,14 @@ static int reschedule_run(Txn *tx, void *state UNUSED)
         const int count =
                 is_last ? stranded_find(tx, &cases)
                         : store_cases_in_future(tx->store, after, after + CASES_MAX, tx->now, tx->arena, &cases);
-        r = count;
-        for (int i = 0; i < count && r >= 0; i++)
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 r = stranded_reschedule(tx, cases[i], is_last);
-        return r < 0 ? r : txn_number_set(tx, STRANDED_JOB_KEY, is_last ? -1 : after + CASES_MAX);
+                if (r < 0)
+                        return r;
+        }
+        return txn_number_set(tx, STRANDED_JOB_KEY, is_last ? -1 : after + CASES_MAX);
 }
 
 const JobType RESCHEDULE_JOB = { .phase = JOB_PHASE_BEFORE_INPUTS,

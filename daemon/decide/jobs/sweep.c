@@ -45,8 +45,9 @@ static int entry_handle_bounce(Txn *tx, const ListSight *list, Delivery *row)
         delivery_end(row, DELIVERY_FAILED, tx->now);
         row->detail = TEXT("the mail with its list came back");
         int r = store_delivery_come_back(tx->store, row);
-        if (r >= 0)
-                r = entry_make_pending(tx, row);
+        if (r < 0)
+                return r;
+        r = entry_make_pending(tx, row);
         return r < 0 ? r : row->state == DELIVERY_PENDING;
 }
 
@@ -60,9 +61,11 @@ static int entry_apply_list_result(Txn *tx, const ListSight *list, Delivery *row
                 return r;
         if (row->state == DELIVERY_FAILED)
                 return list->state == DELIVERY_PENDING ? entry_make_pending(tx, row) : 0;
-        if (!list->best || list->state == DELIVERY_DROPPED ||
-            (list->state == DELIVERY_FAILED &&
-             (message_has(row->message, KIND_IS_RELISTED) || list_kind(list->best, NULL) == LIST_OF_SUMMARY)))
+        if (!list->best || list->state == DELIVERY_DROPPED)
+                return outbox_entry_release(tx, row, HOLD_UNASKED);
+        const bool needs_next_list = list->state == DELIVERY_FAILED && (message_has(row->message, KIND_IS_RELISTED) ||
+                                                                        list_kind(list->best, NULL) == LIST_OF_SUMMARY);
+        if (needs_next_list)
                 return outbox_entry_release(tx, row, HOLD_UNASKED);
         bool wakes = is_owner_alert(row->message, row->why) && (list->is_given_up || list->state == DELIVERY_ACCEPTED);
         /* A case that has recorded its alert as accepted would not notice a bounce. */
@@ -78,13 +81,18 @@ static int sweep_process_entries(Txn *tx, SweepRow *sweep)
         ListSight list;
         Delivery *rows;
         int count = store_sweep_entries(tx->store, sweep, SWEPT_MAX, tx->arena, &rows);
-        int r = count < 0 ? count : outbox_list_load(tx, sweep->list, &list);
-        for (int i = 0; i < count && r >= 0; i++) {
+        if (count < 0)
+                return count;
+        int r = outbox_list_load(tx, sweep->list, &list);
+        if (r < 0)
+                return r;
+        for (int i = 0; i < count; i++) {
                 sweep->after = rows[i].row;
                 r = entry_apply_list_result(tx, &list, &rows[i]);
+                if (r < 0)
+                        return r;
         }
-        if (r >= 0)
-                r = count == SWEPT_MAX ? store_sweep_save(tx->store, sweep) : store_sweep_end(tx->store, sweep);
+        r = count == SWEPT_MAX ? store_sweep_save(tx->store, sweep) : store_sweep_end(tx->store, sweep);
         return r < 0 ? r : count;
 }
 
@@ -99,13 +107,16 @@ static int sweep_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
 static int sweep_run(Txn *tx, void *state UNUSED)
 {
         int r = 0;
-        for (int swept = 0; r >= 0 && swept < SWEPT_MAX; swept += r + 1) {
+        for (int swept = 0; swept < SWEPT_MAX; swept += r + 1) {
                 SweepRow sweep;
                 r = store_sweep_next(tx->store, &sweep);
                 if (r == -ENOENT)
                         return 0;
-                if (r >= 0)
-                        r = sweep_process_entries(tx, &sweep);
+                if (r < 0)
+                        return r;
+                r = sweep_process_entries(tx, &sweep);
+                if (r < 0)
+                        return r;
         }
         return r;
 }

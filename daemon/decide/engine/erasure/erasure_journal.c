@@ -18,6 +18,7 @@
 #include "values/customer_id.h"
 
 static const char FILE_NAME[] = "erasures.txt";
+#define KIND_STOPPED "4" /* CUSTOMER_LOG_STOPPED, as the journal writes it */
 
 typedef struct JournalJob {
         bool was_found;
@@ -157,7 +158,8 @@ static int erasure_marker_merge(Merge *m, Text hash, WallTime at)
 static int unsubscription_merge(Merge *m, Text hash, WallTime at, Text kind)
 {
         const CustomerLogRow entry = { .address = hash,
-                                       .kind = text_is(kind, "4") ? CUSTOMER_LOG_STOPPED : CUSTOMER_LOG_UNSUBSCRIBED,
+                                       .kind = text_is(kind, KIND_STOPPED) ? CUSTOMER_LOG_STOPPED
+                                                                           : CUSTOMER_LOG_UNSUBSCRIBED,
                                        .at = at };
         CustomerLogRow *rows;
         if (entry.kind == CUSTOMER_LOG_STOPPED && !wall_before(m->unblocked_at, at))
@@ -170,19 +172,32 @@ static int unsubscription_merge(Merge *m, Text hash, WallTime at, Text kind)
         return count < 0 ? count : store_customer_log_add(m->tx->store, &entry);
 }
 
+/* Merges a line "TYPE HASH TIME [KIND]". A malformed line is ignored. */
+static int entry_line_merge(Merge *m, Text line)
+{
+        Text type, hash, time;
+        WallTime at;
+        const bool has_fields =
+                text_split(&line, ' ', &type) && text_split(&line, ' ', &hash) && text_split(&line, ' ', &time);
+        if (!has_fields || !text_integer(time, &at.us))
+                return 0;
+        if (text_is(type, "erased"))
+                return erasure_marker_merge(m, hash, at);
+        return unsubscription_merge(m, hash, at, line);
+}
+
 static int lines_merge(Merge *m, Text lines)
 {
         int r = 0;
-        for (Text line; r >= 0 && text_split(&lines, '\n', &line);) {
-                Text type, hash, time;
-                WallTime at;
+        for (Text line; text_split(&lines, '\n', &line);) {
                 arena_reset(m->scratch);
-                if (text_scan(&line, "key "))
+                if (text_scan(&line, "key ")) {
                         keys_merge(m, line);
-                else if (text_split(&line, ' ', &type) && text_split(&line, ' ', &hash) &&
-                         text_split(&line, ' ', &time) && text_integer(time, &at.us))
-                        r = text_is(type, "erased") ? erasure_marker_merge(m, hash, at)
-                                                    : unsubscription_merge(m, hash, at, line);
+                        continue;
+                }
+                r = entry_line_merge(m, line);
+                if (r < 0)
+                        return r;
         }
         return r;
 }
@@ -220,10 +235,12 @@ static int case_erase_if_marked(const void *row, void *userdata)
         if (!wall_is_set(at) || wall_before(at, wall_earlier(c->submitted_at, c->opened_at)))
                 return 0;
         int r = store_deliveries_drop(m->tx->store, c->number, m->tx->now);
-        if (r >= 0)
-                r = store_customer_forget_beside(m->tx->store, id);
-        if (r >= 0)
-                r = store_case_forget(m->tx->store, c->number);
+        if (r < 0)
+                return r;
+        r = store_customer_forget_beside(m->tx->store, id);
+        if (r < 0)
+                return r;
+        r = store_case_forget(m->tx->store, c->number);
         return MIN_OF(r, 0);
 }
 
@@ -233,13 +250,22 @@ static int marked_customers_erase(Merge *m)
         Text *ids;
         qsort(m->markers, m->marker_count, sizeof(Marker), marker_compare);
         int r = erasure_begin(tx, m->latest);
-        if (r >= 0)
-                r = store_cases_visit(tx->store, (CaseFilter){ 0 }, case_erase_if_marked, m);
-        const int count = r < 0 ? r : store_customers_beside(tx->store, tx->arena, &ids);
-        for (int i = 0; i < count && r >= 0; i++, arena_reset(m->scratch))
+        if (r < 0)
+                return r;
+        r = store_cases_visit(tx->store, (CaseFilter){ 0 }, case_erase_if_marked, m);
+        if (r < 0)
+                return r;
+        const int count = store_customers_beside(tx->store, tx->arena, &ids);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 if (wall_is_set(marker_erased_at(m, ids[i])))
                         r = store_customer_forget_beside(tx->store, ids[i]);
-        return count < 0 ? count : r;
+                arena_reset(m->scratch);
+                if (r < 0)
+                        return r;
+        }
+        return r;
 }
 
 static int journals_merge(Merge *m, Text file)
@@ -247,20 +273,30 @@ static int journals_merge(Merge *m, Text file)
         Store *store = m->tx->store;
         Text replaced = TEXT_NONE;
         int r = store_meta_get(store, STORE_REPLACED_JOURNAL, m->tx->arena, &replaced);
-        if (r >= 0)
-                r = store_meta_integer(store, STORE_UNBLOCKED_AT, m->tx->arena, &m->unblocked_at.us);
-        if (r >= 0)
-                r = lines_merge(m, replaced);
-        if (r >= 0)
-                r = lines_merge(m, file);
-        if (r >= 0 && replaced.data)
+        if (r < 0)
+                return r;
+        r = store_meta_integer(store, STORE_UNBLOCKED_AT, m->tx->arena, &m->unblocked_at.us);
+        if (r < 0)
+                return r;
+        r = lines_merge(m, replaced);
+        if (r < 0)
+                return r;
+        r = lines_merge(m, file);
+        if (r < 0)
+                return r;
+        if (replaced.data) {
                 r = store_meta_set(store, STORE_REPLACED_JOURNAL, TEXT_NONE);
+                if (r < 0)
+                        return r;
+        }
         const char *former = memchr(m->keys.data, ' ', m->keys.len);
-        if (r >= 0 && former && m->marker_count + m->address_count > 0) {
+        if (former && m->marker_count + m->address_count > 0) {
                 r = store_meta_set(store, STORE_FORMER_KEYS, text_from(former + 1));
                 cluster_invalidate(m->tx->writer->cluster, STALE_CUSTOMER);
+                if (r < 0)
+                        return r;
         }
-        return r >= 0 && m->marker_count > 0 ? marked_customers_erase(m) : r;
+        return m->marker_count > 0 ? marked_customers_erase(m) : r;
 }
 
 int erasure_journal_apply(Session *session, WallTime now)

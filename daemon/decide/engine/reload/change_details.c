@@ -18,7 +18,9 @@ static Buffer *detail_add(Change *change, const char *kind, Arena *arena)
 
 static const char *route_mode_name(const Route *route)
 {
-        return route->is_control ? "control" : route->is_shadow ? "shadow" : "live";
+        if (route->is_control)
+                return "control";
+        return route->is_shadow ? "shadow" : "live";
 }
 
 static Text route_owner_label(const Route *route, Arena *arena)
@@ -31,10 +33,10 @@ static Text route_owner_label(const Route *route, Arena *arena)
 static Buffer *route_detail_add(const Route *route, Arena *arena, Change *change)
 {
         Buffer *b = detail_add(change, "route", arena);
-        buffer_putf(b, TEXT_F ": ",
-                    TEXT_ARG(route->name.data        ? route->name
-                             : route->when_text.data ? route->when_text
-                                                     : TEXT("catch-all")));
+        Text label = route->name.data ? route->name : route->when_text;
+        if (!label.data)
+                label = TEXT("catch-all");
+        buffer_putf(b, TEXT_F ": ", TEXT_ARG(label));
         return b;
 }
 
@@ -158,8 +160,9 @@ static void person_ids_compare(const Roster *before, const Roster *next, Arena *
         size_t count = 0;
         for (const Person *was = before->persons; was < before->persons + before->person_count; was++) {
                 const Text id = roster_id_in(next, before, was->id);
-                if (roster_person_last(before, was->id, WALL_NEVER) == was && !text_equal(id, was->id) &&
-                    roster_person_last(next, id, WALL_NEVER) && ++count <= NAMED_MAX)
+                const bool is_renumbered = roster_person_last(before, was->id, WALL_NEVER) == was &&
+                                           !text_equal(id, was->id) && roster_person_last(next, id, WALL_NEVER);
+                if (is_renumbered && ++count <= NAMED_MAX)
                         buffer_putf(&names, "%s" TEXT_F ", formerly " TEXT_F, count > 1 ? "; " : "", TEXT_ARG(id),
                                     TEXT_ARG(was->id));
         }
@@ -374,13 +377,21 @@ static int retentions_compare(Session *session, const Config *next, WallTime now
 {
         Text *stored = NULL;
         const int count = next->has_retention ? store_sources(session_store(session), arena, &stored) : 0;
-        int r = MIN_OF(count, 0);
-        for (size_t i = 0; i < next->source_count && r >= 0; i++)
-                r = retention_compare(session, next, next->sources[i].name, now, arena, change);
-        for (int i = 0; i < count && r >= 0; i++)
-                if (!config_source(next, stored[i]))
-                        r = retention_compare(session, next, stored[i], now, arena, change);
-        return r;
+        if (count < 0)
+                return count;
+        for (size_t i = 0; i < next->source_count; i++) {
+                const int r = retention_compare(session, next, next->sources[i].name, now, arena, change);
+                if (r < 0)
+                        return r;
+        }
+        for (int i = 0; i < count; i++) {
+                if (config_source(next, stored[i]))
+                        continue;
+                const int r = retention_compare(session, next, stored[i], now, arena, change);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }
 
 int change_details_find(Session *session, const Config *next, WallTime now, Arena *arena, Change *change)

@@ -18,8 +18,11 @@ static size_t renames_find(const JsonValue *record, const Roster *roster, Rename
                 const Text key = json_text(json_get(walk.value, TEXT("key"))),
                            was = json_text(json_get(walk.value, TEXT("id")));
                 const Text is = roster_stored_id(roster, key);
-                if (was.data && is.data && !text_equal(was, is) &&
-                    !(roster_person_last(roster, was, WALL_NEVER) && text_equal(roster_key(roster, was), key)))
+                if (!was.data || !is.data || text_equal(was, is))
+                        continue;
+                const bool still_has_old_id =
+                        roster_person_last(roster, was, WALL_NEVER) && text_equal(roster_key(roster, was), key);
+                if (!still_has_old_id)
                         renames[count++] = (Rename){ was, is };
         }
         return count;
@@ -31,8 +34,10 @@ int renumbering_apply(Txn *tx, const Config *config)
         const JsonValue *record = NULL;
         Text stored;
         int r = renumbering_record(tx->store, arena, &stored);
-        if (r < 0 || !config->known_people.data || text_equal(stored, config->known_people))
-                return MIN_OF(r, 0);
+        if (r < 0)
+                return r;
+        if (!config->known_people.data || text_equal(stored, config->known_people))
+                return 0;
         if (!stored.data || json_read_in(arena, stored, &record) != JSON_FAULT_NONE)
                 record = NULL;
         Rename *renames = arena_array(arena, Rename, json_count(record) + 1);
@@ -40,8 +45,9 @@ int renumbering_apply(Txn *tx, const Config *config)
         if (count > 0) {
                 r = store_people_rename(tx->store, renames, count, tx->now);
                 cluster_invalidate(tx->writer->cluster, STALE_PERSON_IDS);
+                if (r < 0)
+                        return r;
         }
-        if (r >= 0)
-                r = store_meta_set(tx->store, RECORD, config->known_people);
+        r = store_meta_set(tx->store, RECORD, config->known_people);
         return r < 0 ? r : (int)count;
 }

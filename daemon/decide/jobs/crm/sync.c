@@ -45,12 +45,16 @@ static int new_channels_start_sync(Txn *tx, SyncJob *job)
         int r = sync_channels_have_changed(tx, job, &stored, &configured);
         if (r <= 0)
                 return r;
-        for (size_t i = 0; i < tx->config->sync_channel_count && r >= 0; i++) {
+        for (size_t i = 0; i < tx->config->sync_channel_count; i++) {
                 const Text name = channel_names_join(tx, &tx->config->sync_channels[i], 1);
-                if (!stored.data || !memmem(stored.data, stored.len, name.data, name.len))
-                        r = sync_pass_start(tx, tx->config->sync_channels[i], false);
+                const bool is_known = stored.data && memmem(stored.data, stored.len, name.data, name.len);
+                if (is_known)
+                        continue;
+                r = sync_pass_start(tx, tx->config->sync_channels[i], false);
+                if (r < 0)
+                        return r;
         }
-        return r < 0 ? r : store_meta_set(tx->store, CHANNELS_KEY, configured);
+        return store_meta_set(tx->store, CHANNELS_KEY, configured);
 }
 
 static int sync_next_due(Txn *tx, void *state, WallTime *ret)
@@ -75,22 +79,34 @@ static int sync_pass_advance(Txn *tx, const Channel *channel)
                 return r;
         const int count = store_cases_to_sync(tx->store, pass.after, pass.after + NUMBERS_MAX, pass.wants_all,
                                               tx->arena, &numbers);
-        r = count < 0 ? count : store_case_next(tx->store, &next);
-        for (int i = 0; i < MIN_OF(count, (int)CASES_MAX) && r >= 0; i++) {
+        if (count < 0)
+                return count;
+        r = store_case_next(tx->store, &next);
+        if (r < 0)
+                return r;
+        for (int i = 0; i < MIN_OF(count, (int)CASES_MAX); i++) {
                 Case c;
                 r = store_case_load(tx->store, numbers[i], tx->arena, &c);
-                if (r >= 0)
-                        r = sync_resend(tx, &c, channel);
+                if (r < 0)
+                        return r;
+                r = sync_resend(tx, &c, channel);
+                if (r < 0)
+                        return r;
         }
         pass.after = count > CASES_MAX ? numbers[CASES_MAX - 1] : pass.after + NUMBERS_MAX;
-        return r < 0 ? r : sync_pass_save(tx, channel, pass.after >= next ? (SyncPass){ .after = -1 } : pass);
+        return sync_pass_save(tx, channel, pass.after >= next ? (SyncPass){ .after = -1 } : pass);
 }
 
 static int sync_run(Txn *tx, void *state)
 {
         int r = new_channels_start_sync(tx, state);
-        for (size_t i = 0; i < tx->config->sync_channel_count && r >= 0; i++)
+        if (r < 0)
+                return r;
+        for (size_t i = 0; i < tx->config->sync_channel_count; i++) {
                 r = sync_pass_advance(tx, tx->config->sync_channels[i]);
+                if (r < 0)
+                        return r;
+        }
         return r;
 }
 
