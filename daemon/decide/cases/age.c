@@ -3,7 +3,9 @@
 #include "store/discontinuities.h"
 #include "store/offsets.h"
 
-/* A recreated topic or another cluster may hold copies of what was read before, with their original timestamps. */
+/* Caches in tx->history the time before which the source's records count as old history. That is the source's first
+ * start, or the last change of topic or cluster, because a new topic may hold copies of old records with their
+ * original timestamps. */
 static int history_end_load(Txn *tx, const Source *source)
 {
         WallTime end = WALL_NEVER;

@@ -9,7 +9,7 @@ typedef struct CaseLogLine {
         Text detail;
 } CaseLogLine;
 
-/* The log follows the types of the published events. Returns NOTICE_MAX for an event that is not logged. */
+/* Returns the log message for the event, chosen by its published type, or NOTICE_MAX if the event is not logged. */
 static NoticeId event_notice(const Case *before, const CaseEvent *event, const CaseOutcome *outcome)
 {
         static const struct {

@@ -29,7 +29,7 @@ static int note_add(Txn *tx, Subject *s, const Response *later)
         int r = store_event_of_key(tx->store, event.key, s->c.number, tx->arena, &known);
         if (r < 0 && r != -ENOENT)
                 return r;
-        if (r >= 0 && known.case_number == s->c.number) /* the response was sent or read again */
+        if (r >= 0 && known.case_number == s->c.number) /* The note exists, so the response is a repeat. */
                 return 0;
         r = resolve_note(tx, s, &(Act){ .by = event.by, .note = event.note }, &event);
         subject_say(s, words, TEXT_NONE, TEXT_NONE);

@@ -56,8 +56,8 @@ static void repeat_count(Txn *tx, CaseResult *ret)
 
 /* ---- admit ------------------------------------------------------------------------------------------------------- */
 
-/* Only a count per territory is stored, not even the response's ID. So the response can be read again once the mapping
- * finds its customer. */
+/* Counts an anonymous response for its territory. Not even its ID is stored, so the response can be read again once
+ * the mapping finds its customer. */
 static int anonymous_response_count(Txn *tx, const CaseRequest *request)
 {
         Response *response = request->response;

@@ -40,7 +40,8 @@ static Party initial_owner(const Txn *tx, const CaseOpening *o)
         return party_is_somebody(current) ? current : o->routed.owner;
 }
 
-/* A response may give the case that it joins a stricter policy, unless it is too old, or is a shadow of a live case. */
+/* Returns whether the response may give the case that it joins a stricter policy. It may not if it is too old, or if
+ * its route is a shadow and the case has another mode. */
 static bool may_tighten_policy(const CaseOpening *o)
 {
         if (opening_is_new_case(o) || o->mode == MODE_TOO_OLD)

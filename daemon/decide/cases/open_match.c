@@ -37,7 +37,8 @@ static int same_source_case_find(Txn *tx, Text source, Text customer, Case *ret)
         return 1;
 }
 
-/* A staff complaint may join the case of a survey response, and the other way round. */
+/* Finds a case from another source: a staff complaint may join the case of a survey response, and the other way
+ * round. */
 static int other_source_case_find(Txn *tx, const CaseRequest *request, Case *ret)
 {
         Case c;

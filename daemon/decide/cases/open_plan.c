@@ -38,7 +38,8 @@ static StepList further_response_steps(Txn *tx, const CaseOpening *o)
         return would_wait || o->mode == MODE_TOO_OLD ? (StepList){ 0 } : steps;
 }
 
-/* The response joins a case without restarting it. Only a stricter policy changes the steps. */
+/* Plans for a response that joins a case without restarting its escalation. Only a stricter policy changes the
+ * steps. */
 static int escalation_continue(Txn *tx, CaseOpening *o)
 {
         Subject *s = &o->subject;
@@ -60,7 +61,8 @@ static void alert_delay_to_next_day(const Txn *tx, CaseOpening *o)
         ladder_delay_alert(&o->subject.scene, o->event.steps, tomorrow);
 }
 
-/* The time that a partial response has waited on purpose does not make its alert late. */
+/* Moves the alert's due time later by the time that a partial response has waited, so that the alert does not count
+ * as late. */
 static void alert_allow_for_wait(const Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;

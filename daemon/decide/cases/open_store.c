@@ -8,7 +8,8 @@
 
 /* ---- store ------------------------------------------------------------------------------------------------------- */
 
-/* A new case takes over details from the customer's last one, unless that would disclose them to a complaint's author. */
+/* Decides whether the new case inherits details from the customer's last one, which it does unless that would
+ * disclose them to a complaint's author. For a complaint, also loads the last case's view, and may copy its account. */
 static int last_case_consult(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;

@@ -1,5 +1,6 @@
-/* prefetch.c - tells a shared store what a turn is about to ask, so that a batch takes a few round trips however large it is.
- * What is forgotten here only costs time. No error is looked at: the turn meets it again. */
+/* prefetch.c - sends a transaction's queries to a shared database ahead of time, so that a batch of any size takes
+ * only a few round trips. A query that is missing here only costs time. Errors are ignored, because the transaction
+ * gets them again. */
 #include "cases/prefetch.h"
 
 #include "cases/corrections.h"
@@ -89,7 +90,8 @@ void prefetch_begin(Txn *tx)
                 store_ask_first(tx->store, first_foresee, tx);
 }
 
-/* Who else is in touch depends on the time, which is not known before the turn has begun. */
+/* With linked cases, the inputs are prefetched here and not in prefetch_begin(). Those queries depend on the time,
+ * which is not known before the transaction has begun. */
 void prefetch_inputs(Txn *tx)
 {
         if (!store_is_shared(tx->store) || !tx->config->links_cases)
@@ -99,7 +101,7 @@ void prefetch_inputs(Txn *tx)
         store_ask_ahead(tx->store, false);
 }
 
-/* What can be asked only when the case has come. */
+/* Prefetches the queries that need the case's own row: its linked cases, and the state of its alert. */
 static void around_foresee(Txn *tx, int64_t case_number, bool is_due, bool is_told)
 {
         ArenaMark start = arena_mark(tx->arena);

@@ -15,7 +15,8 @@
 
 /* ---- entries ----------------------------------------------------------------------------------------------------- */
 
-/* 1: it is too old, erased, or stored as a flagged response. */
+/* Returns a positive number if the response is too old, erased or already stored as flagged, and so stays off the
+ * list. Otherwise returns 0 or a negative errno. */
 static int is_left_out(Txn *tx, const KeptResponse *kept)
 {
         Response *r = kept->response;
@@ -73,7 +74,7 @@ int review_record(Txn *tx, const KeptResponse *kept)
 
 /* ---- opening the case -------------------------------------------------------------------------------------------- */
 
-/* Sets row->case_number. */
+/* Opens or joins a case for the listed response, and sets row->case_number. */
 static int case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
 {
         Verdict verdict;

@@ -22,7 +22,8 @@ static bool is_too_far(const LadderScene *scene, const Case *c, Arena *arena)
         return wall_before(wall_add(wall_later(outcome.next.due_at, earliest), TOLERANCE), c->due_at);
 }
 
-/* 1: it is. A held case waits for its alert. A former owner's calendar may have had longer holidays. */
+/* Returns 1 if the case is stranded, 0 if not, or a negative errno. A held case is not, since it waits for its
+ * alert. Nor is one whose due time fits the calendar of a former owner, who may have had longer holidays. */
 static int stranded_check(Txn *tx, const Subject *s)
 {
         const Case *c = &s->c;

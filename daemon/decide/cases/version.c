@@ -9,7 +9,7 @@
 
 /* ---- a response that is stored ----------------------------------------------------------------------------------- */
 
-/* Returns whether the record stands in the same partition as the stored one, and not behind it. */
+/* Returns whether the record is in the same partition as the stored one, at the same or an earlier position. */
 static bool is_earlier_in_log(const Place *record, const Place *stored)
 {
         if (!text_equal(record->topic, stored->topic) || record->partition != stored->partition)
@@ -21,8 +21,8 @@ static bool is_earlier_in_log(const Place *record, const Place *stored)
         return record->item <= stored->item;
 }
 
-/* Kafka repeats records, operators replay them, and survey tools send a page again after the next one. None of that may
- * undo a later version. */
+/* Returns whether the incoming record is an older version than the stored one. Kafka repeats records, operators
+ * replay them, and survey tools send a page again after the next one; none of that may undo a later version. */
 static bool is_outdated(const Txn *tx, Response *incoming, const ResponseRow *row, Response *stored)
 {
         if (is_earlier_in_log(&incoming->place, &row->place))
@@ -39,7 +39,8 @@ static bool is_outdated(const Txn *tx, Response *incoming, const ResponseRow *ro
                response_is_complete(incoming, tx->arena) == TRUTH_FALSE;
 }
 
-/* A response that has a case can be edited only for the source's period `updates`. */
+/* Returns whether the stored response may still be edited. Once it has a case, that lasts only for the source's
+ * period `updates`. */
 static bool is_in_time(const Txn *tx, const KeptResponse *kept, const ResponseRow *row)
 {
         const Source *source = kept->response->source;

@@ -1,9 +1,9 @@
-/* age.h - whether a response is too old to alert. Time that it has spent waiting in Kafka does not count, unless it is
- * history from before its source's first start, or is replayed.
- * Errors:  those of the store. */
+/* age.h - decides whether a response is too old to alert anybody. Time that the response spent waiting in Kafka does
+ * not count towards its age, unless it dates from before its source's first start, or is replayed.
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "txn/txn.h"
 
-/* given_at: when the customer submitted or edited the response. */
+/* Checks the response's age against its source's max_age. given_at is when the customer submitted or edited it. */
 int age_check(Txn *tx, const KeptResponse *kept, WallTime given_at, bool *ret_is_too_old) MUST_CHECK;

@@ -7,16 +7,16 @@
 #include "txn/batch.h"
 
 enum {
-        CASE_LOG_LINES_MAX = 100 /* per minute and message, so that a flood of new cases hides no contact */
+        CASE_LOG_LINES_MAX = 100 /* the limit per minute for each kind of line, so that a flood of new cases hides no contact */
 };
 
 /* The rate limiter. All zeros is its initial state. */
 typedef struct CaseLog {
         MonoTime minute_ends_at;
-        int64_t counts[NOTICE_MAX]; /* in this minute, including the suppressed lines */
+        int64_t counts[NOTICE_MAX]; /* the lines of each kind in this minute, including suppressed ones */
 } CaseLog;
 
-/* Called on the writer thread, for every stored event. */
+/* Adds the event's log line to the batch, if it has one. The writer calls this for every stored event. */
 void case_log_collect(Batch *batch, const Case *before, const CaseEvent *event, const CaseOutcome *outcome);
 
 void case_log_write(CaseLog *log, const Batch *committed);

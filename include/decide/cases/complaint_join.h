@@ -12,11 +12,12 @@ int complaint_find_case(Txn *tx, Text customer, Case *ret) MUST_CHECK;
 /* Finds the unclosed case of a complaint that this survey response may join. Returns -ENOENT if there is none. */
 int response_find_complaint_case(Txn *tx, Response *response, Case *ret) MUST_CHECK;
 
-/* Call it when a response joins the case. If the case began with a complaint under another customer ID, its complaints take
- * this ID, so that an export or an erasure finds them. */
+/* Copies the customer ID of a joining response into the case's complaints, so that an export or an erasure finds
+ * them. Does nothing unless the case began with a complaint under another ID. */
 int complaint_case_identify(Txn *tx, const Case *c, Text customer) MUST_CHECK;
 
-/* Anybody may add a complaint to a case, but only an author who may act on the case changes anything else in it. */
+/* Returns whether the complaint's author may act on the case. Anybody may add a complaint to a case, but only such
+ * an author may change anything else in it. */
 bool complaint_may_change(const StaffComplaint *complaint, const Case *c);
 
 /* Returns whether the author may act on a new case of this owner, but not on the customer's last case. They would then learn

@@ -4,5 +4,5 @@
 
 #include "txn/txn.h"
 
-/* Adds a note to each such case. */
+/* Adds a note about the request to each unclosed live case of the customer. */
 int contact_wish_record(Txn *tx, Response *response) MUST_CHECK;

@@ -1,4 +1,4 @@
-/* corrections.h - scores of sources with `updates`, which a later record may change.
+/* corrections.h - counts the scores of sources with `updates` or polling, where a later record may change a score.
  * Errors:  negative errno from the store. */
 #pragma once
 
@@ -8,6 +8,6 @@
 int corrections_store(Txn *tx) MUST_CHECK;
 void corrections_prefetch(Txn *tx);
 
-/* For a flagged response that is not stored yet: if its score was changed, its age and deadline count from the change.
- * Only then are its submission time and *is_too_old updated. */
+/* Makes the age and the deadline of a flagged response that is not stored yet count from the last edit of its score.
+ * If there was such an edit, updates the response's submission time and *is_too_old; otherwise changes neither. */
 int correction_date(Txn *tx, const KeptResponse *kept, bool *is_too_old) MUST_CHECK;

@@ -1,20 +1,23 @@
-/* customer_match.h - matches a complaint that staff enter without a customer ID with a case, or a later response.
- * Errors:  those of the store. */
+/* customer_match.h - uses contact details to match a complaint that has no customer ID with an existing case, or
+ * with a later survey response.
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "cases/manual_case.h"
 
-#define UNIQUE_ID_PREFIX "manual-" /* begins the generated ID of a complaint that no address or number identifies */
+/* the prefix of a generated customer ID, used if no email address or phone number can serve as the ID */
+#define UNIQUE_ID_PREFIX "manual-"
 
-/* Looks for the same email address, or the same phone number and name: among the unclosed cases, or else the recently closed
- * ones. 1: exactly one customer matches, and *ret is their newest such case. */
+/* Searches the unclosed cases, and then the recently closed ones, for the complaint's email address, or its phone
+ * number and name. Returns 1 and sets *ret to the customer's newest such case if exactly one customer matches;
+ * otherwise 0. */
 int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret) MUST_CHECK;
 
-/* The same rule for a survey response, if it leads to an unclosed manual case that has no real customer ID yet, and nothing
- * suggests another person. -ENOENT: it does not. */
+/* Matches a survey response by the rule of customer_match(). Succeeds only if that finds the unclosed case of a
+ * complaint without a real customer ID, and nothing suggests a different person. Otherwise returns -ENOENT. */
 int customer_match_response(Txn *tx, Response *r, Case *ret) MUST_CHECK;
 
-/* Whether the complaint has the name, the phone number or the email address of the case's customer. */
+/* Returns whether the complaint has the name, the phone number or the email address of the customer in `view`. */
 bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response *view);
 
-Text customer_phone_key(const Txn *tx, Text typed, Arena *arena); /* the number without its notation */
+Text customer_phone_key(const Txn *tx, Text typed, Arena *arena); /* Returns the number without formatting, for comparisons. */

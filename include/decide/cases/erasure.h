@@ -1,7 +1,8 @@
-/* erasure.h - a customer asks to be forgotten. The wish is stored in one transaction; the turns that follow carry it out, in
- * bounded steps and also after a crash. Of the customer a mark stays, by which what Kafka brings again is known.
- * Errors:  the store's.
- * Called:  on the turn's thread, between turns; what only looks also with a reader. */
+/* erasure.h - erases a customer's data on request. One transaction stores the request. Later transactions carry it
+ * out in bounded steps, and resume after a crash. Only a mark remains, which is a keyed hash of the customer's ID;
+ * it identifies their records if Kafka delivers them again.
+ * Errors:  negative errno from the store.
+ * Called:  on the writer thread. The functions that only read may also use a reader's session. */
 #pragma once
 
 #include "store/dead_letters.h"
@@ -10,57 +11,67 @@
 
 typedef struct FoundLetter {
         DeadLetterRow row;
-        bool is_theirs; /* for sure; else their id stands somewhere in it, and its bytes are left out here */
+        /* True if the record is certainly the customer's. Otherwise it merely contains their ID, and `row` omits its
+         * content. */
+        bool is_theirs;
 } FoundLetter;
 
-/* The dead letters about a customer. All zeros: none was looked at yet. */
+/* The dead letters that concern a customer. Zero the struct to begin a search. */
 typedef struct FoundLetters {
         FoundLetter *items;
         size_t count, capacity;
-        int64_t up_to; /* the last one that was looked at */
+        int64_t up_to; /* the last row that was searched */
 } FoundLetters;
 
-/* What identifies one person: customer IDs, email addresses and case IDs. Each gets a mark. */
+/* The identifiers of one person: customer IDs, email addresses and case IDs. An erasure stores a mark for each. */
 typedef struct ErasureIds {
         Text *items;
         size_t count;
 } ErasureIds;
 
+/* Returns the keyed hash that stands for an erased ID. */
 Text erasure_mark(Text key, Text id, Arena *arena);
-/* Every mark that an erasure of the ID may have left; keys: as session_hash_keys(). Returns their count. */
+/* Lists every mark that an erasure of the ID may have left, and returns their count. `keys` comes from
+ * session_hash_keys(). */
 size_t erasure_marks(Text keys, Text id, Arena *arena, Text **ret);
 
-/* Only looks, and goes on where it was. */
+/* Adds the dead letters that mention one of the IDs to *letters, continuing after letters->up_to. Only reads the
+ * database. */
 int erasure_find_letters(Session *session, ErasureIds ids, Arena *arena, FoundLetters *letters) MUST_CHECK;
-/* Only looks. Unset: they never were. */
+/* Sets *ret to when the customer's erasure was requested; unset if it never was. Only reads. */
 int erasure_requested_at(Session *session, Text customer, Arena *arena, WallTime *ret) MUST_CHECK;
 
-/* letters: as far as a reader has looked for them, so that the turn need not. */
+/* Stores an erasure request and erases the customer's dead letters, in a transaction of its own. `letters` has the
+ * result of an earlier search on a reader, so that the writer need only search the newer ones. */
 int erasure_request(Session *session, ErasureIds ids, WallTime now, Arena *arena, FoundLetters *letters) MUST_CHECK;
-/* For marks that are added otherwise: call the first before, and the second once the session has reloaded. It erases the dead
- * letters up to that time that match any mark. */
+/* These two are for code that stores marks without erasure_request(). Call erasure_begin() before adding the marks,
+ * and erasure_sweep_letters() once the session has reloaded. The latter erases the dead letters up to `until` that
+ * match any mark. */
 int erasure_begin(Txn *tx, WallTime at) MUST_CHECK;
 int erasure_sweep_letters(const Txn *tx, WallTime until) MUST_CHECK;
 
-/* Does this field of an answer go with that erasure? value: as it is stored. */
+/* Returns whether this kind of erasure removes the response's field `name`, whose stored value is `value`. */
 bool field_is_erased(const Config *config, Text source, Text name, const JsonValue *value, Erasure erasure);
 
 bool response_comments_are_erased(const ResponseRow *row);
-/* More than 0 if it was erased or would have been, so that nothing of it may be kept */
+/* These two return a positive number if an erasure covers the record, so that nothing of it may be stored, and 0 if
+ * not. */
 int response_is_erased(const Txn *tx, Response *r) MUST_CHECK;
 int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row) MUST_CHECK;
 void dead_letter_prefetch(const Txn *tx, const DeadLetterRow *row);
 
-/* How far one case has been erased. */
+/* The progress of one case's erasure. */
 typedef struct Erasing {
         int64_t case_number;
         Erasure erasure;
-        WallTime before;      /* what is from then or later stays ... */
-        WallTime oldest_left; /* ... and this is the oldest of it; WALL_NEVER: there is none */
-        int64_t response;     /* the last row, and the last event, that were looked at */
+        WallTime before;      /* Only data from before this time is erased. */
+        WallTime oldest_left; /* the time of the oldest data that was kept; WALL_NEVER: none */
+        int64_t response;     /* the last response row that was processed; `sequence` is the last event */
         int32_t sequence;
         bool is_done;
 } Erasing;
 
+/* Erases the customer's identity from the case and its newest response, and closes the case for good. */
 int case_anonymise(Txn *tx, int64_t case_number, Text by) MUST_CHECK;
-int case_erase_rows(Txn *tx, Erasing *e, Text source) MUST_CHECK; /* the next rows; gives how many */
+/* Erases the case's next responses and events, and returns how many rows it has processed. */
+int case_erase_rows(Txn *tx, Erasing *e, Text source) MUST_CHECK;

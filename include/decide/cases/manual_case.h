@@ -6,7 +6,7 @@
 #include "access/access.h"
 #include "txn/subject.h"
 
-/* In the order of the form. */
+/* The fields of a complaint, in the order of the form. */
 typedef enum ComplaintField {
         COMPLAINT_NAME,
         COMPLAINT_PHONE,
@@ -22,15 +22,17 @@ typedef enum ComplaintField {
 } ComplaintField;
 
 typedef struct StaffComplaint {
-        Text values[COMPLAINT_FIELD_MAX]; /* absent: not given. The key becomes the response ID, and is required. */
-        const char *problems[COMPLAINT_FIELD_MAX]; /* phrases; NULL: the value is valid */
-        Principal author; /* the rights with which it is entered */
+        /* A value that was not given is absent. The key is required, and becomes the response's ID. */
+        Text values[COMPLAINT_FIELD_MAX];
+        const char *problems[COMPLAINT_FIELD_MAX]; /* a translatable error for each field; NULL: the value is valid */
+        Principal author; /* whoever enters the complaint, with their rights */
 } StaffComplaint;
 
-const char *complaint_field_text(ComplaintField field); /* the name of the option and of the form field */
+const char *complaint_field_text(ComplaintField field); /* Returns the name of the option and of the form field. */
 
-/* Normalises the values and sets the problems. Returns the first invalid field; COMPLAINT_FIELD_MAX: all are valid. */
+/* Normalises the values and fills `problems`. Returns the first invalid field, or COMPLAINT_FIELD_MAX if all are
+ * valid. */
 ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, WallTime now, Arena *arena);
 
-/* act->complaint has passed complaint_check(). */
+/* Records the complaint, which opens or joins a case. act->complaint must have passed complaint_check(). */
 int case_on_complaint(Txn *tx, Act *act) MUST_CHECK;

@@ -1,7 +1,8 @@
-/* mark.h - staff say what a customer's message means: yes, no or stop.
- * A mark is an EVENT_CONFIRM, EVENT_REJECT or EVENT_UNSUBSCRIBE with is_mark set, so it has the effects of that event. Its
- * author is the member of staff, and the note of a yes or no is the customer's message.
- * Errors:  those of the store; a refusal is in the Act. */
+/* mark.h - lets staff record what a customer's message means: "yes" (resolved), "no" (not resolved) or "stop" (no
+ * more messages). Such a record is called a mark.
+ * A mark is an EVENT_CONFIRM, EVENT_REJECT or EVENT_UNSUBSCRIBE with is_mark set, so it has the effects of that
+ * event. Its author is the member of staff. The note of a yes or a no holds the customer's message.
+ * Errors:  negative errno from the store; a refusal is reported in the Act. */
 #pragma once
 
 #include "text/phrase.h"
@@ -9,14 +10,16 @@
 
 #define MARK_UNCLOSED_WARNING PHRASE("the case stays open; close it if the customer does not want a call either")
 
-/* Makes the action a mark. False: the meaning is not "yes", "no" or "stop". */
+/* Turns the action into a mark. Returns false if `meaning` is not "yes", "no" or "stop". */
 bool mark_parse(Text meaning, Act *act);
 
-/* False: a no would have come by phone or letter, which any case takes that was closed as resolved. */
+/* Returns whether the customer has written a message that can be marked as a no. Even without one, a case that was
+ * closed as resolved accepts a no, which then came by phone or letter. */
 bool mark_has_message(const Case *c, const EventRow *newest, int count);
-/* Why the case cannot take a mark of this kind, as a phrase; NULL: it can. */
+/* Returns a translatable reason why the case cannot take a mark of this kind, or NULL if it can. */
 const char *mark_refusal(const Case *c, const EventRow *newest, int count, EventKind kind);
-/* Why the mark with this sequence cannot be undone; likewise. */
+/* Returns a translatable reason why the mark with this sequence cannot be undone, or NULL if it can. */
 const char *mark_undo_refusal(const EventRow *newest, int32_t sequence);
 
+/* Checks a mark, and fills in the event that records it. */
 int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;

@@ -18,9 +18,9 @@ typedef enum CaseOrigin {
 
 typedef struct CaseRequest {
         CaseOrigin origin;
-        Arena *memory; /* It holds the response, and then the deliveries. */
+        Arena *memory; /* The arena of the response, and later of its deliveries. */
         Response *response;
-        const Rule *rule; /* It gives the severity and the policy. */
+        const Rule *rule; /* The rule that sets the severity and the policy. */
         Text rules_trail; /* A JSON array of the rules that were tried, for `closedloopctl why`. */
         bool is_too_old;  /* The case is recorded, but nobody is alerted. */
 

@@ -1,15 +1,19 @@
-/* outcome_check.h - the actions of staff that a manager should see: closings other than recovered and partly, amendments,
- * declined commitments, answers that leave a reply to the closing question unmarked, and reopenings of a lost case. Reopening
- * a case that was closed twice counts too, because it would otherwise renew the deadlines for ever (guarantee L5). Nothing has
- * to be confirmed.
- * Errors:  those of the store. */
+/* outcome_check.h - reports to the owner's manager the actions that they should review:
+ * - closing a case with an outcome other than recovered or partly recovered;
+ * - amending an outcome, or declining a commitment;
+ * - answering the customer's reply to "Is it resolved?" without marking what it meant;
+ * - reopening a case that was lost or has been closed twice, which could otherwise renew its deadlines for ever
+ *   (guarantee L5).
+ * The manager does not have to approve any of these.
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "store/events.h"
 #include "txn/subject.h"
 
-/* Why the event newest[index] should be checked, as a phrase with %who%. NULL: it need not. */
+/* Returns why a manager should review the event newest[index], as a phrase with %who%, or NULL if they need not. */
 const char *outcome_check_reason(const EventRow *newest, int count, int index);
 
-/* With the daily summary: lists the stored event for the owner's manager, and notifies them at once of a loss. */
+/* Lists the stored event in the daily summary of the owner's manager if it needs a review, and notifies them at once
+ * of a loss. Does nothing unless quiet.daily_summary is on. */
 int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next) MUST_CHECK;

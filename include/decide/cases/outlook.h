@@ -3,12 +3,13 @@
 
 #include "cases/forecast.h"
 
-/* A case as it stands, with what the ladder knows only when it looks at it: whether the owner has been told, and what it
- * will say next if nobody does anything. -ENOENT. Texts in the arena. */
+/* A case, with the state of its owner's alert and a forecast of its notifications. The strings are in the caller's
+ * arena. */
 typedef struct CaseOutlook {
-        Case c; /* told_at: as soon as the owner's alert was accepted */
+        Case c; /* Its told_at is set as soon as the owner's alert was accepted, even if the stored case lacks it. */
         AlertState alert;
+        /* The notifications that will be sent if nobody acts. */
         StepList said;
-        const Silence *silence; /* that holds it back, until the session is used again; NULL: none */
+        const Silence *silence; /* the silence that holds the case back, or NULL; valid until the session is used again */
         WallTime hands_over_at; /* see forecast_hand_over() */
 } CaseOutlook;

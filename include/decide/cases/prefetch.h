@@ -4,7 +4,8 @@
 #include "store/cases.h"
 #include "txn/txn.h"
 
-void prefetch_begin(Txn *tx); /* before cluster_begin() */
+void prefetch_begin(Txn *tx); /* Call it before cluster_begin(). */
 void prefetch_inputs(Txn *tx);
 void prefetch_due(Txn *tx, const CasePlace *due, int count);
-void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_sent); /* otherwise deferred */
+/* are_sent says whether the deliveries are about to be sent, rather than postponed. */
+void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_sent);

@@ -5,8 +5,8 @@
 
 #include "txn/subject.h"
 
-/* Adds the response, or updates or removes its entry. */
+/* Adds the response to the review list, or updates or removes its entry. */
 int review_record(Txn *tx, const KeptResponse *kept) MUST_CHECK;
 
-/* Opens the case of act->review, or finds the one that the response is in already. */
+/* Opens a case for the entry act->review, or finds the case that already has the response. */
 int case_on_review(Txn *tx, Act *act) MUST_CHECK;

@@ -4,13 +4,17 @@
 
 #include "txn/txn.h"
 
-/* Live cases whose next step is over a week later than it can be, or is missing although a resolution deadline or the
- * customer's message waits. Returns their count, with the numbers in order in tx->arena. Only reads. */
+/* Finds the stranded live cases: their next step is over a week later than the policy allows, or they have none
+ * although a resolution deadline or a customer's message is pending. Returns their count, with the sorted numbers in
+ * tx->arena. Only reads. */
 int stranded_find(Txn *tx, int64_t **ret_numbers) MUST_CHECK;
 
-/* Applies case/reschedule.h, which is only right if the clock is. */
+/* Recomputes the case's due times from the current time (see case/reschedule.h), so the clock must be right. If
+ * is_stranded, an event is recorded even if no time has changed. */
 int stranded_reschedule(Txn *tx, int64_t case_number, bool is_stranded) MUST_CHECK;
 
-/* Starts the job that reschedules all such cases, and those with events in the future; or stops it. */
+/* Starts the job that reschedules all stranded cases and those with events in the future, or stops it if is_wanted
+ * is false. */
 int stranded_request_job(Txn *tx, bool is_wanted) MUST_CHECK;
-#define STRANDED_JOB_KEY "reschedule after" /* in meta: the last case that the job has seen; -1: it is not running */
+/* The meta key of the last case that the job has visited; the value is -1 if it is not running. */
+#define STRANDED_JOB_KEY "reschedule after"

@@ -5,10 +5,10 @@
 
 #include "cases/version.h"
 
-/* Tells the other instances that a later record may concern this response or its customer. */
+/* Notifies the other instances that a later record may concern this response or its customer. */
 void update_announce(const Txn *tx, const KeptResponse *kept);
 
-/* Stores a partial response, without a case. */
+/* Stores a partial response without a case, to wait for its remaining pages. The function itself does not block. */
 int update_wait(Txn *tx, const KeptResponse *kept, const ResponseVersion *version, CaseResult *ret) MUST_CHECK;
 
 /* Stores a changed response and updates its case. A waiting response that is now complete goes to the stage "open". */

@@ -23,7 +23,7 @@ typedef struct ResponseVersion {
         ResponseRow stored;      /* The row as it was before this record. */
         Response *merged;        /* The stored response with this record's changes. */
         uint64_t changed_fields; /* Bit n is set if field n has changed. */
-        Arena *memory;           /* It holds the row and the merged response. */
+        Arena *memory;           /* The arena of `stored` and `merged`. */
 } ResponseVersion;
 
 /* Compares the response with what is stored, and writes nothing to the database. *version must be zeroed before, and

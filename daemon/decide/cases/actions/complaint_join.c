@@ -83,7 +83,8 @@ int complaint_case_identify(Txn *tx, const Case *c, Text customer)
                 response_restore(tx, &rows[i], tx->arena, &complaint);
                 complaint.values[FIELD_CUSTOMER] = (Value){ .type = VALUE_TEXT, .text = customer };
                 rows[i].fields = response_to_row(tx, &complaint).fields;
-                const int r = store_response_erase(tx->store, &rows[i]); /* This rewrites the row. */
+                /* Despite its name, this only rewrites the row. */
+                const int r = store_response_erase(tx->store, &rows[i]);
                 if (r < 0)
                         return r;
         }
@@ -107,7 +108,7 @@ bool complaint_identifies_customer(Txn *tx, const StaffComplaint *complaint, Res
 {
         if (complaint->author.kind != PRINCIPAL_PERSON)
                 return false;
-        /* Without an ID, the contact details have led to the customer. */
+        /* If no ID was given, the customer was found by their contact details. */
         if (!complaint->values[COMPLAINT_CUSTOMER].data)
                 return true;
         return customer_detail_matches(tx, complaint, view);

@@ -43,13 +43,15 @@ static bool has_email(const CustomerScan *scan, Text email)
                detail_equal(DETAIL_EMAIL, scan->email, email_normalise(email, scan->scratch), scan->scratch);
 }
 
-/* Many surveys use the address or number as the ID, and map nothing else. */
+/* Returns whether this customer ID is the email address or phone number that is searched for. Many surveys use one
+ * as the ID, and map no contact details. */
 static bool is_own_id(const CustomerScan *scan, Text customer)
 {
         return has_email(scan, customer) || (scan->phone.data && text_equal(scan->phone, customer));
 }
 
-/* Merging every case would take several queries each. */
+/* Adds the row's case to the candidates if it may match. This filter avoids loading the merged view of every case,
+ * which takes several queries. */
 static int candidate_add(const void *scanned, void *userdata)
 {
         const CurrentResponse *row = scanned;
@@ -129,14 +131,16 @@ int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret)
 
 /* ---- a response after the complaint ------------------------------------------------------------------------------ */
 
-/* See customer_derive(). Any other ID was given, and decides alone. */
+/* Returns whether the case's customer ID was derived by customer_derive(). Any other ID was entered by staff, and
+ * such a case matches only by its ID. */
 static bool has_derived_id(const Txn *tx, const CurrentResponse *row)
 {
         return customer_is_address(row->customer) || text_starts(row->customer, TEXT(UNIQUE_ID_PREFIX)) ||
                (row->phone.data && text_equal(row->customer, customer_phone_key(tx, row->phone, tx->arena)));
 }
 
-/* An office's mailbox, or what people type when a form demands an address. */
+/* Returns whether the address is an office's shared mailbox, or a placeholder that people type when a form demands
+ * an address. */
 static bool address_is_shared(Text address, Arena *arena)
 {
         static const char *const MAILBOXES[] = { "accounts", "admin",  "billing", "contact",   "contacto", "contato",
@@ -148,7 +152,9 @@ static bool address_is_shared(Text address, Arena *arena)
                (text_split(&rest, '@', &mailbox) && text_is_one_of(arena_lower(arena, mailbox), MAILBOXES));
 }
 
-/* Staff see which case their complaint has joined, but nobody checks a response. So an address alone never outweighs the name. */
+/* Returns whether the response's author may be the complaint's customer, whom `view` describes. A matching address
+ * never outweighs a different name here: staff see which case their complaint has joined, but nobody checks where a
+ * response went. */
 static bool may_be_author(const CustomerScan *scan, Response *view)
 {
         const Text name = response_text(view, FIELD_NAME);
@@ -179,8 +185,8 @@ int customer_match_response(Txn *tx, Response *response, Case *ret)
                         (void)candidate_add(&tx->complaints.rows[i], &manual);
         Response view;
         int r = candidates_match(manual, ret);
-        if (r == 1 &&
-            (r = case_view_load(tx, ret, scratch, &view)) >= 0) /* only now is it worth reading all unclosed cases */
+        /* Scan all unclosed cases only after a complaint has matched. */
+        if (r == 1 && (r = case_view_load(tx, ret, scratch, &view)) >= 0)
                 r = may_be_author(&scan, &view) ? matches_count(scan, WALL_NONE, &(Case){ 0 }) : 0;
         return r < 0 ? r : r == 1 ? 0 : -ENOENT;
 }

@@ -1,4 +1,4 @@
-/* details.c - a person corrects the customer's name, phone number or email address. */
+/* details.c - handles corrections by staff of the customer's name, phone number or email address. */
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "outbox/customer_address.h"
@@ -29,7 +29,8 @@ static bool has_letters(Text text)
         return false;
 }
 
-/* Notifications show only the first number in a text, so nothing else may be in it. Letters belong to an extension. */
+/* Returns the phone number, or absent unless the text is exactly one number, since notifications would show only the
+ * first. Letters are allowed only in an extension. */
 static Text phone_parse(Text typed, Arena *arena)
 {
         const Text phone = outside_phone(arena, typed);
@@ -46,7 +47,7 @@ static Text name_parse(Text typed, Arena *arena)
 }
 
 static const struct {
-        Text (*parse)(Text typed, Arena *arena); /* absent: invalid */
+        Text (*parse)(Text typed, Arena *arena); /* returns absent for an invalid value */
         const char *problem;
 } PARSERS[DETAIL_MAX] = {
         [DETAIL_NAME] = { name_parse, PHRASE("enter a name of 100 characters or fewer") },
@@ -108,7 +109,7 @@ int correction_reopen(Txn *tx, Subject *s, const CaseEvent *event, Act *act)
         if (!event->resets_attempts || !text_is(s->c.outcome, outcome_text(OUTCOME_UNREACHABLE)))
                 return 0;
         act->has_reopened = true;
-        s->response = NULL; /* the alert has the new details */
+        s->response = NULL; /* Reload the response, so that the alert has the new details. */
         const int r = subject_answer(tx, s);
         return r < 0 ? r : case_reopen(tx, s, event->by, tx->now);
 }

@@ -1,11 +1,11 @@
-/* help.c - a request for help stays with whoever was asked until they answer, and the answer reaches whoever asked. The owner
- * is notified of other people's notes, too. */
+/* help.c - handles requests for help, and notes. A request stays in the helper's queue until they answer, and the
+ * answer is passed to whoever asked. The owner is also notified of other people's notes. */
 #include "case/follow_up.h"
 #include "cases/actions.h"
 #include "store/events.h"
 #include "text/phrase.h"
 
-/* The person or group that these notifications ask. */
+/* Returns the ID of the person or group whom these notifications ask for help. */
 static Text helper_id(const LadderScene *scene, StepList tells)
 {
         const Step *first = &tells.items[0];
@@ -16,7 +16,8 @@ static Text helper_id(const LadderScene *scene, StepList tells)
         return roster_group(scene->roster, id) ? id : first->recipient;
 }
 
-/* Who asks is not whom they ask: a manager's request goes to who is above them. */
+/* Prepares a request for help to the owner's manager. If that manager is the one who asks, the request goes to their
+ * own superior. */
 int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
@@ -52,8 +53,9 @@ int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
-/* Whoever was asked, their stand-in, or somebody else above the asker. An administrator's note is an answer, but a system
- * that records calls as the administrator answers nothing. */
+/* Returns whether the event answers the request for help. Its author must be the helper, their substitute, or
+ * another superior of the asker. Of the administrator's actions only notes and reassignments count, because a system
+ * may record calls under that name. */
 static bool is_answer(Txn *tx, const FollowUp *request, Text asker, const CaseEvent *event)
 {
         const Staff staff = txn_staff(tx);
@@ -73,8 +75,8 @@ static bool is_answer(Txn *tx, const FollowUp *request, Text asker, const CaseEv
                (text_equal(party_id(helper), event->by) || group_has(helper.group, event->by));
 }
 
-/* If the asker is away, the owner gets the answer: the case may have moved, and a stand-in may be who answers.
- * Returns who is notified, if anybody is. */
+/* Adds a notification with the answer for whoever asked, and returns its recipient, or absent. If the asker is away,
+ * the owner is notified instead, since the case may have moved. */
 static Text asker_notify(Txn *tx, Subject *s, Text asker, CaseEvent *event)
 {
         if (absence_at(s->scene.absences, asker, tx->now))

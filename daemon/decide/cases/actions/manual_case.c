@@ -21,7 +21,7 @@ enum {
 
 static const struct {
         const char *name;
-        FieldId field; /* FIELDS_MAX: it is not a field of the response */
+        FieldId field; /* FIELDS_MAX if the value is not stored in the response */
 } FIELDS[COMPLAINT_FIELD_MAX] = {
         [COMPLAINT_NAME] = { "name", FIELD_NAME },
         [COMPLAINT_PHONE] = { "phone", FIELD_PHONE },
@@ -49,7 +49,7 @@ static const char *line_check(Text *value, Arena *arena)
         return value->len > 0 && fits ? NULL : PHRASE("enter 100 characters or fewer");
 }
 
-/* Returns the problem, if there is one. */
+/* Normalises *value. Returns a translatable error, or NULL if the value is valid. */
 static const char *value_check(ComplaintField field, Text *value, const Roster *roster, WallTime now, Arena *arena)
 {
         Severity severity;
@@ -98,7 +98,7 @@ ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, 
 
 /* ---- joining ----------------------------------------------------------------------------------------------------- */
 
-/* Whether correcting the case would put one person's name beside another's phone number or address. */
+/* Returns whether correcting the case would put one person's name beside another's phone number or address. */
 static bool would_mix_people(const StaffComplaint *complaint, Response *view)
 {
         const Text *values = complaint->values, name = response_text(view, FIELD_NAME);
@@ -107,8 +107,8 @@ static bool would_mix_people(const StaffComplaint *complaint, Response *view)
                 (!values[COMPLAINT_EMAIL].data && response_text(view, FIELD_EMAIL).data));
 }
 
-/* The complaint as it joins a case without correcting it. The contact details move into the comment, where the owner can
- * read them and decide on a correction. */
+/* Returns a copy of the complaint that joins a case without correcting it. The contact details move into the
+ * comment, where the owner can read them and decide on a correction. */
 static const StaffComplaint *complaint_restrict(const StaffComplaint *given, const Case *c, Arena *arena)
 {
         StaffComplaint *restricted = arena_new_of(arena, StaffComplaint);
@@ -133,7 +133,8 @@ static void text_set(Response *r, FieldId field, Text text)
 
 /* ---- the request ------------------------------------------------------------------------------------------------- */
 
-/* Every case needs a customer ID, by which it joins and can be erased. A phone number loses its notation. */
+/* Derives a customer ID from the email address or the unformatted phone number. Without either, or if is_unique,
+ * generates one. Every case needs an ID, by which it is joined and erased. */
 static Text customer_derive(const Txn *tx, const StaffComplaint *complaint, bool is_unique)
 {
         const Text email = complaint->values[COMPLAINT_EMAIL], phone = complaint->values[COMPLAINT_PHONE];
@@ -163,8 +164,8 @@ static Response *response_build(const Txn *tx, const CaseRequest *request, Text 
         return r;
 }
 
-/* A rule that matches, such as one for legal threats, decides unless staff have chosen another severity. No rule can
- * dismiss a complaint. */
+/* Sets the request's rule. A configured rule that matches, such as one for legal threats, applies unless staff have
+ * chosen another severity. No rule can dismiss a complaint. */
 static void rule_choose(const Txn *tx, Text chosen, CaseRequest *request)
 {
         const RuleSet *rules = &tx->config->rules;
@@ -184,7 +185,8 @@ static void rule_choose(const Txn *tx, Text chosen, CaseRequest *request)
         request->rules_trail = rules_trail_json(rules, &verdict, request->response, tx->arena, request->memory);
 }
 
-/* Gives a complaint without a customer ID that of the matching case, or else one by which it joins no case. */
+/* Sets the customer ID of a complaint that has none: the ID of the case with matching contact details, or else an ID
+ * that joins no case. */
 static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseRequest *request)
 {
         Case *c = arena_new_of(request->memory, Case);
@@ -254,7 +256,7 @@ static int result_load(Txn *tx, Act *act, int64_t case_number)
         return store_case_load(tx->store, case_number, tx->batch->arena, &act->after);
 }
 
-/* Erasure replaces the ID with its mark. */
+/* Finds the complaint that was stored with this key. Also tries the key's hash, which replaces it after an erasure. */
 static int repeat_find(Txn *tx, Text key, ResponseRow *ret)
 {
         const Text source = TEXT(MANUAL_SOURCE);
@@ -276,7 +278,8 @@ static bool complaint_matches(const StaffComplaint *complaint, Response *known)
         return true;
 }
 
-/* A key that is reused for another complaint must not make that one disappear. */
+/* Handles a complaint whose key is stored already. A true repeat succeeds. A different complaint is rejected, so
+ * that it is not silently lost. */
 static int repeat_answer(Txn *tx, Act *act, const ResponseRow *row)
 {
         Response known;
@@ -311,7 +314,8 @@ static int complaint_record(Txn *tx, Act *act)
         return result_load(tx, act, result.case_number);
 }
 
-/* The caller may have kept the ID that an earlier complaint returned. */
+/* Replaces an outdated customer ID with the current one. The caller may have kept the ID that an earlier complaint
+ * returned. */
 static int customer_id_update(Txn *tx, Act *act)
 {
         const Text given = act->complaint->values[COMPLAINT_CUSTOMER];

@@ -1,4 +1,4 @@
-/* outcome.c - how a case ended: what closing requires, and how it is amended. */
+/* outcome.c - checks the outcome with which a case is closed, and later amendments of it. */
 #include "case/follow_up.h"
 #include "case/resolution_history.h"
 #include "cases/actions.h"
@@ -36,7 +36,7 @@ int closing_warning(const Txn *tx, const Case *c, const char **ret)
         return r;
 }
 
-/* 1: the customer has said no, and no contact that stands was recorded after it. */
+/* Returns 1 if the customer has said "not resolved" and has not been contacted since, 0 if not, or a negative errno. */
 static int no_is_unanswered(Txn *tx, const Case *c)
 {
         EventRow *newest = NULL;
@@ -109,7 +109,7 @@ int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         const Case *c = &s->c;
         if (c->state != CASE_CLOSED)
-                return 0; /* the table has the reason */
+                return 0; /* The state machine refuses the event, and gives the reason. */
         if (act->omits_outcome)
                 must(outcome_parse(c->outcome, &event->outcome));
         event->cause = !act->cause.data ? c->cause : text_trim(act->cause).len > 0 ? act->cause : TEXT_NONE;

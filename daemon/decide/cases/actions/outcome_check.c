@@ -10,15 +10,15 @@
 
 enum {
         NOTE_CHARACTERS = 300,
-        DELIVERIES_MAX = 512 /* the newest of a case */
+        DELIVERIES_MAX = 512 /* how many of a case's newest deliveries are searched */
 };
 
-/* What the events before an action say. */
+/* The case's state just before an action, derived from its events. */
 typedef struct PriorState {
         Outcome outcome; /* OUTCOME_MAX: not closed */
         int closings;
-        bool has_contact;       /* since the case was last opened */
-        bool has_reopened_loss; /* the customer has reopened a loss, and the manager was not notified */
+        bool has_contact;       /* The customer was contacted since the case was last opened. */
+        bool has_reopened_loss; /* The customer has reopened a lost case, and the manager was not notified. */
 } PriorState;
 
 static bool opens_case(const CaseEvent *e)
@@ -100,7 +100,7 @@ const char *outcome_check_reason(const EventRow *newest, int count, int index)
         return before.outcome != OUTCOME_MAX && before.closings > 1 ? PHRASE("%who% reopened the case again.") : NULL;
 }
 
-/* The amount of a loss, after a space; absent: none was entered. */
+/* Returns the sentence about the lost amount, with a leading space; absent if no amount was entered. */
 static Text lost_amount_text(const Txn *tx, const CaseEvent *event, const Language *language)
 {
         if (!event->has_amount || event->outcome != OUTCOME_LOST)
@@ -111,7 +111,7 @@ static Text lost_amount_text(const Txn *tx, const CaseEvent *event, const Langua
                           phrase_with(tx->arena, language, PHRASE("Revenue lost: %amount%."), { "amount", amount }));
 }
 
-/* The reason, then the commitment and the actor's note. */
+/* Returns the text for the manager: the reason, any lost amount or declined commitment, and the actor's note. */
 static Text note_make(Txn *tx, const Subject *s, const CaseEvent *event, const char *reason, const Person *reader)
 {
         const Language *language = language_find(reader->language);
@@ -148,7 +148,8 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
         return r;
 }
 
-/* Drops the unsent notices about the event `sequence`. Returns 1 if they include a loss that the manager reads all the same. */
+/* Drops the unsent notices about the event `sequence`. Returns 1 if a notice of a loss is already sent or on its
+ * way, 0 if not, or a negative errno. */
 static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text reason)
 {
         Delivery *rows;
@@ -168,7 +169,8 @@ static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text re
         return r < 0 ? r : knows_of_loss;
 }
 
-/* A loss that the manager has read about needs a correction. */
+/* Drops the notices about an undone action. If the manager has already been notified of a loss, sends them a
+ * correction. */
 static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         const int r = notices_withdraw(tx, next, event->undoes, TEXT("the action was undone"));
@@ -178,7 +180,7 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
                                PHRASE("The customer was recorded as lost, but %who% undid this."));
 }
 
-/* After a yes or a no, an unmarked reply needs no check. */
+/* Drops the unsent notices about unmarked replies. They need no review once the customer's yes or no is recorded. */
 static int unmarked_notices_withdraw(Txn *tx, const Case *next, const EventRow *newest, int count)
 {
         int r = 0;
@@ -206,11 +208,12 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         const char *reason = outcome_check_reason(newest, count, 0);
         if (r < 0 || !reason)
                 return r;
-        CaseEvent shown = *event; /* a contact and a closing that are saved together have their note in the contact */
+        CaseEvent shown = *event; /* If a contact and a closing were saved together, the note is in the contact. */
         if (!shown.note.data && count > 1 && newest[1].event.kind == EVENT_CONTACT &&
             text_equal(newest[1].event.by, event->by) && wall_since(event->at, newest[1].event.at).us < SPAN_MINUTE.us)
                 shown.note = newest[1].event.note;
-        for (int i = count - 1; i > 0 && event->leaves_unmarked; i--) /* the manager judges the customer's last words */
+        /* For an unmarked reply, show the customer's last message. */
+        for (int i = count - 1; i > 0 && event->leaves_unmarked; i--)
                 shown.note = newest[i].event.wants_answer ? newest[i].event.note : shown.note;
         event = &shown;
         r = case_is_lost(next) && !case_is_lost(&s->c) ? managers_notify(tx, s, event, next, MESSAGE_LOST, reason) : 0;

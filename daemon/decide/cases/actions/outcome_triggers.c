@@ -1,5 +1,6 @@
-/* outcome_triggers.c - when a manager is asked to check an outcome if quiet.daily_summary is off.
- * These triggers are kept for existing configurations. Add none: outcome_check.h has the rule that replaces them. */
+/* outcome_triggers.c - decides when a manager is asked to check an outcome, if quiet.daily_summary is off.
+ * These triggers are kept for existing configurations. Do not add any: outcome_check.h has the rule that replaces
+ * them. */
 #include "case/follow_up.h"
 #include "case/resolution_history.h"
 #include "cases/actions.h"
@@ -11,11 +12,13 @@
 #include "text/phrase.h"
 
 enum {
-        RECENT_DAYS = 14, /* before its response, in which a contact makes a case a duplicate */
+        /* A contact in another case up to this long before the response justifies closing as a duplicate. */
+        RECENT_DAYS = 14,
         EARLIER_CASES_MAX = 16,
 };
 
-/* In what the customer has said since the case was last opened, or since the last contact before that. Returns 1 or 0. */
+/* Returns 1 if the customer has threatened to leave, 0 if not, or a negative errno. Searches their comments and
+ * messages since the case was last opened, or since the last contact if that was earlier. */
 static int has_recent_threat(Txn *tx, const Case *c)
 {
         ResponseRow *rows;
@@ -42,7 +45,8 @@ static int has_recent_threat(Txn *tx, const Case *c)
         return MIN_OF(count, 0);
 }
 
-/* 1: no other case of the customer waits for a call, or had a contact recently. */
+/* Returns 1 if no other case of the customer awaits a call or had a recent contact, 0 if one does, or a negative
+ * errno. */
 static int case_is_only_one(Txn *tx, const Case *c)
 {
         Case *others;
@@ -51,7 +55,7 @@ static int case_is_only_one(Txn *tx, const Case *c)
         return count < 0 ? count : count == 0 || (count == 1 && others->number == c->number);
 }
 
-/* 1: a commitment was declined since the case was last closed as resolved. */
+/* Returns 1 if a commitment was declined since the case was last closed as resolved, 0 if not, or a negative errno. */
 static int commitment_is_declined(Txn *tx, const Case *c)
 {
         EventRow *newest;
@@ -66,7 +70,8 @@ static int commitment_is_declined(Txn *tx, const Case *c)
         return MIN_OF(count, 0);
 }
 
-/* 1: the latest loss or recovery of the same account, or else customer, is a loss. */
+/* Returns 1 if an earlier case of the same account (or customer, without an account) was lost, and none was
+ * recovered since. Otherwise returns 0 or a negative errno. */
 static int follows_loss(Txn *tx, const Case *c)
 {
         Case *earlier = NULL;
@@ -82,13 +87,15 @@ static int follows_loss(Txn *tx, const Case *c)
         return MIN_OF(count, 0);
 }
 
-/* These take a case out of the recovery rate and the revenue, and the customer is not asked. */
+/* Returns whether the outcome says that there was no real complaint. Such a case is left out of the recovery rate
+ * and the revenue, and its customer is not asked to confirm. */
 static bool denies_complaint(Outcome outcome)
 {
         return outcome == OUTCOME_WRONG_PERSON || outcome == OUTCOME_DUPLICATE || outcome == OUTCOME_NOT_A_COMPLAINT;
 }
 
-/* Why the manager should check a new outcome: 1 with a phrase, or 0. */
+/* Returns 1 and sets *ret to the reason if the manager should check the new outcome; otherwise 0 or a negative
+ * errno. */
 static int doubt_find(Txn *tx, const Case *c, const CaseEvent *event, const char **ret)
 {
         const Resolution *attempt = resolution_last(c->resolutions);
@@ -157,9 +164,10 @@ int outcome_doubt_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
-/* A closed case starts afresh, with a new resolution deadline and count of appointments. Reopening it again and again would
- * keep it from the manager, and reopening it once removes a loss from the figures. Unlike `reopen`, a complaint
- * does not resume a deadline that a closing without a contact has excused. */
+/* Notifies the manager of a suspicious reopening. A reopened case gets a new resolution deadline and count of
+ * appointments, so repeated reopening could avoid escalation, and a single one removes a loss from the reports. A
+ * complaint is also reported if the case was closed without a contact, because unlike `reopen` it does not resume
+ * the excused deadline. */
 int reopening_report(Txn *tx, Subject *s, const char *phrase, CaseEvent *event)
 {
         EventRow *newest;
@@ -195,7 +203,7 @@ void outcome_question(Txn *tx, const Subject *s, CaseEvent *event)
         steps_append(&tells,
                      steps_without(ladder_tell_above(&s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena), event->by),
                      tx->arena);
-        for (size_t i = 0; i < tells.count; i++) { /* it replaces the news of the commitment */
+        for (size_t i = 0; i < tells.count; i++) { /* This replaces the notification about the declined commitment. */
                 tells.items[i].occurrence = question.number;
                 event->tells = steps_without(event->tells, tells.items[i].recipient);
         }

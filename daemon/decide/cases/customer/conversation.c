@@ -1,5 +1,5 @@
-/* conversation.c - what the customer writes becomes open work, and what staff do about it: they answer, dismiss it, cancel an
- * appointment, or change whether the address takes messages. */
+/* conversation.c - tracks the customer's messages that await a reply, and prepares the actions of staff: replying,
+ * dismissing a message, cancelling an appointment, and stopping or allowing messages to the address. */
 #include "cases/conversation.h"
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
@@ -17,10 +17,10 @@
 
 enum {
         QUOTED_CHARACTERS = 200,
-        SMS_CHARACTERS_MAX = 1000, /* gateways take 1,600, with the heading and the link */
+        SMS_CHARACTERS_MAX = 1000, /* Gateways accept 1,600 characters, including the heading and the link. */
 };
 
-/* ---- what awaits an answer -------------------------------------------------------------------------------------- */
+/* ---- messages that await a reply ---------------------------------------------------------------------------- */
 
 static bool is_reported_undelivered(const EventRow *newest, int index)
 {
@@ -35,7 +35,8 @@ static bool cancels_appointments(const CaseEvent *event)
         return event->kind == EVENT_CANCEL || (event->kind == EVENT_CLOSE && !case_event_is_nobodys(event));
 }
 
-/* An answer is none if it was undone or not delivered, or if it is an appointment that was cancelled or replaced. */
+/* Returns whether the event still counts as a reply by staff. It does not if it was undone or not delivered, or if
+ * it is an appointment that was cancelled or replaced. */
 static bool answer_stands(const EventRow *newest, int index)
 {
         const CaseEvent *answer = &newest[index].event;
@@ -70,7 +71,7 @@ Text unanswered_threat(const EventRow *newest, int count, Arena *arena)
         return threat;
 }
 
-/* A closed case is not handed over when its owner leaves. */
+/* This is needed because a closed case is not reassigned when its owner leaves. */
 void owner_replace_leaver(Txn *tx, Subject *s)
 {
         if (owner_is_gone(tx, s->c.owner))
@@ -95,7 +96,8 @@ void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, 
         follow_up_add(event, f, tx->arena);
 }
 
-/* Messages that only the cancelled appointment has answered are open work again, with a new deadline. */
+/* When an appointment is cancelled, the messages that it alone had answered await a reply again, with a new
+ * deadline. */
 static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
 {
         EventRow *stored;
@@ -111,7 +113,8 @@ static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
         return 0;
 }
 
-/* The comment of a yes, or a reply that it has settled, is no open work, but staff may still answer or dismiss it. */
+/* Returns whether the customer has confirmed the resolution with a comment or after a message, and staff have not
+ * replied since. No reply is due then, but staff may still send one or dismiss it. */
 static bool yes_is_unanswered(const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
@@ -124,7 +127,8 @@ static bool yes_is_unanswered(const EventRow *newest, int count)
         return false;
 }
 
-/* People give the time of a call to the minute. */
+/* Returns whether the customer wrote the message after the call took place, but before it was recorded. It allows a
+ * minute, because people give the time of a call to the minute. */
 static bool is_written_after(const CaseEvent *message, const CaseEvent *call)
 {
         return message->wants_answer && wall_is_set(call->happened_at) && !wall_before(call->at, message->at) &&
@@ -137,7 +141,8 @@ static bool is_unread(const Act *act, const EventRow *row)
                (row->event.wants_answer || act->is_mark);
 }
 
-/* A message, a dismissal or a mark is about everything that the customer has written, so its author must have seen all of it. */
+/* A reply, a dismissal or a mark covers everything that the customer has written, so its author must have seen all
+ * of it. */
 int unread_check(Txn *tx, const Subject *s, Act *act)
 {
         EventRow *newest = NULL;
@@ -152,7 +157,7 @@ int unread_check(Txn *tx, const Subject *s, Act *act)
         return MIN_OF(count, 0);
 }
 
-/* A contact has not answered what the customer wrote after it, or what its page did not show. */
+/* A contact does not answer messages that the customer wrote after it, or that the actor's page did not show. */
 int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
 {
         EventRow *newest = NULL;
@@ -179,7 +184,8 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         return MIN_OF(count, 0);
 }
 
-/* A customer who is dismissed twice in a row, or threatens to leave, is not only saying thank you. */
+/* Prepares the dismissal of the customer's messages. The manager is notified of a second dismissal in a row, and of
+ * a threat to leave, since such a customer is not just saying thank you. */
 int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         EventRow *newest = NULL;
@@ -212,7 +218,8 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 /* ---- writing to the customer ------------------------------------------------------------------------------------ */
 
-/* The customer's page shows a message at once. By mail they can only answer one that their server had accepted. */
+/* Returns 1 if the customer could have read this message from staff before replying, 0 if not, or a negative errno.
+ * Their page shows a message at once, but a reply by mail requires that their server had accepted it. */
 static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *message)
 {
         if (!text_is(reply->channel, CHANNEL_EMAIL))
@@ -230,7 +237,7 @@ static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *mess
         return MIN_OF(count, 0);
 }
 
-/* A customer who suggests a time still waits for the call. */
+/* Suggesting a time is not a contact, because the customer still waits for the call. */
 int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret)
 {
         EventRow *newest = NULL;
@@ -294,7 +301,7 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return resolve_attempt(tx, s, act, event);
 }
 
-/* The oldest message that has ended unsent, and of which the case does not know yet. NULL: there is none. */
+/* Returns the oldest message from staff that was not delivered and has no EVENT_UNDELIVERED yet, or NULL. */
 static const Delivery *undelivered_find(const CustomerHistory *h)
 {
         for (int i = h->row_count - 1; i >= 0; i--) {

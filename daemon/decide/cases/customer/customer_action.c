@@ -1,4 +1,5 @@
-/* customer_action.c - what the customer says: when to call, whether it is resolved, or something else. */
+/* customer_action.c - prepares the events for the customer's own actions: a preferred time for the call, a yes or a
+ * no to "Is it resolved?", or a message. */
 #include <errno.h>
 
 #include "cases/actions.h"
@@ -12,14 +13,16 @@
 #include "txn/situation.h"
 
 enum {
-        NOTIFIED_MAX = 3,    /* messages in a row without an answer, so that nobody floods a rep; reminders go on */
-        UNANSWERED_MAX = 50, /* further ones are refused */
-        AUTOMATIC_EVENTS_MAX = 200, /* of a case that still records automatic mail */
+        /* Only so many unanswered messages notify the owner, so that nobody can flood them. Reminders continue. */
+        NOTIFIED_MAX = 3,
+        UNANSWERED_MAX = 50,        /* Further unanswered messages are refused. */
+        AUTOMATIC_EVENTS_MAX = 200, /* A case with this many events refuses automatic mail. */
 };
 
 static const Span WISH_AHEAD_MAX = { 90 * INT64_C(86400) * 1000000 };
 
-/* The occurrence marks a note as the customer's: see delivery_is_any_time(). */
+/* Returns the steps that notify the owner of a customer's message. Occurrence 1 marks the note as the customer's:
+ * see delivery_is_customer_note(). */
 static StepList owner_notify(Txn *tx, const Subject *s)
 {
         const StepList tells = ladder_alert_owner(&s->scene, MESSAGE_NOTE, tx->arena);
@@ -44,7 +47,8 @@ static bool goes_to_team(const Txn *tx, Text recipient, Message kind)
         return channel && channel->is_team;
 }
 
-/* NOTIFIED_MAX does not apply to a team channel: its link shows only what it was sent, so nobody could read the message. */
+/* Adds the notification of a message only for recipients on a team channel. NOTIFIED_MAX does not apply to them: a
+ * team link shows only what the channel was sent, so nobody could read the message otherwise. */
 static void words_notify_team(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const StepList notes = owner_notify(tx, s);
@@ -53,7 +57,8 @@ static void words_notify_team(Txn *tx, const Subject *s, CaseEvent *event)
                         steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
 }
 
-/* The alert of a reopened case may go to a team channel, which must not quote the customer. The words then follow privately. */
+/* Adds a private notification with the customer's words for each recipient whose alert goes to a team channel, which
+ * must not quote the customer. */
 static void words_notify_privately(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const StepList notes = owner_notify(tx, s);
@@ -64,11 +69,13 @@ static void words_notify_privately(Txn *tx, const Subject *s, CaseEvent *event)
         }
 }
 
-/* As for a reopening by staff, a customer who was never contacted has waited since their response. */
+/* Prepares the event for a "not resolved". An open case treats it as a message that needs a reply; any other case
+ * reopens. If the customer was never contacted, the deadline counts from their response, as when staff reopen a
+ * case. */
 static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
         no_say(s, event, words);
-        if (s->c.state == CASE_OPEN) { /* whose escalation may be paused, or over */
+        if (s->c.state == CASE_OPEN) { /* Its escalation may be paused or over, so the owner is notified here. */
                 event->wants_answer = true;
                 unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
                 event->tells = owner_notify(tx, s);
@@ -80,7 +87,8 @@ static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
         event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }
 
-/* Like a new response, a no joins the customer's unclosed case from the same source. Returns 1 if there is one. */
+/* Applies a "not resolved" to the customer's unclosed case from the same source, which it joins as a new response
+ * would. Returns 1 if there is such a case, 0 if not, or a negative errno. */
 static int no_join(Txn *tx, const Subject *s, Text words, CaseEvent *event)
 {
         Case found;
@@ -122,7 +130,8 @@ static const char *saying_of(const Act *act, Text words)
                           : PHRASE("The customer asked for a call %when%.");
 }
 
-/* A person may have written it after all, so the owner gets to read it, but without a deadline. */
+/* Prepares the event for a mail that looks automatic. A person may have written it after all, so the owner is
+ * notified, but no reply is due. */
 static int automatic_mail_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
 {
         int in_a_row = 0;
@@ -142,8 +151,9 @@ static bool is_new_yes(const Case *c, const Act *act)
         return act->kind == EVENT_CONFIRM && c->customer_view != CUSTOMER_CONFIRMS && case_claims_resolution(c);
 }
 
-/* The owner gets to read it, without a deadline. Repeats have the limits of messages. It settles the customer's reply to the
- * same question, unless that threatens to leave. */
+/* Prepares the event for the customer's "resolved". The owner is notified, but no reply is due. Repeats are limited
+ * like messages. It also settles the customer's earlier written reply to the same question, unless that threatens to
+ * leave. */
 static int yes_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
 {
         const bool has_words = text_trim(act->note).len > 0;
@@ -161,7 +171,8 @@ static int yes_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, in
         return 0;
 }
 
-/* Open work with a deadline. The first yes is taken also beyond the limit. */
+/* Prepares the event for a message that staff must answer by a deadline. The customer's first "resolved" is accepted
+ * even beyond UNANSWERED_MAX. */
 static int message_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
 {
         const EventRow *first;
@@ -184,7 +195,8 @@ static int message_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest
         return 0;
 }
 
-/* A yes and an automatic mail are work only if they threaten to leave. */
+/* Prepares the event for any action by the customer except a "not resolved". A "resolved" and an automatic mail need
+ * a reply only if they threaten to leave. */
 static int words_resolve(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *event)
 {
         EventRow *newest;

@@ -14,8 +14,9 @@ bool mark_parse(Text meaning, Act *act)
         return act->is_mark;
 }
 
-/* The customer's latest message; a mail that may be automatic only if there is no other. A yes or a no is about the present
- * closing, so its message came after that or still waits, and no later no has overtaken it. NULL: there is none. */
+/* Returns the customer's latest message that can take this kind of mark, or NULL. A mail that looks automatic is
+ * chosen only if there is no other. A yes or a no refers to the current closing, so its message must be newer than
+ * that or still await a reply, and no rejection may have followed. */
 static const CaseEvent *message_find(const Case *c, const EventRow *newest, int count, EventKind kind)
 {
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
@@ -57,7 +58,7 @@ const char *mark_refusal(const Case *c, const EventRow *newest, int count, Event
         return NULL;
 }
 
-/* Undo is for a wrong tap. Once the case has moved on, a no stays in the figures like the customer's own. */
+/* Undo only corrects a slip. Once the case has moved on, a no stays in the reports, like one from the customer. */
 const char *mark_undo_refusal(const EventRow *newest, int32_t sequence)
 {
         const EventRow *row = newest;
@@ -78,7 +79,8 @@ static bool is_repeated(const Case *c, const EventRow *newest, int count, EventK
                (kind == EVENT_CONFIRM && c->customer_view == CUSTOMER_CONFIRMS);
 }
 
-/* A yes or a stop ends the waiting messages without an answer, so the manager hears of a threat in them. */
+/* Notifies the manager of a threat to leave in the waiting messages, since a yes or a stop ends them without a
+ * reply. */
 static void threat_report(Txn *tx, Subject *s, Act *act, Text threat, CaseEvent *event)
 {
         const size_t notified = event->tells.count;
@@ -100,7 +102,8 @@ int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return 0;
 
         const bool is_stop = act->kind == EVENT_UNSUBSCRIBE;
-        const CaseEvent *marked = message_find(&s->c, newest, count, act->kind); /* NULL: a no by phone or letter */
+        /* NULL for a no that came by phone or letter. */
+        const CaseEvent *marked = message_find(&s->c, newest, count, act->kind);
         const Text message = marked ? text_trim(marked->note) : TEXT_NONE;
         const Text words = outside_words(tx->arena, message, NOTE_QUOTE_CHARACTERS);
         event->is_mark = event->answers = true;
@@ -119,5 +122,5 @@ int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 threat_report(tx, s, act, threat, event);
         if (s->c.state != CASE_CLOSED)
                 act->warning = MARK_UNCLOSED_WARNING;
-        return subject_answer(tx, s); /* for the address */
+        return subject_answer(tx, s); /* Load the response, which has the customer's address. */
 }

@@ -1,5 +1,5 @@
-/* cover.c - appointments and commitments move with their case. Those of somebody who is away in a case that does not move
- * stay theirs, and the delegate is notified of them. */
+/* cover.c - hands appointments and commitments over. They move with their case. If their assignee is away and the
+ * case does not move, they stay with the assignee, and the delegate is notified of them. */
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "cases/events.h"
@@ -9,7 +9,8 @@
 #include "store/cases.h"
 #include "store/events.h"
 
-/* The event that created a follow-up, if the customer expects something from it. *ret is NULL for a plan or a question. */
+/* Sets *ret to the event that created the follow-up, if the customer expects it: an appointment, a commitment or a
+ * reply. For any other follow-up, *ret is NULL. */
 static int origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
 {
         EventRow *row = NULL;
@@ -20,7 +21,8 @@ static int origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEven
         return MIN_OF(count, 0);
 }
 
-/* A task that was referred to the interim owner stays with them when the case returns. */
+/* Returns whether the follow-up moves to the case's new owner. A task that was referred to the interim owner stays
+ * with them when the case returns. */
 static bool moves(const Txn *tx, const Case *c, const FollowUp *f, const CaseEvent *origin, const CaseEvent *event)
 {
         const bool returns = event->kind == EVENT_UNDO || event->cover.why == COVER_BACK;
@@ -42,13 +44,15 @@ int follow_ups_hand_over(Txn *tx, const Subject *s, CaseEvent *event)
                         return r;
                 if (origin && f->kind != FOLLOW_UP_REPLY && moves(tx, c, f, origin, event))
                         follow_up_move(&s->scene, f, heir, tx->arena, event);
-                else if (origin && f->kind == FOLLOW_UP_CALL) /* a hand-over drops the calls that it does not name */
+                /* Keep the call: a hand-over drops those that its event does not list. */
+                else if (origin && f->kind == FOLLOW_UP_CALL)
                         follow_up_add(event, *f, tx->arena);
         }
         return 0;
 }
 
-/* The delivery's key holds the first day of the absence, so each delegate is notified once, however often this runs. */
+/* Notifies the delegate of a follow-up that falls due while its assignee is away. The delivery's key holds the first
+ * day of the absence, so each delegate is notified once, however often this runs. */
 static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const FollowUp *f)
 {
         const Absence *absence = absence_at(staff->absences, f->who, tx->now);
@@ -64,7 +68,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
                                     .owner = staff_stand_in(staff, keeper, TEXT_NONE, tx->arena).party,
                                     .now = tx->now };
         StepList readers = ladder_tell_owner(&scene, follow_up_message(f), tx->arena);
-        if (f->kind == FOLLOW_UP_COMMITMENT && f->asked > 1) /* it is on the manager's daily list already */
+        if (f->kind == FOLLOW_UP_COMMITMENT && f->asked > 1) /* The manager's daily list has it already. */
                 readers = steps_without(readers, party_manager(keeper));
         for (size_t i = 0; i < readers.count && r >= 0; i++) {
                 Delivery row = {
@@ -106,7 +110,8 @@ int follow_ups_heir(Txn *tx, const Case *c, Party *ret)
         return 0;
 }
 
-/* What a leaver has promised in a closed case, or in somebody else's. */
+/* Reassigns the follow-ups of people who have left, where these did not move with a case: in a closed case, or in
+ * somebody else's. */
 static int orphans_hand_over(Txn *tx, const Case *listed)
 {
         Subject s;

@@ -26,7 +26,8 @@ static bool is_planned(const Case *c, const Step *step)
         return false;
 }
 
-/* The outbox drops an alert that its recipient has had already (S4). */
+/* Alerts the people whom the new route informs. The outbox drops an alert that its recipient has had already
+ * (guarantee S4). */
 static int informed_alert(Txn *tx, Subject *s, const Routed *routed)
 {
         LadderScene scene = s->scene;

@@ -1,5 +1,5 @@
-/* corrections.c - in a source with `updates` or `poll`, the last score of a response counts, once. What each response has
- * added to the histograms is stored, so that any instance can take it out again. */
+/* corrections.c - counts only the latest score of a response from a source with `updates` or `poll`. What each
+ * response has added to the histograms is stored, so that any instance can subtract it again. */
 #include "cases/corrections.h"
 
 #include <errno.h>
@@ -9,12 +9,13 @@
 #include "store/scores.h"
 
 enum {
-        DUPLICATE_DAYS = 7, /* after `updates`, for which a repeat is still recognised */
-        POLLED_DAYS = 366,  /* a platform lists a response again whenever anybody edits or tags it */
-        EXPIRED_MIN = 256   /* rows that a transaction deletes, besides as many as it adds */
+        DUPLICATE_DAYS = 7, /* how long after the period `updates` a repeat is still recognised */
+        /* How long a polled response stays editable. A platform lists it again whenever anybody edits or tags it. */
+        POLLED_DAYS = 366,
+        EXPIRED_MIN = 256 /* A transaction may delete this many more expired rows than it adds. */
 };
 
-/* The same keyed hash that remains of an erased response. */
+/* Returns the keyed hash of the response's ID, which is the same hash that remains of an erased response. */
 static Text mark_of(const Txn *tx, Text source, Text id)
 {
         return id_mark(session_reply_key(tx->session), source, id, tx->arena);
@@ -37,7 +38,8 @@ static ScoreCounts *counts_find(ScoreList *changes, const ScoreCell *cell, Arena
         return &changes->items[changes->count++].counts;
 }
 
-/* The same order as for the case: see is_older() in update.c. */
+/* Returns whether `next` is older than the counted version. Cases use the same order: see is_outdated() in
+ * cases/version.c. */
 static bool is_outdated(const ScoreVersion *counted, const ScoreVersion *next)
 {
         return wall_before(next->record_at, counted->record_at) ||
@@ -45,7 +47,8 @@ static bool is_outdated(const ScoreVersion *counted, const ScoreVersion *next)
                (counted->is_complete && next->is_partial);
 }
 
-/* Scores that the record leaves out keep their values. */
+/* Updates `counted` to the version `next`, and adds the differences in the histograms to `changes`. Scores that the
+ * record leaves out keep their values. */
 static void version_count(ScoreVersion *counted, const ScoreVersion *next, WallTime edited_at, ScoreList *changes,
                           Arena *arena)
 {
@@ -97,7 +100,7 @@ int corrections_store(Txn *tx)
                 r = version_store(tx, &scores->versions[i], &changes);
         if (r >= 0)
                 r = store_scores_add(tx->store, &changes);
-        /* The rest of a backlog may still hold edits. */
+        /* Expire by the records' time, since the unread rest of a backlog may still hold edits. */
         const WallTime read_to = wall_earlier(txn_trusted_now(tx), scores->versions[0].record_at);
         const WallTime expired = wall_sub(read_to, span_times(SPAN_DAY, DUPLICATE_DAYS));
         return r < 0 ? r : store_score_versions_expire(tx->store, expired, scores->version_count + EXPIRED_MIN);
@@ -117,7 +120,7 @@ int correction_date(Txn *tx, const KeptResponse *kept, bool *is_too_old)
 {
         Response *r = kept->response;
         ScoreVersion counted;
-        /* Less than an hour is not worth a look-up for every flagged response. */
+        /* An edit within the first hour is ignored, to avoid a lookup for every flagged response. */
         if (r->source->updates.us == 0 || wall_since(r->place.record_time, r->submitted).us < SPAN_HOUR.us)
                 return 0;
         const int found = store_score_version_find(tx->store, mark_of(tx, r->source->name, r->id), tx->arena, &counted);

@@ -1,4 +1,4 @@
-/* tallies.c - daily counts for the signals job. */
+/* tallies.c - stores the daily counts that the signals job reads. */
 #include "store/tallies.h"
 #include "cases/events.h"
 #include "stats/shifts.h"
