@@ -6,7 +6,7 @@
 /* Caches in tx->history the time before which the source's records count as old history. That is the source's first
  * start, or the last change of topic or cluster, because a new topic may hold copies of old records with their
  * original timestamps. */
-static int history_end_load(Txn *tx, const Source *source)
+static int backlog_cutoff_load(Txn *tx, const Source *source)
 {
         WallTime end = WALL_NEVER;
         Discontinuity *rows = NULL;
@@ -29,7 +29,7 @@ int age_check(Txn *tx, const KeptResponse *kept, WallTime given_at, bool *ret_is
         const WallTime fresh_until = wall_add(given_at, source->max_age);
         bool is_too_old = wall_before(fresh_until, tx->now);
         if (is_too_old && wall_is_set(kept->arrived_at) && !wall_before(fresh_until, kept->arrived_at)) {
-                const int r = tx->history.source == source ? 0 : history_end_load(tx, source);
+                const int r = tx->history.source == source ? 0 : backlog_cutoff_load(tx, source);
                 if (r < 0)
                         return r;
                 is_too_old = wall_before(kept->arrived_at, tx->history.ends_at);

@@ -27,7 +27,7 @@ static NoticeId event_notice(const Case *before, const CaseEvent *event, const C
         return NOTICE_MAX;
 }
 
-static void fact_put(Buffer *b, Text label, Text value)
+static void labelled_value_append(Buffer *b, Text label, Text value)
 {
         if (value.len == 0)
                 return;
@@ -35,7 +35,7 @@ static void fact_put(Buffer *b, Text label, Text value)
         buffer_put(b, value);
 }
 
-static Text detail_text(NoticeId notice, const CaseEvent *event, const CaseOutcome *outcome, Arena *arena)
+static Text log_line_text(NoticeId notice, const CaseEvent *event, const CaseOutcome *outcome, Arena *arena)
 {
         const Case *c = &outcome->next;
         Buffer b = buffer_in(arena);
@@ -43,22 +43,22 @@ static Text detail_text(NoticeId notice, const CaseEvent *event, const CaseOutco
         buffer_put_integer(&b, c->number);
         if (c->is_drill || c->mode != MODE_LIVE)
                 buffer_putf(&b, " (%s)", c->is_drill ? "drill" : case_mode_text(c->mode));
-        fact_put(&b, TEXT(", owner "), c->owner);
+        labelled_value_append(&b, TEXT(", owner "), c->owner);
         if (notice == NOTICE_CASE_OPENED)
-                fact_put(&b, TEXT(", rule "), c->rule);
+                labelled_value_append(&b, TEXT(", rule "), c->rule);
         else if (notice == NOTICE_CASE_CLOSED)
-                fact_put(&b, TEXT(", outcome "), c->outcome);
+                labelled_value_append(&b, TEXT(", outcome "), c->outcome);
         else if (notice == NOTICE_CASE_UNDONE)
-                fact_put(&b, TEXT(", now "), text_from(case_state_text(c->state)));
+                labelled_value_append(&b, TEXT(", now "), text_from(case_state_text(c->state)));
         for (size_t i = 0; notice == NOTICE_CASE_ESCALATED && i < outcome->tell_count; i++) {
                 if (outcome->tells[i].why == RECIPIENT_OWNER)
                         continue;
-                fact_put(&b, TEXT(", to "), outcome->tells[i].recipient);
+                labelled_value_append(&b, TEXT(", to "), outcome->tells[i].recipient);
                 if (outcome->tells[i].message == MESSAGE_ALERT_FAILED)
                         buffer_put(&b, TEXT(" (the owner's alert was not delivered)"));
         }
         if (event->door.data)
-                fact_put(&b, TEXT(", by "), event->by);
+                labelled_value_append(&b, TEXT(", by "), event->by);
         return buffer_text(&b);
 }
 
@@ -69,7 +69,8 @@ void case_log_collect(Batch *batch, const Case *before, const CaseEvent *event, 
                 return;
         BatchCounts *done = &batch->result.figures;
         CaseLogLine *line = arena_new_of(batch->arena, CaseLogLine);
-        *line = (CaseLogLine){ NULL, notice, outcome->next.number, detail_text(notice, event, outcome, batch->arena) };
+        *line = (CaseLogLine){ NULL, notice, outcome->next.number,
+                               log_line_text(notice, event, outcome, batch->arena) };
         *(done->last_line ? &done->last_line->next : &done->first_line) = line;
         done->last_line = line;
 }

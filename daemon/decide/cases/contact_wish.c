@@ -10,7 +10,7 @@
 #include "store/id.h"
 #include "txn/situation.h"
 
-static int note_add(Txn *tx, Subject *s, const Response *later)
+static int no_contact_note_add(Txn *tx, Subject *s, const Response *later)
 {
         const char *const words = NO_CONTACT_NOTE;
         char key[ID_TEXT_BYTES];
@@ -51,7 +51,7 @@ int contact_wish_record(Txn *tx, Response *response)
                 r = subject_load(tx, cases[i].number, true, &s);
                 if (r < 0)
                         break;
-                r = note_add(tx, &s, response);
+                r = no_contact_note_add(tx, &s, response);
                 subject_done(&s);
         }
         return r;

@@ -7,7 +7,7 @@
 #include "store/cases.h"
 
 /* Returns NULL if the case's policy is no longer known. */
-static const Policy *policy_of(Txn *tx, const Case *c)
+static const Policy *case_policy_find(Txn *tx, const Case *c)
 {
         return txn_policy(tx, c->policy_name, c->policy_version);
 }
@@ -15,7 +15,7 @@ static const Policy *policy_of(Txn *tx, const Case *c)
 /* Returns whether the case's policy gives each response a case of its own. */
 static bool is_standalone(Txn *tx, const Case *c)
 {
-        const Policy *policy = policy_of(tx, c);
+        const Policy *policy = case_policy_find(tx, c);
         return policy && !policy->joins;
 }
 
@@ -76,7 +76,7 @@ static int last_case_find(Txn *tx, const CaseOpening *o, Text customer, Case *re
         return has_other != 0 ? has_other : has_own;
 }
 
-static bool is_past_reopening(const Txn *tx, const Case *c, const Policy *policy)
+static bool reopening_period_is_over(const Txn *tx, const Case *c, const Policy *policy)
 {
         if (c->state != CASE_CLOSED)
                 return false;
@@ -95,7 +95,7 @@ static bool is_partial_loss(const Txn *tx, const Case *c)
 
 static bool may_join(const Txn *tx, const CaseOpening *o, const Case *c, const Policy *policy)
 {
-        if (is_past_reopening(tx, c, policy))
+        if (reopening_period_is_over(tx, c, policy))
                 return false;
 
         const WallTime submitted = o->request->response->submitted;
@@ -121,7 +121,7 @@ int opening_match(Txn *tx, CaseOpening *o)
         if (r <= 0)
                 return r;
 
-        const Policy *policy = policy_of(tx, &o->last);
+        const Policy *policy = case_policy_find(tx, &o->last);
         if (!may_join(tx, o, &o->last, policy))
                 return 0;
 

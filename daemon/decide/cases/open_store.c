@@ -10,7 +10,7 @@
 
 /* Decides whether the new case inherits details from the customer's last one, which it does unless that would
  * disclose them to a complaint's author. For a complaint, also loads the last case's view, and may copy its account. */
-static int last_case_consult(Txn *tx, CaseOpening *o)
+static int last_case_details_load(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const StaffComplaint *complaint = request->complaint;
@@ -57,7 +57,7 @@ int opening_store(Txn *tx, CaseOpening *o)
                 int r = store_case_next(tx->store, &o->subject.c.number);
                 if (r < 0)
                         return r;
-                r = o->last.number != 0 ? last_case_consult(tx, o) : 0;
+                r = o->last.number != 0 ? last_case_details_load(tx, o) : 0;
                 if (r < 0)
                         return r;
         }
@@ -120,7 +120,7 @@ static int joined_case_details_load(Txn *tx, CaseOpening *o)
         Case joined = s->c;
         joined.responses++; /* The new response is stored, but the case does not count it yet. */
 
-        int r = complaint_case_identify(tx, &joined, response_text(request->response, FIELD_CUSTOMER));
+        int r = complaint_case_adopt_customer_id(tx, &joined, response_text(request->response, FIELD_CUSTOMER));
         if (r < 0)
                 return r;
 

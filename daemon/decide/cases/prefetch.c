@@ -13,12 +13,12 @@
 #include "store/revenue_groups.h"
 #include "txn/subject.h"
 
-static void linked_foresee(Txn *tx, const Case *c)
+static void linked_cases_prefetch(Txn *tx, const Case *c)
 {
         (void)!subject_link(tx, &(Subject){ .memory = tx->arena }, c);
 }
 
-static void response_foresee(Txn *tx, const KeptResponse *kept)
+static void response_prefetch(Txn *tx, const KeptResponse *kept)
 {
         Response *r = kept->response;
         store_response_foresee(tx->store, r->source->name, r->id, &r->place);
@@ -27,14 +27,14 @@ static void response_foresee(Txn *tx, const KeptResponse *kept)
         (void)!response_is_erased(tx, r);
         Case c = { .customer = response_text(r, FIELD_CUSTOMER), .account = response_account(r, tx->arena) };
         (void)!store_group_choose(tx->store, &c, &(int64_t){ 0 });
-        linked_foresee(tx, &c);
+        linked_cases_prefetch(tx, &c);
         (void)!cooldown_find_contact(tx, c.customer, kept->rule->severity, &c.number);
         if (c.customer.data)
                 (void)!store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), c.customer, tx->arena, &(Case){ 0 });
         (void)!store_case_of_customer(tx->store, r->source->name, c.customer, tx->arena, &c);
 }
 
-static void result_foresee(Txn *tx, const Delivery *sent)
+static void delivery_result_prefetch(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         Case c;
@@ -49,7 +49,7 @@ static void result_foresee(Txn *tx, const Delivery *sent)
                 (void)!store_case_load(tx->store, sent->case_number, tx->arena, &c);
 }
 
-static void case_foresee(Txn *tx, int64_t number, bool with_answer)
+static void case_prefetch(Txn *tx, int64_t number, bool with_answer)
 {
         Case c;
         ResponseRow answer;
@@ -58,36 +58,36 @@ static void case_foresee(Txn *tx, int64_t number, bool with_answer)
                 (void)!store_response_of_case(tx->store, number, tx->arena, &answer);
 }
 
-static void inputs_foresee(Txn *tx)
+static void input_queries_prefetch(Txn *tx)
 {
         corrections_prefetch(tx);
         for (size_t i = 0; i < tx->batch->input_count; i++) {
                 const Input *input = &tx->batch->inputs[i];
                 if (input->kind == INPUT_RESPONSE)
-                        response_foresee(tx, &input->response.kept);
+                        response_prefetch(tx, &input->response.kept);
                 else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
-                        result_foresee(tx, input->sent);
+                        delivery_result_prefetch(tx, input->sent);
                 else if (input->kind == INPUT_DEAD)
                         dead_letter_prefetch(tx, &input->dead);
                 else if (input->kind == INPUT_ACT)
-                        case_foresee(tx, input->act->case_number, true);
+                        case_prefetch(tx, input->act->case_number, true);
         }
 }
 
-static void first_foresee(void *userdata)
+static void prefetch_on_begin(void *userdata)
 {
         Txn *tx = userdata;
         store_ask_ahead(tx->store, true);
         cluster_prefetch(tx);
         if (!tx->config->links_cases)
-                inputs_foresee(tx);
+                input_queries_prefetch(tx);
         store_ask_ahead(tx->store, false);
 }
 
 void prefetch_begin(Txn *tx)
 {
         if (store_is_shared(tx->store))
-                store_ask_first(tx->store, first_foresee, tx);
+                store_ask_first(tx->store, prefetch_on_begin, tx);
 }
 
 /* With linked cases, the inputs are prefetched here and not in prefetch_begin(). Those queries depend on the time,
@@ -97,20 +97,20 @@ void prefetch_inputs(Txn *tx)
         if (!store_is_shared(tx->store) || !tx->config->links_cases)
                 return;
         store_ask_ahead(tx->store, true);
-        inputs_foresee(tx);
+        input_queries_prefetch(tx);
         store_ask_ahead(tx->store, false);
 }
 
 /* Prefetches the queries that need the case's own row: its linked cases, and the state of its alert. */
-static void around_foresee(Txn *tx, int64_t case_number, bool is_due, bool is_told)
+static void case_dependents_prefetch(Txn *tx, int64_t case_number, bool is_due, bool will_notify)
 {
         ArenaMark start = arena_mark(tx->arena);
         Case c;
         AlertState alert;
         if (store_case_load(tx->store, case_number, tx->arena, &c) >= 0) {
                 store_ask_ahead(tx->store, true);
-                if (is_told)
-                        linked_foresee(tx, &c);
+                if (will_notify)
+                        linked_cases_prefetch(tx, &c);
                 if (is_due && !wall_is_set(c.told_at))
                         (void)!store_alert_state(tx->store, c.number, c.epoch, &alert, &c.told_at);
                 store_ask_ahead(tx->store, false);
@@ -125,14 +125,14 @@ void prefetch_due(Txn *tx, const CasePlace *due, int count)
                 return;
         store_ask_ahead(tx->store, true);
         for (int i = 0; i < count; i++) {
-                case_foresee(tx, due[i].number, (size_t)i < batch_room(tx->batch));
+                case_prefetch(tx, due[i].number, (size_t)i < batch_room(tx->batch));
                 store_deliveries_foresee(tx->store, due[i].number);
                 if (quiet_is_on(&tx->config->quiet))
                         (void)!store_entries_of_case(tx->store, due[i].number, 0, tx->arena, &entries);
         }
         store_ask_ahead(tx->store, false);
         for (int i = 0; i < count; i++)
-                around_foresee(tx, due[i].number, true, (size_t)i < batch_room(tx->batch));
+                case_dependents_prefetch(tx, due[i].number, true, (size_t)i < batch_room(tx->batch));
 }
 
 void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_sent)
@@ -149,10 +149,10 @@ void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_se
         store_ask_ahead(tx->store, false);
         for (size_t i = 0; i < count && store_delivery_load(tx->store, rows[i], tx->arena, &row) >= 0; i++) {
                 store_ask_ahead(tx->store, true);
-                case_foresee(tx, row.case_number, are_sent);
+                case_prefetch(tx, row.case_number, are_sent);
                 store_ask_ahead(tx->store, false);
         }
         for (size_t i = 0; i < count && are_sent && tx->config->links_cases; i++)
                 if (store_delivery_load(tx->store, rows[i], tx->arena, &row) >= 0)
-                        around_foresee(tx, row.case_number, false, true);
+                        case_dependents_prefetch(tx, row.case_number, false, true);
 }

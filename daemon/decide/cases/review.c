@@ -17,7 +17,7 @@
 
 /* Returns a positive number if the response is too old, erased or already stored as flagged, and so stays off the
  * list. Otherwise returns 0 or a negative errno. */
-static int is_left_out(Txn *tx, const KeptResponse *kept)
+static int response_is_excluded_from_review(Txn *tx, const KeptResponse *kept)
 {
         Response *r = kept->response;
         bool is_too_old;
@@ -37,7 +37,7 @@ static int entry_add(Txn *tx, const KeptResponse *kept)
         Subject s = { .memory = kept->memory, .response = kept->response };
         const Routed routed = review_route(tx, s.response);
         int64_t last;
-        int r = routed.is_shadow ? 1 : is_left_out(tx, kept);
+        int r = routed.is_shadow ? 1 : response_is_excluded_from_review(tx, kept);
         if (r != 0 || (r = store_delivery_last(tx->store, &last)) < 0)
                 return MIN_OF(r, 0);
         ReviewRow row = { response_to_row(tx, s.response), response_text(s.response, FIELD_CUSTOMER) };
@@ -75,7 +75,7 @@ int review_record(Txn *tx, const KeptResponse *kept)
 /* ---- opening the case -------------------------------------------------------------------------------------------- */
 
 /* Opens or joins a case for the listed response, and sets row->case_number. */
-static int case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
+static int review_case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
 {
         Verdict verdict;
         Response *r = arena_new_of(memory, Response);
@@ -112,7 +112,7 @@ int case_on_review(Txn *tx, Act *act)
         int r = store_review_load(tx->store, act->review, memory, &row);
         act->is_repeated = row.response.case_number > 0;
         if (r >= 0 && !act->is_repeated)
-                r = case_open(tx, act, memory, &row.response);
+                r = review_case_open(tx, act, memory, &row.response);
         if ((r < 0 && r != -ENOENT) || act->reason)
                 return r;
         if (row.response.case_number == 0)

@@ -11,7 +11,7 @@
 
 #define TOLERANCE span_times(SPAN_DAY, 7)
 
-static bool is_too_far(const LadderScene *scene, const Case *c, Arena *arena)
+static bool due_time_is_too_late(const LadderScene *scene, const Case *c, Arena *arena)
 {
         CaseEvent event;
         CaseOutcome outcome;
@@ -24,13 +24,13 @@ static bool is_too_far(const LadderScene *scene, const Case *c, Arena *arena)
 
 /* Returns 1 if the case is stranded, 0 if not, or a negative errno. A held case is not, since it waits for its
  * alert. Nor is one whose due time fits the calendar of a former owner, who may have had longer holidays. */
-static int stranded_check(Txn *tx, const Subject *s)
+static int case_is_stranded(Txn *tx, const Subject *s)
 {
         const Case *c = &s->c;
         if (!wall_is_set(c->due_at))
                 return follow_up_last(c->follow_ups, FOLLOW_UP_RESOLUTION) ||
                        follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
-        if (c->is_held || !is_too_far(&s->scene, c, s->memory))
+        if (c->is_held || !due_time_is_too_late(&s->scene, c, s->memory))
                 return 0;
         EventRow *events = NULL;
         const int count = store_events(tx->store, c->number, PAGE_ALL, s->memory, &events);
@@ -39,7 +39,7 @@ static int stranded_check(Txn *tx, const Subject *s)
                 former.owner = (Party){ 0 };
                 if (events[i].event.owner.data)
                         former.owner = roster_party(former.roster, events[i].event.owner, events[i].event.at);
-                if (party_is_somebody(former.owner) && !is_too_far(&former, c, s->memory))
+                if (party_is_somebody(former.owner) && !due_time_is_too_late(&former, c, s->memory))
                         return 0;
         }
         return count < 0 ? count : 1;
@@ -55,7 +55,7 @@ int stranded_find(Txn *tx, int64_t **ret_numbers)
                 int r = subject_load(tx, numbers[i], false, &s);
                 if (r < 0)
                         return r;
-                r = stranded_check(tx, &s);
+                r = case_is_stranded(tx, &s);
                 subject_done(&s);
                 if (r < 0)
                         return r;

@@ -41,7 +41,7 @@ static bool is_outdated(const Txn *tx, Response *incoming, const ResponseRow *ro
 
 /* Returns whether the stored response may still be edited. Once it has a case, that lasts only for the source's
  * period `updates`. */
-static bool is_in_time(const Txn *tx, const KeptResponse *kept, const ResponseRow *row)
+static bool edit_is_in_time(const Txn *tx, const KeptResponse *kept, const ResponseRow *row)
 {
         const Source *source = kept->response->source;
         if (row->case_number == 0)
@@ -88,7 +88,7 @@ static void stored_response_compare(Txn *tx, const KeptResponse *kept, ResponseV
         response_restore(tx, row, version->memory, stored);
 
         version->kind = VERSION_REPEATED;
-        if (!is_in_time(tx, kept, row) || is_of_other_customer(incoming, stored) ||
+        if (!edit_is_in_time(tx, kept, row) || is_of_other_customer(incoming, stored) ||
             is_outdated(tx, incoming, row, stored))
                 return;
 
@@ -103,7 +103,7 @@ static void stored_response_compare(Txn *tx, const KeptResponse *kept, ResponseV
 static int first_flagged_version_check(Txn *tx, const KeptResponse *kept, ResponseVersion *version)
 {
         /* An earlier version may have been satisfied, and therefore not stored. The deadline then counts from the edit. */
-        const int r = correction_date(tx, kept, &version->is_too_old);
+        const int r = response_redate_to_edit(tx, kept, &version->is_too_old);
         if (r < 0)
                 return r;
 

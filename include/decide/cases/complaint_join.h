@@ -14,7 +14,7 @@ int response_find_complaint_case(Txn *tx, Response *response, Case *ret) MUST_CH
 
 /* Copies the customer ID of a joining response into the case's complaints, so that an export or an erasure finds
  * them. Does nothing unless the case began with a complaint under another ID. */
-int complaint_case_identify(Txn *tx, const Case *c, Text customer) MUST_CHECK;
+int complaint_case_adopt_customer_id(Txn *tx, const Case *c, Text customer) MUST_CHECK;
 
 /* Returns whether the complaint's author may act on the case. Anybody may add a complaint to a case, but only such
  * an author may change anything else in it. */

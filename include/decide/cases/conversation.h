@@ -13,7 +13,7 @@
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 /* Prepares the event for the customer's "not resolved". It reopens the case, or is passed on to the customer's other
  * unclosed case. `words` is an excerpt of their message, or absent. */
-int customer_no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event) MUST_CHECK;
+int customer_rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event) MUST_CHECK;
 
 /* conversation.c */
 /* Returns how many of the customer's messages await a reply, and points *ret_first at the oldest. The reply with the
@@ -22,10 +22,10 @@ int unanswered_find(const EventRow *newest, int count, int32_t undelivered, cons
 /* Returns a threat to leave from the customer's unanswered messages; absent if there is none. */
 Text unanswered_threat(const EventRow *newest, int count, Arena *arena);
 /* If the owner has left, addresses the subject's notifications to their successor. The case's owner is not changed. */
-void owner_replace_leaver(Txn *tx, Subject *s);
+void subject_redirect_from_leaver(Txn *tx, Subject *s);
 /* Starts the reply deadline for the customer's message with the sequence `number`, unless an earlier message already
  * has one. */
-void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event);
+void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event);
 /* Refuses a reply, a dismissal or a mark if the customer has written something that the actor has not seen. */
 int unread_check(Txn *tx, const Subject *s, Act *act) MUST_CHECK;
 /* Decides whether the event counts as a reply to the customer's waiting messages, and sets event->answers. */

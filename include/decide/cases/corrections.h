@@ -10,4 +10,4 @@ void corrections_prefetch(Txn *tx);
 
 /* Makes the age and the deadline of a flagged response that is not stored yet count from the last edit of its score.
  * If there was such an edit, updates the response's submission time and *is_too_old; otherwise changes neither. */
-int correction_date(Txn *tx, const KeptResponse *kept, bool *is_too_old) MUST_CHECK;
+int response_redate_to_edit(Txn *tx, const KeptResponse *kept, bool *is_too_old) MUST_CHECK;

@@ -66,7 +66,7 @@ int response_find_complaint_case(Txn *tx, Response *response, Case *ret)
         return customer_match_response(tx, response, ret);
 }
 
-int complaint_case_identify(Txn *tx, const Case *c, Text customer)
+int complaint_case_adopt_customer_id(Txn *tx, const Case *c, Text customer)
 {
         if (!source_is_manual(c->source) || customer_equal(c->customer, customer))
                 return 0;

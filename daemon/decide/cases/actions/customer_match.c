@@ -30,14 +30,14 @@ Text customer_phone_key(const Txn *tx, Text typed, Arena *arena)
         return number.data ? number : phone_dialled(arena, typed);
 }
 
-static bool has_phone(const CustomerScan *scan, Text phone)
+static bool scan_matches_phone(const CustomerScan *scan, Text phone)
 {
         return scan->phone.len > 0 && phone.data &&
                detail_equal(DETAIL_PHONE, scan->phone, customer_phone_key(scan->tx, phone, scan->scratch),
                             scan->scratch);
 }
 
-static bool has_email(const CustomerScan *scan, Text email)
+static bool scan_matches_email(const CustomerScan *scan, Text email)
 {
         return scan->email.len > 0 && email.data &&
                detail_equal(DETAIL_EMAIL, scan->email, email_normalise(email, scan->scratch), scan->scratch);
@@ -45,21 +45,21 @@ static bool has_email(const CustomerScan *scan, Text email)
 
 /* Returns whether this customer ID is the email address or phone number that is searched for. Many surveys use one
  * as the ID, and map no contact details. */
-static bool is_own_id(const CustomerScan *scan, Text customer)
+static bool scan_matches_customer_id(const CustomerScan *scan, Text customer)
 {
-        return has_email(scan, customer) || (scan->phone.data && text_equal(scan->phone, customer));
+        return scan_matches_email(scan, customer) || (scan->phone.data && text_equal(scan->phone, customer));
 }
 
 /* Adds the row's case to the candidates if it may match. This filter avoids loading the merged view of every case,
  * which takes several queries. */
-static int candidate_add(const void *scanned, void *userdata)
+static int candidate_add_if_plausible(const void *scanned, void *userdata)
 {
         const CurrentResponse *row = scanned;
         CustomerScan *scan = userdata;
         arena_reset(scan->scratch);
         if ((scan->count > 0 && scan->candidates[scan->count - 1] == row->case_number) ||
-            !(row->is_corrected || is_own_id(scan, row->customer) || has_email(scan, row->email) ||
-              has_phone(scan, row->phone)))
+            !(row->is_corrected || scan_matches_customer_id(scan, row->customer) ||
+              scan_matches_email(scan, row->email) || scan_matches_phone(scan, row->phone)))
                 return 0;
         scan->candidates = arena_grow(scan->tx->arena, scan->candidates, scan->count, &scan->capacity, sizeof(int64_t));
         scan->candidates[scan->count++] = row->case_number;
@@ -69,11 +69,12 @@ static int candidate_add(const void *scanned, void *userdata)
 static bool view_matches(const CustomerScan *scan, const Case *c, Response *view)
 {
         const Text name = response_text(view, FIELD_NAME);
-        if (has_email(scan, response_text(view, FIELD_EMAIL)) || has_email(scan, c->customer))
+        if (scan_matches_email(scan, response_text(view, FIELD_EMAIL)) || scan_matches_email(scan, c->customer))
                 return true;
         if (!name.data)
-                return is_own_id(scan, c->customer);
-        return (is_own_id(scan, c->customer) || has_phone(scan, response_text(view, FIELD_PHONE))) &&
+                return scan_matches_customer_id(scan, c->customer);
+        return (scan_matches_customer_id(scan, c->customer) ||
+                scan_matches_phone(scan, response_text(view, FIELD_PHONE))) &&
                person_names_agree(scan->name, name, scan->scratch);
 }
 
@@ -96,13 +97,13 @@ static int candidates_match(CustomerScan scan, Case *ret)
         return r < 0 ? r : matches;
 }
 
-static int matches_count(CustomerScan scan, WallTime closed_since, Case *ret)
+static int matching_customers_count(CustomerScan scan, WallTime closed_since, Case *ret)
 {
-        const int r = store_scan_current(scan.tx->store, closed_since, candidate_add, &scan);
+        const int r = store_scan_current(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
         return r < 0 ? r : candidates_match(scan, ret);
 }
 
-static CustomerScan scan_for(Txn *tx, const StaffComplaint *complaint, Arena *scratch)
+static CustomerScan scan_from_complaint(Txn *tx, const StaffComplaint *complaint, Arena *scratch)
 {
         const Text *values = complaint->values, phone = values[COMPLAINT_PHONE];
         return (CustomerScan){ tx, scratch, values[COMPLAINT_NAME], values[COMPLAINT_EMAIL],
@@ -111,21 +112,22 @@ static CustomerScan scan_for(Txn *tx, const StaffComplaint *complaint, Arena *sc
 
 bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response *view)
 {
-        const CustomerScan scan = scan_for(tx, complaint, view->arena);
+        const CustomerScan scan = scan_from_complaint(tx, complaint, view->arena);
         const Text name = response_text(view, FIELD_NAME);
         return (name.len > 0 && person_names_agree(scan.name, name, scan.scratch)) ||
-               has_phone(&scan, response_text(view, FIELD_PHONE)) || has_email(&scan, response_text(view, FIELD_EMAIL));
+               scan_matches_phone(&scan, response_text(view, FIELD_PHONE)) ||
+               scan_matches_email(&scan, response_text(view, FIELD_EMAIL));
 }
 
 int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
-        const CustomerScan scan = scan_for(tx, complaint, scratch);
+        const CustomerScan scan = scan_from_complaint(tx, complaint, scratch);
         if (!scan.email.data && !scan.phone.data)
                 return 0;
-        int matches = matches_count(scan, WALL_NONE, ret);
+        int matches = matching_customers_count(scan, WALL_NONE, ret);
         if (matches == 0)
-                matches = matches_count(scan, wall_sub(tx->now, span_times(SPAN_DAY, CLOSED_DAYS)), ret);
+                matches = matching_customers_count(scan, wall_sub(tx->now, span_times(SPAN_DAY, CLOSED_DAYS)), ret);
         return matches < 0 ? matches : matches == 1;
 }
 
@@ -155,13 +157,13 @@ static bool address_is_shared(Text address, Arena *arena)
 /* Returns whether the response's author may be the complaint's customer, whom `view` describes. A matching address
  * never outweighs a different name here: staff see which case their complaint has joined, but nobody checks where a
  * response went. */
-static bool may_be_author(const CustomerScan *scan, Response *view)
+static bool response_may_be_from_complainant(const CustomerScan *scan, Response *view)
 {
         const Text name = response_text(view, FIELD_NAME);
         const bool is_personal = scan->email.data && !address_is_shared(scan->email, scan->scratch);
         if (!scan->name.data)
                 return is_personal;
-        return is_personal || has_phone(scan, response_text(view, FIELD_PHONE))
+        return is_personal || scan_matches_phone(scan, response_text(view, FIELD_PHONE))
                        ? person_names_agree(scan->name, name, scan->scratch)
                        : names_match(scan->name, name);
 }
@@ -178,15 +180,17 @@ int customer_match_response(Txn *tx, Response *response, Case *ret)
                                                      [COMPLAINT_PHONE] = response_text(response, FIELD_PHONE),
                                                      [COMPLAINT_EMAIL] = email_normalise(
                                                              response_text(response, FIELD_EMAIL), tx->arena) } };
-        const CustomerScan scan = scan_for(tx, &details, scratch);
+        const CustomerScan scan = scan_from_complaint(tx, &details, scratch);
         CustomerScan manual = scan;
         for (int i = 0; i < tx->complaints.count && (scan.email.data || scan.phone.data); i++)
                 if (has_derived_id(tx, &tx->complaints.rows[i]))
-                        (void)candidate_add(&tx->complaints.rows[i], &manual);
+                        (void)candidate_add_if_plausible(&tx->complaints.rows[i], &manual);
         Response view;
         int r = candidates_match(manual, ret);
         /* Scan all unclosed cases only after a complaint has matched. */
         if (r == 1 && (r = case_view_load(tx, ret, scratch, &view)) >= 0)
-                r = may_be_author(&scan, &view) ? matches_count(scan, WALL_NONE, &(Case){ 0 }) : 0;
+                r = response_may_be_from_complainant(&scan, &view)
+                            ? matching_customers_count(scan, WALL_NONE, &(Case){ 0 })
+                            : 0;
         return r < 0 ? r : r == 1 ? 0 : -ENOENT;
 }

@@ -56,7 +56,7 @@ int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 /* Returns whether the event answers the request for help. Its author must be the helper, their substitute, or
  * another superior of the asker. Of the administrator's actions only notes and reassignments count, because a system
  * may record calls under that name. */
-static bool is_answer(Txn *tx, const FollowUp *request, Text asker, const CaseEvent *event)
+static bool event_answers_help_request(Txn *tx, const FollowUp *request, Text asker, const CaseEvent *event)
 {
         const Staff staff = txn_staff(tx);
         Party helper = roster_party(staff.roster, request->who, tx->now);
@@ -77,7 +77,7 @@ static bool is_answer(Txn *tx, const FollowUp *request, Text asker, const CaseEv
 
 /* Adds a notification with the answer for whoever asked, and returns its recipient, or absent. If the asker is away,
  * the owner is notified instead, since the case may have moved. */
-static Text asker_notify(Txn *tx, Subject *s, Text asker, CaseEvent *event)
+static Text asker_notification_add(Txn *tx, Subject *s, Text asker, CaseEvent *event)
 {
         if (absence_at(s->scene.absences, asker, tx->now))
                 asker = s->c.owner;
@@ -110,9 +110,10 @@ int help_answer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                                                             : 0;
                 if (count < 0)
                         return count;
-                if (count > 0 && is_answer(tx, f, request->event.by, event)) {
+                if (count > 0 && event_answers_help_request(tx, f, request->event.by, event)) {
                         follow_up_end(f, tx->arena, event);
-                        act->passed_to = arena_text(tx->batch->arena, asker_notify(tx, s, request->event.by, event));
+                        act->passed_to =
+                                arena_text(tx->batch->arena, asker_notification_add(tx, s, request->event.by, event));
                 }
         }
         return 0;

@@ -42,7 +42,7 @@ const char *complaint_field_text(ComplaintField field)
 
 /* ---- checking ---------------------------------------------------------------------------------------------------- */
 
-static const char *line_check(Text *value, Arena *arena)
+static const char *single_line_check(Text *value, Arena *arena)
 {
         *value = grapheme_clean(arena, *value, value->len);
         const bool fits = value->len <= RESPONSE_ID_BYTES_MAX && grapheme_count(arena, *value) <= LINE_CHARACTERS_MAX;
@@ -71,7 +71,7 @@ static const char *value_check(ComplaintField field, Text *value, const Roster *
                 *value = arena_text(arena, roster_canonical_id(roster, *value));
                 return roster_has(roster, *value, now) ? NULL : PHRASE("choose a person or group that can be notified");
         }
-        const char *problem = line_check(value, arena);
+        const char *problem = single_line_check(value, arena);
         if (problem || field != COMPLAINT_TERRITORY)
                 return problem;
         *value = arena_text(arena, roster_canonical_territory(roster, *value));
@@ -125,7 +125,7 @@ static const StaffComplaint *complaint_restrict(const StaffComplaint *given, con
         return restricted;
 }
 
-static void text_set(Response *r, FieldId field, Text text)
+static void response_set_text(Response *r, FieldId field, Text text)
 {
         if (text.data)
                 r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
@@ -159,8 +159,8 @@ static Response *response_build(const Txn *tx, const CaseRequest *request, Text 
         r->entered_by = arena_text(arena, request->act->by);
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 if (FIELDS[f].field != FIELDS_MAX)
-                        text_set(r, FIELDS[f].field, values[f]);
-        text_set(r, FIELD_CUSTOMER, customer);
+                        response_set_text(r, FIELDS[f].field, values[f]);
+        response_set_text(r, FIELD_CUSTOMER, customer);
         return r;
 }
 
@@ -193,11 +193,11 @@ static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseReque
         int r = customer_match(tx, complaint, c);
         if (r > 0 && (c->state != CASE_CLOSED || !c->customer.data))
                 request->matched = c;
-        text_set(request->response, FIELD_CUSTOMER,
-                 r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
+        response_set_text(request->response, FIELD_CUSTOMER,
+                          r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
         rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request); /* a rule may test the ID */
         if (r == 0 && (r = case_find_joined(tx, request, c)) > 0)
-                text_set(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
+                response_set_text(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
         return r;
 }
 
@@ -251,13 +251,13 @@ static int request_build(Txn *tx, const Act *act, Arena *memory, CaseRequest *re
 
 /* ---- the action -------------------------------------------------------------------------------------------------- */
 
-static int result_load(Txn *tx, Act *act, int64_t case_number)
+static int act_result_case_load(Txn *tx, Act *act, int64_t case_number)
 {
         return store_case_load(tx->store, case_number, tx->batch->arena, &act->after);
 }
 
 /* Finds the complaint that was stored with this key. Also tries the key's hash, which replaces it after an erasure. */
-static int repeat_find(Txn *tx, Text key, ResponseRow *ret)
+static int complaint_find_by_key(Txn *tx, Text key, ResponseRow *ret)
 {
         const Text source = TEXT(MANUAL_SOURCE);
         const int r = store_response_find(tx->store, source, key, tx->arena, ret);
@@ -280,10 +280,10 @@ static bool complaint_matches(const StaffComplaint *complaint, Response *known)
 
 /* Handles a complaint whose key is stored already. A true repeat succeeds. A different complaint is rejected, so
  * that it is not silently lost. */
-static int repeat_answer(Txn *tx, Act *act, const ResponseRow *row)
+static int repeated_key_handle(Txn *tx, Act *act, const ResponseRow *row)
 {
         Response known;
-        const int r = result_load(tx, act, row->case_number);
+        const int r = act_result_case_load(tx, act, row->case_number);
         if (r < 0)
                 return r;
         response_restore(tx, row, tx->arena, &known);
@@ -311,7 +311,7 @@ static int complaint_record(Txn *tx, Act *act)
         act->is_done = true;
         act->is_repeated = result.kind == CASE_RESULT_REPEATED;
         act->has_reopened = result.kind == CASE_RESULT_REOPENED;
-        return result_load(tx, act, result.case_number);
+        return act_result_case_load(tx, act, result.case_number);
 }
 
 /* Replaces an outdated customer ID with the current one. The caller may have kept the ID that an earlier complaint
@@ -341,8 +341,8 @@ int case_on_complaint(Txn *tx, Act *act)
         int r = customer_id_update(tx, act);
         if (r < 0)
                 return r;
-        r = repeat_find(tx, act->complaint->values[COMPLAINT_KEY], &known);
+        r = complaint_find_by_key(tx, act->complaint->values[COMPLAINT_KEY], &known);
         if (r == -ENOENT)
                 return complaint_record(tx, act);
-        return r < 0 ? r : repeat_answer(tx, act, &known);
+        return r < 0 ? r : repeated_key_handle(tx, act, &known);
 }

@@ -37,7 +37,7 @@ int closing_warning(const Txn *tx, const Case *c, const char **ret)
 }
 
 /* Returns 1 if the customer has said "not resolved" and has not been contacted since, 0 if not, or a negative errno. */
-static int no_is_unanswered(Txn *tx, const Case *c)
+static int rejection_awaits_contact(Txn *tx, const Case *c)
 {
         EventRow *newest = NULL;
         const bool may_be =
@@ -84,7 +84,8 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (count < 0)
                 return count;
 
-        const int is_after_no = act->kind == EVENT_CLOSE || act->kind == EVENT_AMEND ? no_is_unanswered(tx, &s->c) : 0;
+        const int is_after_no =
+                act->kind == EVENT_CLOSE || act->kind == EVENT_AMEND ? rejection_awaits_contact(tx, &s->c) : 0;
         if (is_after_no < 0)
                 return is_after_no;
         event->overrides_no = is_after_no > 0;

@@ -26,7 +26,7 @@ static bool opens_case(const CaseEvent *e)
         return e->kind == EVENT_REOPEN || ((e->kind == EVENT_FLAGGED || e->kind == EVENT_REJECT) && e->has_steps);
 }
 
-static bool may_need_check(const CaseEvent *e)
+static bool event_may_need_review(const CaseEvent *e)
 {
         if (case_event_is_complaint(e))
                 return opens_case(e);
@@ -45,7 +45,7 @@ static PriorState prior_state(const EventRow *newest, int count, int index)
                         continue;
                 if (opens_case(e)) {
                         if (state.outcome != OUTCOME_MAX)
-                                state.has_reopened_loss = state.outcome == OUTCOME_LOST && !may_need_check(e);
+                                state.has_reopened_loss = state.outcome == OUTCOME_LOST && !event_may_need_review(e);
                         state.outcome = OUTCOME_MAX;
                         state.has_contact = false;
                 }
@@ -57,12 +57,12 @@ static PriorState prior_state(const EventRow *newest, int count, int index)
         return state;
 }
 
-static bool is_recovery(const CaseEvent *e)
+static bool event_closes_as_recovered(const CaseEvent *e)
 {
         return e->kind == EVENT_CLOSE && e->outcome < OUTCOME_LOST;
 }
 
-static bool is_yes_or_no(const CaseEvent *e)
+static bool event_confirms_or_rejects(const CaseEvent *e)
 {
         return e->kind == EVENT_CONFIRM || e->kind == EVENT_REJECT;
 }
@@ -70,16 +70,16 @@ static bool is_yes_or_no(const CaseEvent *e)
 const char *outcome_check_reason(const EventRow *newest, int count, int index)
 {
         const CaseEvent *e = &newest[index].event;
-        if (!(may_need_check(e) || is_recovery(e)) || events_is_undone(newest, index))
+        if (!(event_may_need_review(e) || event_closes_as_recovered(e)) || events_is_undone(newest, index))
                 return NULL;
         for (int i = 0; i < index && e->leaves_unmarked; i++)
-                if (is_yes_or_no(&newest[i].event) && !events_is_undone(newest, i))
+                if (event_confirms_or_rejects(&newest[i].event) && !events_is_undone(newest, i))
                         return NULL;
         if (e->leaves_unmarked)
                 return PHRASE("The customer wrote after the case was closed. %who% has not recorded whether they said "
                               "it was resolved.");
         const PriorState before = prior_state(newest, count, index);
-        if (is_recovery(e))
+        if (event_closes_as_recovered(e))
                 return before.has_reopened_loss
                                ? PHRASE("The customer was recorded as lost, but %who% changed the outcome.")
                                : NULL;
@@ -112,7 +112,8 @@ static Text lost_amount_text(const Txn *tx, const CaseEvent *event, const Langua
 }
 
 /* Returns the text for the manager: the reason, any lost amount or declined commitment, and the actor's note. */
-static Text note_make(Txn *tx, const Subject *s, const CaseEvent *event, const char *reason, const Person *reader)
+static Text manager_note_make(Txn *tx, const Subject *s, const CaseEvent *event, const char *reason,
+                              const Person *reader)
 {
         const Language *language = language_find(reader->language);
         const Person *actor = roster_person(&tx->config->roster, event->by, tx->now);
@@ -141,7 +142,7 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
                                        .due_at = manager->due_at };
                 Subject about = *s;
                 about.saying = about.doubt = NULL;
-                about.note = note_make(tx, s, event, reason, txn_recipient(tx, &row));
+                about.note = manager_note_make(tx, s, event, reason, txn_recipient(tx, &row));
                 tx->batch->result.figures.rungs[message]++;
                 r = outbox_enqueue(tx, &about, next, &row);
         }
@@ -198,10 +199,11 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         if (event->kind == EVENT_UNDO)
                 return undo_notify(tx, s, event, next);
         EventRow *newest = NULL;
-        const bool is_verdict = is_yes_or_no(event) && case_claims_resolution(&s->c);
-        const int count = may_need_check(event) || is_verdict || (is_recovery(event) && next->epoch > 1)
-                                  ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest)
-                                  : 0;
+        const bool is_verdict = event_confirms_or_rejects(event) && case_claims_resolution(&s->c);
+        const int count =
+                event_may_need_review(event) || is_verdict || (event_closes_as_recovered(event) && next->epoch > 1)
+                        ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest)
+                        : 0;
         if (count <= 0)
                 return count;
         int r = is_verdict ? unmarked_notices_withdraw(tx, next, newest, count) : 0;

@@ -47,7 +47,7 @@ static int has_recent_threat(Txn *tx, const Case *c)
 
 /* Returns 1 if no other case of the customer awaits a call or had a recent contact, 0 if one does, or a negative
  * errno. */
-static int case_is_only_one(Txn *tx, const Case *c)
+static int case_is_customers_only_current(Txn *tx, const Case *c)
 {
         Case *others;
         const InTouch which = { wall_sub(c->submitted_at, span_times(SPAN_DAY, RECENT_DAYS)), 2, c->number };
@@ -72,7 +72,7 @@ static int commitment_is_declined(Txn *tx, const Case *c)
 
 /* Returns 1 if an earlier case of the same account (or customer, without an account) was lost, and none was
  * recovered since. Otherwise returns 0 or a negative errno. */
-static int follows_loss(Txn *tx, const Case *c)
+static int case_follows_lost_case(Txn *tx, const Case *c)
 {
         Case *earlier = NULL;
         const CaseFilter filter = { .account = c->account,
@@ -89,14 +89,14 @@ static int follows_loss(Txn *tx, const Case *c)
 
 /* Returns whether the outcome says that there was no real complaint. Such a case is left out of the recovery rate
  * and the revenue, and its customer is not asked to confirm. */
-static bool denies_complaint(Outcome outcome)
+static bool outcome_denies_complaint(Outcome outcome)
 {
         return outcome == OUTCOME_WRONG_PERSON || outcome == OUTCOME_DUPLICATE || outcome == OUTCOME_NOT_A_COMPLAINT;
 }
 
 /* Returns 1 and sets *ret to the reason if the manager should check the new outcome; otherwise 0 or a negative
  * errno. */
-static int doubt_find(Txn *tx, const Case *c, const CaseEvent *event, const char **ret)
+static int outcome_review_reason_find(Txn *tx, const Case *c, const CaseEvent *event, const char **ret)
 {
         const Resolution *attempt = resolution_last(c->resolutions);
         const bool is_uncalled = !wall_is_set(c->contacted_at), is_closing = event->kind == EVENT_CLOSE;
@@ -120,18 +120,18 @@ static int doubt_find(Txn *tx, const Case *c, const CaseEvent *event, const char
                 *ret = PHRASE("The customer threatened to leave. %who% closed the case without contacting them.");
                 return r;
         }
-        if (!is_uncalled && denies_complaint(event->outcome) && (r = has_recent_threat(tx, c))) {
+        if (!is_uncalled && outcome_denies_complaint(event->outcome) && (r = has_recent_threat(tx, c))) {
                 *ret = PHRASE("The customer threatened to leave. %who% closed the case as not needing a call.");
                 return r;
         }
-        if (event->outcome == OUTCOME_RECOVERED && source_is_manual(c->source) && (r = follows_loss(tx, c))) {
+        if (event->outcome == OUTCOME_RECOVERED && source_is_manual(c->source) && (r = case_follows_lost_case(tx, c))) {
                 *ret = PHRASE(
                         "The account was recorded as lost, but %who% closed a manually entered case as recovered.");
                 return r;
         }
         if (event->outcome == OUTCOME_DUPLICATE && c->customer.data) {
                 *ret = PHRASE("%who% closed the case as a duplicate, but no other current case has this customer ID.");
-                return case_is_only_one(tx, c);
+                return case_is_customers_only_current(tx, c);
         }
         *ret = PHRASE("%who% closed the case as resolved, although a commitment to the customer was declined.");
         return outcome_claims_resolution(event->outcome) && !case_claims_resolution(c) ? commitment_is_declined(tx, c)
@@ -146,7 +146,9 @@ int outcome_doubt_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return 0;
         const bool sets_outcome = event->kind == (c->state == CASE_CLOSED ? EVENT_AMEND : EVENT_CLOSE) &&
                                   !text_is(c->outcome, outcome_text(event->outcome));
-        const int r = sets_outcome && c->mode == MODE_LIVE && !c->is_drill ? doubt_find(tx, c, event, &doubt) : 0;
+        const int r = sets_outcome && c->mode == MODE_LIVE && !c->is_drill
+                              ? outcome_review_reason_find(tx, c, event, &doubt)
+                              : 0;
         if (r <= 0)
                 return r;
         s->doubt = doubt;

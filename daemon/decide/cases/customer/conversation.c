@@ -37,7 +37,7 @@ static bool cancels_appointments(const CaseEvent *event)
 
 /* Returns whether the event still counts as a reply by staff. It does not if it was undone or not delivered, or if
  * it is an appointment that was cancelled or replaced. */
-static bool answer_stands(const EventRow *newest, int index)
+static bool event_counts_as_reply(const EventRow *newest, int index)
 {
         const CaseEvent *answer = &newest[index].event;
         for (int i = 0; i < index && answer->kind == EVENT_APPOINTMENT; i++)
@@ -51,7 +51,7 @@ int unanswered_find(const EventRow *newest, int count, int32_t undelivered, cons
 {
         int found = 0;
         for (int i = 0; i < count; i++) {
-                if (newest[i].sequence != undelivered && answer_stands(newest, i))
+                if (newest[i].sequence != undelivered && event_counts_as_reply(newest, i))
                         break;
                 if (newest[i].event.wants_answer) {
                         *ret_first = &newest[i];
@@ -65,23 +65,23 @@ Text unanswered_threat(const EventRow *newest, int count, Arena *arena)
 {
         const ThreatFinder *threats = threat_finder_new(arena);
         Text threat = TEXT_NONE;
-        for (int i = 0; i < count && !threat.data && !answer_stands(newest, i); i++)
+        for (int i = 0; i < count && !threat.data && !event_counts_as_reply(newest, i); i++)
                 if (newest[i].event.wants_answer && newest[i].event.note.data)
                         threat = threat_find(threats, newest[i].event.note, arena);
         return threat;
 }
 
 /* This is needed because a closed case is not reassigned when its owner leaves. */
-void owner_replace_leaver(Txn *tx, Subject *s)
+void subject_redirect_from_leaver(Txn *tx, Subject *s)
 {
         if (owner_is_gone(tx, s->c.owner))
                 subject_scene(tx, s, owner_successor(tx, s));
 }
 
-void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event)
+void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event)
 {
         const Staff staff = txn_staff(tx);
-        owner_replace_leaver(tx, s);
+        subject_redirect_from_leaver(tx, s);
         const FollowUp *waiting = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
         if ((waiting && waiting->number <= number) || case_mode_tells_nobody(s->c.mode))
                 return;
@@ -109,19 +109,19 @@ static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
         newest[0] = (EventRow){ .sequence = s->c.sequence + 1, .event = *event };
         memcpy(newest + 1, stored, (size_t)count * sizeof(EventRow));
         if (unanswered_find(newest, count + 1, 0, &first) > 0)
-                unanswered_begin(tx, s, first->sequence, tx->now, event);
+                reply_deadline_start(tx, s, first->sequence, tx->now, event);
         return 0;
 }
 
 /* Returns whether the customer has confirmed the resolution with a comment or after a message, and staff have not
  * replied since. No reply is due then, but staff may still send one or dismiss it. */
-static bool yes_is_unanswered(const EventRow *newest, int count)
+static bool confirmation_is_unanswered(const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
                 if (e->kind == EVENT_CONFIRM && !e->is_mark && (e->note.len > 0 || e->answers))
                         return true;
-                if (e->kind != EVENT_ATTEMPT && answer_stands(newest, i))
+                if (e->kind != EVENT_ATTEMPT && event_counts_as_reply(newest, i))
                         break;
         }
         return false;
@@ -167,7 +167,7 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         if ((event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT) && s->c.state == CASE_CLOSED &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
                 const int r = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
-                event->answers = yes_is_unanswered(newest, r);
+                event->answers = confirmation_is_unanswered(newest, r);
                 return MIN_OF(r, 0);
         }
         if (event->kind != EVENT_CONTACT && event->kind != EVENT_APPOINTMENT && event->kind != EVENT_MESSAGE &&
@@ -191,7 +191,7 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         EventRow *newest = NULL;
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count >= 0 && !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
-                act->is_done = act->is_repeated = yes_is_unanswered(newest, count);
+                act->is_done = act->is_repeated = confirmation_is_unanswered(newest, count);
                 return act->is_done ? 0
                                     : act_refuse(tx->batch, act,
                                                  PHRASE("no message from the customer is waiting for a reply"));
@@ -201,7 +201,7 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         for (int i = 0; i < count && !is_doubtful; i++) {
                 const CaseEvent *e = &newest[i].event;
                 words = e->wants_answer && !words.data ? e->note : words;
-                if (answer_stands(newest, i)) {
+                if (event_counts_as_reply(newest, i)) {
                         is_doubtful = e->kind == EVENT_DISMISS;
                         break;
                 }
@@ -320,10 +320,10 @@ static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, con
         CaseOutcome outcome;
         const EventRow *first;
         const Text writer = customer_history_event(h, delivery_written_event(row))->by;
-        owner_replace_leaver(tx, s);
+        subject_redirect_from_leaver(tx, s);
         const bool waits = unanswered_find(h->events, h->event_count, delivery_written_event(row), &first) > 0;
         if (waits)
-                unanswered_begin(tx, s, first->sequence, first->event.at, &event);
+                reply_deadline_start(tx, s, first->sequence, first->event.at, &event);
         event.tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         if (!group_has(s->scene.owner.group, writer))
                 steps_append(&event.tells, ladder_tell(&s->scene, writer, RECIPIENT_PERSON, MESSAGE_NOTE, tx->arena),

@@ -23,7 +23,7 @@ static const Span WISH_AHEAD_MAX = { 90 * INT64_C(86400) * 1000000 };
 
 /* Returns the steps that notify the owner of a customer's message. Occurrence 1 marks the note as the customer's:
  * see delivery_is_customer_note(). */
-static StepList owner_notify(Txn *tx, const Subject *s)
+static StepList owner_note_steps(Txn *tx, const Subject *s)
 {
         const StepList tells = ladder_alert_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         for (size_t i = 0; i < tells.count; i++)
@@ -31,7 +31,7 @@ static StepList owner_notify(Txn *tx, const Subject *s)
         return tells;
 }
 
-static void no_say(Subject *s, const CaseEvent *event, Text words)
+static void rejection_note_set(Subject *s, const CaseEvent *event, Text words)
 {
         subject_say(s,
                     event->is_mark && !words.data ? PHRASE("The customer told %who% that the problem is not resolved.")
@@ -41,7 +41,7 @@ static void no_say(Subject *s, const CaseEvent *event, Text words)
                     event->is_mark ? event->by : TEXT_NONE, words);
 }
 
-static bool goes_to_team(const Txn *tx, Text recipient, Message kind)
+static bool goes_to_team_channel(const Txn *tx, Text recipient, Message kind)
 {
         const Channel *channel = outbox_first_channel(tx, &(Delivery){ .recipient = recipient, .message = kind });
         return channel && channel->is_team;
@@ -49,22 +49,22 @@ static bool goes_to_team(const Txn *tx, Text recipient, Message kind)
 
 /* Adds the notification of a message only for recipients on a team channel. NOTIFIED_MAX does not apply to them: a
  * team link shows only what the channel was sent, so nobody could read the message otherwise. */
-static void words_notify_team(Txn *tx, const Subject *s, CaseEvent *event)
+static void team_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
 {
-        const StepList notes = owner_notify(tx, s);
+        const StepList notes = owner_note_steps(tx, s);
         for (size_t i = 0; i < notes.count; i++)
-                if (goes_to_team(tx, notes.items[i].recipient, MESSAGE_NOTE))
+                if (goes_to_team_channel(tx, notes.items[i].recipient, MESSAGE_NOTE))
                         steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
 }
 
 /* Adds a private notification with the customer's words for each recipient whose alert goes to a team channel, which
  * must not quote the customer. */
-static void words_notify_privately(Txn *tx, const Subject *s, CaseEvent *event)
+static void private_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
 {
-        const StepList notes = owner_notify(tx, s);
+        const StepList notes = owner_note_steps(tx, s);
         for (size_t i = 0; i < notes.count; i++) {
                 const Text recipient = notes.items[i].recipient;
-                if (goes_to_team(tx, recipient, MESSAGE_REOPENED) && outbox_private_channel(tx, recipient))
+                if (goes_to_team_channel(tx, recipient, MESSAGE_REOPENED) && outbox_private_channel(tx, recipient))
                         steps_append(&event->tells, (StepList){ &notes.items[i], 1 }, tx->arena);
         }
 }
@@ -72,24 +72,24 @@ static void words_notify_privately(Txn *tx, const Subject *s, CaseEvent *event)
 /* Prepares the event for a "not resolved". An open case treats it as a message that needs a reply; any other case
  * reopens. If the customer was never contacted, the deadline counts from their response, as when staff reopen a
  * case. */
-static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
+static void rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
-        no_say(s, event, words);
+        rejection_note_set(s, event, words);
         if (s->c.state == CASE_OPEN) { /* Its escalation may be paused or over, so the owner is notified here. */
                 event->wants_answer = true;
-                unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
-                event->tells = owner_notify(tx, s);
+                reply_deadline_start(tx, s, s->c.sequence + 1, tx->now, event);
+                event->tells = owner_note_steps(tx, s);
         } else {
                 reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
                 if (words.data && !event->is_mark && event->tells.count > 0)
-                        words_notify_privately(tx, s, event);
+                        private_note_steps_add(tx, s, event);
         }
         event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }
 
 /* Applies a "not resolved" to the customer's unclosed case from the same source, which it joins as a new response
  * would. Returns 1 if there is such a case, 0 if not, or a negative errno. */
-static int no_join(Txn *tx, const Subject *s, Text words, CaseEvent *event)
+static int rejection_join_open_case(Txn *tx, const Subject *s, Text words, CaseEvent *event)
 {
         Case found;
         Subject other;
@@ -105,21 +105,21 @@ static int no_join(Txn *tx, const Subject *s, Text words, CaseEvent *event)
         joined.answers = false;
         joined.is_joined_no = event->is_joined_no = true;
         event->mode = s->c.mode; /* the closed case does not become live */
-        no_resolve(tx, &other, words, &joined);
+        rejection_prepare(tx, &other, words, &joined);
         r = case_apply(tx, &other, &joined, &outcome);
         subject_done(&other);
         return r < 0 ? r : 1;
 }
 
-int customer_no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
+int customer_rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
-        const int is_joined = no_join(tx, s, words, event);
+        const int is_joined = rejection_join_open_case(tx, s, words, event);
         if (is_joined == 0)
-                no_resolve(tx, s, words, event);
+                rejection_prepare(tx, s, words, event);
         return MIN_OF(is_joined, 0);
 }
 
-static const char *saying_of(const Act *act, Text words)
+static const char *action_note_phrase(const Act *act, Text words)
 {
         if (act->kind == EVENT_CONFIRM)
                 return words.data ? PHRASE("The customer confirmed that the problem is resolved: %what%")
@@ -132,7 +132,7 @@ static const char *saying_of(const Act *act, Text words)
 
 /* Prepares the event for a mail that looks automatic. A person may have written it after all, so the owner is
  * notified, but no reply is due. */
-static int automatic_mail_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
+static int automatic_mail_prepare(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
 {
         int in_a_row = 0;
         if (count >= AUTOMATIC_EVENTS_MAX)
@@ -146,7 +146,7 @@ static int automatic_mail_resolve(Txn *tx, Subject *s, Act *act, const EventRow 
         return 0;
 }
 
-static bool is_new_yes(const Case *c, const Act *act)
+static bool is_first_confirmation(const Case *c, const Act *act)
 {
         return act->kind == EVENT_CONFIRM && c->customer_view != CUSTOMER_CONFIRMS && case_claims_resolution(c);
 }
@@ -154,18 +154,18 @@ static bool is_new_yes(const Case *c, const Act *act)
 /* Prepares the event for the customer's "resolved". The owner is notified, but no reply is due. Repeats are limited
  * like messages. It also settles the customer's earlier written reply to the same question, unless that threatens to
  * leave. */
-static int yes_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
+static int confirmation_prepare(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
 {
         const bool has_words = text_trim(act->note).len > 0;
         int earlier = 0;
-        for (int i = 0; i < count && newest[i].event.kind != EVENT_CLOSE && !is_new_yes(&s->c, act); i++)
+        for (int i = 0; i < count && newest[i].event.kind != EVENT_CLOSE && !is_first_confirmation(&s->c, act); i++)
                 earlier += newest[i].event.kind == EVENT_CONFIRM && !newest[i].event.is_mark;
         act->is_done = act->is_repeated = !has_words && earlier > 0;
         if (has_words && earlier >= UNANSWERED_MAX)
                 return act_reject(act, "comment", "the customer has written too often without an answer");
         event->answers = events_await_mark(&s->c, newest, count) && !unanswered_threat(newest, count, tx->arena).data;
         if (has_words)
-                owner_replace_leaver(tx, s);
+                subject_redirect_from_leaver(tx, s);
         if (earlier < NOTIFIED_MAX && (has_words || !owner_is_gone(tx, s->c.owner)))
                 event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         return 0;
@@ -173,43 +173,44 @@ static int yes_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, in
 
 /* Prepares the event for a message that staff must answer by a deadline. The customer's first "resolved" is accepted
  * even beyond UNANSWERED_MAX. */
-static int message_resolve(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count, CaseEvent *event)
+static int message_needing_reply_prepare(Txn *tx, Subject *s, Act *act, const EventRow *newest, int count,
+                                         CaseEvent *event)
 {
         const EventRow *first;
         const int unanswered = unanswered_find(newest, count, 0, &first);
-        if (unanswered >= UNANSWERED_MAX && !is_new_yes(&s->c, act))
+        if (unanswered >= UNANSWERED_MAX && !is_first_confirmation(&s->c, act))
                 return act_reject(act, "comment", "the customer has written too often without an answer");
 
         event->wants_answer = true;
-        unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
+        reply_deadline_start(tx, s, s->c.sequence + 1, tx->now, event);
         const bool is_last = unanswered == UNANSWERED_MAX - 1;
         if (is_last)
                 subject_say(
                         s,
                         PHRASE("The customer has sent %what% messages and cannot send any more until someone replies."),
                         TEXT_NONE, arena_textf(tx->arena, "%d", (int)UNANSWERED_MAX));
-        if (unanswered < NOTIFIED_MAX || is_last || is_new_yes(&s->c, act))
-                event->tells = owner_notify(tx, s);
+        if (unanswered < NOTIFIED_MAX || is_last || is_first_confirmation(&s->c, act))
+                event->tells = owner_note_steps(tx, s);
         else
-                words_notify_team(tx, s, event);
+                team_note_steps_add(tx, s, event);
         return 0;
 }
 
 /* Prepares the event for any action by the customer except a "not resolved". A "resolved" and an automatic mail need
  * a reply only if they threaten to leave. */
-static int words_resolve(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *event)
+static int customer_event_prepare(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *event)
 {
         EventRow *newest;
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count < 0)
                 return count;
-        subject_say(s, saying_of(act, words), TEXT_NONE, words);
+        subject_say(s, action_note_phrase(act, words), TEXT_NONE, words);
         s->when = act->due;
         const bool is_yes = act->kind == EVENT_CONFIRM;
         if ((!is_yes && !text_is(act->channel, CHANNEL_AUTOMATIC)) ||
             (words.data && threat_find(threat_finder_new(tx->arena), act->note, tx->arena).data))
-                return message_resolve(tx, s, act, newest, count, event);
-        return (is_yes ? yes_resolve : automatic_mail_resolve)(tx, s, act, newest, count, event);
+                return message_needing_reply_prepare(tx, s, act, newest, count, event);
+        return (is_yes ? confirmation_prepare : automatic_mail_prepare)(tx, s, act, newest, count, event);
 }
 
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
@@ -220,9 +221,9 @@ int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (is_answer && !case_takes_customer_view(&s->c))
                 return act_refuse(tx->batch, act, PHRASE("the case is not closed"));
         if (act->kind == EVENT_REJECT)
-                return customer_no_resolve(tx, s, words, event);
+                return customer_rejection_prepare(tx, s, words, event);
         if (wall_is_set(act->due) &&
             (!wall_before(tx->now, act->due) || wall_before(wall_add(tx->now, WISH_AHEAD_MAX), act->due)))
                 return act_reject(act, "due", PHRASE("choose a time in the next three months"));
-        return words_resolve(tx, s, act, words, event);
+        return customer_event_prepare(tx, s, act, words, event);
 }

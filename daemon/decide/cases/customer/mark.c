@@ -17,7 +17,7 @@ bool mark_parse(Text meaning, Act *act)
 /* Returns the customer's latest message that can take this kind of mark, or NULL. A mail that looks automatic is
  * chosen only if there is no other. A yes or a no refers to the current closing, so its message must be newer than
  * that or still await a reply, and no rejection may have followed. */
-static const CaseEvent *message_find(const Case *c, const EventRow *newest, int count, EventKind kind)
+static const CaseEvent *markable_message_find(const Case *c, const EventRow *newest, int count, EventKind kind)
 {
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         const CaseEvent *automatic = NULL;
@@ -41,7 +41,7 @@ static const CaseEvent *message_find(const Case *c, const EventRow *newest, int 
 
 bool mark_has_message(const Case *c, const EventRow *newest, int count)
 {
-        return message_find(c, newest, count, EVENT_REJECT) != NULL;
+        return markable_message_find(c, newest, count, EVENT_REJECT) != NULL;
 }
 
 const char *mark_refusal(const Case *c, const EventRow *newest, int count, EventKind kind)
@@ -50,7 +50,7 @@ const char *mark_refusal(const Case *c, const EventRow *newest, int count, Event
                 return PHRASE("the customer's data was erased");
         if (kind != EVENT_UNSUBSCRIBE && c->state != CASE_CLOSED)
                 return PHRASE("the case is not closed");
-        if (!message_find(c, newest, count, kind) && !(kind == EVENT_REJECT && case_claims_resolution(c)))
+        if (!markable_message_find(c, newest, count, kind) && !(kind == EVENT_REJECT && case_claims_resolution(c)))
                 return PHRASE("there is no message from the customer to mark");
         if (kind != EVENT_UNSUBSCRIBE &&
             (!case_takes_customer_view(c) || (kind == EVENT_CONFIRM && !case_claims_resolution(c))))
@@ -68,7 +68,7 @@ const char *mark_undo_refusal(const EventRow *newest, int32_t sequence)
         return row->event.is_joined_no ? PHRASE("this cannot be undone because it also changed another case") : NULL;
 }
 
-static bool is_repeated(const Case *c, const EventRow *newest, int count, EventKind kind)
+static bool mark_is_repeated(const Case *c, const EventRow *newest, int count, EventKind kind)
 {
         if (case_is_forgotten(c) || follow_up_last(c->follow_ups, FOLLOW_UP_REPLY))
                 return false;
@@ -97,19 +97,19 @@ int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count <= 0)
                 return count;
-        act->is_done = act->is_repeated = is_repeated(&s->c, newest, count, act->kind);
+        act->is_done = act->is_repeated = mark_is_repeated(&s->c, newest, count, act->kind);
         if (act->is_done || (act->reason = mark_refusal(&s->c, newest, count, act->kind)))
                 return 0;
 
         const bool is_stop = act->kind == EVENT_UNSUBSCRIBE;
         /* NULL for a no that came by phone or letter. */
-        const CaseEvent *marked = message_find(&s->c, newest, count, act->kind);
+        const CaseEvent *marked = markable_message_find(&s->c, newest, count, act->kind);
         const Text message = marked ? text_trim(marked->note) : TEXT_NONE;
         const Text words = outside_words(tx->arena, message, NOTE_QUOTE_CHARACTERS);
         event->is_mark = event->answers = true;
         event->note = is_stop ? TEXT_NONE : message;
         if (act->kind == EVENT_REJECT)
-                return customer_no_resolve(tx, s, words, event);
+                return customer_rejection_prepare(tx, s, words, event);
 
         subject_say(s,
                     is_stop ? PHRASE("%who% stopped messages to the customer, who wrote: %what%")

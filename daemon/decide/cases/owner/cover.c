@@ -11,7 +11,7 @@
 
 /* Sets *ret to the event that created the follow-up, if the customer expects it: an appointment, a commitment or a
  * reply. For any other follow-up, *ret is NULL. */
-static int origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
+static int follow_up_origin_event_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
 {
         EventRow *row = NULL;
         const int count = f->kind != FOLLOW_UP_CALL && f->kind != FOLLOW_UP_COMMITMENT && f->kind != FOLLOW_UP_REPLY
@@ -23,7 +23,8 @@ static int origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEven
 
 /* Returns whether the follow-up moves to the case's new owner. A task that was referred to the interim owner stays
  * with them when the case returns. */
-static bool moves(const Txn *tx, const Case *c, const FollowUp *f, const CaseEvent *origin, const CaseEvent *event)
+static bool follow_up_moves_with_case(const Txn *tx, const Case *c, const FollowUp *f, const CaseEvent *origin,
+                                      const CaseEvent *event)
 {
         const bool returns = event->kind == EVENT_UNDO || event->cover.why == COVER_BACK;
         if (origin->kind == EVENT_REFER && returns && text_equal(origin->keeper, f->who))
@@ -39,10 +40,12 @@ int follow_ups_hand_over(Txn *tx, const Subject *s, CaseEvent *event)
         for (size_t i = 0; i < c->follow_ups.count && party_is_somebody(heir); i++) {
                 const FollowUp *f = &c->follow_ups.items[i];
                 const CaseEvent *origin = NULL;
-                const int r = follow_up_find(event->follow_ups, f->number) ? 0 : origin_find(tx, c, f, &origin);
+                const int r = follow_up_find(event->follow_ups, f->number)
+                                      ? 0
+                                      : follow_up_origin_event_find(tx, c, f, &origin);
                 if (r < 0)
                         return r;
-                if (origin && f->kind != FOLLOW_UP_REPLY && moves(tx, c, f, origin, event))
+                if (origin && f->kind != FOLLOW_UP_REPLY && follow_up_moves_with_case(tx, c, f, origin, event))
                         follow_up_move(&s->scene, f, heir, tx->arena, event);
                 /* Keep the call: a hand-over drops those that its event does not list. */
                 else if (origin && f->kind == FOLLOW_UP_CALL)
@@ -61,7 +64,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
                 return 0;
         Subject s;
         const CaseEvent *origin = NULL;
-        int r = origin_find(tx, &(Case){ .number = number }, f, &origin);
+        int r = follow_up_origin_event_find(tx, &(Case){ .number = number }, f, &origin);
         if (r < 0 || !origin || (r = subject_load(tx, number, false, &s)) < 0)
                 return r;
         const LadderScene scene = { .roster = staff->roster,
@@ -88,7 +91,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
         return r;
 }
 
-static bool is_orphan(const Txn *tx, const FollowUp *f)
+static bool follow_up_is_orphaned(const Txn *tx, const FollowUp *f)
 {
         return (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY || f->is_appointment) &&
                owner_is_gone(tx, f->who);
@@ -100,7 +103,7 @@ int follow_ups_heir(Txn *tx, const Case *c, Party *ret)
         bool has_orphan = false;
         *ret = (Party){ 0 };
         for (size_t i = 0; i < c->follow_ups.count; i++)
-                has_orphan |= is_orphan(tx, &c->follow_ups.items[i]);
+                has_orphan |= follow_up_is_orphaned(tx, &c->follow_ups.items[i]);
         const int r = has_orphan ? subject_load(tx, c->number, true, &s) : 0;
         if (r < 0 || !has_orphan)
                 return r;
@@ -127,7 +130,7 @@ static int orphans_hand_over(Txn *tx, const Case *listed)
         event.by = TEXT("roster");
         for (size_t i = 0; i < s.c.follow_ups.count; i++) {
                 const FollowUp *f = &s.c.follow_ups.items[i];
-                if (!is_orphan(tx, f))
+                if (!follow_up_is_orphaned(tx, f))
                         continue;
                 event.cover = (Cover){ COVER_LEFT, f->who };
                 event.note = arena_join(tx->arena, party_id(heir), TEXT(" takes over from "), f->who);

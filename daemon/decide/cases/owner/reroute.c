@@ -2,7 +2,7 @@
 #include "cases/events.h"
 #include "cases/owners.h"
 
-static int case_move(Txn *tx, Subject *s, Party next)
+static int case_reassign_to_routed_owner(Txn *tx, Subject *s, Party next)
 {
         CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("policy") };
         CaseOutcome outcome;
@@ -18,7 +18,7 @@ static int case_move(Txn *tx, Subject *s, Party next)
         return case_apply(tx, s, &event, &outcome);
 }
 
-static bool is_planned(const Case *c, const Step *step)
+static bool step_is_planned(const Case *c, const Step *step)
 {
         for (size_t i = 0; i < c->steps.count; i++)
                 if (c->steps.items[i].rung == step->rung && text_equal(c->steps.items[i].recipient, step->recipient))
@@ -28,7 +28,7 @@ static bool is_planned(const Case *c, const Step *step)
 
 /* Alerts the people whom the new route informs. The outbox drops an alert that its recipient has had already
  * (guarantee S4). */
-static int informed_alert(Txn *tx, Subject *s, const Routed *routed)
+static int informed_recipients_alert(Txn *tx, Subject *s, const Routed *routed)
 {
         LadderScene scene = s->scene;
         scene.inform = routed->inform;
@@ -38,7 +38,7 @@ static int informed_alert(Txn *tx, Subject *s, const Routed *routed)
         StepList alerts = { plan.items, 0 };
         for (size_t i = 0; i < plan.count; i++)
                 if (plan.items[i].why == RECIPIENT_INFORM && plan.items[i].message == MESSAGE_ALERT &&
-                    !is_planned(&s->c, &plan.items[i]))
+                    !step_is_planned(&s->c, &plan.items[i]))
                         alerts.items[alerts.count++] = plan.items[i];
         return alerts.count > 0 ? case_apply_due(tx, s, TEXT("survey"), TEXT_NONE, alerts) : 0;
 }
@@ -57,7 +57,10 @@ int case_reroute(Txn *tx, Subject *s, Response *r, Severity before)
         if (s->c.state != CASE_OPEN || s->c.mode != MODE_LIVE || s->c.severity <= before)
                 return 0;
         route_resolve(&tx->config->routes, &tx->config->roster, r, s->c.severity, tx->now, tx->arena, &routed);
-        const int error = severity_changes_owner(tx, &s->c, r, before, &routed) ? case_move(tx, s, routed.owner) : 0;
-        return error < 0 || routed.is_shadow || !tx->config->defaults.alerts_informed ? error
-                                                                                      : informed_alert(tx, s, &routed);
+        const int error = severity_changes_owner(tx, &s->c, r, before, &routed)
+                                  ? case_reassign_to_routed_owner(tx, s, routed.owner)
+                                  : 0;
+        return error < 0 || routed.is_shadow || !tx->config->defaults.alerts_informed
+                       ? error
+                       : informed_recipients_alert(tx, s, &routed);
 }

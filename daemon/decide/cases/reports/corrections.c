@@ -16,7 +16,7 @@ enum {
 };
 
 /* Returns the keyed hash of the response's ID, which is the same hash that remains of an erased response. */
-static Text mark_of(const Txn *tx, Text source, Text id)
+static Text response_id_hash(const Txn *tx, Text source, Text id)
 {
         return id_mark(session_reply_key(tx->session), source, id, tx->arena);
 }
@@ -28,7 +28,7 @@ static bool is_same_cell(const ScoreCell *a, const ScoreCell *b)
                text_equal(a->source, b->source);
 }
 
-static ScoreCounts *counts_find(ScoreList *changes, const ScoreCell *cell, Arena *arena)
+static ScoreCounts *cell_counts_find_or_add(ScoreList *changes, const ScoreCell *cell, Arena *arena)
 {
         for (size_t i = changes->count; i-- > 0;)
                 if (is_same_cell(&changes->items[i], cell))
@@ -49,14 +49,14 @@ static bool is_outdated(const ScoreVersion *counted, const ScoreVersion *next)
 
 /* Updates `counted` to the version `next`, and adds the differences in the histograms to `changes`. Scores that the
  * record leaves out keep their values. */
-static void version_count(ScoreVersion *counted, const ScoreVersion *next, WallTime edited_at, ScoreList *changes,
-                          Arena *arena)
+static void score_version_apply(ScoreVersion *counted, const ScoreVersion *next, WallTime edited_at, ScoreList *changes,
+                                Arena *arena)
 {
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
                 const Real was = counted->scores[kind], is = next->scores[kind];
                 if (!is.is_known || (was.is_known && was.number == is.number))
                         continue;
-                ScoreHistogram *histogram = &counts_find(changes, &counted->cell, arena)->of[kind];
+                ScoreHistogram *histogram = &cell_counts_find_or_add(changes, &counted->cell, arena)->of[kind];
                 if (was.is_known) {
                         score_add_fraction(histogram, was.number, -1);
                         counted->edited_at = edited_at;
@@ -73,19 +73,20 @@ static int version_store(Txn *tx, const ScoreVersion *next, ScoreList *changes)
 {
         const Source *source = config_source(tx->config, next->cell.source);
         const Span updates = source ? source->updates : SPAN_ZERO;
-        const Text mark = mark_of(tx, next->cell.source, next->id);
+        const Text mark = response_id_hash(tx, next->cell.source, next->id);
         ScoreVersion counted;
         const int r = store_score_version_find(tx->store, mark, tx->arena, &counted);
         if (r == -ENOENT) {
                 const Span editable = source && source->poll ? span_times(SPAN_DAY, POLLED_DAYS) : updates;
                 counted =
                         (ScoreVersion){ .id = mark, .cell = next->cell, .editable_until = wall_add(tx->now, editable) };
-                counts_find(changes, &counted.cell, tx->arena)->responses++;
+                cell_counts_find_or_add(changes, &counted.cell, tx->arena)->responses++;
         } else if (r < 0 || is_outdated(&counted, next) || wall_before(counted.editable_until, next->record_at)) {
                 return MIN_OF(r, 0);
         }
-        version_count(&counted, next, response_edit_time(counted.given_at, next->given_at, next->record_at, updates),
-                      changes, tx->arena);
+        score_version_apply(&counted, next,
+                            response_edit_time(counted.given_at, next->given_at, next->record_at, updates), changes,
+                            tx->arena);
         return store_score_version_save(tx->store, &counted);
 }
 
@@ -111,19 +112,20 @@ void corrections_prefetch(Txn *tx)
         const ScoreList *scores = &tx->batch->scores;
         ScoreVersion counted;
         for (size_t i = 0; i < scores->version_count; i++)
-                (void)!store_score_version_find(tx->store,
-                                                mark_of(tx, scores->versions[i].cell.source, scores->versions[i].id),
-                                                tx->arena, &counted);
+                (void)!store_score_version_find(
+                        tx->store, response_id_hash(tx, scores->versions[i].cell.source, scores->versions[i].id),
+                        tx->arena, &counted);
 }
 
-int correction_date(Txn *tx, const KeptResponse *kept, bool *is_too_old)
+int response_redate_to_edit(Txn *tx, const KeptResponse *kept, bool *is_too_old)
 {
         Response *r = kept->response;
         ScoreVersion counted;
         /* An edit within the first hour is ignored, to avoid a lookup for every flagged response. */
         if (r->source->updates.us == 0 || wall_since(r->place.record_time, r->submitted).us < SPAN_HOUR.us)
                 return 0;
-        const int found = store_score_version_find(tx->store, mark_of(tx, r->source->name, r->id), tx->arena, &counted);
+        const int found =
+                store_score_version_find(tx->store, response_id_hash(tx, r->source->name, r->id), tx->arena, &counted);
         if (found < 0 || !wall_before(r->submitted, counted.edited_at))
                 return found == -ENOENT ? 0 : MIN_OF(found, 0);
         r->submitted = counted.edited_at;

@@ -12,7 +12,7 @@ int tallies_store(Txn *tx, TallyList list)
         return r;
 }
 
-static int cause_count(Txn *tx, const Case *c, int64_t by)
+static int cause_tally_adjust(Txn *tx, const Case *c, int64_t by)
 {
         const Measure *m = &c->measure;
         if (m->mode != MODE_LIVE || c->is_drill || source_is_manual(c->source) || !m->unit.data ||
@@ -28,6 +28,6 @@ int tally_cause(Txn *tx, const Case *before, const Case *next)
 {
         if (tx->config->signals.reader_count == 0 || text_equal(before->cause, next->cause))
                 return 0;
-        int r = cause_count(tx, before, -1);
-        return r < 0 ? r : cause_count(tx, next, 1);
+        int r = cause_tally_adjust(tx, before, -1);
+        return r < 0 ? r : cause_tally_adjust(tx, next, 1);
 }
