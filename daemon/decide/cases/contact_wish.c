@@ -41,8 +41,10 @@ int contact_wish_record(Txn *tx, Response *response)
         Case *cases;
         const Text customer = response_text(response, FIELD_CUSTOMER);
         const int count = store_cases_of_customer(tx->store, customer, tx->arena, &cases);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
+        if (count < 0)
+                return count;
+        int r = 0;
+        for (int i = 0; i < count; i++) {
                 Subject s;
                 /* In another survey, the same ID may be another customer's. */
                 if (cases[i].state == CASE_CLOSED || cases[i].mode != MODE_LIVE ||
@@ -50,9 +52,11 @@ int contact_wish_record(Txn *tx, Response *response)
                         continue;
                 r = subject_load(tx, cases[i].number, true, &s);
                 if (r < 0)
-                        break;
+                        return r;
                 r = no_contact_note_add(tx, &s, response);
                 subject_done(&s);
+                if (r < 0)
+                        return r;
         }
         return r;
 }

@@ -29,7 +29,9 @@ static int response_is_excluded_from_review(Txn *tx, const KeptResponse *kept)
         if (is_too_old && !txn_clock_in_doubt(tx))
                 return 1;
         error = store_response_find(tx->store, r->source->name, r->id, tx->arena, &(ResponseRow){ 0 });
-        return error == -ENOENT ? response_is_erased(tx, r) : error < 0 ? error : 1;
+        if (error == -ENOENT)
+                return response_is_erased(tx, r);
+        return error < 0 ? error : 1;
 }
 
 static int entry_add(Txn *tx, const KeptResponse *kept)
@@ -69,7 +71,9 @@ int review_record(Txn *tx, const KeptResponse *kept)
         const int error = store_review_find(tx->store, r->source->name, r->id, tx->arena, &row);
         if (error >= 0)
                 return entry_update(tx, &row, r);
-        return error != -ENOENT ? error : kept->review == REVIEW_NEEDED ? entry_add(tx, kept) : 0;
+        if (error != -ENOENT)
+                return error;
+        return kept->review == REVIEW_NEEDED ? entry_add(tx, kept) : 0;
 }
 
 /* ---- opening the case -------------------------------------------------------------------------------------------- */

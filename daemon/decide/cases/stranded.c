@@ -69,8 +69,9 @@ int stranded_find(Txn *tx, int64_t **ret_numbers)
 static bool is_too_old_by_wrong_clock(const Txn *tx, const Case *c)
 {
         const Source *source = config_source(tx->config, c->source);
-        return c->state == CASE_OPEN && c->mode == MODE_TOO_OLD && source && wall_before(tx->now, c->opened_at) &&
-               wall_since(tx->now, c->submitted_at).us <= source->max_age.us;
+        if (c->state != CASE_OPEN || c->mode != MODE_TOO_OLD || !source)
+                return false;
+        return wall_before(tx->now, c->opened_at) && wall_since(tx->now, c->submitted_at).us <= source->max_age.us;
 }
 
 static int subject_reschedule(Txn *tx, Subject *s, bool is_stranded)

@@ -57,9 +57,12 @@ static int candidate_add_if_plausible(const void *scanned, void *userdata)
         const CurrentResponse *row = scanned;
         CustomerScan *scan = userdata;
         arena_reset(scan->scratch);
-        if ((scan->count > 0 && scan->candidates[scan->count - 1] == row->case_number) ||
-            !(row->is_corrected || scan_matches_customer_id(scan, row->customer) ||
-              scan_matches_email(scan, row->email) || scan_matches_phone(scan, row->phone)))
+        const bool is_listed = scan->count > 0 && scan->candidates[scan->count - 1] == row->case_number;
+        if (is_listed)
+                return 0;
+        const bool may_match = row->is_corrected || scan_matches_customer_id(scan, row->customer) ||
+                               scan_matches_email(scan, row->email) || scan_matches_phone(scan, row->phone);
+        if (!may_match)
                 return 0;
         scan->candidates = arena_grow(scan->tx->arena, scan->candidates, scan->count, &scan->capacity, sizeof(int64_t));
         scan->candidates[scan->count++] = row->case_number;
@@ -82,19 +85,24 @@ static bool view_matches(const CustomerScan *scan, const Case *c, Response *view
 static int candidates_match(CustomerScan scan, Case *ret)
 {
         Txn *tx = scan.tx;
-        int matches = 0, r = 0;
-        for (size_t i = 0; i < scan.count && r >= 0 && matches < 2; i++) {
+        int matches = 0;
+        for (size_t i = 0; i < scan.count && matches < 2; i++) {
                 Case c;
                 Response view;
                 arena_reset(scan.scratch);
-                r = store_case_load(tx->store, scan.candidates[i], tx->arena, &c);
-                if (r < 0 || (r = case_view_load(tx, &c, scan.scratch, &view)) < 0 || !view_matches(&scan, &c, &view))
+                int r = store_case_load(tx->store, scan.candidates[i], tx->arena, &c);
+                if (r < 0)
+                        return r;
+                r = case_view_load(tx, &c, scan.scratch, &view);
+                if (r < 0)
+                        return r;
+                if (!view_matches(&scan, &c, &view))
                         continue;
                 if (matches == 0)
                         *ret = c;
                 matches += matches == 0 || !c.customer.data || !customer_equal(c.customer, ret->customer);
         }
-        return r < 0 ? r : matches;
+        return matches;
 }
 
 static int matching_customers_count(CustomerScan scan, WallTime closed_since, Case *ret)
@@ -186,11 +194,18 @@ int customer_match_response(Txn *tx, Response *response, Case *ret)
                 if (has_derived_id(tx, &tx->complaints.rows[i]))
                         (void)candidate_add_if_plausible(&tx->complaints.rows[i], &manual);
         Response view;
-        int r = candidates_match(manual, ret);
-        /* Scan all unclosed cases only after a complaint has matched. */
-        if (r == 1 && (r = case_view_load(tx, ret, scratch, &view)) >= 0)
-                r = response_may_be_from_complainant(&scan, &view)
-                            ? matching_customers_count(scan, WALL_NONE, &(Case){ 0 })
-                            : 0;
-        return r < 0 ? r : r == 1 ? 0 : -ENOENT;
+        int matches = candidates_match(manual, ret);
+        if (matches != 1)
+                return matches < 0 ? matches : -ENOENT;
+        const int r = case_view_load(tx, ret, scratch, &view);
+        if (r < 0)
+                return r;
+        if (!response_may_be_from_complainant(&scan, &view))
+                return -ENOENT;
+
+        /* Scan all unclosed cases only now that a complaint has matched: no other customer may match too. */
+        matches = matching_customers_count(scan, WALL_NONE, &(Case){ 0 });
+        if (matches < 0)
+                return matches;
+        return matches == 1 ? 0 : -ENOENT;
 }

@@ -53,12 +53,12 @@ static const char *single_line_check(Text *value, Arena *arena)
 static const char *value_check(ComplaintField field, Text *value, const Roster *roster, WallTime now, Arena *arena)
 {
         Severity severity;
-        if (field == COMPLAINT_NAME || field == COMPLAINT_PHONE || field == COMPLAINT_EMAIL) {
-                const ContactDetail detail = field == COMPLAINT_NAME    ? DETAIL_NAME
-                                             : field == COMPLAINT_PHONE ? DETAIL_PHONE
-                                                                        : DETAIL_EMAIL;
-                return detail_parse(detail, *value, arena, value);
-        }
+        if (field == COMPLAINT_NAME)
+                return detail_parse(DETAIL_NAME, *value, arena, value);
+        if (field == COMPLAINT_PHONE)
+                return detail_parse(DETAIL_PHONE, *value, arena, value);
+        if (field == COMPLAINT_EMAIL)
+                return detail_parse(DETAIL_EMAIL, *value, arena, value);
         if (field == COMPLAINT_COMMENT && value->len == 0)
                 return PHRASE("enter the complaint");
         if (field == COMPLAINT_COMMENT)
@@ -102,9 +102,11 @@ ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, 
 static bool would_mix_people(const StaffComplaint *complaint, Response *view)
 {
         const Text *values = complaint->values, name = response_text(view, FIELD_NAME);
-        return name.data && !person_names_agree(values[COMPLAINT_NAME], name, view->arena) &&
-               ((!values[COMPLAINT_PHONE].data && response_text(view, FIELD_PHONE).data) ||
-                (!values[COMPLAINT_EMAIL].data && response_text(view, FIELD_EMAIL).data));
+        if (!name.data || person_names_agree(values[COMPLAINT_NAME], name, view->arena))
+                return false;
+        if (!values[COMPLAINT_PHONE].data && response_text(view, FIELD_PHONE).data)
+                return true;
+        return !values[COMPLAINT_EMAIL].data && response_text(view, FIELD_EMAIL).data;
 }
 
 /* Returns a copy of the complaint that joins a case without correcting it. The contact details move into the

@@ -22,17 +22,24 @@ const char *outcome_warning(const Case *c, Outcome outcome)
                                          : NULL;
 }
 
+static const char *closing_warning_phrase(const Txn *tx, const Case *c, const CustomerHistory *h)
+{
+        if (customer_expects_appointment(tx, c))
+                return PHRASE("closing the case cancels the customer's appointment");
+        if (follow_up_appointment(c->follow_ups, tx->now))
+                return PHRASE("closing the case cancels the appointment; please tell the customer");
+        if (follow_up_last(c->follow_ups, FOLLOW_UP_REPLY))
+                return PHRASE("the customer is still waiting for a reply");
+        if (customer_contact_is_promised(h, c))
+                return PHRASE("we told the customer that someone would be in touch, and no one has tried yet");
+        return NULL;
+}
+
 int closing_warning(const Txn *tx, const Case *c, const char **ret)
 {
         CustomerHistory h = { 0 };
         const int r = c->informs_customer && c->state == CASE_OPEN ? customer_history_load(tx, c->number, &h) : 0;
-        *ret = customer_expects_appointment(tx, c) ? PHRASE("closing the case cancels the customer's appointment")
-               : follow_up_appointment(c->follow_ups, tx->now)
-                       ? PHRASE("closing the case cancels the appointment; please tell the customer")
-               : follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) ? PHRASE("the customer is still waiting for a reply")
-               : customer_contact_is_promised(&h, c)
-                       ? PHRASE("we told the customer that someone would be in touch, and no one has tried yet")
-                       : NULL;
+        *ret = closing_warning_phrase(tx, c, &h);
         return r;
 }
 
@@ -59,8 +66,9 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
                 event->kind == EVENT_COMMIT || event->kind == EVENT_REFER || event->kind == EVENT_RESCHEDULE;
         const bool is_claim =
                 sets_outcome ? outcome_claims_resolution(event->outcome) : sets_time && case_claims_resolution(c);
-        if (!is_claim || !s->policy->has_resolution || c->mode != MODE_LIVE || c->customer_view == CUSTOMER_CONFIRMS ||
-            s->doubt)
+        if (!is_claim || !s->policy->has_resolution || c->mode != MODE_LIVE)
+                return;
+        if (c->customer_view == CUSTOMER_CONFIRMS || s->doubt)
                 return;
         const Resolution *attempt = resolution_last(c->resolutions);
         const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
@@ -78,11 +86,15 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         EventRow *events = NULL;
-        int count = event->outcome == OUTCOME_UNREACHABLE ? subject_answer(tx, s) : 0;
-        if (count >= 0 && event->outcome == OUTCOME_UNREACHABLE)
+        int count = 0;
+        if (event->outcome == OUTCOME_UNREACHABLE) {
+                const int r = subject_answer(tx, s);
+                if (r < 0)
+                        return r;
                 count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
-        if (count < 0)
-                return count;
+                if (count < 0)
+                        return count;
+        }
 
         const int is_after_no =
                 act->kind == EVENT_CLOSE || act->kind == EVENT_AMEND ? rejection_awaits_contact(tx, &s->c) : 0;
@@ -113,11 +125,14 @@ int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return 0; /* The state machine refuses the event, and gives the reason. */
         if (act->omits_outcome)
                 must(outcome_parse(c->outcome, &event->outcome));
-        event->cause = !act->cause.data ? c->cause : text_trim(act->cause).len > 0 ? act->cause : TEXT_NONE;
+        event->cause = c->cause;
+        if (act->cause.data)
+                event->cause = text_trim(act->cause).len > 0 ? act->cause : TEXT_NONE;
         const bool keeps_amount =
                 !act->has_amount || (c->measure.amount.is_known && c->measure.amount.number == act->amount);
-        act->is_done = act->is_repeated = text_is(c->outcome, outcome_text(event->outcome)) && keeps_amount &&
-                                          text_equal(c->cause, event->cause) && text_trim(act->note).len == 0 &&
-                                          !case_outcome_is_questioned(c);
+        const bool changes_nothing =
+                text_is(c->outcome, outcome_text(event->outcome)) && keeps_amount && text_equal(c->cause, event->cause);
+        act->is_done = act->is_repeated =
+                changes_nothing && text_trim(act->note).len == 0 && !case_outcome_is_questioned(c);
         return act->is_done ? 0 : outcome_check(tx, s, act, event);
 }

@@ -32,8 +32,8 @@ static bool event_may_need_review(const CaseEvent *e)
                 return opens_case(e);
         if (e->kind == EVENT_CLOSE)
                 return e->outcome >= OUTCOME_LOST && e->outcome <= OUTCOME_UNREACHABLE;
-        return e->kind == EVENT_AMEND || e->kind == EVENT_DECLINE || e->leaves_unmarked ||
-               (e->kind == EVENT_REOPEN && !case_event_is_nobodys(e));
+        const bool is_reopened_by_staff = e->kind == EVENT_REOPEN && !case_event_is_nobodys(e);
+        return e->kind == EVENT_AMEND || e->kind == EVENT_DECLINE || e->leaves_unmarked || is_reopened_by_staff;
 }
 
 static PriorState prior_state(const EventRow *newest, int count, int index)
@@ -130,7 +130,7 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
 {
         const StepList managers = steps_without(ladder_tell_above(&s->scene, message, tx->arena), event->by);
         int r = 0;
-        for (size_t i = 0; i < managers.count && r >= 0; i++) {
+        for (size_t i = 0; i < managers.count; i++) {
                 const Step *manager = &managers.items[i];
                 const Delivery row = { .case_number = next->number,
                                        .epoch = next->epoch,
@@ -145,6 +145,8 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
                 about.note = manager_note_make(tx, s, event, reason, txn_recipient(tx, &row));
                 tx->batch->result.figures.rungs[message]++;
                 r = outbox_enqueue(tx, &about, next, &row);
+                if (r < 0)
+                        return r;
         }
         return r;
 }
@@ -156,18 +158,23 @@ static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text re
         Delivery *rows;
         const int count = store_deliveries(tx->store, &(DeliveryFilter){ next->number, .limit = DELIVERIES_MAX },
                                            tx->arena, &rows);
-        int r = MIN_OF(count, 0);
+        if (count < 0)
+                return count;
         bool knows_of_loss = false;
-        for (int i = 0; i < count && r >= 0; i++) {
+        for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
                 const bool is_affected = row->message == MESSAGE_LOST
                                                  ? row->sequence >= sequence && !case_is_lost(next)
                                                  : row->message == MESSAGE_OUTCOME_CHECK && row->sequence == sequence;
-                if (is_affected && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row))
-                        r = outbox_drop(tx, row, reason);
-                knows_of_loss |= is_affected && row->message == MESSAGE_LOST && row->state <= DELIVERY_ACCEPTED;
+                if (is_affected && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row)) {
+                        const int r = outbox_drop(tx, row, reason);
+                        if (r < 0)
+                                return r;
+                }
+                const bool is_or_will_be_sent = row->state == DELIVERY_PENDING || row->state == DELIVERY_ACCEPTED;
+                knows_of_loss |= is_affected && row->message == MESSAGE_LOST && is_or_will_be_sent;
         }
-        return r < 0 ? r : knows_of_loss;
+        return knows_of_loss;
 }
 
 /* Drops the notices about an undone action. If the manager has already been notified of a loss, sends them a
@@ -184,11 +191,21 @@ static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const 
 /* Drops the unsent notices about unmarked replies. They need no review once the customer's yes or no is recorded. */
 static int unmarked_notices_withdraw(Txn *tx, const Case *next, const EventRow *newest, int count)
 {
-        int r = 0;
-        for (int i = 0; i < count && r >= 0; i++)
-                if (newest[i].event.leaves_unmarked)
-                        r = notices_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"));
-        return MIN_OF(r, 0);
+        for (int i = 0; i < count; i++) {
+                if (!newest[i].event.leaves_unmarked)
+                        continue;
+                const int r = notices_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"));
+                if (r < 0)
+                        return r;
+        }
+        return 0;
+}
+
+/* Returns whether `previous` is a contact that the event's author recorded in the minute before the event. */
+static bool contact_is_saved_with(const CaseEvent *previous, const CaseEvent *event)
+{
+        return previous->kind == EVENT_CONTACT && text_equal(previous->by, event->by) &&
+               wall_since(event->at, previous->at).us < SPAN_MINUTE.us;
 }
 
 int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
@@ -200,10 +217,10 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
                 return undo_notify(tx, s, event, next);
         EventRow *newest = NULL;
         const bool is_verdict = event_confirms_or_rejects(event) && case_claims_resolution(&s->c);
-        const int count =
-                event_may_need_review(event) || is_verdict || (event_closes_as_recovered(event) && next->epoch > 1)
-                        ? store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest)
-                        : 0;
+        const bool may_reverse_loss = event_closes_as_recovered(event) && next->epoch > 1;
+        if (!event_may_need_review(event) && !is_verdict && !may_reverse_loss)
+                return 0;
+        const int count = store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest);
         if (count <= 0)
                 return count;
         int r = is_verdict ? unmarked_notices_withdraw(tx, next, newest, count) : 0;
@@ -211,8 +228,7 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         if (r < 0 || !reason)
                 return r;
         CaseEvent shown = *event; /* If a contact and a closing were saved together, the note is in the contact. */
-        if (!shown.note.data && count > 1 && newest[1].event.kind == EVENT_CONTACT &&
-            text_equal(newest[1].event.by, event->by) && wall_since(event->at, newest[1].event.at).us < SPAN_MINUTE.us)
+        if (!shown.note.data && count > 1 && contact_is_saved_with(&newest[1].event, event))
                 shown.note = newest[1].event.note;
         /* For an unmarked reply, show the customer's last message. */
         for (int i = count - 1; i > 0 && event->leaves_unmarked; i--)

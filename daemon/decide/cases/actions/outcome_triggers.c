@@ -110,8 +110,9 @@ static int outcome_review_reason_find(Txn *tx, const Case *c, const CaseEvent *e
                 *ret = PHRASE("The customer was recorded as lost, but %who% changed the outcome.");
                 return 1;
         }
-        if (is_closing && event->outcome == OUTCOME_LOST && event->has_amount && c->measure.value.is_known &&
-            event->amount * 10 < c->measure.value.number) {
+        const bool is_under_a_tenth =
+                event->has_amount && c->measure.value.is_known && event->amount * 10 < c->measure.value.number;
+        if (is_closing && event->outcome == OUTCOME_LOST && is_under_a_tenth) {
                 *ret = PHRASE("%who% recorded a loss of less than a tenth of the customer's value.");
                 return 1;
         }

@@ -137,8 +137,8 @@ static bool is_written_after(const CaseEvent *message, const CaseEvent *call)
 
 static bool is_unread(const Act *act, const EventRow *row)
 {
-        return act->unread_from > 0 && row->sequence >= act->unread_from && case_event_is_customers(&row->event) &&
-               (row->event.wants_answer || act->is_mark);
+        const bool was_not_shown = act->unread_from > 0 && row->sequence >= act->unread_from;
+        return was_not_shown && case_event_is_customers(&row->event) && (row->event.wants_answer || act->is_mark);
 }
 
 /* A reply, a dismissal or a mark covers everything that the customer has written, so its author must have seen all
@@ -237,16 +237,23 @@ static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *mess
         return MIN_OF(count, 0);
 }
 
-/* Suggesting a time is not a contact, because the customer still waits for the call. */
+/* Returns whether the customer has personally written a message. A suggested time does not count, because the customer
+ * then still waits for the call. */
+static bool act_is_customers_message(const Act *act)
+{
+        if (!act->is_customers || text_is(act->channel, CHANNEL_AUTOMATIC) ||
+            text_is(act->channel, CHANNEL_OTHER_SENDER))
+                return false;
+        return act->kind == EVENT_NOTE || (act->kind == EVENT_PREFER && !wall_is_set(act->due));
+}
+
 int replied_message_find(Txn *tx, const Subject *s, const Act *act, const CaseEvent **ret)
 {
+        if (!act_is_customers_message(act) || s->c.state != CASE_OPEN ||
+            !policy_counts_as_reached(s->policy, TEXT("customer-replied")))
+                return 0;
         EventRow *newest = NULL;
-        const bool is_reply = act->is_customers &&
-                              (act->kind == EVENT_NOTE || (act->kind == EVENT_PREFER && !wall_is_set(act->due))) &&
-                              !text_is(act->channel, CHANNEL_AUTOMATIC) &&
-                              !text_is(act->channel, CHANNEL_OTHER_SENDER) && s->c.state == CASE_OPEN &&
-                              policy_counts_as_reached(s->policy, TEXT("customer-replied"));
-        const int count = is_reply ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
+        const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
                 if (wall_before(e->at, s->c.submitted_at) ||
@@ -306,7 +313,8 @@ static const Delivery *undelivered_find(const CustomerHistory *h)
 {
         for (int i = h->row_count - 1; i >= 0; i--) {
                 const Delivery *row = &h->rows[i];
-                if (row->message == MESSAGE_CUSTOMER_MESSAGE && row->state >= DELIVERY_FAILED &&
+                const bool has_ended_unsent = row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED;
+                if (row->message == MESSAGE_CUSTOMER_MESSAGE && has_ended_unsent &&
                     !is_reported_undelivered(h->events, h->event_count - delivery_written_event(row)))
                         return row;
         }
@@ -337,11 +345,16 @@ int messages_undelivered_record(Txn *tx, Subject *s)
 {
         CustomerHistory h;
         int r = 0;
-        while (r >= 0 && !case_is_forgotten(&s->c) && (r = customer_history_load(tx, s->c.number, &h)) >= 0) {
+        while (!case_is_forgotten(&s->c)) {
+                r = customer_history_load(tx, s->c.number, &h);
+                if (r < 0)
+                        return r;
                 const Delivery *row = undelivered_find(&h);
                 if (!row)
                         break;
                 r = undelivered_record(tx, s, &h, row);
+                if (r < 0)
+                        return r;
         }
         return r;
 }
@@ -358,8 +371,9 @@ int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *even
         if (!ends && !begins)
                 return 0;
         int r = subject_answer(tx, s);
-        if (r >= 0)
-                r = customer_appointment_is_blocked(tx, s, &is_blocked);
+        if (r < 0)
+                return r;
+        r = customer_appointment_is_blocked(tx, s, &is_blocked);
         if (is_blocked)
                 act->customer_warning = APPOINTMENT_BLOCKED_WARNING;
         return r;

@@ -31,14 +31,19 @@ static StepList owner_note_steps(Txn *tx, const Subject *s)
         return tells;
 }
 
+static const char *rejection_phrase(bool is_mark, bool has_words)
+{
+        if (is_mark)
+                return has_words ? PHRASE("%who% marked the customer's message as “not resolved”: %what%")
+                                 : PHRASE("The customer told %who% that the problem is not resolved.");
+        return has_words ? PHRASE("The customer says the problem is not resolved: %what%")
+                         : PHRASE("The customer says the problem is not resolved.");
+}
+
 static void rejection_note_set(Subject *s, const CaseEvent *event, Text words)
 {
-        subject_say(s,
-                    event->is_mark && !words.data ? PHRASE("The customer told %who% that the problem is not resolved.")
-                    : event->is_mark ? PHRASE("%who% marked the customer's message as “not resolved”: %what%")
-                    : words.data     ? PHRASE("The customer says the problem is not resolved: %what%")
-                                     : PHRASE("The customer says the problem is not resolved."),
-                    event->is_mark ? event->by : TEXT_NONE, words);
+        subject_say(s, rejection_phrase(event->is_mark, words.data != NULL), event->is_mark ? event->by : TEXT_NONE,
+                    words);
 }
 
 static bool goes_to_team_channel(const Txn *tx, Text recipient, Message kind)
@@ -93,11 +98,16 @@ static int rejection_join_open_case(Txn *tx, const Subject *s, Text words, CaseE
 {
         Case found;
         Subject other;
-        int r = s->c.customer.data && s->policy->joins
-                        ? store_case_not_closed_of_customer(tx->store, s->c.source, s->c.customer, tx->arena, &found)
-                        : -ENOENT;
-        if (r < 0 || found.mode != MODE_LIVE || (r = subject_load(tx, found.number, true, &other)) < 0)
-                return r == -ENOENT ? 0 : MIN_OF(r, 0);
+        if (!s->c.customer.data || !s->policy->joins)
+                return 0;
+        int r = store_case_not_closed_of_customer(tx->store, s->c.source, s->c.customer, tx->arena, &found);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        if (found.mode != MODE_LIVE)
+                return 0;
+        r = subject_load(tx, found.number, true, &other);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
 
         CaseEvent joined = *event;
         CaseOutcome outcome;

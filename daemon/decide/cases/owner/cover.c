@@ -147,11 +147,18 @@ int follow_ups_cover(Txn *tx)
         const Staff staff = txn_staff(tx);
         Case *cases = NULL;
         const int count = store_work_with_follow_ups(tx->store, tx->arena, &cases);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
+        if (count < 0)
+                return count;
+        int r = 0;
+        for (int i = 0; i < count; i++) {
                 r = orphans_hand_over(tx, &cases[i]);
-                for (size_t j = 0; j < cases[i].follow_ups.count && r >= 0; j++)
+                if (r < 0)
+                        return r;
+                for (size_t j = 0; j < cases[i].follow_ups.count; j++) {
                         r = delegate_notify(tx, &staff, cases[i].number, &cases[i].follow_ups.items[j]);
+                        if (r < 0)
+                                return r;
+                }
         }
         return r;
 }

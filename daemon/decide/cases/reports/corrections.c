@@ -23,8 +23,9 @@ static Text response_id_hash(const Txn *tx, Text source, Text id)
 
 static bool is_same_cell(const ScoreCell *a, const ScoreCell *b)
 {
-        return a->day == b->day && text_equal(a->territory, b->territory) && text_equal(a->owner, b->owner) &&
-               text_equal(a->department, b->department) && text_equal(a->unit, b->unit) &&
+        if (a->day != b->day || !text_equal(a->territory, b->territory) || !text_equal(a->owner, b->owner))
+                return false;
+        return text_equal(a->department, b->department) && text_equal(a->unit, b->unit) &&
                text_equal(a->source, b->source);
 }
 
@@ -42,9 +43,9 @@ static ScoreCounts *cell_counts_find_or_add(ScoreList *changes, const ScoreCell 
  * cases/version.c. */
 static bool is_outdated(const ScoreVersion *counted, const ScoreVersion *next)
 {
-        return wall_before(next->record_at, counted->record_at) ||
-               (wall_is_set(next->given_at) && wall_before(next->given_at, counted->given_at)) ||
-               (counted->is_complete && next->is_partial);
+        const bool is_submitted_earlier = wall_is_set(next->given_at) && wall_before(next->given_at, counted->given_at);
+        const bool is_earlier_page = counted->is_complete && next->is_partial;
+        return wall_before(next->record_at, counted->record_at) || is_submitted_earlier || is_earlier_page;
 }
 
 /* Updates `counted` to the version `next`, and adds the differences in the histograms to `changes`. Scores that the
@@ -94,17 +95,20 @@ int corrections_store(Txn *tx)
 {
         const ScoreList *scores = &tx->batch->scores;
         ScoreList changes = { 0 };
-        int r = 0;
         if (scores->version_count == 0)
                 return 0;
-        for (size_t i = 0; i < scores->version_count && r >= 0; i++)
-                r = version_store(tx, &scores->versions[i], &changes);
-        if (r >= 0)
-                r = store_scores_add(tx->store, &changes);
+        for (size_t i = 0; i < scores->version_count; i++) {
+                const int r = version_store(tx, &scores->versions[i], &changes);
+                if (r < 0)
+                        return r;
+        }
+        const int r = store_scores_add(tx->store, &changes);
+        if (r < 0)
+                return r;
         /* Expire by the records' time, since the unread rest of a backlog may still hold edits. */
         const WallTime read_to = wall_earlier(txn_trusted_now(tx), scores->versions[0].record_at);
         const WallTime expired = wall_sub(read_to, span_times(SPAN_DAY, DUPLICATE_DAYS));
-        return r < 0 ? r : store_score_versions_expire(tx->store, expired, scores->version_count + EXPIRED_MIN);
+        return store_score_versions_expire(tx->store, expired, scores->version_count + EXPIRED_MIN);
 }
 
 void corrections_prefetch(Txn *tx)
