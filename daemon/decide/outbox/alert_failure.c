@@ -4,7 +4,7 @@
 #include "store/outbox.h"
 
 enum {
-        DELIVERIES_MAX = 512 /* the newest of one case */
+        DELIVERIES_MAX = 512 /* how many of a case's newest deliveries are searched */
 };
 
 static int deliveries_load(const Txn *tx, int64_t case_number, Delivery **ret)
@@ -27,7 +27,8 @@ int alert_failure_notify(Txn *tx, const Subject *s, CaseEvent *event)
         return MIN_OF(count, 0);
 }
 
-/* The notice, or the list that carries it, has met a failure, and no other channel remains to be asked. */
+/* Returns whether the notice, or the list that carries it, has already failed once and has no further channel to
+ * try. */
 static bool is_stuck(const Txn *tx, const Delivery *notice)
 {
         Delivery carrier = *notice;

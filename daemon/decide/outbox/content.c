@@ -14,7 +14,8 @@ enum {
         MERGED_NOTES_BYTES = 2000
 };
 
-/* Nobody is their own helper. */
+/* Returns the name of the owner's manager. For an owner who is their own manager, it names whoever a request for
+ * help would go to. */
 static Text manager_name(const Txn *tx, const LadderScene *scene)
 {
         const Person *manager =
@@ -42,7 +43,8 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         /* A survey's alert has the latest value already. If the lookup fails, the message shows the case's own. */
         if (c->state == CASE_CLOSED || source_is_manual(c->source))
                 (void)!case_value_resolve(tx->store, tx->config, copy);
-        *policy = *s->policy; /* an old policy's texts live as long as the turn, a current one's as the Config */
+        /* An archived policy's strings live as long as the session, and a current one's as long as the Config. */
+        *policy = *s->policy;
         about->c = copy;
         about->policy = policy;
         about->credit = s->credit;
@@ -56,7 +58,8 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
                 about->next_at = ladder_pause_end(&s->scene);
 }
 
-/* See team_message_is_duplicate(). The news that a colleague has taken the case is for the group that had it. */
+/* Lists the members of the owning group for whom a team channel gets this one message: see
+ * team_message_is_duplicate(). If a colleague has claimed the case, the group is the one that had it before. */
 static void about_add_peers(const Txn *tx, const Subject *s, const Delivery *row, About *about)
 {
         const Case *c = about->c;
@@ -77,9 +80,9 @@ static void about_add_peers(const Txn *tx, const Subject *s, const Delivery *row
         }
 }
 
-/* A message to operators has no case, nor has a list: its id follows from what is said and when, never from a row's
- * number, which a restored backup would use again. A list that has grown since its last try is another message: a
- * receiver that knows the first must not pass over it. */
+/* Returns the message's stable ID. Without a case, as for a list or a notice to operators, the ID is derived from
+ * the content and the time, never from the row number, which a restored backup would reuse. A list that has grown
+ * since its last attempt gets a new ID, so that a receiver does not discard it as a duplicate. */
 static CaseId id_of_row(const Delivery *row, const About *about)
 {
         CaseId said =
@@ -93,7 +96,8 @@ static CaseId id_of_row(const Delivery *row, const About *about)
                               row->recipient, row->channel);
 }
 
-/* The case is found by it, and whose answer it is. */
+/* Returns the signed reply address or button token, which identifies the case and the person who replies; absent if
+ * the message takes no reply. */
 static Text reply_address(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
 {
         bool has_buttons = about->channel->has_buttons;
@@ -108,11 +112,13 @@ static Text reply_address(const Txn *tx, const Delivery *row, const About *about
         if (!has_buttons)
                 return link_address(session_reply_key(tx->session), tx->config->inbox.address, &link, memory);
         Text token = link_button(session_reply_key(tx->session), &link, memory);
-        bool knows_reader = about->channel->driver->replies == REPLIES_BY_POLLING; /* and has no room for their id */
+        /* Such a channel identifies the reader itself, and has no room for their ID. */
+        bool knows_reader = about->channel->driver->replies == REPLIES_BY_POLLING;
         return knows_reader ? token : arena_join(memory, token, TEXT("@"), link.key);
 }
 
-/* The note is stored as one sentence that ends with the quotation, or with a commitment and the quotation in brackets. */
+/* Returns the delivery's note with its quotation replaced by a placeholder. A stored note is one sentence that ends
+ * with the quotation, or with a commitment followed by the quotation in parentheses. */
 static Text note_without_text(const Delivery *d, Text quoted, bool is_team)
 {
         const Text note = d->note, reason = arena_join(d->memory, TEXT("("), quoted, TEXT(")"));
@@ -149,13 +155,13 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
         }
         if (is_team)
                 return;
-        const FollowUpList work = about->c->follow_ups; /* the message's own copy */
+        const FollowUpList work = about->c->follow_ups; /* This is the message's own copy, so it may be changed. */
         for (size_t i = 0; i < work.count && quoting == QUOTING_NONE; i++)
                 if (work.items[i].what.data)
                         work.items[i].what =
                                 text_from(phrase(delivery_language(d), PHRASE("(The text is not shown here.)")));
         about->is_restricted =
-                d->message != MESSAGE_CLAIMED; /* whose webhook may need the customer's ID to close a task */
+                d->message != MESSAGE_CLAIMED; /* A claim's webhook may need the customer's ID to close a task. */
         about->occasion = (Occasion){ .author = occasion->author,
                                       .back_at = occasion->back_at,
                                       .substitute = occasion->substitute };
@@ -196,7 +202,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                                      memory);
         if ((s->list || row->message == MESSAGE_REVIEW) && about->reader && about->channel->driver->is_mail &&
             tx->config->inbox.address.data)
-                about->reply_to = link_address(/* only for bounces */
+                about->reply_to = link_address(/* This address only identifies bounces. */
                                                session_reply_key(tx->session), tx->config->inbox.address,
                                                &(Link){ 0, (int32_t)row->row, .key = person_key(about->reader),
                                                         .id = link_id(row->due_at, person_key(about->reader)) },
@@ -264,7 +270,7 @@ void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         Delivery *d = outbox_prepare(tx, s, c, row);
         Arena *memory = arena_ref(s->memory);
-        (void)config_ref(tx->config); /* both are given back by delivery_free() */
+        (void)config_ref(tx->config); /* delivery_free() releases both references. */
         tx->batch->result.delivery_count++;
         tx->batch->result.delivery_bytes += arena_weigh(memory);
         d->bytes = arena_bytes(memory);

@@ -1,4 +1,5 @@
-/* forward.c - carries out the decisions of recipient.c. A message for somebody else is a new delivery (S4). */
+/* forward.c - carries out the decisions of recipient.c. A message that is forwarded becomes a new delivery
+ * (guarantee S4). */
 #include "case/delivery_key.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -9,10 +10,12 @@
 #include "store/outbox.h"
 
 enum {
-        ROWS_MAX = 256 /* the newest of a case; for older ones, the delivery's key prevents a duplicate */
+        /* How many of a case's newest rows are searched. For older ones, the delivery's key prevents a duplicate. */
+        ROWS_MAX = 256
 };
 
-/* Nobody gets a message twice. One that returns to an earlier recipient takes its old row, which has the same key. */
+/* Queues a forwarded copy, unless its recipient has or will get the message already. A message that returns to an
+ * earlier recipient reuses its dropped row, which has the same key. */
 static int copy_enqueue(Txn *tx, Delivery *copy)
 {
         Delivery *rows = NULL, *dropped = NULL, *fallback = NULL;
@@ -24,7 +27,8 @@ static int copy_enqueue(Txn *tx, Delivery *copy)
                         continue;
                 if (rows[i].state <= DELIVERY_ACCEPTED)
                         return 0;
-                if (channel && text_equal(rows[i].channel, channel->name)) /* if that has failed, its fallback counts */
+                /* If this channel has failed, reuse the fallback channel's row. */
+                if (channel && text_equal(rows[i].channel, channel->name))
                         dropped = rows[i].state == DELIVERY_DROPPED ? &rows[i] : fallback;
                 else if (rows[i].state == DELIVERY_DROPPED)
                         fallback = &rows[i];
@@ -37,7 +41,7 @@ static int copy_enqueue(Txn *tx, Delivery *copy)
         return outbox_entry_release(tx, dropped, HOLD_UNASKED) ?: outbox_postpone(tx, dropped, at);
 }
 
-/* Whoever takes over a role is not notified of their own action. */
+/* Queues the decision's copies. Somebody who takes over a role gets no copy about their own action. */
 static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decision)
 {
         EventRow *cause = NULL;
@@ -58,7 +62,7 @@ static int decision_apply(Txn *tx, const Subject *s, Delivery *row, const Addres
         int r;
         if (decision->handling == HANDLING_SEND)
                 return 0;
-        if (s->c.is_held) /* its steps may be waiting for this message */
+        if (s->c.is_held) /* The case's escalation may be waiting for this message. */
                 txn_wake_case(tx, s->c.number);
         if (decision->handling == HANDLING_WAIT) {
                 row->detail = decision->reason;
@@ -116,7 +120,7 @@ int outbox_forward_failed(Txn *tx, const Delivery *row)
         for (int i = 0; i < count && r >= 0; i++) {
                 Delivery *line = &entries[i];
                 if (delivery_is_to_assignee(line) || daily_summary_section(line) >= SUMMARY_TOO_OLD)
-                        continue; /* it goes into the next summary */
+                        continue; /* The line goes into the next summary. */
                 line->detail = TEXT("its summary was rejected");
                 delivery_end(line, DELIVERY_FAILED, tx->now);
                 r = store_delivery_save(tx->store, line) ?: failure_forward(tx, line);
@@ -145,7 +149,8 @@ int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
                         r = outbox_drop(tx, row, row->detail.data ? row->detail : text_from(reason));
                 } else if (has_new_owner) {
                         const Addressing decision = recipient_decide(tx, &now, row, tx->now);
-                        for (size_t j = 0; j < decision.copy_count; j++) /* too late for this morning's summary */
+                        /* A copy is too late for this morning's summary. */
+                        for (size_t j = 0; j < decision.copy_count; j++)
                                 decision.copies[j].due_at = wall_later(decision.copies[j].due_at, tx->now);
                         r = decision.has_role_moved ? decision_apply(tx, &now, row, &decision) : 0;
                 }

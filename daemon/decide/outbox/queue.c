@@ -22,8 +22,9 @@ typedef struct Queueing {
         const Case *c;    /* The case after the event; NULL if the message is about a promoter or a review. */
         Delivery row;
         const Channel *channel;
-        ListKind list_kind; /* The kind of grouped notification that it would join. */
-        bool is_diverted;   /* It is not going to be sent as addressed. dispatch_row() forwards or drops it later. */
+        ListKind list_kind; /* The kind of grouped notification that the message would join. */
+        /* It will not go to the recipient that it names. dispatch_row() forwards or drops it later. */
+        bool is_diverted;
 } Queueing;
 
 /* ---- prepare ----------------------------------------------------------------------------------------------------- */
@@ -123,7 +124,8 @@ static const Channel *best_channel(const Txn *tx, const Queueing *q)
         if (!first || !first->driver->has_incidents)
                 return first;
 
-        /* A pager is for calls that are needed. Other news takes the recipient's next channel, if there is one. */
+        /* A pager is only for cases that need a call. Other updates take the recipient's next channel, if there is
+         * one. */
         if (!is_postscript(q->row.message) || q->c->state == CASE_OPEN)
                 return first;
         const Channel *next =
@@ -176,7 +178,8 @@ static void queue_set_time(Txn *tx, Queueing *q)
 
 /* ---- group ------------------------------------------------------------------------------------------------------- */
 
-/* Looks ahead to the moment at which the message leaves: will it still go to the person whom it names? */
+/* Returns whether the message will be forwarded, postponed or dropped when its time comes, instead of going to the
+ * person whom it names. */
 static bool will_be_diverted(Txn *tx, const Queueing *q)
 {
         const Delivery *row = &q->row;

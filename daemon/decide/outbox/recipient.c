@@ -34,7 +34,7 @@ static const char *work_drop_reason(const Txn *tx, const FollowUp *work, const D
                                                                                       : NULL;
 }
 
-/* A later alert shows the response that a postscript is about. */
+/* Returns whether a later alert shows the response that this update is about, which makes the update redundant. */
 static bool is_in_later_alert(const Case *c, const Delivery *row)
 {
         return c->state == CASE_OPEN && row->epoch != c->epoch &&
@@ -85,13 +85,13 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
 /* ---- 2. Who has the role now? ------------------------------------------------------------------------------------ */
 
 typedef struct KindRule {
-        Handling if_role_moved; /* HANDLING_SEND: it is for the person whom it names */
+        Handling if_role_moved; /* HANDLING_SEND: the message is for the named person, not for a role. */
         Handling if_away;
 } KindRule;
 
 #define WORK HANDLING_FORWARD, HANDLING_FORWARD
 #define NEWS HANDLING_SEND, HANDLING_DROP
-#define HAND_OVER HANDLING_DROP, HANDLING_FORWARD /* the new assignee has had a hand-over of their own */
+#define HAND_OVER HANDLING_DROP, HANDLING_FORWARD /* The new assignee gets a hand-over message of their own. */
 
 /* Kinds without a row, such as receipts and sign-in links, never go to anybody else. */
 /* clang-format off */
@@ -142,7 +142,7 @@ static bool is_for_superior(RecipientKind why)
 Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work)
 {
         bool is_owners = !work || work->kind == FOLLOW_UP_OUTCOME || work->kind == FOLLOW_UP_RESOLUTION;
-        if (work && work->kind == FOLLOW_UP_REPLY) { /* it returns to an owner who is back */
+        if (work && work->kind == FOLLOW_UP_REPLY) { /* A reply is the owner's job again once they are back. */
                 const Staff staff = txn_staff(tx);
                 is_owners = staff_is_free(&staff, roster_party(staff.roster, s->c.owner, tx->now));
         }
@@ -151,7 +151,8 @@ Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work)
         return party_is_somebody(party) ? party : owner_successor(tx, s);
 }
 
-/* Whom the escalation step names today, except those whose own copy is still to be decided. */
+/* Returns whom the message's escalation step names today, except those for whom the case still has that step
+ * pending. */
 static StepList step_recipients(const LadderScene *scene, const Case *c, const Delivery *row, Arena *arena)
 {
         StepList plan = ladder_plan(scene, arena), found = { plan.items, 0 };
@@ -167,7 +168,8 @@ static StepList step_recipients(const LadderScene *scene, const Case *c, const D
         return found;
 }
 
-/* False: `meant` still has the message's role, or the message is for them by name. Otherwise *ret has the role. */
+/* Returns whether the role that the message is for has passed from `meant` to others, and if so sets *ret to them.
+ * Returns false for a message that is for `meant` personally. */
 static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList *ret)
 {
         if (RULES[row->message].if_role_moved == HANDLING_SEND)
@@ -217,7 +219,8 @@ CoverWhy recipient_cover(const Txn *tx, Text person, WallTime at)
         return outbox_first_channel(tx, &(Delivery){ .recipient = person }) ? COVER_NONE : COVER_UNREACHABLE;
 }
 
-/* Somebody whom all their channels reject counts as absent, so that there is only one chain of substitutes. */
+/* Adds a brief absence of the person to `staff`. Somebody with no working channel is treated as absent, so that the
+ * usual chain of substitutes applies. */
 static void absence_assume(Staff *staff, Text person, Arena *arena)
 {
         AbsenceList all = { 0 };
@@ -228,7 +231,8 @@ static void absence_assume(Staff *staff, Text person, Arena *arena)
         staff->absences = all;
 }
 
-/* Whether this message for a superior has failed on all the person's channels, although none of them is disabled. */
+/* Returns whether this message for a superior has failed on all the person's channels, although none of them is
+ * disabled. */
 static bool was_rejected(const Txn *tx, const Delivery *row, Text person)
 {
         if (!row || row->case_number == 0 || delivery_is_to_assignee(row) ||
@@ -262,7 +266,7 @@ Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text exclu
         }
 }
 
-/* The members of a party who can get messages, each with their next working time. */
+/* Returns the party's members who can get messages, each with their next working time. */
 static StepList members_present(Txn *tx, Party party, WallTime at)
 {
         const LadderScene scene = { .roster = &tx->config->roster, .owner = party, .now = at };
@@ -298,13 +302,13 @@ TextList recipient_operators(Txn *tx)
         return all;
 }
 
-/* What becomes of a message whose recipient cannot get it. */
+/* Returns how to handle a message whose recipient cannot get it, for the reason `cover`. */
 static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
 {
         const Handling if_away = RULES[row->message].if_away;
-        if (row->message == MESSAGE_OPERATOR && cover != COVER_AWAY) /* a delegate has a copy of their own */
+        if (row->message == MESSAGE_OPERATOR && cover != COVER_AWAY) /* A delegate already has their own copy. */
                 return is_operator(tx, row->recipient) ? HANDLING_FORWARD : HANDLING_DROP;
-        if (cover == COVER_LEFT) /* if they had a role, it has moved */
+        if (cover == COVER_LEFT) /* Any role of theirs has been forwarded already. */
                 return txn_recipient(tx, row) ? HANDLING_SEND : HANDLING_DROP;
         /* The case of an owner who cannot be alerted escalates instead (L3). */
         const bool is_owners_step = row->why == RECIPIENT_OWNER && delivery_is_of_step(row);
@@ -338,11 +342,12 @@ static Addressing forward_to(Txn *tx, const Subject *s, const Delivery *row, Ste
                 copy->why = instead_of.data ? row->why : readers.items[i].why;
                 copy->instead_of = instead_of;
                 const ListKind kind = outbox_list_kind(tx, s, subject_case(s), copy);
-                if (kind == LIST_OF_SUMMARY) /* it still makes this morning's */
+                if (kind == LIST_OF_SUMMARY) /* The copy is still in time for this morning's summary. */
                         copy->due_at = wall_earlier(row->due_at, tx->now);
                 else if (list_is_of_morning(kind)) /* today's list may just have left */
                         copy->due_at = list_morning(kind, txn_recipient(tx, copy), wall_add(at, SPAN_SECOND));
-                else if (subject_case(s) && !is_postscript(row->message)) /* which a silence may hold */
+                /* A postscript keeps its time, since a silence may hold it. */
+                else if (subject_case(s) && !is_postscript(row->message))
                         copy->due_at = recipient_available_at(tx, copy, s->policy, at);
         }
         return decision;
@@ -374,7 +379,7 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
                        : (DayOffCover){ .at = WALL_NEVER };
 }
 
-/* Without a substitute, the message goes to the absent person all the same. */
+/* Addresses the message to the substitute of `meant`. If there is none, it goes to the absent person anyway. */
 static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, CoverWhy cover,
                                      WallTime at)
 {
@@ -397,7 +402,8 @@ static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *
         return stays ? (Addressing){ HANDLING_SEND } : forward_to(tx, s, row, readers, meant, at);
 }
 
-/* The role has passed to somebody for whom the recipient substitutes, so the message would only come back. */
+/* Returns whether the role has passed to somebody for whom the current recipient substitutes, so that a forwarded
+ * message would only come back. */
 static bool comes_back(Txn *tx, const Subject *s, const Delivery *row, const Addressing *decision, WallTime at)
 {
         for (size_t i = 0; i < decision->copy_count; i++) {
@@ -435,7 +441,8 @@ static void reason_set(const Txn *tx, Text cause, Addressing *decision)
                                               decision->copies[i].recipient);
 }
 
-/* The role has passed from `meant` to the successors. They get the message, unless its kind is not passed on. */
+/* Addresses a message whose role has passed from `meant` to the successors. They get the message, unless its kind is
+ * not forwarded. */
 static Addressing successor_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList successors,
                                     WallTime at)
 {
@@ -450,8 +457,8 @@ static Addressing successor_address(Txn *tx, const Subject *s, const Delivery *r
         return decision;
 }
 
-/* The message is still for `meant`. It goes to their delegate on a day off, to a substitute while they cannot get it, and
- * otherwise to them. */
+/* Addresses a message that is still for `meant`. It goes to their delegate on a day off, to a substitute while they
+ * cannot get it, and otherwise to them. */
 static Addressing person_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
         const DayOffCover day_off = recipient_day_off_cover(tx, s, row, meant, at);
@@ -483,8 +490,8 @@ static bool has_fixed_recipient(const Txn *tx, const Delivery *row)
         return is_system(row) || is_for_customer(row->message) || edits_sent_message;
 }
 
-/* A substitute's copy is looked at again only when it leaves. Two people's summaries leave at different times, so looking
- * ahead could pass it to and fro. */
+/* Returns whether this is a substitute's copy that is not due yet. Such a copy is readdressed only when it is sent.
+ * Two people's summaries leave at different times, so deciding earlier could pass it back and forth. */
 static bool is_waiting_copy(const Txn *tx, const Delivery *row, WallTime at)
 {
         return row->instead_of.data && wall_before(tx->now, at) && txn_recipient(tx, row);
@@ -511,7 +518,8 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
 
 static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
-        /* The configuration has named them, or it is about their own reply or task. */
+        /* A recipient whom the configuration names may read everything, and so may one whose own reply or task it is
+         * about. */
         const bool is_step =
                 delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
         if (is_system(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
@@ -534,7 +542,8 @@ static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, co
                        : QUOTING_NONE;
 }
 
-/* A list is as private as its entries, and a colleague's request for help is a note. */
+/* Returns the kind of message by which the channel is chosen. A list is as private as its entries, and a colleague's
+ * request for help counts as a note. */
 static Message channel_kind(const Delivery *row)
 {
         const ListKind list = row->message == MESSAGE_LIST ? list_kind(row, NULL) : LIST_KIND_MAX;
@@ -543,8 +552,9 @@ static Message channel_kind(const Delivery *row)
         return list == LIST_OF_REVIEWS ? MESSAGE_REVIEW : row->message;
 }
 
-/* A team channel gets a customer's message only for lack of a private one. Reminders, escalations and hand-overs go to the
- * team by choice, so they never bring it. Other kinds try the private channels first, unless they leave as part of a list. */
+/* Returns whether the message takes a team channel only because no private one works. Only then may it show the
+ * customer's message. Reminders, escalations and hand-overs go to a team channel by choice. Other kinds try the
+ * private channels first, unless they are part of a list. */
 static bool team_is_last_resort(const Txn *tx, const Delivery *row)
 {
         const bool prefers_private = !message_has(channel_kind(row), KIND_FOR_TEAMS);
@@ -571,8 +581,8 @@ static bool channel_takes(const Channel *channel, Message kind)
                (kind != MESSAGE_DIGEST || channel->driver->takes_digests);
 }
 
-/* The usable channel that follows `after`, or the first if `after` is not the recipient's. The order is that of
- * people.csv, but team channels come last for the kinds that are not meant for them. */
+/* Returns the recipient's next usable channel after `after`, or their first if `after` is not theirs. The order is
+ * that of people.csv, but team channels come last for the kinds that are not meant for them. */
 static const Channel *channel_after(const Txn *tx, const Delivery *row, Text after)
 {
         const Person *reader = txn_recipient(tx, row);
@@ -610,7 +620,8 @@ const Channel *outbox_private_channel(const Txn *tx, Text person)
         return outbox_first_channel(tx, &(Delivery){ .recipient = person, .message = MESSAGE_REVIEW });
 }
 
-/* The channel may have been removed from the recipient's row in people.csv, or have become a team channel. */
+/* Returns whether the message's channel no longer suits it: it was removed from the recipient's row in people.csv,
+ * or has become a team channel. */
 static bool has_wrong_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);

@@ -24,7 +24,7 @@
 #include "store/quotations.h"
 #include "txn/scheduler.h"
 
-/* What waits for a broken channel looks at its patience, and at its end, at least so often. */
+/* A message that waits for a broken channel is checked at least this often for a fallback, or for giving up. */
 static const Span PUT_OFF = { INT64_C(1800) * 1000000 };
 
 static bool is_mail(const Txn *tx, Text channel)
@@ -58,7 +58,8 @@ static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
         return channel_problem_begin(tx, key, false);
 }
 
-/* So do the entries of a list. And what was too old has no ladder: it is on the next list if nobody has heard of it. */
+/* Passes a delivery's result on to whatever waits for it: the case's escalation, or a list's entries. A failed
+ * notice of a case that was too old to alert goes on the next list, because no escalation makes up for it. */
 static int fate_pass_on(Txn *tx, Delivery *row)
 {
         outbox_wake_escalation(tx, row);
@@ -68,7 +69,7 @@ static int fate_pass_on(Txn *tx, Delivery *row)
         return row->message == MESSAGE_LIST ? outbox_sweep_request(tx, row, DELIVERY_PENDING) : 0;
 }
 
-/* The same message on the person's next channel. */
+/* Queues a copy of the message on the recipient's next channel, if there is one. */
 static int fall_over(Txn *tx, Delivery *row)
 {
         const Channel *next = outbox_next_channel(tx, row);
@@ -84,13 +85,14 @@ static int fall_over(Txn *tx, Delivery *row)
         other.attempts = other.fate.code = 0;
         other.detail = TEXT_NONE;
         other.fell_over = false;
-        if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* that channel has a gate of its own */
+        if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* The next channel has its own rate limit. */
                 other.hold = HOLD_UNASKED;
         channels_expect(tx->channels, other.channel, tx->now);
         return MIN_OF(store_delivery_add(tx->store, &other), 0);
 }
 
-/* Also a change that cannot be made: its message was deleted, or is too old. Nobody misses it. */
+/* Drops a pending delivery without reporting it. This is also used for an edit that cannot be made because its chat
+ * message was deleted or is too old. */
 static int result_withdrawn(Txn *tx, Delivery *row)
 {
         if (row->state != DELIVERY_PENDING)
@@ -99,7 +101,8 @@ static int result_withdrawn(Txn *tx, Delivery *row)
         return store_delivery_save(tx->store, row);
 }
 
-/* A team link shows only those messages of the customer that its channel was sent. */
+/* Records that the channel was sent a quotation of the customer's message, because a team link shows only such
+ * messages. */
 static int quotation_record(Txn *tx, const Delivery *sent)
 {
         const Occasion *occasion = &sent->about->occasion;
@@ -154,14 +157,15 @@ static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
         return r;
 }
 
-/* For what is kept beside the case, and is not erased with it: a mail server's or CRM's own words may quote the message. */
+/* Returns an error text that is safe to store outside the case, where no erasure reaches it. It avoids a mail
+ * server's or a CRM's own words, which may quote the message. */
 static Text trouble_words(const Txn *tx, const Delivery *row)
 {
         if (row->fate.detail[0])
                 return text_from(row->fate.detail);
         if (row->message == MESSAGE_SYNC && row->fate.code > 0)
                 return arena_textf(tx->arena, "HTTP %d", row->fate.code);
-        bool is_of_login = row->fate.code / 10 == 53; /* it has not seen the message then */
+        bool is_of_login = row->fate.code / 10 == 53; /* The server has not seen the message if the login failed. */
         bool is_quoted = row->fate.code >= 400 && !is_of_login && is_mail(tx, row->channel);
         return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
 }
@@ -200,13 +204,15 @@ static int result_gone(Txn *tx, Delivery *row, bool has_ended)
         return outbox_fail(tx, row, false, has_ended);
 }
 
-/* An expired credential or an exhausted quota: waiting for the channel is pointless. */
+/* Returns whether an expired credential or an exhausted quota blocks the channel, so that waiting for it is
+ * pointless. */
 static bool is_blocked(const Txn *tx, const Delivery *row)
 {
         return row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
 }
 
-/* Patience is at its end: the next channel is asked as well, while this one goes on being tried. */
+/* Handles a message that has waited for the channel's `patience`, or cannot wait. It queues a copy on the next
+ * channel and reports the problem, while this channel is still retried. */
 static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
 {
         Text words = trouble_words(tx, row);
@@ -223,10 +229,11 @@ static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
         return r < 0 ? r : fate_pass_on(tx, row);
 }
 
-/* It stays pending: until its delay is over, but not longer than until the next channel is due. */
+/* Schedules the next attempt after `delay`, but no later than when the fallback channel is due. Starts the fallback
+ * if it is due now. */
 static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is_of_target, Span delay)
 {
-        row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* not by a clock that ran ahead */
+        row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* A clock that was ahead may have set it. */
         Span tried = wall_since(tx->now, row->first_tried_at);
         bool is_urgent = is_blocked(tx, row) || (row->fate.is_rejection && outbox_next_channel(tx, row));
         bool loses_patience = (tried.us >= channel->patience.us || is_urgent) && !row->fell_over;
@@ -239,10 +246,13 @@ static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is
 }
 
 enum {
-        OPERATOR_DAYS = 30 /* operators get each message only once, so it outlasts an outage of their own channel */
+        /* How long a notice to operators is retried. They get each only once, so it must outlast an outage of their
+         * channel. */
+        OPERATOR_DAYS = 30
 };
 
-/* How long it may still be tried. A clock in doubt ends nothing, one that ran ahead counts from now. */
+/* Returns how long the message may still be retried. No time runs out while the clock is in doubt. A first attempt
+ * in the future, from a clock that was ahead, is moved to now. */
 static Span time_left(const Txn *tx, Delivery *row, const Channel *channel)
 {
         row->first_tried_at = wall_earlier(row->first_tried_at, tx->now);
@@ -298,7 +308,7 @@ static int result_deferred(Txn *tx, const Delivery *sent)
         return delivery_defer(tx, &row, false, retry_delay_in_backlog(waited, delivery_chance(sent)));
 }
 
-/* It was dropped while it was with a transport, or there is nothing more to say. */
+/* A delivery has ended if it was dropped while it was being sent, or if its case has made it obsolete. */
 int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
 {
         Case c;
@@ -311,7 +321,8 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
         return r == -ENOENT ? 0 : r;
 }
 
-/* The receiver has said who is at fault. Operators hear of it only through customer_health.h. */
+/* Handles a rejected message to a customer when the receiver has said who is at fault. Operators hear of it only
+ * through customer_health.h. */
 static int customer_message_refused(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         int r = customer_health_refused(tx, row, TEXT_NONE, false);
@@ -325,8 +336,8 @@ static int customer_message_refused(Txn *tx, Delivery *row, const Channel *chann
         return r < 0 ? r : store_delivery_save(tx->store, row);
 }
 
-/* A gateway cannot recognise a repeat, and each one is another SMS. Only the first try is repeated if it may have arrived,
- * so at most two arrive. */
+/* Returns whether a message to a customer may have arrived, and has been repeated once already. A gateway cannot
+ * recognise a repeat and sends another SMS for each, so this limits the customer to two. */
 static bool must_not_be_repeated(const Delivery *row)
 {
         const Fate *fate = &row->fate;
@@ -334,7 +345,8 @@ static bool must_not_be_repeated(const Delivery *row)
                (fate->is_unknown || fate->code == 504) && (row->attempts > 1 || fate->was_repeated);
 }
 
-/* It is dropped, not failed, so that `retry` does not repeat it either. */
+/* Stops retrying a message that may have arrived. It is dropped, not failed, so that `closedloopctl retry` does not
+ * repeat it either. */
 static int repeats_end(Txn *tx, Delivery *row)
 {
         const int r = outbox_drop(tx, row, arena_join(tx->arena, row->detail, TEXT(CUSTOMER_UNSURE)));
@@ -353,13 +365,15 @@ static int result_refused(Txn *tx, Delivery *row, const Channel *channel)
                 return repeats_end(tx, row);
         if (row->fate.kind == FATE_TEMPORARY)
                 return result_temporary(tx, row, channel, has_ended);
-        if (is_for_customer(row->message) && row->fate.kind == FATE_GONE) /* HTTP 410 is about the gateway */
+        /* HTTP 410 concerns the gateway, not the customer's address. */
+        if (is_for_customer(row->message) && row->fate.kind == FATE_GONE)
                 return outbox_fail(tx, row, true, true);
         return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended)
                                            : outbox_fail(tx, row, row->fate.is_of_target, has_ended);
 }
 
-/* What the loop has learnt from it already: who is told, what a restart has to know, and what may go out again. */
+/* Applies what the result says about the channel's health, which the event loop has already worked out. It stores an
+ * outage or a pause for restarts, wakes waiting messages after a recovery, and ends the channel's problems. */
 static int result_news(Txn *tx, const Delivery *sent)
 {
         HealthNews news = sent->fate.health;
@@ -371,7 +385,8 @@ static int result_news(Txn *tx, const Delivery *sent)
         return news == HEALTH_HOST_WORKS || sent->fate.kind == FATE_ACCEPTED ? trouble_over(tx, sent, news) : 0;
 }
 
-/* One that is accepted at once is as it was sent; of others the store may know more. */
+/* Builds the delivery's row with the result of this attempt. The stored row may have changed, so it is loaded unless
+ * the first attempt was accepted. */
 static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
 {
         *ret = *sent;
@@ -385,9 +400,9 @@ static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
         Case c = { 0 };
         if (r >= 0 && sent->fate.said[0] && sent->case_number > 0 && txn_has_erasures(tx))
                 r = store_case_load(tx->store, sent->case_number, tx->arena, &c);
-        /* the receiver's own words only where they will be erased with the customer */
+        /* The receiver's own words are stored only where an erasure of the customer reaches them. */
         bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
-        may_quote &= !strstr(sent->fate.said, "customer/"); /* the customer's link */
+        may_quote &= !strstr(sent->fate.said, "customer/"); /* They might contain the customer's link. */
         ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
         if (!wall_is_set(ret->first_tried_at))
@@ -395,7 +410,8 @@ static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
         return r;
 }
 
-/* Others have taken the message over meanwhile. Only that it has arrived is still true, and not of a list that has grown. */
+/* Handles a result that arrives after another instance has taken the message over. Only an acceptance is still
+ * recorded, and not for a list that has grown since. */
 static int result_late(Txn *tx, const Delivery *sent)
 {
         Delivery row;
@@ -437,7 +453,7 @@ int outbox_record_result(Txn *tx, const Delivery *sent)
                                                 : result_refused(tx, &row, sent->about->channel);
 }
 
-/* A channel that is no longer in the configuration: the next one, as after a failure. */
+/* The message fails, and falls back on the recipient's next channel. */
 int outbox_channel_removed(Txn *tx, Delivery *row)
 {
         row->detail = TEXT("the channel is no longer in the configuration");
@@ -485,7 +501,7 @@ static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
         return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
 }
 
-/* The newest mail that has left for them. */
+/* Finds the newest sent mail that matches the bounce, and records the bounce for it. */
 static int bounce_take(Txn *tx, const Bounce *bounce)
 {
         Delivery list, *rows = &list;
@@ -499,7 +515,7 @@ static int bounce_take(Txn *tx, const Bounce *bounce)
                 if (!text_equal(reader, bounce->person) || !is_mail(tx, row->channel) || is_here || row->list > 0 ||
                     (bounce->sequence > 0 && row->sequence != bounce->sequence))
                         continue;
-                if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
+                if (row->state == DELIVERY_PENDING) /* The bounce arrived before the result of sending was stored. */
                         return -EAGAIN;
                 if (row->state == DELIVERY_ACCEPTED)
                         return result_bounced(tx, row, bounce);

@@ -1,4 +1,4 @@
-/* retry.c - an administrator queues failed notifications again, or enables disabled addresses. */
+/* retry.c - lets an administrator queue failed notifications again, and enable disabled addresses. */
 #include <errno.h>
 
 #include "case/delivery_key.h"
@@ -24,14 +24,15 @@ int outbox_enable_channel(Session *session, Text channel, Text recipient)
         return r < 0 ? r : session_reload(session, STALE_ADDRESSES);
 }
 
-/* Its own, or if it had none or that was removed, the one that its recipient has now. */
+/* Returns the delivery's own channel or, if it had none or that was removed, the recipient's first working channel. */
 static const Channel *retry_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *own = config_channel(tx->config, row->channel);
         return own ? own : outbox_first_channel(tx, row);
 }
 
-/* The channel is part of a row's key, so a new row replaces it. It stays failed if that row exists already. */
+/* Moves a delivery to another channel. The channel is part of the key, so this adds a new row and drops the old one.
+ * If the new row exists already, the delivery stays failed. */
 static int row_move(Txn *tx, Delivery *row, Text channel)
 {
         Delivery old = *row;
@@ -72,14 +73,15 @@ int outbox_retry(Session *session, int64_t delivery, WallTime now)
         return cluster_end(&tx, r);
 }
 
-/* Later pages need no sibling check: the query leaves out rows that have a pending one. */
+/* Queues one page of failed deliveries again, and only one channel's copy of each message. Copies on later pages
+ * need no check, because the query omits rows that have a pending copy. */
 static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, RetryCounts *counts)
 {
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 Delivery pending = rows[i];
                 pending.state = DELIVERY_PENDING;
-                if (pending.list > 0) /* it follows its list */
+                if (pending.list > 0) /* An entry is retried with its list. */
                         continue;
                 const Channel *channel = retry_channel(tx, &pending);
                 if (only_channel.data && pending.channel.len == 0 &&

@@ -9,7 +9,7 @@
 #include "store/reviews.h"
 
 enum {
-        RECENT_MAX = 2000 /* of the whole company; each is routed whenever a work queue is shown */
+        RECENT_MAX = 2000 /* The limit for the whole company. Each review is routed whenever a work queue is shown. */
 };
 
 /* ---- the reviewer ------------------------------------------------------------------------------------------------ */
@@ -25,7 +25,8 @@ static WallTime list_time(const Txn *tx, const Person *reader, const Delivery *r
         return list_sending_time(request, reader, LIST_OF_REVIEWS, tx->now);
 }
 
-/* Nobody can claim an entry, so it goes to one member of a group. NULL: there is none. */
+/* Returns the person, or one member of the group, who gets the request; NULL if there is none. A review cannot be
+ * claimed, so it does not go to a whole group. */
 static const Person *member_choose(const Txn *tx, Party party, const Delivery *request, bool must_be_reachable)
 {
         const size_t count = party.group ? party.group->member_count : 1;
@@ -39,7 +40,8 @@ static const Person *member_choose(const Txn *tx, Party party, const Delivery *r
         return NULL;
 }
 
-/* If nobody can be reached, the request waits for the owner's return, or the outbox reports it to the operators. */
+/* Sets the request's recipient: the owner or their substitute, or else the manager or the catch-all owner. If none
+ * of them can be reached, the request waits for the owner's return, or the outbox reports it to the operators. */
 static void request_address(Txn *tx, Party owner, Delivery *request)
 {
         Staff staff = txn_staff(tx);
@@ -59,7 +61,8 @@ static void request_address(Txn *tx, Party owner, Delivery *request)
         request->recipient = reviewer ? reviewer->id : party_id(owner);
 }
 
-/* By today's rules, which may have changed since the response was listed. */
+/* Returns the rule for the response's case, or a default one of normal severity. It applies today's rules, which may
+ * have changed since the response was listed. */
 const Rule *review_rule(const Txn *tx, Response *r, Arena *arena, Verdict *ret)
 {
         rules_judge(&tx->config->rules, r, tx->arena, ret);
@@ -98,7 +101,7 @@ typedef struct RequestHistory {
         int32_t next_epoch; /* each change of reviewer starts an epoch */
         Delivery *pending;
         bool has_reached_reviewer;
-        bool has_reached_absentee; /* somebody who is now away or has left */
+        bool has_reached_absentee; /* The request has reached somebody who is now away or has left. */
 } RequestHistory;
 
 static int history_read(Txn *tx, const Delivery *request, RequestHistory *ret)
@@ -123,7 +126,7 @@ static int history_read(Txn *tx, const Delivery *request, RequestHistory *ret)
 
 int review_forward(Txn *tx, Subject *s, Delivery *row)
 {
-        /* With its first due time, it still makes this morning's list. */
+        /* The original due time keeps the request on this morning's list. */
         Delivery request = review_request(tx, s, delivery_review_number(row), row->due_at);
         RequestHistory history;
         if (text_equal(request.recipient, row->recipient))

@@ -8,7 +8,7 @@
 struct Outbox {
         Arena *memory;
         NumberSet in_flight;
-        Delivery *last; /* of the current batch's deliveries */
+        Delivery *last; /* the last of the current batch's deliveries */
         bool awaits_restore_check;
         bool has_problems;
 };

@@ -3,10 +3,11 @@
 #include "store/outbox.h"
 
 enum {
-        ROWS_MAX = 64 /* the newest of the case; beyond them, the channel gets a duplicate */
+        ROWS_MAX = 64 /* How many of a case's newest rows are searched. Beyond them, the channel gets a duplicate. */
 };
 
-/* This is no delivery problem: the configuration is valid, and anybody can request a sign-in link for any address. */
+/* No delivery problem is recorded, because the configuration is valid, and anybody can request a sign-in link for
+ * any address. */
 int team_message_withhold(Txn *tx, Delivery *row)
 {
         row->channel = TEXT("");
@@ -34,7 +35,8 @@ static bool is_same_message(const Delivery *a, const Delivery *b)
                a->occurrence == b->occurrence && a->why == b->why && text_equal(a->channel, b->channel);
 }
 
-/* A copy that is still pending must leave no later than `row`, and have a fallback channel if `row` has one. */
+/* Returns whether another member's copy makes `row` unnecessary. A copy that is still pending must leave no later
+ * than `row`, and have a fallback channel if `row` has one. */
 static bool stands_for(const Txn *tx, const Delivery *copy, const Delivery *row)
 {
         if (copy->state != DELIVERY_PENDING)

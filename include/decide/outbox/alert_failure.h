@@ -1,4 +1,5 @@
-/* alert_failure.h - the notice that an owner's alert has failed on all channels (L3). It uses up no escalation step. */
+/* alert_failure.h - notifies the people above an owner when the owner's alert has failed on all channels (guarantee
+ * L3). The notice does not use up an escalation step. */
 #pragma once
 
 #include "txn/subject.h"
@@ -6,6 +7,7 @@
 /* Adds the notice to a DUE event, once per alert, unless the case has escalated already. */
 int alert_failure_notify(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
 
-/* True if the alert has been accepted, or if the notice is caught in the same outage and would only arrive together with
- * the alert. The case's next DUE event replaces a dropped notice if the alert is still undelivered. */
+/* Returns whether the notice should be dropped: the alert has been accepted, or the notice is caught in the same
+ * outage and would only arrive together with the alert. If the alert is still undelivered, the case's next DUE event
+ * creates a new notice. */
 bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice);

@@ -1,20 +1,24 @@
-/* channel_problem.h - records failing hosts, channels and recipients as problems, until a delivery there is accepted.
- * One host, channel or recipient is one problem, whatever the receiver answers each time.
- * Errors:  those of the store.
+/* channel_problem.h - records a failing host, channel or recipient as a problem, until a delivery there is accepted.
+ * Each has a single problem, even if the receiver's error changes between attempts.
+ * Errors:  negative errno from the store.
  * Called:  inside a transaction. */
 #pragma once
 
 #include "outbox/problem_log.h"
 
+/* Returns the log message that describes this kind of failure. */
 NoticeId channel_problem_notice(FateKind fate, bool is_blocked);
-bool is_channel_problem(const ProblemType *type); /* it is one of these; type may be NULL */
+/* Returns whether this module records problems of this type, which may be NULL. */
+bool is_channel_problem(const ProblemType *type);
 
-/* key: its subject is the channel, and its item the recipient unless all of them are affected. If the channel's host is
- * down, the host is recorded instead. has_lasted: otherwise it is left out within an hour of its last notification. */
+/* Records the problem and notifies the operators, unless it is open already. key.subject is the channel, and
+ * key.item the recipient, or empty if all recipients are affected. If the channel's host is down, the host is
+ * recorded instead. Unless has_lasted, a problem that recurs within an hour of its last notification is ignored. */
 int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted) MUST_CHECK;
-/* The recipient has no channel that works for this message. */
+/* Records the problem that none of the recipient's channels works for this message. */
 int channel_problem_unreachable(Txn *tx, const Delivery *row) MUST_CHECK;
-/* accepted: NULL if the host has only answered. */
+/* Ends the problems that the accepted delivery disproves. If `accepted` is NULL, the host has merely responded, and
+ * only its own problem ends. */
 int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted) MUST_CHECK;
-/* Closes those of channels and people that are not in this configuration. */
+/* Silently ends the problems of channels and people that are not in this configuration. */
 int channel_problems_close(Txn *tx, const Config *config) MUST_CHECK;

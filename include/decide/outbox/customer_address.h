@@ -1,56 +1,58 @@
-/* customer_address.h - the address to which a customer's messages go, and whether it takes any.
- * The store knows an address only by a keyed hash, which outlasts erasure.
- * Errors:  those of the store. */
+/* customer_address.h - finds the address for messages to a customer, and tracks whether it has bounced or opted out.
+ * The database knows an address only by a keyed hash, which is kept after an erasure.
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "store/customer_log.h"
 #include "txn/subject.h"
 
 enum {
-        CUSTOMER_LIMIT_DAYS = 7 /* of per_address */
+        CUSTOMER_LIMIT_DAYS = 7 /* the period of the limit customer_messages.per_address */
 };
 
-bool customer_uses_email(const Config *config); /* else SMS */
-/* Absent: the response does not have exactly one valid address. */
+bool customer_uses_email(const Config *config); /* False means that customers get SMS. */
+/* Returns the customer's email address or phone number, whichever the channel uses; absent unless the response has
+ * exactly one valid value. */
 Text customer_address(const Config *config, Response *response, Arena *arena);
 Text customer_address_choose(const Config *config, Text email, Text phone, Arena *arena);
 bool customer_address_is_staffs(const Txn *tx, Text address);
 Text customer_address_digest(const Txn *tx, Text address);
-/* Whether a link with this hash was sent to the address that the subject's customer has now. */
+/* Returns whether this hash, from a link, belongs to the current address of the subject's customer. */
 bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash);
-/* Of the address that the subject's customer has now; absent: they have no valid one. */
+/* Returns the hash of the current address of the subject's customer; absent if they have no valid address. */
 Text customer_address_hash(const Txn *tx, const Subject *s);
 
-/* In the order of precedence. */
+/* Whether an address gets messages. If several states apply, the later one wins. */
 typedef enum AddressState {
         ADDRESS_WORKING,
-        ADDRESS_AT_LIMIT, /* per_address */
+        ADDRESS_AT_LIMIT, /* it has reached customer_messages.per_address */
         ADDRESS_BOUNCED,
-        ADDRESS_STOPPED,      /* by staff */
-        ADDRESS_UNSUBSCRIBED, /* by the customer */
-        ADDRESS_OF_STAFF,     /* staff have entered one that is in people.csv */
-        ADDRESS_INVALID,      /* or there is none */
+        ADDRESS_STOPPED,      /* staff have stopped the messages */
+        ADDRESS_UNSUBSCRIBED, /* the customer has stopped the messages */
+        ADDRESS_OF_STAFF,     /* staff have entered an address that is in people.csv */
+        ADDRESS_INVALID,      /* the address is invalid or missing */
         ADDRESS_STATE_MAX,
 } AddressState;
 
 const char *address_state_text(AddressState state);    /* "working", "at-limit", ... */
 bool address_is_opted_out(AddressState state);
-const char *address_state_problem(AddressState state); /* why it gets no message, as a phrase; NULL: it is working */
+/* Returns a translatable reason why such an address gets no message; NULL for ADDRESS_WORKING. */
+const char *address_state_problem(AddressState state);
 
-/* Of the address that the subject's customer has now. */
+/* Finds the state of the current address of the subject's customer. */
 int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret) MUST_CHECK;
-/* Of the address that a link was sent to. */
+/* Finds the state of the address with this hash, which usually comes from a link. */
 int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret) MUST_CHECK;
 
-/* The case of the last message to this email address within 90 days; 0: none. */
+/* Sets *ret to the case of the last message that was sent to this email address within 90 days, or to 0. */
 int customer_case_of_address(const Txn *tx, Text address, int64_t *ret) MUST_CHECK;
 
 /* Carries out an EVENT_UNSUBSCRIBE or EVENT_UNBLOCK. */
 int customer_consent_record(Txn *tx, const Subject *s, EventKind kind) MUST_CHECK;
-/* Ends a bounce and a stop by staff. */
+/* Allows messages to the address again after a bounce or a stop by staff. */
 int customer_address_unblock(Txn *tx, Text address_hash) MUST_CHECK;
-/* By the customer, in a transaction of its own. case_number 0: unknown. */
+/* Records the customer's own unsubscription, in a transaction of its own. case_number is 0 if the case is unknown. */
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
-/* Ends a message that was refused or has come back, by its fate's blame. An address that does not exist, or has unsubscribed,
- * gets no more. The caller saves the row. */
+/* Ends a message that was refused or has bounced, according to row->fate.blame. An address that does not exist or
+ * has unsubscribed gets no further messages. The caller saves the row. */
 int customer_message_bounced(Txn *tx, Delivery *row) MUST_CHECK;

@@ -1,8 +1,8 @@
-/* customer_health.h - whether messages reach customers at all, judged by their results. One mistyped address is no fault;
- * a refused sender is, and so are many different addresses in a row. A fault ends with an accepted message that does not
- * come back, or when it is dismissed.
- * Owns:    one row of the table meta, so that a restart and other instances know the faults too.
- * Errors:  those of the store. */
+/* customer_health.h - detects from delivery results that messages do not reach customers at all. One mistyped
+ * address is not a fault. A rejected sender is, and so are many rejected addresses in a row. A fault ends when a
+ * message is accepted and does not bounce, or when an operator dismisses it.
+ * Owns:    one row of the meta table, so that the faults survive a restart and other instances see them.
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "txn/subject.h"
@@ -18,14 +18,16 @@ typedef enum CustomerFaultKind {
 } CustomerFaultKind;
 
 typedef struct CustomerFault {
-        WallTime since; /* unset: there is none */
+        WallTime since; /* when the fault began; unset: there is no fault */
         Text detail;
 } CustomerFault;
 
+/* Records that a message to a customer was accepted, which may end a fault. */
 int customer_health_accepted(Txn *tx, const Delivery *row, Text address) MUST_CHECK;
-/* Of row->fate, its blame and detail count. came_back: it had been accepted. The address may be absent. */
+/* Records a rejected message, using the blame and the detail of row->fate. came_back says that it bounced after
+ * being accepted. The address may be absent. */
 int customer_health_refused(Txn *tx, const Delivery *row, Text address, bool came_back) MUST_CHECK;
-/* The message was not sent for lack of a valid address. A response without any address does not count. */
+/* Records that a message was not sent because the address is invalid. A response without any address does not count. */
 int customer_health_no_address(Txn *tx, const Subject *s) MUST_CHECK;
 
 int customer_faults_load(Store *store, WallTime now, Arena *arena,

@@ -1,42 +1,46 @@
-/* customer_history.h - what has happened in a case as far as its customer is concerned, and so what may be said to them.
- * Messages and the customer's page both take their names and dates from here.
+/* customer_history.h - loads a case's events and messages, and works out what its customer has been told and may be
+ * told. The messages and the customer's page both take their names and dates from here.
  * Owns:    nothing; results are in the transaction's arena or in the configuration.
- * Errors:  those of the store. */
+ * Errors:  negative errno from the store. */
 #pragma once
 
 #include "outbox/customer_address.h"
 
-/* In the detail of a dropped row. */
-#define CUSTOMER_UNSENT "not sent: " /* it begins so, and a phrase follows */
+/* Parts of the `detail` of a dropped message. */
+#define CUSTOMER_UNSENT "not sent: " /* the prefix, which a translatable reason follows */
 #define CUSTOMER_OBSOLETE "the case has changed"
-#define CUSTOMER_UNSURE "; it may have arrived, and is not repeated" /* it ends so */
+#define CUSTOMER_UNSURE "; it may have arrived, and is not repeated" /* the suffix if the result is unknown */
 
 typedef struct CustomerHistory {
-        const EventRow *events; /* the newest first */
-        Delivery *rows;         /* all of the case, likewise */
+        const EventRow *events; /* the case's events, newest first */
+        Delivery *rows;         /* all the case's deliveries, newest first */
         const CustomerLogRow *log;
         int event_count, row_count, log_count;
 } CustomerHistory;
 
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret) MUST_CHECK;
-const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence);         /* NULL: there is none */
-const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row); /* NULL: it has not left */
-/* It was accepted for this address. Where the log no longer knows the address, it is taken to be the same. */
+const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence);         /* NULL if there is no such event */
+/* Returns the log entry of the delivery's last attempt, or NULL if it was never sent. */
+const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row);
+/* Returns whether the message was accepted for this address. If the log no longer has the message's address, it is
+ * assumed to be the same. */
 bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash);
 
-/* The name of somebody who is going to act: they know of the case, by a notification or an action of their own, and are at
- * work at that time. Absent: they do not, or it is a group; say "we". */
+/* Returns the person's name if the customer may be told that they will act: the person knows of the case, from a
+ * notification or their own action, and is not away at `at`. Otherwise, and for a group, returns absent, and the
+ * text should say "we". */
 Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, WallTime at);
-/* The name of whoever recorded the last action of this kind that was not undone. Absent: nobody, or not a person. */
+/* Returns the name of whoever recorded the last action of this kind that was not undone; absent if there is none, or
+ * its author is not a person. */
 Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind kind);
 
 typedef struct AppointmentTold {
-        WallTime at;     /* unset: none that is still to come, or it was withdrawn */
-        bool is_certain; /* else a message about it may or may not have arrived */
+        WallTime at;     /* the appointment's time; unset if it is past or was cancelled */
+        bool is_certain; /* false if it is unknown whether a message about it has arrived */
 } AppointmentTold;
 
-/* The appointment that this address was last told of, by other messages than `before`. */
+/* Returns the last appointment that was announced to this address, ignoring the message `before`. */
 AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *h, const Delivery *before,
                                           Text address_hash);
-/* The customer was told that somebody would contact them, and nobody has tried since. */
+/* Returns whether the customer was told that somebody would contact them, and nobody has tried yet. */
 bool customer_contact_is_promised(const CustomerHistory *h, const Case *c);

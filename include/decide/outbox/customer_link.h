@@ -1,8 +1,9 @@
-/* customer_link.h - keeps the link to the customer's page from staff, who could answer in the customer's name with it. */
+/* customer_link.h - hides the link to the customer's page from staff, who could use it to reply in the customer's
+ * name. */
 #pragma once
 
 #include "base/arena.h"
 
-/* The text without the tokens of such links, also where a mail program has wrapped or quoted a link, or a link scanner has
- * encoded it. Absent: the text is empty. */
+/* Returns the text without the tokens of such links, even if a mail program has wrapped or quoted a link, or a link
+ * scanner has encoded it. Returns absent for an empty text. */
 Text customer_links_remove(Text text, Arena *arena);

@@ -1,7 +1,9 @@
-/* problem_log.h - the one path by which problems and hints reach the operators. The database records what they know of
- * each problem and subject, so neither a restart nor another instance repeats a notification or loses its end.
- * A problem is one message when it begins and one when it ends. Hints only appear in a summary, at most once a week.
- * Errors:  those of the store.
+/* problem_log.h - notifies the operators of problems and hints. The database records what they have been told about
+ * each problem and subject, so neither a restart nor another instance repeats a notification or misses a problem's
+ * end.
+ * A problem causes one message when it begins and one when it ends. Hints appear only in a summary, at most once a
+ * week.
+ * Errors:  negative errno from the store.
  * Called:  inside a transaction, by the code that finds the evidence or by service/problem_watch.h. */
 #pragma once
 
@@ -11,10 +13,11 @@
 #include "txn/txn.h"
 
 typedef enum ProblemKind {
-        KIND_PROBLEM, /* a broken part, or named records or cases that reach nobody */
-        KIND_HINT,    /* a share or a volume differs from its past; the daemon stays healthy */
+        KIND_PROBLEM, /* a component is broken, or specific records or cases reach nobody */
+        KIND_HINT,    /* a proportion or a volume has changed; the daemon stays healthy */
 } ProblemKind;
 
+/* How long a problem must last before the operators are notified. */
 typedef enum ProblemDelay {
         DELAY_NONE,  /* a few seconds */
         DELAY_SHORT, /* five minutes, because it often passes by itself */
@@ -24,11 +27,12 @@ typedef enum ProblemDelay {
 } ProblemDelay;
 
 typedef enum ProblemEnd {
-        END_ABSENT,    /* it is measured all the time, so its absence is evidence */
-        END_RECOVERED, /* it stays, also over a restart, until the part is seen to work */
+        END_ABSENT,    /* The problem is checked constantly, and ends once it is no longer found. */
+        END_RECOVERED, /* The problem stays open, even across a restart, until the component is seen to work. */
 } ProblemEnd;
 
-/* Only the worst problem of a part is visible, so none of them ends while another one lasts. */
+/* The component that a problem belongs to. Its worst problem hides the others, so none of them ends while another
+ * one lasts. */
 typedef enum ProblemPart {
         PART_OTHER,
         PART_DATABASE,
@@ -45,28 +49,32 @@ typedef struct ProblemType {
         ProblemDelay delay;
         ProblemEnd end;
         ProblemPart part;
-        bool is_shared; /* every instance finds it in the database */
+        bool is_shared; /* Every instance finds this problem, because its evidence is in the database. */
 } ProblemType;
 
-extern const ProblemType PROBLEM_TYPES[]; /* the last one has no name */
+extern const ProblemType PROBLEM_TYPES[]; /* ends with an entry whose name is NULL */
 
-const ProblemType *problem_type(NoticeId notice); /* it must have a row; tests/lint/notices checks that */
-const ProblemType *problem_type_named(Text name); /* NULL: it is of another version */
+const ProblemType *problem_type(NoticeId notice); /* The notice must be in problem_tbl.h, which tests/lint/notices checks. */
+const ProblemType *problem_type_named(Text name); /* NULL for a name that only another release knows */
 
-/* kind: NULL if there is no subject. */
+/* Builds a problem's row. `kind` says what the subject is, such as "channel", and is NULL if there is no subject. */
 ProblemRow problem_row(NoticeId notice, const char *kind, Text subject, Text detail);
-/* "resolved: TITLE" without a detail. */
+/* Returns the text for the operators: the problem with its cause and remedy or, if is_over, "resolved: " and the
+ * problem. */
 Text problem_message(const ProblemRow *row, bool is_over, Arena *arena);
 
-/* If it is already open, only its detail is updated. A hint whose notified_at is set stays out of the summary. */
+/* Records the problem and notifies the operators; a hint waits for the next summary instead, unless its notified_at
+ * is set. If the problem is already open, only its detail is updated. */
 int problem_begin(Txn *tx, const ProblemRow *found) MUST_CHECK;
-/* For a further loss, which the operators hear of even if the problem is open. */
+/* Like problem_begin(), but notifies the operators even if the problem is already open. Use it for a further loss of
+ * data. */
 int problem_repeat(Txn *tx, const ProblemRow *found) MUST_CHECK;
-/* On evidence of recovery, which the key's detail may describe. Nothing happens unless it is open. */
+/* Ends an open problem and notifies the operators that it is resolved. key->detail may describe the evidence. Does
+ * nothing if the problem is not open. */
 int problem_end(Txn *tx, const ProblemRow *key) MUST_CHECK;
-/* Likewise without evidence, because the question no longer arises. */
+/* Like problem_end(), but for a problem that no longer applies, without evidence of a recovery. */
 int problem_close(Txn *tx, const ProblemRow *key, const char *why) MUST_CHECK;
-/* Records it as ended and notifies nobody, as after a dismissal. */
+/* Records the problem as ended without notifying anybody, as after a dismissal. */
 int problem_forget(Txn *tx, const ProblemRow *row) MUST_CHECK;
-/* Sends the summary if a hint is new, and the last summary is a week old. */
+/* Sends the operators a summary of the new hints, if there are any and the last summary is at least a week old. */
 int hints_summarise(Txn *tx) MUST_CHECK;

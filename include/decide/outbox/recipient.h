@@ -8,52 +8,63 @@
 typedef enum Handling {
         HANDLING_SEND,
         HANDLING_DROP,
-        HANDLING_WAIT,    /* for the recipient's return */
-        HANDLING_FORWARD, /* the copies replace it */
+        HANDLING_WAIT,    /* wait for the recipient's return */
+        HANDLING_FORWARD, /* replace the message with Addressing.copies */
 } Handling;
 
 typedef struct Addressing {
         Handling handling;
-        Text reason;      /* for administrators; absent with HANDLING_SEND */
-        Delivery *copies; /* not stored yet, and without a channel */
+        Text reason;      /* the reason, for administrators; absent with HANDLING_SEND */
+        Delivery *copies; /* the copies for the new recipients; not stored yet, and without a channel */
         size_t copy_count;
         bool has_role_moved;
 } Addressing;
 
-/* recipient.c. In all of these, s->c is the case as it is now, and may be none. Nothing is written. */
+/* recipient.c. A message passes four checks: (1) is it still needed, (2) who should get it now, (3) what may that
+ * person read, and (4) which channel does it take? In all these functions, s->c is the current case, and may be
+ * empty. They write nothing. */
 
-/* Steps 1, 2 and 4 for a message that leaves at `at`, which may be in the future. */
+/* Decides whether a message that is sent at `at` is still needed, and who gets it (checks 1, 2 and 4). `at` may be
+ * in the future. */
 Addressing recipient_decide(Txn *tx, const Subject *s, const Delivery *row, WallTime at);
-/* Step 1 alone: why the message is no longer needed; NULL: it is needed. */
+/* Returns why the message is no longer needed, or NULL if it is needed (check 1). */
 const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *row);
-/* Step 2 alone, for a message that the current event has caused. */
+/* Decides who gets a message that is known to be needed, such as one that the current event has caused (check 2). */
 Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, WallTime at);
 
+/* How much of a case's text a message may quote. */
 typedef enum Quoting {
         QUOTING_ALL,
-        QUOTING_WITHOUT_NOTES,    /* a team channel that is the only way to bring a customer's message to the recipient */
+        QUOTING_WITHOUT_NOTES,    /* no notes: a team channel that is the only way to show the customer's message */
         QUOTING_WITHOUT_MESSAGES, /* any other team channel: neither notes nor the customer's messages */
-        QUOTING_COMMITMENTS, /* neither notes, nor the customer's words, contact details and value */
+        QUOTING_COMMITMENTS, /* only commitments: no notes, and nothing of the customer's words, contact details or value */
         QUOTING_NONE,
 } Quoting;
-Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row); /* step 3; c replaces s->c */
+/* Returns what the message may quote to its recipient (check 3). It uses c instead of s->c. */
+Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row);
 
-/* Who has to do this work, substitutes aside. work NULL: the case itself. */
+/* Returns who is responsible for the follow-up, or for the case if `work` is NULL. Substitutes are not considered. */
 Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work);
-/* Why somebody else gets this person's messages; COVER_NONE: nobody does. */
+/* Returns why a substitute gets this person's messages at `at`, or COVER_NONE if the person gets them. */
 CoverWhy recipient_cover(const Txn *tx, Text person, WallTime at);
-CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at); /* or just this one */
-/* Who gets them then; it may be nobody. `row` may be NULL, and `excluded` absent. */
+/* Like recipient_cover(), but also counts the person as unreachable if this message has failed on all their
+ * channels. */
+CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at);
+/* Returns the substitute who gets the person's messages at `at`, which may be nobody. `excluded` is never chosen,
+ * and may be absent. `row` may be NULL. */
 Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at);
-/* Who takes this escalation from `at` on, because `meant` has a day off. */
+/* Returns the delegate who takes this escalation, and from when, if `meant` has a day off at `at`. */
 DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at);
-TextList recipient_operators(Txn *tx); /* with their substitutes */
+TextList recipient_operators(Txn *tx); /* Returns the operators and their substitutes. */
 
 /* forward.c */
 
-/* Decides about a stored message, and drops, postpones or forwards it. Returns 1 then, and 0 if it is to be sent. */
+/* Applies recipient_decide() to a stored message. Returns 1 if it was dropped, postponed or forwarded, and 0 if it
+ * is to be sent. */
 int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at) MUST_CHECK;
-/* Passes a failed message to the substitute, if its recipient has no channel left. Of a summary, the overdue lines. */
+/* Forwards a failed message to the substitute if its recipient has no channel left. From a daily summary, it
+ * forwards the lines about other people's overdue work. */
 int outbox_forward_failed(Txn *tx, const Delivery *row) MUST_CHECK;
-/* Updates the queued messages of a case after an event. s->c is the case before it. */
+/* Drops or forwards a case's queued messages after an event has overtaken them or changed the owner. s->c is the
+ * case before the event. */
 int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome) MUST_CHECK;

@@ -7,31 +7,37 @@
 
 #include "txn/txn.h"
 
-bool sync_takes(const Case *c); /* it is no drill, and no shadow, control or unit case */
-/* After each stored event. */
+bool sync_takes(const Case *c); /* Returns whether the case is synchronised. Drills and shadow, control and unit cases are not. */
+/* Queues the case if the event has changed it. Call it after each stored event. */
 int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Case *c) MUST_CHECK;
-/* Retention erases comments without an event. */
+/* Queues the case after retention has erased its comments, which causes no event. */
 int sync_on_comments_erased(Txn *tx, int64_t case_number) MUST_CHECK;
-/* The systems may have states and records that the database has lost. */
+/* Starts sending the cases again after a restore, because the external systems may have states that the database has
+ * lost. */
 int sync_on_restore(Txn *tx) MUST_CHECK;
-Text sync_restore_advice(const Config *config, Arena *arena); /* to append to a sentence; empty without sync */
-/* Queues a case without an event. only NULL: on every channel with `sync`. Returns on how many it is queued. */
+/* Returns advice to append to the notice of a restore; empty if no channel has `sync`. */
+Text sync_restore_advice(const Config *config, Arena *arena);
+/* Queues a case without an event, on the channel `only`, or on every channel with `sync` if that is NULL. Returns
+ * the number of channels on which it was queued. */
 int sync_resend(Txn *tx, const Case *c, const Channel *only) MUST_CHECK;
 
-/* Asks the sync job to queue the cases that are not closed, and those with a missed change; or all. only: as above. */
+/* Starts a pass of the sync job, which queues the unclosed cases and those with a missed change, or all cases if
+ * wants_all. If `only` is NULL, every channel with `sync` gets a pass. */
 int sync_pass_start(Txn *tx, const Channel *only, bool wants_all) MUST_CHECK;
 typedef struct SyncPass {
-        int64_t after; /* the last case that it has looked at; -1: none is under way */
+        int64_t after; /* the last case that the pass has visited; -1: no pass is running */
         int64_t wants_all;
 } SyncPass;
 int sync_pass_load(Txn *tx, const Channel *channel, SyncPass *ret) MUST_CHECK;
 int sync_pass_save(Txn *tx, const Channel *channel, SyncPass pass) MUST_CHECK;
 
-/* The deliveries that have failed and were not dismissed, however old; the newest first. channel absent: of all. */
+/* Lists the sync deliveries that have failed and were not dismissed, however old, newest first. If `channel` is
+ * absent, lists those of all channels. Returns their count. */
 int sync_failures(Txn *tx, Text channel, size_t limit, Delivery **ret_rows) MUST_CHECK;
 int sync_failures_dismiss(Txn *tx) MUST_CHECK;
 
 /* Hands a due row to the event loop. */
 int sync_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
-/* Its request is over. 1: the result is recorded like any other; 0: the row stays pending, for a newer state. */
+/* Handles a sync delivery that has returned from the event loop. Returns 1 if the caller should record its result as
+ * usual, or 0 if the row stays pending, as when the case has changed meanwhile. */
 int sync_returned(Txn *tx, const Delivery *sent) MUST_CHECK;

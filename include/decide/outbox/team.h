@@ -1,5 +1,5 @@
-/* team.h - the notifications that a team channel does not get.
- * Errors:  those of the store.
+/* team.h - keeps private and duplicate notifications out of team channels.
+ * Errors:  negative errno from the store.
  * Called:  inside a transaction. */
 #pragma once
 
@@ -7,5 +7,6 @@
 
 /* Stores a private message as dropped, because its recipient has only a team channel, and notifies the operators. */
 int team_message_withhold(Txn *tx, Delivery *row) MUST_CHECK;
-/* 1 if row->channel gets the same message for another member of the owning group, else 0. */
+/* Returns 1 if row->channel already gets the same message for another member of the owning group, 0 if not, or a
+ * negative errno. */
 int team_message_is_duplicate(Txn *tx, const Delivery *row) MUST_CHECK;

@@ -13,10 +13,11 @@
 #include "txn/scheduler.h"
 
 enum {
-        QUEUE_SECONDS_MAX = 6 /* that a delivery waits on the event loop before it is sent or returned */
+        QUEUE_SECONDS_MAX = 6 /* the longest that a delivery waits on the event loop before it is sent or returned */
 };
 
-static const char RESTORED_KEY[] = "sync restored before"; /* a case number */
+/* the meta key of the first case number after the last restore */
+static const char RESTORED_KEY[] = "sync restored before";
 static const char DISMISSED_KEY[] = "sync failures dismissed at";
 
 /* ---- queueing --------------------------------------------------------------------------------------------------- */
@@ -46,9 +47,9 @@ static bool is_syncing(const Txn *tx, Text name)
         return channel && channel->is_sync;
 }
 
-/* A system that has the case gets every later change. may_add: so do those that do not have it yet. A channel that no
- * longer syncs may have been renamed, so its cases count as held by all.
- * Returns on how many channels it is queued. */
+/* Queues the case on each sync channel that already has it and, if may_add, on the others too. If a channel that had
+ * the case no longer syncs, it may have been renamed, so the case is queued on all. Returns the number of channels
+ * on which it was queued. */
 static int case_queue(Txn *tx, const Case *c, bool is_new, const Channel *only, bool may_add)
 {
         Delivery *rows = NULL;
@@ -70,7 +71,8 @@ static int case_queue(Txn *tx, const Case *c, bool is_new, const Channel *only, 
         return r < 0 ? r : queued;
 }
 
-/* Most timer events only send a reminder, which is not worth a request of the system's quota. */
+/* Returns whether the event is worth a request of the external system's quota. Most timer events are not, since they
+ * only send a reminder. */
 static bool is_change(const Case *before, const CaseEvent *event, const Case *c)
 {
         return event->kind != EVENT_DUE || before->state != c->state || before->level != c->level ||
@@ -78,7 +80,9 @@ static bool is_change(const Case *before, const CaseEvent *event, const Case *c)
                before->resolve_by.us != c->resolve_by.us;
 }
 
-/* Retention must not create an empty record for each old case, unless a restore may have lost the case's rows. */
+/* Returns 1 if an erasure by retention may be sent to systems that have no delivery for the case, 0 if not, or a
+ * negative errno. That would create an empty record for each old case, so it is done only if a restore may have lost
+ * the case's deliveries. */
 static int expiry_may_add(Txn *tx, const Case *c)
 {
         int64_t restored_before = 0;
@@ -88,7 +92,8 @@ static int expiry_may_add(Txn *tx, const Case *c)
 
 int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Case *c)
 {
-        /* A customer's request always goes out: the system may have the case from a policy's step. */
+        /* An erasure at the customer's request is always sent, since an escalation step may have given the system
+         * the case. */
         const bool has_expired = event->kind == EVENT_FORGET && text_is(event->by, "clock");
         if (c->is_drill || !is_change(before, event, c))
                 return 0;
@@ -97,7 +102,7 @@ int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Cas
         return MIN_OF(r, 0);
 }
 
-/* Also while sync is off: the rows are then dropped, which marks the change as missed. */
+/* Rows are renewed even on channels whose sync is off. They are then dropped, which marks the change as missed. */
 int sync_on_comments_erased(Txn *tx, int64_t case_number)
 {
         Case c;
@@ -201,7 +206,8 @@ int sync_failures_dismiss(Txn *tx)
         return txn_number_set(tx, DISMISSED_KEY, tx->now.us);
 }
 
-/* A change is sent when sync is on again. An erasure fails, so that operators learn that the system still has the data. */
+/* Ends a delivery whose channel no longer syncs. An ordinary change is dropped, and is sent once sync is on again.
+ * An erasure fails, so that the operators learn that the system still has the data. */
 static int row_abandon(Txn *tx, Delivery *row)
 {
         Case c;

@@ -11,7 +11,8 @@ static MustacheUse url_use(const Channel *channel, FieldId field)
         return channel->url_template ? mustache_use(channel->url_template, BODY_FIELDS + field) : MUSTACHE_UNUSED;
 }
 
-/* A message quotes only the newest response, but a record would lose its description to a bare score. */
+/* Copies the case's latest comment into s->response. A notification quotes only the newest response, but a CRM
+ * record would lose its description to a later response that has only a score. */
 static int last_comment_take(Txn *tx, Subject *s)
 {
         ResponseRow *rows;
@@ -25,7 +26,8 @@ static int last_comment_take(Txn *tx, Subject *s)
         return MIN_OF(count, 0);
 }
 
-/* An edit makes a row the newest, but keeps its times. */
+/* Returns whether response a was first stored before b. It compares times, because an edit makes a row the newest
+ * but keeps its times. */
 static bool is_earlier(const ResponseRow *a, const ResponseRow *b)
 {
         return a->recorded_at.us != b->recorded_at.us ? wall_before(a->recorded_at, b->recorded_at)
@@ -51,7 +53,8 @@ static int first_value_take(Txn *tx, Subject *s, FieldId field)
         return MIN_OF(count, 0);
 }
 
-/* Then the system may have a record that can no longer be addressed, which must fail. */
+/* Returns whether an erasure may have removed the field. The external system may then have a record that can no
+ * longer be addressed, so the request must fail instead of being dropped. */
 static bool may_be_erased(const Config *config, const Case *c, FieldId field)
 {
         for (size_t i = 0; i < config->source_count; i++) {

@@ -1,4 +1,4 @@
-/* customer.c - which message to the customer an event causes, and whether it is still true. */
+/* customer.c - decides which message to the customer an event causes, and whether a queued message is still true. */
 #include "outbox/customer.h"
 
 #include "case/deadline.h"
@@ -48,7 +48,7 @@ int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
         const bool is_wanted = is_informed(tx, &s->c, MESSAGE_CUSTOMER_APPOINTMENT);
         int r = is_wanted ? customer_address_state(tx, s, &state) : 0;
         *ret = is_wanted && (state > ADDRESS_AT_LIMIT || customer_silence(tx, &s->c));
-        /* Only a correction of what they were told passes the limit. */
+        /* An address at its limit gets only corrections of an appointment that it was told of. */
         if (r >= 0 && !*ret && state == ADDRESS_AT_LIMIT && (r = customer_history_load(tx, s->c.number, &h)) >= 0)
                 *ret = !wall_is_set(
                         customer_appointment_told(tx, &h, &(Delivery){ 0 }, customer_address_hash(tx, s)).at);
@@ -61,13 +61,15 @@ static bool is_settled(const Case *c)
                !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) && !case_outcome_is_questioned(c);
 }
 
-/* Nobody is asked whether all is well while their own message awaits an answer. */
+/* Returns whether the customer should be asked "Is it resolved?". They are not asked while their own message awaits
+ * a reply. */
 static bool awaits_confirmation(const Case *c)
 {
         return is_settled(c) && !follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
 }
 
-/* It grows when the case is reopened, but not when it is handed over. */
+/* Returns the epoch of the messages to the customer. It grows when the case is reopened but, unlike c->epoch, not
+ * when it is reassigned. */
 static int32_t round_of(const Case *c)
 {
         return (int32_t)deadline_count(c);
@@ -96,9 +98,10 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
                                   !text_is(c->last_attempt_channel, "email"));
 }
 
-/* ---- adding one ------------------------------------------------------------------------------------------------- */
+/* ---- queueing a message ------------------------------------------------------------------------------------- */
 
-/* An SMS waits for the owner's working hours, unless it answers the response or the appointment comes first. */
+/* Returns when the message is due. An SMS waits for the owner's working hours, unless it acknowledges the response
+ * or an appointment would come first. */
 static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
 {
         const CustomerPlan *plan = &tx->config->customers;
@@ -134,7 +137,8 @@ static int message_add(Txn *tx, const Subject *s, const Case *next, Message mess
         return MIN_OF(store_delivery_add(tx->store, &row), 0);
 }
 
-/* A question replaces those that wait. One that only a waiting message or a wrong mark has held back is not asked twice. */
+/* Queues "Is it resolved?", and drops any unsent copy. If the question was already sent for this closing, it is not
+ * repeated merely because a customer's message or a wrong mark has been dealt with. */
 static int question_add(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         CustomerHistory h;
@@ -155,7 +159,8 @@ static int question_add(Txn *tx, const Subject *s, const CaseEvent *event, const
 
 /* ---- a new address ---------------------------------------------------------------------------------------------- */
 
-/* What a customer who has heard nothing so far has to know now. MESSAGE_MAX: nothing. */
+/* Returns the message that tells a customer who has received nothing so far about the case's current state, or
+ * MESSAGE_MAX if there is none. */
 static Message message_of_state(const Txn *tx, const Case *c)
 {
         static const Message BEST_FIRST[] = { MESSAGE_CUSTOMER_APPOINTMENT, MESSAGE_CUSTOMER_RESOLVED,
@@ -171,7 +176,8 @@ static Message message_of_state(const Txn *tx, const Case *c)
         return MESSAGE_MAX;
 }
 
-/* A row that waits goes to the address that the case has when it leaves. */
+/* Returns whether the address has received such a message, or will. A pending row goes to the address that the case
+ * has when it is sent. */
 static bool address_has_message(Txn *tx, const CustomerHistory *h, const Case *c, Message message, Text hash)
 {
         const bool is_any = message == MESSAGE_CUSTOMER_RECEIVED || message == MESSAGE_CUSTOMER_UPDATE;
@@ -189,8 +195,9 @@ static bool address_has_message(Txn *tx, const CustomerHistory *h, const Case *c
         return false;
 }
 
-/* The link in earlier messages ends with the address that they went to. An address that was stopped for a while may also have
- * missed a cancellation. */
+/* Queues the case's current state for a new or unblocked address, because the links in earlier messages are valid
+ * only for the address that they went to. An address that was stopped for a while may also have missed a
+ * cancellation. */
 static int new_address_inform(Txn *tx, const Subject *s, const Case *next)
 {
         Subject now;
@@ -248,13 +255,14 @@ static bool may_change_address(const Case *before, const CaseEvent *event)
                (event->kind == EVENT_FLAGGED && before->state != CASE_NEW);
 }
 
-/* The customer has asked for no more messages, at whatever address. The former one may have been a stranger's, so staff can
- * unblock the new one. */
+/* Stops messages to a corrected address if the former one had opted out, since that wish applies to any address. It
+ * is recorded as a stop by staff, which they can lift, because the former address may have been a stranger's. */
 static int stop_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
 {
         Subject now;
         AddressState former = ADDRESS_INVALID, state;
-        const Text *original = event->correction.original; /* the subject of a complaint has the new address already */
+        /* For a complaint, the subject already has the new address. */
+        const Text *original = event->correction.original;
         const Text address = event->kind == EVENT_CORRECT ? customer_address(tx->config, s->response, tx->arena)
                                                           : customer_address_choose(tx->config, original[DETAIL_EMAIL],
                                                                                     original[DETAIL_PHONE], tx->arena);
@@ -268,7 +276,7 @@ static int stop_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
         return r;
 }
 
-/* MESSAGE_MAX: none. */
+/* Returns the message that the event itself causes, or MESSAGE_MAX if there is none. */
 static Message message_of_event(const Txn *tx, const CaseEvent *event, const Case *next)
 {
         if (event->kind == EVENT_MESSAGE)

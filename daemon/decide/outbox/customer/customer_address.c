@@ -14,7 +14,7 @@
 
 enum {
         HASH_DIGITS = 16,
-        KNOWN_DAYS = 90, /* see customer_case_of_address() */
+        KNOWN_DAYS = 90, /* how far back customer_case_of_address() searches */
 };
 
 bool customer_uses_email(const Config *config)
@@ -22,7 +22,7 @@ bool customer_uses_email(const Config *config)
         return !config->customers.channel || channel_addresses_by_email(config->customers.channel);
 }
 
-/* A domain without a dot would be a host of the company's own network. */
+/* An email domain without a dot is rejected, because it would be a host in the company's own network. */
 Text customer_address_choose(const Config *config, Text email, Text phone, Arena *arena)
 {
         if (!customer_uses_email(config))
@@ -38,7 +38,8 @@ Text customer_address(const Config *config, Response *response, Arena *arena)
                         : TEXT_NONE;
 }
 
-/* One spelling for each mailbox: lower case, without a "+tag", and without the dots that Gmail ignores. */
+/* Returns the canonical spelling of an address. An email address is in lower case, without a "+tag" and without the
+ * dots that Gmail ignores. A phone number loses its leading "+" and zeros. */
 static Text address_normalise(Text address, Arena *arena)
 {
         Text domain = arena_lower(arena, address), mailbox;
@@ -58,7 +59,8 @@ static Text spelling_digest(const Txn *tx, Text key, Text address)
         return text_from_offset(mark, mark.len - HASH_DIGITS);
 }
 
-/* Release 0.4.0 hashed a phone number as it was written, and a hash cannot be converted. */
+/* Lists the other spellings under which a phone number's hash may be stored, and returns their count. Release 0.4.0
+ * hashed a number as it was written, and a hash cannot be converted. */
 static size_t earlier_spellings(const Txn *tx, Text address, Text ret[static PHONE_SPELLINGS_MAX])
 {
         return address.data && !customer_uses_email(tx->config)
@@ -75,8 +77,8 @@ static bool is_suppressed(const Txn *tx, Text hash)
         return count != 0;
 }
 
-/* An address whose unsubscription is stored under an earlier spelling or key keeps that hash. If the store cannot be read,
- * the caller gets the same error when it looks the hash up. */
+/* Returns the address's hash. An address whose unsubscription is stored under an earlier spelling or key keeps that
+ * hash. A database error is not reported here, since the caller gets it again when it looks the hash up. */
 Text customer_address_digest(const Txn *tx, Text address)
 {
         Text spellings[PHONE_SPELLINGS_MAX + 1] = { address };
@@ -96,7 +98,7 @@ bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
         Text spellings[PHONE_SPELLINGS_MAX + 3];
         const Text address = customer_address(tx->config, s->response, tx->arena);
         size_t count = earlier_spellings(tx, address, spellings);
-        if (s->response) { /* the channel may have changed since */
+        if (s->response) { /* The link may date from another type of channel. */
                 const Text phone = response_text(s->response, FIELD_PHONE);
                 spellings[count++] = email_normalise(response_text(s->response, FIELD_EMAIL), tx->arena);
                 spellings[count++] = phone_normalise(phone, tx->config->customers.calling_code, tx->arena);
@@ -116,7 +118,7 @@ Text customer_address_hash(const Txn *tx, const Subject *s)
         return address.data ? customer_address_digest(tx, address) : TEXT_NONE;
 }
 
-/* A rep who entered their own address would get the customer's link. */
+/* Such addresses get no messages, because a rep who entered their own would get the customer's link. */
 bool customer_address_is_staffs(const Txn *tx, Text address)
 {
         const Roster *roster = &tx->config->roster;
@@ -265,8 +267,8 @@ int customer_spam_report(Session *session, int64_t case_number, int32_t sequence
         return cluster_end(&tx, r < 0 ? r : recipient_unsubscribe(&tx, case_number, sequence));
 }
 
-/* The row counts as failed only if our sender is at fault. The log knows where it went, even if the address was corrected
- * since. */
+/* The delivery counts as failed only if our sender is at fault; otherwise it is dropped. The address comes from the
+ * log, because the case's address may have been corrected since. */
 int customer_message_bounced(Txn *tx, Delivery *row)
 {
         const Blame blame = row->fate.blame;

@@ -7,23 +7,25 @@
 #define BOUNCES_WITHIN span_times(SPAN_MINUTE, 10)
 
 enum {
-        /* While one domain refuses our sender, a message to another proves little. So many do, since that domain may never
-         * get another. */
+        /* While a single domain rejects our sender, a message that another domain accepts proves little. This many
+         * end the fault anyway, since the first domain may never get another message. */
         OTHER_DOMAINS_ENOUGH = 10,
 };
 
 typedef struct FaultState {
         CustomerFault fault;
-        bool came_back;   /* a bounce has shown it, so acceptance alone does not end it */
-        int64_t domain;   /* a short hash of the only domain that has refused; 0: any */
-        int64_t accepted; /* since the last refusal */
-        int64_t witness;  /* the delivery that ends it at over_at, unless it comes back; 0: none */
+        bool came_back;   /* A bounce revealed the fault, so an acceptance alone does not end it. */
+        int64_t domain;   /* a short hash of the only domain that has rejected messages; 0: not limited to one */
+        int64_t accepted; /* the number of messages accepted since the last rejection */
+        int64_t witness;  /* the delivery that ends the fault at over_at unless it bounces; 0: none */
         WallTime over_at;
 } FaultState;
 
 typedef struct Health {
         FaultState faults[CUSTOMER_FAULT_MAX];
-        int64_t cases[CUSTOMER_REFUSALS_IN_A_ROW]; /* the last ones with a result, oldest first; negative: refused */
+        /* The numbers of the last cases with a result, oldest first. A number is negated if the message was
+         * rejected. */
+        int64_t cases[CUSTOMER_REFUSALS_IN_A_ROW];
         size_t case_count;
 } Health;
 
@@ -80,7 +82,8 @@ static int health_save(Store *store, const Health *h, Arena *arena)
         return store_meta_set(store, KEY, buffer_text(&b));
 }
 
-/* Too short to identify a customer by their own domain. */
+/* Returns a hash of the address's domain, or 0 if it has none. The hash is too short to identify a customer who has
+ * their own domain. */
 static int64_t domain_hash(Text address, Arena *arena)
 {
         Text domain = address, mailbox;
@@ -125,7 +128,8 @@ static void fault_raise(FaultState *f, Text detail, bool came_back, int64_t doma
                            .domain = is_new || domain == f->domain ? domain : 0 };
 }
 
-/* A bounce keeps its message's place: the few bounces of a large batch arrive together, but were not sent in a row. */
+/* Records a rejected address, and raises the fault if all recent cases were rejected. A bounce updates its case's
+ * existing entry, because the few bounces of a large batch arrive together although they were not sent in a row. */
 static void address_refused(Health *h, const Txn *tx, int64_t case_number, Text why, bool came_back)
 {
         const size_t known = case_find(h, case_number);

@@ -23,7 +23,7 @@ const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequen
         return sequence > 0 && sequence <= h->event_count ? &h->events[h->event_count - sequence].event : NULL;
 }
 
-/* A retry after a correction has gone to another address. */
+/* A delivery has several entries if it was retried after its address was corrected. */
 const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row)
 {
         const CustomerLogRow *last = NULL;
@@ -70,7 +70,8 @@ Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind 
         return TEXT_NONE;
 }
 
-/* It has left for this address, and nobody refused it. A crash or a timeout may have lost the result. */
+/* Returns whether the message was sent to this address and not rejected. A crash or a timeout may have lost its
+ * result. */
 static bool may_have_arrived(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
         const CustomerLogRow *entry = customer_history_entry(h, row);

@@ -3,11 +3,12 @@
 #include "base/buffer.h"
 
 enum {
-        TOKEN_CHARACTERS = 75, /* of a customer's link: see link_token() */
+        TOKEN_CHARACTERS = 75, /* the length of the token in a customer's link: see link_token() */
         WORD_CHARACTERS_MAX = 16,
 };
 
-/* Steps over what a line break leaves within a link, with the next line's quotation marks. */
+/* Returns the offset after any characters at `at` that a line break may leave inside a link, including the next
+ * line's quote markers. */
 static size_t wrap_skip(Text text, size_t at)
 {
         while (at < text.len && strchr("= \t\r\n>|", text.data[at]))
@@ -15,7 +16,7 @@ static size_t wrap_skip(Text text, size_t at)
         return at;
 }
 
-/* Behind `word`, if it stands at `at`; else 0. */
+/* Returns the offset after `word` if it starts at `at`, possibly wrapped; otherwise 0. */
 static size_t word_end(Text text, size_t at, const char *word)
 {
         for (; *word; word++) {
@@ -26,7 +27,7 @@ static size_t word_end(Text text, size_t at, const char *word)
         return at;
 }
 
-/* Behind the path's slash, as it is written or encoded; 0: there is none. */
+/* Returns the offset after the plain or encoded slash at `at`, or 0 if there is none. */
 static size_t slash_end(Text text, size_t at)
 {
         static const char *const SLASHES[] = { "/", "%2F", "%2f", "%252F", "%252f", "_" };
@@ -36,7 +37,8 @@ static size_t slash_end(Text text, size_t at)
         return end;
 }
 
-/* Behind the token at `at`, if there is a good part of one; else 0. What follows a gap belongs to it unless it looks like a word. */
+/* Returns the offset after the token at `at`, or 0 unless at least a third of a token is there. Characters after a
+ * gap count as part of the token, unless they are short enough to be a word. */
 static size_t token_end(Text text, size_t at)
 {
         size_t count = 0;

@@ -1,4 +1,5 @@
-/* customer_send.c - a message to the customer that is due is checked against the case, the address and the limits. */
+/* customer_send.c - checks a due message to the customer against the case, the address and the limits, and then
+ * sends it. */
 #include <errno.h>
 #include <stdlib.h>
 
@@ -18,14 +19,14 @@
 #include "txn/situation.h"
 
 enum {
-        ACKNOWLEDGEMENTS_A_DAY = 2, /* to one address; anybody who fills in a survey can cause one */
+        ACKNOWLEDGEMENTS_A_DAY = 2, /* the limit per address, since anybody who fills in a survey can cause one */
         LINK_DAYS_VALID = 30,
-        DAY_BEGINS = 8, /* hours, for an SMS that is late */
+        DAY_BEGINS = 8, /* A late SMS is sent only between these local hours. */
         DAY_ENDS = 21,
         RESTART_POLL_SECONDS = 10,
 };
 
-/* A row that is due, with all that is looked up for it. */
+/* A due message, with the data that was loaded to check and word it. */
 typedef struct Outgoing {
         Txn *tx;
         Subject *s;
@@ -34,7 +35,7 @@ typedef struct Outgoing {
         Text address, hash;
         AddressState state;
         AppointmentTold told;
-        bool is_logged; /* an earlier try has counted towards this address's limits */
+        bool is_logged; /* An earlier attempt has already counted towards this address's limits. */
 } Outgoing;
 
 const Language *customer_language(const Config *config, Response *response)
@@ -43,7 +44,7 @@ const Language *customer_language(const Config *config, Response *response)
         return language_parse(tag, config->customers.language);
 }
 
-/* ---- its words -------------------------------------------------------------------------------------------------- */
+/* ---- the message's text ------------------------------------------------------------------------------------- */
 
 static const Person *member_at_work(const Staff *staff, Party party)
 {
@@ -56,7 +57,8 @@ static const Person *member_at_work(const Staff *staff, Party party)
         return NULL;
 }
 
-/* Without an inbox, a reply goes to the first of these who is at work and has an address. */
+/* Returns who gets the customer's replies if there is no inbox: the first of the owner, their substitute, their
+ * manager and the catch-all owner who is at work and has an email address. */
 static const Person *reply_recipient(Txn *tx, Party owner)
 {
         const Staff staff = txn_staff(tx);
@@ -124,7 +126,8 @@ static const AboutCustomer *customer_describe(const Outgoing *o)
         return customer;
 }
 
-/* The history shows the text as it was sent. A reply that quotes it is compared with it. */
+/* Stores the message's text in the customer log. The history shows it as it was sent, and a reply that quotes it is
+ * compared with it. */
 static int message_log(const Outgoing *o)
 {
         Txn *tx = o->tx;
@@ -142,20 +145,21 @@ static int message_log(const Outgoing *o)
         return r < 0 ? r : retention_track(tx, o->s->c.number, o->s->c.source, tx->now);
 }
 
-/* ---- whether it goes now ---------------------------------------------------------------------------------------- */
+/* ---- deciding whether to send it now ------------------------------------------------------------------------ */
 
 static bool is_about_appointment(Message message)
 {
         return message == MESSAGE_CUSTOMER_APPOINTMENT || message == MESSAGE_CUSTOMER_CANCELLED;
 }
 
-/* It corrects what the customer was told, so no limit applies. */
+/* Returns whether the message corrects an appointment that the customer was told of. No limit applies to such a
+ * message. */
 static bool is_correction(const Outgoing *o)
 {
         return is_about_appointment(o->row->message) && wall_is_set(o->told.at);
 }
 
-/* Whether it still says something that is true and new. */
+/* Returns whether the message still says something that is true and new. */
 static bool is_needed(const Outgoing *o)
 {
         const FollowUp *appointment = follow_up_appointment(o->s->c.follow_ups, o->tx->now);
@@ -166,8 +170,9 @@ static bool is_needed(const Outgoing *o)
         return o->row->message != MESSAGE_CUSTOMER_CANCELLED || wall_is_set(o->told.at);
 }
 
-/* It waits a minute for the owner's alert, to be able to name them, and for the result of an earlier message about the
- * appointment, to know what the customer believes. */
+/* Returns until when the message should wait for another delivery, or unset. An acknowledgement waits up to a minute
+ * for the owner's alert, so that it can name the owner. A message about an appointment waits for the result of an
+ * earlier one, which shows what the customer believes. */
 static WallTime others_awaited_until(const Outgoing *o)
 {
         const Delivery *row = o->row;
@@ -185,7 +190,8 @@ static WallTime others_awaited_until(const Outgoing *o)
         return WALL_NONE;
 }
 
-/* An SMS that is over an hour late, or acknowledges a response that old, does not wake the customer. */
+/* Returns the next morning if it is night and the SMS is over an hour late, or acknowledges a response that old, so
+ * that it does not wake the customer. Otherwise returns unset. */
 static WallTime night_end(const Outgoing *o)
 {
         const Txn *tx = o->tx;
@@ -200,7 +206,9 @@ static WallTime night_end(const Outgoing *o)
         return zone_instant(zone, &morning);
 }
 
-/* Not later than now: it goes. A silence may be ended early, and a conversation must not use up the question's place. */
+/* Returns when the message may be sent, and may set the row's detail to the reason; a time not after now means at
+ * once. A silence is rechecked hourly, because it may end early. "Is it resolved?" waits instead of being dropped if
+ * messages from staff have used up the address's limit. */
 static WallTime waits_until(const Outgoing *o)
 {
         const Txn *tx = o->tx;
@@ -220,7 +228,8 @@ static WallTime waits_until(const Outgoing *o)
         return wall_later(others_awaited_until(o), night_end(o));
 }
 
-/* *ret: why the address does not get it; NULL: it does. */
+/* Sets *ret to the reason if the address's state or limits forbid the message, and sets the row's obstacle. The
+ * caller initialises *ret to NULL. */
 static int address_check(const Outgoing *o, const char **ret)
 {
         static const Obstacle OBSTACLES[ADDRESS_STATE_MAX] = {
@@ -248,8 +257,9 @@ static int address_check(const Outgoing *o, const char **ret)
         return MIN_OF(count, 0);
 }
 
-/* A restored database cannot know what was sent after its backup. What staff have written or changed since is new, unless it
- * was read from Kafka again. */
+/* Sets *ret to the reason if the message may already have been sent before a restore, which the restored database
+ * cannot know. Messages and appointments that staff entered after the restore are still sent, unless they were read
+ * from Kafka again. */
 static int restore_check(const Outgoing *o, const char **ret)
 {
         Discontinuity restore;
@@ -263,7 +273,8 @@ static int restore_check(const Outgoing *o, const char **ret)
         return 0;
 }
 
-/* A request for no contact stops automatic messages until the customer writes or complains again. */
+/* Returns whether this is an automatic message, and the customer has asked for no contact. That request holds until
+ * they write or complain again. */
 static bool is_unwanted(const Outgoing *o)
 {
         if (o->row->message == MESSAGE_CUSTOMER_MESSAGE || is_about_appointment(o->row->message))
@@ -303,7 +314,7 @@ int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime
         return cluster_end(&tx, r);
 }
 
-/* 1: the hourly limit is reached, and it waits. */
+/* Postpones the message and returns 1 if the hourly limit is reached. Otherwise returns 0 or a negative errno. */
 static int hourly_limit_apply(Txn *tx, Delivery *row)
 {
         const int64_t limit = tx->config->customers.per_hour;

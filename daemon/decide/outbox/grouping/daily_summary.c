@@ -12,12 +12,12 @@
 #include "store/outbox.h"
 
 enum {
-        ENTRIES_MAX = 500,   /* further lines are only counted */
+        ENTRIES_MAX = 500,   /* Further lines are only counted. */
         CORRECTION_DAYS = 14 /* how long a correction waits for a summary that is sent anyway */
 };
 
 typedef struct SummaryLine {
-        Delivery entry; /* not stored yet if its row is 0 */
+        Delivery entry; /* The entry is not stored yet if entry.row is 0. */
         bool is_overdue, is_correction;
 } SummaryLine;
 
@@ -36,7 +36,8 @@ static void draft_add(Txn *tx, SummaryDraft *draft, SummaryLine line)
 
 /* ---- queued entries ---------------------------------------------------------------------------------------------- */
 
-/* If the team channel is only the fallback, the entry waits for the next summary. */
+/* Keeps a private entry out of a summary that goes to a team channel. The entry waits for the next summary, or is
+ * dropped if its recipient has only a team channel. */
 static int entry_withhold(Txn *tx, Delivery *row)
 {
         if (person_is_team_only(tx->config, txn_recipient(tx, row)))
@@ -45,7 +46,7 @@ static int entry_withhold(Txn *tx, Delivery *row)
         return r < 0 ? r : outbox_postpone(tx, row, wall_add(tx->now, SPAN_HOUR));
 }
 
-/* 1: the entry is worth a summary by itself. */
+/* Returns 1 if the entry by itself justifies sending a summary, 0 if not, or a negative errno. */
 static int entry_is_needed(Txn *tx, const SummaryLine *line, const Case *c)
 {
         const Delivery *entry = &line->entry;
@@ -60,7 +61,7 @@ static int entry_is_needed(Txn *tx, const SummaryLine *line, const Case *c)
                        wall_since(tx->now, entry->due_at).us > span_times(SPAN_DAY, CORRECTION_DAYS).us;
         if (entry->message != MESSAGE_OUTCOME_CHECK || !case_is_lost(c))
                 return 1;
-        Delivery *rows; /* the loss itself has a message of its own, unless that has failed */
+        Delivery *rows; /* A loss has a message of its own, so it needs a summary only if that has failed. */
         const int count =
                 store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = ENTRIES_MAX }, tx->arena, &rows);
         for (int i = 0; i < count; i++)
@@ -95,7 +96,8 @@ static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
         return MIN_OF(r, 0);
 }
 
-/* Returns how many there were. */
+/* Adds the list's queued entries to the draft, except those that are dropped or forwarded. Returns how many were
+ * queued. */
 static int entries_read(Txn *tx, SummaryDraft *draft)
 {
         Delivery *rows;
@@ -126,7 +128,7 @@ static int keys_compare(const int64_t keys[][2], size_t count)
         return 0;
 }
 
-/* The first line of a case stands for the others. */
+/* Orders the lines by case. Within a case, the line that will represent the others comes first. */
 static int case_order(const void *left, const void *right)
 {
         const SummaryLine *a = left, *b = right;
@@ -152,7 +154,8 @@ static int reading_order(const void *left, const void *right)
         return keys_compare(keys, COUNT_OF(keys));
 }
 
-/* An entry with a note, or about other work, stays on the list, because the case's line shows that too. */
+/* Merges the draft into one line for each case, in reading order, and fills `counts`. A case's further entries are
+ * dropped, except those with a note or about other work, which the case's line also shows. */
 static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCounts *counts)
 {
         int r = 0;
@@ -202,8 +205,8 @@ static bool is_news(const Delivery *line)
         return line->row > 0 && !delivery_is_of_step(line) && daily_summary_section(line) != SUMMARY_SETTLED;
 }
 
-/* Stores up to `room` computed lines, and moves those that the message shows to the front. Returns their count.
- * Half of the message is reserved for news, which a long backlog would otherwise hide. */
+/* Stores up to `room` computed lines, moves the lines that the message shows to the front, and returns their count.
+ * Up to half of the message is reserved for new events, which a long backlog of overdue work would otherwise hide. */
 static int lines_finish(Txn *tx, const Delivery *list, Delivery *lines, int count, int room)
 {
         const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;

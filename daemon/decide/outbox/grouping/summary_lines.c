@@ -9,8 +9,9 @@
 
 enum {
         ESCALATIONS_MAX = 500,
-        ESCALATION_DAYS = 30, /* for a step that does not repeat, to somebody other than the owner's manager */
-        DELIVERIES_MAX = 256  /* the newest of a case */
+        /* How long a case stays listed for somebody other than the manager after a single escalation to them. */
+        ESCALATION_DAYS = 30,
+        DELIVERIES_MAX = 256 /* how many of a case's newest deliveries are searched */
 };
 
 static Delivery line_new(const Txn *tx, const Case *c, const FollowUp *work, Delivery address)
@@ -62,7 +63,7 @@ static bool reads_for(const LineSearch *search, Text person, RecipientKind why, 
                 party_includes(recipient_substitute(tx, NULL, person, excluded, tx->now), search->reader));
 }
 
-/* Whether the assignee's work concerns the reader. *ret says in which role. */
+/* Returns whether the assignee's work belongs in the reader's summary. If so, *ret has the recipient and their role. */
 static bool concerns_reader(const LineSearch *search, Party assignee, Delivery *ret)
 {
         Txn *tx = search->tx;
@@ -96,7 +97,8 @@ static int owner_lines_add(LineSearch *search, Party owner)
         return MIN_OF(count, 0);
 }
 
-/* Commitments and answers have an assignee of their own, and outlast the closing. */
+/* Adds lines for a case's overdue commitments and replies. These have their own assignee, and remain after the case
+ * is closed. */
 static int task_lines_add(const void *row, void *userdata)
 {
         LineSearch *search = userdata;
@@ -107,7 +109,7 @@ static int task_lines_add(const void *row, void *userdata)
                 if (work->kind == FOLLOW_UP_RESOLUTION || !daily_summary_is_overdue(c, work, search->tx->now))
                         continue;
                 const Subject s = { .c = *c };
-                /* An answer still concerns the owner's team while a substitute has to give it. */
+                /* A reply concerns the owner's team even while a substitute has to write it. */
                 if (concerns_reader(search, recipient_assignee(search->tx, &s, work), &address) ||
                     (work->kind == FOLLOW_UP_REPLY &&
                      concerns_reader(search, recipient_assignee(search->tx, &s, NULL), &address)))
@@ -147,7 +149,7 @@ int summary_lines_compute(Txn *tx, Text reader, Delivery **ret)
         return r < 0 ? r : (int)search.count;
 }
 
-/* The customer was promised a commitment's date, so no silence holds it. */
+/* No silence applies to a commitment, because the customer was promised its date. */
 bool summary_is_silenced(const Txn *tx, const Case *c, Message message)
 {
         return !is_of_commitment(message) &&
@@ -156,7 +158,8 @@ bool summary_is_silenced(const Txn *tx, const Case *c, Message message)
 
 /* ---- a missed deadline that no escalation has reported (L6) ------------------------------------------------------ */
 
-/* The manager, if any step names them; otherwise the people in the first step that escalates. */
+/* Returns who must hear of a missed deadline: the manager if any escalation step names them, or else the people in
+ * the first step that escalates. */
 static StepList escalation_readers(Txn *tx, const Subject *s)
 {
         StepList plan = ladder_plan(&s->scene, tx->arena), found = { plan.items, 0 };

@@ -6,7 +6,7 @@
 #include "outbox/state.h"
 #include "outbox/sync.h"
 
-#define NOTIFY_EVERY SPAN_HOUR /* of a failure that comes and goes */
+#define NOTIFY_EVERY SPAN_HOUR /* the least time between notices of an intermittent failure */
 
 NoticeId channel_problem_notice(FateKind fate, bool is_blocked)
 {
@@ -26,7 +26,7 @@ static bool is_of_deliveries(const ProblemRow *row)
         return is_channel_problem(problem_type_named(row->name));
 }
 
-/* Every instance then looks at the problems again when one of its deliveries is accepted. */
+/* Begins the problem, and makes every instance check the open problems when its next delivery is accepted. */
 static int delivery_problem_begin(Txn *tx, const ProblemRow *row)
 {
         outbox_set_has_problems(tx->writer->outbox, true);
@@ -41,7 +41,8 @@ static bool uses_channel(const Config *config, Text recipient, Text channel, Wal
                       : text_starts(recipient, TEXT("channel:"));
 }
 
-/* Its person has left, or no longer has that channel, or the channel or host is not configured. */
+/* Returns whether the problem's subject is gone: its person has left or no longer uses the channel, or its channel
+ * or host is not configured. */
 static bool is_removed(const Config *config, const ProblemRow *row, WallTime now)
 {
         if (text_is(row->kind, "person"))
@@ -82,7 +83,8 @@ static int was_notified_lately(Txn *tx, ProblemRow key)
         return 0;
 }
 
-/* The operators know that the channel fails. It turns out to be one recipient, whom another's success says nothing about. */
+/* Replaces a channel's open problem with the same problem for the one recipient who turns out to be affected,
+ * without notifying the operators again. Another recipient's success then no longer ends it. */
 static int recipient_name(Txn *tx, const ProblemRow *open, const ProblemRow *key)
 {
         ProblemRow row = *key;
@@ -141,8 +143,9 @@ static bool is_disproved(const ProblemRow *row, const Channel *channel, const De
                (row->item.len == 0 || text_equal(row->item, accepted->recipient) || was_shared);
 }
 
-/* One case's success does not repair another's record, which notifications_given_up goes on reporting.
- * Nor does one customer's message vouch for another's: a gateway may refuse a single country. */
+/* Ends the problem and notifies the operators. It is reported as closed, not resolved, if the success proves too
+ * little: a sync channel still has failed cases, which notifications_given_up goes on reporting, or a gateway has
+ * accepted one customer's message but may still reject another country. */
 static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *row)
 {
         Delivery *failed;
@@ -159,8 +162,9 @@ static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *ro
                              "are still not sent");
 }
 
-/* Operators are told of a problem once, and a rejected message is not retried. When they can be reached again, the
- * all-clear therefore names the problems that are still open. */
+/* Returns a sentence that lists the open problems if the recovery may concern an operator's address; otherwise "".
+ * Each problem is reported only once and a rejected message is not retried, so the operators may have missed those
+ * reports. */
 static Text missed_problems(const Txn *tx, const ProblemRow *over, const ProblemRow *rows, int count)
 {
         const NoticeId notice = problem_type_named(over->name)->notice;

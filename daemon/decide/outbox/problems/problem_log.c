@@ -5,7 +5,7 @@
 #include "outbox/outbox.h"
 
 #define SUMMARY_EVERY span_times(SPAN_DAY, 7)
-#define REMEMBERED_FOR span_times(SPAN_DAY, 180) /* a hint that recurs is not mentioned again for so long */
+#define REMEMBERED_FOR span_times(SPAN_DAY, 180) /* A hint that recurs within this time is not mentioned again. */
 #define RESOLVED "resolved: "
 #define SUMMARY_KEY "hints_summarised_at"
 
@@ -66,7 +66,8 @@ Text problem_message(const ProblemRow *row, bool is_over, Arena *arena)
                        : arena_textf(arena, TEXT_F ". %s %s", TEXT_ARG(statement), notice->cause, notice->cure);
 }
 
-/* Returns whether it is open. *ret is all zeros if it was never recorded. */
+/* Loads the problem, and returns 1 if it is open, 0 if not, or a negative errno. *ret is all zeros if it was never
+ * recorded. */
 static int problem_load(Txn *tx, const ProblemRow *key, ProblemRow *ret)
 {
         *ret = (ProblemRow){ 0 };
@@ -74,7 +75,8 @@ static int problem_load(Txn *tx, const ProblemRow *key, ProblemRow *ret)
         return r == -ENOENT ? 0 : r < 0 ? r : !wall_is_set(ret->ended_at);
 }
 
-/* A hint whose level has doubled is new again. */
+/* Returns whether the operators have heard of the hint lately. A hint whose level has more than doubled counts as
+ * new. */
 static bool was_mentioned(const ProblemRow *hint, const ProblemRow *known, WallTime now)
 {
         return wall_is_set(known->notified_at) && wall_since(now, known->notified_at).us < REMEMBERED_FOR.us &&
@@ -96,7 +98,8 @@ int problem_begin(Txn *tx, const ProblemRow *found)
         row.notified_at = is_known ? known.notified_at : is_hint(found) ? found->notified_at : tx->now;
         row.level = is_known ? known.level : found->level;
         if (!is_hint(found) && problem_type_named(found->name)->end == END_ABSENT)
-                row.detail = TEXT_NONE; /* status has it anyway, and it may name a response that is erased later */
+                /* The detail is not stored: `status` recomputes it, and it may name a response that is erased later. */
+                row.detail = TEXT_NONE;
         r = store_problem_save(tx->store, &row);
         return r < 0 || is_known || is_hint(found)
                        ? r
@@ -141,7 +144,7 @@ int problem_close(Txn *tx, const ProblemRow *key, const char *why)
         return problem_finish(tx, key, TEXT("closed, not verified: "), text_from(why));
 }
 
-/* The first sentence of the hint's detail, which is more specific than its type. */
+/* Returns the summary's title: the first sentence of the first hint's detail, which is more specific than its type. */
 static Text summary_title(const ProblemRow *first, int count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
