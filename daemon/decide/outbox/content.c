@@ -27,7 +27,7 @@ static Text manager_name(const Txn *tx, const LadderScene *scene)
         return manager ? manager->name : TEXT_NONE;
 }
 
-static Text keeper_name(const Subject *s, const Case *c, const Delivery *row)
+static Text follow_up_assignee_name(const Subject *s, const Case *c, const Delivery *row)
 {
         const FollowUp *f = delivery_follow_up(c, row);
         Party keeper = f ? roster_party(s->scene.roster, f->who, s->scene.now) : (Party){ 0 };
@@ -83,7 +83,7 @@ static void about_add_peers(const Txn *tx, const Subject *s, const Delivery *row
 /* Returns the message's stable ID. Without a case, as for a list or a notice to operators, the ID is derived from
  * the content and the time, never from the row number, which a restored backup would reuse. A list that has grown
  * since its last attempt gets a new ID, so that a receiver does not discard it as a duplicate. */
-static CaseId id_of_row(const Delivery *row, const About *about)
+static CaseId delivery_stable_id(const Delivery *row, const About *about)
 {
         CaseId said =
                 about->c ? about->c->id
@@ -119,7 +119,7 @@ static Text reply_address(const Txn *tx, const Delivery *row, const About *about
 
 /* Returns the delivery's note with its quotation replaced by a placeholder. A stored note is one sentence that ends
  * with the quotation, or with a commitment followed by the quotation in parentheses. */
-static Text note_without_text(const Delivery *d, Text quoted, bool is_team)
+static Text note_without_quotation(const Delivery *d, Text quoted, bool is_team)
 {
         const Text note = d->note, reason = arena_join(d->memory, TEXT("("), quoted, TEXT(")"));
         const char *quote = memmem(note.data, note.len, "“", sizeof("“") - 1);
@@ -146,7 +146,7 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
                 d->note = text_from(
                         phrase(delivery_language(d), PHRASE("The customer says the problem is not resolved.")));
         else if (has_note && (quoting != QUOTING_WITHOUT_NOTES || !occasion->is_from_customer))
-                d->note = note_without_text(d, occasion->note, is_team && !occasion->is_from_customer);
+                d->note = note_without_quotation(d, occasion->note, is_team && !occasion->is_from_customer);
         d->merged_notes = TEXT_NONE;
         if (quoting == QUOTING_WITHOUT_MESSAGES) {
                 about->next_steps = s->unquoted_next_steps;
@@ -210,14 +210,14 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         if (c) {
                 about_add_case(tx, s, c, about);
                 about_add_peers(tx, s, row, about);
-                about->keeper_name = keeper_name(s, c, row);
+                about->keeper_name = follow_up_assignee_name(s, c, row);
                 about->reply_to = reply_address(tx, row, about, memory);
                 about->thread = arena_text(memory, s->thread);
                 about->undoes =
                         s->last_act && text_equal(s->last_act->event.by, row->recipient) ? s->last_act->sequence : 0;
         }
         *d = *row;
-        d->id = id_of_row(row, about);
+        d->id = delivery_stable_id(row, about);
         d->memory = memory;
         d->about = about;
         d->recipient = arena_text(memory, row->recipient);

@@ -98,7 +98,7 @@ static int queue_merge(Txn *tx, Delivery *row)
 /* ---- choose the channel ------------------------------------------------------------------------------------------ */
 
 /* Stores a message that no channel can carry as failed, so that the escalation goes on and the operators find out. */
-static int unreachable_store(Txn *tx, Delivery *row)
+static int undeliverable_message_store(Txn *tx, Delivery *row)
 {
         if (message_has(row->message, KIND_IS_PRIVATE) && person_is_team_only(tx->config, txn_recipient(tx, row)))
                 return team_message_withhold(tx, row);
@@ -138,7 +138,7 @@ static int queue_choose_channel(Txn *tx, Queueing *q)
 {
         q->channel = best_channel(tx, q);
         if (!q->channel) {
-                const int r = unreachable_store(tx, &q->row);
+                const int r = undeliverable_message_store(tx, &q->row);
                 return r < 0 ? r : 0;
         }
 
@@ -297,7 +297,7 @@ int outbox_enqueue_plain(Txn *tx, Delivery *row)
                 return outbox_store_pending(tx, row, channel);
         if (row->message == MESSAGE_OPERATOR) /* It is a forwarded notice: see operators.c. */
                 return 0;
-        return unreachable_store(tx, row);
+        return undeliverable_message_store(tx, row);
 }
 
 int outbox_notify_person(Txn *tx, const Person *reader, WallTime at, Text text)

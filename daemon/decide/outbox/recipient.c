@@ -21,7 +21,7 @@
 
 /* ---- 1. Is it still true and needed? ----------------------------------------------------------------------------- */
 
-static const char *work_drop_reason(const Txn *tx, const FollowUp *work, const Delivery *row)
+static const char *follow_up_drop_reason(const Txn *tx, const FollowUp *work, const Delivery *row)
 {
         if (!work)
                 return "the work is done";
@@ -78,7 +78,7 @@ const char *recipient_drop_reason(const Txn *tx, const Case *c, const Delivery *
         if (row->changes.data)
                 return outbox_edit_is_obsolete(tx, c, row) ? "a later edit replaces it" : NULL;
         if (is_of_follow_up(row->message) && row->message != MESSAGE_COMMITMENT_SETTLED)
-                return work_drop_reason(tx, delivery_follow_up(c, row), row);
+                return follow_up_drop_reason(tx, delivery_follow_up(c, row), row);
         return case_drop_reason(tx, c, row);
 }
 
@@ -129,7 +129,7 @@ static const KindRule RULES[MESSAGE_MAX] = {
 };
 /* clang-format on */
 
-static bool is_system(const Delivery *row)
+static bool recipient_is_channel(const Delivery *row)
 {
         return text_starts(row->recipient, TEXT("channel:"));
 }
@@ -233,7 +233,7 @@ static void absence_assume(Staff *staff, Text person, Arena *arena)
 
 /* Returns whether this message for a superior has failed on all the person's channels, although none of them is
  * disabled. */
-static bool was_rejected(const Txn *tx, const Delivery *row, Text person)
+static bool message_failed_on_all_channels(const Txn *tx, const Delivery *row, Text person)
 {
         if (!row || row->case_number == 0 || delivery_is_to_assignee(row) ||
             (row->state != DELIVERY_FAILED && !row->instead_of.data))
@@ -249,7 +249,9 @@ static bool was_rejected(const Txn *tx, const Delivery *row, Text person)
 
 CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at)
 {
-        return recipient_cover(tx, person, at) ?: was_rejected(tx, row, person) ? COVER_UNREACHABLE : COVER_NONE;
+        return recipient_cover(tx, person, at)
+                       ?: message_failed_on_all_channels(tx, row, person) ? COVER_UNREACHABLE
+                                                                          : COVER_NONE;
 }
 
 Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at)
@@ -289,7 +291,7 @@ TextList recipient_operators(Txn *tx)
         size_t capacity = all.count;
         for (size_t i = 0; i < tx->config->operator_count; i++) {
                 const Delivery probe = { .recipient = all.texts[i] };
-                if (is_system(&probe) || outbox_first_channel(tx, &probe))
+                if (recipient_is_channel(&probe) || outbox_first_channel(tx, &probe))
                         continue;
                 const StepList others = members_present(
                         tx, recipient_substitute(tx, NULL, probe.recipient, TEXT_NONE, tx->now), tx->now);
@@ -325,8 +327,8 @@ static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, C
         return is_owner_alert(row->message, row->why) ? HANDLING_SEND : if_away;
 }
 
-static Addressing forward_to(Txn *tx, const Subject *s, const Delivery *row, StepList readers, Text instead_of,
-                             WallTime at)
+static Addressing forwarding_copies_make(Txn *tx, const Subject *s, const Delivery *row, StepList readers,
+                                         Text instead_of, WallTime at)
 {
         Addressing decision = { readers.count > 0 ? HANDLING_FORWARD : HANDLING_DROP,
                                 .copies = arena_array(tx->arena, Delivery, readers.count),
@@ -380,8 +382,8 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
 }
 
 /* Addresses the message to the substitute of `meant`. If there is none, it goes to the absent person anyway. */
-static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, CoverWhy cover,
-                                     WallTime at)
+static Addressing addressing_for_substitute(Txn *tx, const Subject *s, const Delivery *row, Text meant, CoverWhy cover,
+                                            WallTime at)
 {
         Delivery original = *row;
         original.recipient = meant;
@@ -399,19 +401,20 @@ static Addressing substitute_address(Txn *tx, const Subject *s, const Delivery *
         const bool stays = readers.count == 0 ? txn_recipient(tx, row) != NULL
                                               : party_includes(substitute, row->recipient) &&
                                                         recipient_cover(tx, row->recipient, at) == COVER_NONE;
-        return stays ? (Addressing){ HANDLING_SEND } : forward_to(tx, s, row, readers, meant, at);
+        return stays ? (Addressing){ HANDLING_SEND } : forwarding_copies_make(tx, s, row, readers, meant, at);
 }
 
 /* Returns whether the role has passed to somebody for whom the current recipient substitutes, so that a forwarded
  * message would only come back. */
-static bool comes_back(Txn *tx, const Subject *s, const Delivery *row, const Addressing *decision, WallTime at)
+static bool forwarding_would_return(Txn *tx, const Subject *s, const Delivery *row, const Addressing *decision,
+                                    WallTime at)
 {
         for (size_t i = 0; i < decision->copy_count; i++) {
                 const Delivery *copy = &decision->copies[i];
                 const CoverWhy cover = recipient_cover(tx, copy->recipient, at);
                 const Addressing next = cover == COVER_NONE
                                                 ? (Addressing){ 0 }
-                                                : substitute_address(tx, s, copy, copy->recipient, cover, at);
+                                                : addressing_for_substitute(tx, s, copy, copy->recipient, cover, at);
                 const Party delegate = { recipient_day_off_cover(tx, s, copy, copy->recipient, at).delegate };
                 bool is_back = party_includes(delegate, row->recipient);
                 for (size_t j = 0; j < next.copy_count; j++)
@@ -423,13 +426,13 @@ static bool comes_back(Txn *tx, const Subject *s, const Delivery *row, const Add
 }
 
 /* Sends the message if its recipient is one of the readers, and otherwise replaces it with a copy for each of them. */
-static Addressing readers_address(Txn *tx, const Subject *s, const Delivery *row, StepList readers, Text instead_of,
-                                  WallTime at)
+static Addressing addressing_for_readers(Txn *tx, const Subject *s, const Delivery *row, StepList readers,
+                                         Text instead_of, WallTime at)
 {
         for (size_t i = 0; i < readers.count; i++)
                 if (text_equal(readers.items[i].recipient, row->recipient))
                         return (Addressing){ HANDLING_SEND };
-        return forward_to(tx, s, row, readers, instead_of, at);
+        return forwarding_copies_make(tx, s, row, readers, instead_of, at);
 }
 
 /* Gives the decision its reason, followed by the recipients of its copies. */
@@ -443,13 +446,13 @@ static void reason_set(const Txn *tx, Text cause, Addressing *decision)
 
 /* Addresses a message whose role has passed from `meant` to the successors. They get the message, unless its kind is
  * not forwarded. */
-static Addressing successor_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList successors,
-                                    WallTime at)
+static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Delivery *row, Text meant,
+                                            StepList successors, WallTime at)
 {
         const bool is_passed_on = RULES[row->message].if_role_moved == HANDLING_FORWARD;
         const StepList readers = is_passed_on ? successors : (StepList){ 0 };
-        Addressing decision = readers_address(tx, s, row, readers, TEXT_NONE, tx->now);
-        if (decision.handling == HANDLING_SEND || comes_back(tx, s, row, &decision, at))
+        Addressing decision = addressing_for_readers(tx, s, row, readers, TEXT_NONE, tx->now);
+        if (decision.handling == HANDLING_SEND || forwarding_would_return(tx, s, row, &decision, at))
                 return (Addressing){ HANDLING_SEND };
 
         decision.has_role_moved = true;
@@ -459,7 +462,7 @@ static Addressing successor_address(Txn *tx, const Subject *s, const Delivery *r
 
 /* Addresses a message that is still for `meant`. It goes to their delegate on a day off, to a substitute while they
  * cannot get it, and otherwise to them. */
-static Addressing person_address(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
+static Addressing addressing_for_person(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
         const DayOffCover day_off = recipient_day_off_cover(tx, s, row, meant, at);
         const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover(tx, row, meant, at);
@@ -468,11 +471,11 @@ static Addressing person_address(Txn *tx, const Subject *s, const Delivery *row,
 
         if (day_off.delegate) {
                 reader.recipient = day_off.delegate->id;
-                decision = readers_address(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
+                decision = addressing_for_readers(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
         } else if (cover != COVER_NONE) {
-                decision = substitute_address(tx, s, row, meant, cover, at);
+                decision = addressing_for_substitute(tx, s, row, meant, cover, at);
         } else {
-                decision = readers_address(tx, s, row, (StepList){ &reader, 1 }, TEXT_NONE, tx->now);
+                decision = addressing_for_readers(tx, s, row, (StepList){ &reader, 1 }, TEXT_NONE, tx->now);
         }
 
         if (decision.handling != HANDLING_SEND) {
@@ -487,7 +490,7 @@ static Addressing person_address(Txn *tx, const Subject *s, const Delivery *row,
 static bool has_fixed_recipient(const Txn *tx, const Delivery *row)
 {
         const bool edits_sent_message = row->changes.data && txn_recipient(tx, row);
-        return is_system(row) || is_for_customer(row->message) || edits_sent_message;
+        return recipient_is_channel(row) || is_for_customer(row->message) || edits_sent_message;
 }
 
 /* Returns whether this is a substitute's copy that is not due yet. Such a copy is readdressed only when it is sent.
@@ -507,22 +510,22 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
         const bool has_role = subject_case(s) && !row->changes.data;
         StepList successors;
         if (has_role && role_has_moved(tx, s, row, meant, &successors))
-                return successor_address(tx, s, row, meant, successors, at);
+                return addressing_for_successors(tx, s, row, meant, successors, at);
 
         if (is_waiting_copy(tx, row, at))
                 return (Addressing){ HANDLING_SEND };
-        return person_address(tx, s, row, meant, at);
+        return addressing_for_person(tx, s, row, meant, at);
 }
 
 /* ---- 3. May they read what it quotes? ---------------------------------------------------------------------------- */
 
-static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+static Quoting quoting_allowed_for_reader(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         /* A recipient whom the configuration names may read everything, and so may one whose own reply or task it is
          * about. */
         const bool is_step =
                 delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
-        if (is_system(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
+        if (recipient_is_channel(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
             row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER ||
             (is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON && !row->instead_of.data))
                 return QUOTING_ALL;
@@ -544,7 +547,7 @@ static Quoting reader_quoting(const Txn *tx, const Subject *s, const Case *c, co
 
 /* Returns the kind of message by which the channel is chosen. A list is as private as its entries, and a colleague's
  * request for help counts as a note. */
-static Message channel_kind(const Delivery *row)
+static Message message_kind_for_channel_choice(const Delivery *row)
 {
         const ListKind list = row->message == MESSAGE_LIST ? list_kind(row, NULL) : LIST_KIND_MAX;
         if (list == LIST_OF_SUMMARY || delivery_is_help_request(row))
@@ -557,7 +560,7 @@ static Message channel_kind(const Delivery *row)
  * private channels first, unless they are part of a list. */
 static bool team_is_last_resort(const Txn *tx, const Delivery *row)
 {
-        const bool prefers_private = !message_has(channel_kind(row), KIND_FOR_TEAMS);
+        const bool prefers_private = !message_has(message_kind_for_channel_choice(row), KIND_FOR_TEAMS);
         const bool is_entry = row->list > 0 || delivery_is_computed_line(row);
         if (prefers_private && !is_entry)
                 return true;
@@ -567,7 +570,8 @@ static bool team_is_last_resort(const Txn *tx, const Delivery *row)
 
 Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
-        const Quoting own = text_equal(row->recipient, c->owner) ? QUOTING_ALL : reader_quoting(tx, s, c, row);
+        const Quoting own =
+                text_equal(row->recipient, c->owner) ? QUOTING_ALL : quoting_allowed_for_reader(tx, s, c, row);
         if (own != QUOTING_ALL || !config_channel(tx->config, row->channel)->is_team)
                 return own;
         return team_is_last_resort(tx, row) ? QUOTING_WITHOUT_NOTES : QUOTING_WITHOUT_MESSAGES;
@@ -575,7 +579,7 @@ Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const 
 
 /* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */
 
-static bool channel_takes(const Channel *channel, Message kind)
+static bool channel_accepts_kind(const Channel *channel, Message kind)
 {
         return !channel->is_shared && !(channel->is_team && message_has(kind, KIND_IS_PRIVATE)) &&
                (kind != MESSAGE_DIGEST || channel->driver->takes_digests);
@@ -583,10 +587,10 @@ static bool channel_takes(const Channel *channel, Message kind)
 
 /* Returns the recipient's next usable channel after `after`, or their first if `after` is not theirs. The order is
  * that of people.csv, but team channels come last for the kinds that are not meant for them. */
-static const Channel *channel_after(const Txn *tx, const Delivery *row, Text after)
+static const Channel *usable_channel_after(const Txn *tx, const Delivery *row, Text after)
 {
         const Person *reader = txn_recipient(tx, row);
-        const Message kind = channel_kind(row);
+        const Message kind = message_kind_for_channel_choice(row);
         bool is_past = !reader || !after.data || !text_is_among(after, reader->channels, reader->channel_count);
         for (size_t i = 0; reader && i < 2 * reader->channel_count; i++) {
                 const Channel *channel = config_channel(
@@ -594,7 +598,7 @@ static const Channel *channel_after(const Txn *tx, const Delivery *row, Text aft
                 if (!channel ||
                     (channel->is_team && !message_has(kind, KIND_FOR_TEAMS)) != (i >= reader->channel_count))
                         continue;
-                if (is_past && channel_takes(channel, kind) &&
+                if (is_past && channel_accepts_kind(channel, kind) &&
                     !session_address_is_disabled(tx->session, channel->name, reader->id))
                         return channel;
                 is_past |= text_equal(channel->name, after);
@@ -604,15 +608,15 @@ static const Channel *channel_after(const Txn *tx, const Delivery *row, Text aft
 
 const Channel *outbox_first_channel(const Txn *tx, const Delivery *row)
 {
-        if (!is_system(row))
-                return channel_after(tx, row, TEXT_NONE);
+        if (!recipient_is_channel(row))
+                return usable_channel_after(tx, row, TEXT_NONE);
         const Text name = text_from_offset(row->recipient, sizeof("channel:") - 1);
         return session_address_is_disabled(tx->session, name, row->recipient) ? NULL : config_channel(tx->config, name);
 }
 
 const Channel *outbox_next_channel(const Txn *tx, const Delivery *row)
 {
-        return channel_after(tx, row, row->channel);
+        return usable_channel_after(tx, row, row->channel);
 }
 
 const Channel *outbox_private_channel(const Txn *tx, Text person)
@@ -626,7 +630,7 @@ static bool has_wrong_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
         const Person *reader = channel && row->list == 0 && !row->changes.data ? txn_recipient(tx, row) : NULL;
-        return reader && !(channel_takes(channel, channel_kind(row)) &&
+        return reader && !(channel_accepts_kind(channel, message_kind_for_channel_choice(row)) &&
                            text_is_among(channel->name, reader->channels, reader->channel_count));
 }
 
@@ -637,9 +641,9 @@ Addressing recipient_decide(Txn *tx, const Subject *s, const Delivery *row, Wall
                 return (Addressing){ HANDLING_DROP, text_from(reason) };
         Addressing decision = recipient_address(tx, s, row, at);
         if (decision.handling == HANDLING_SEND && has_wrong_channel(tx, row)) {
-                decision =
-                        forward_to(tx, s, row, (StepList){ &(Step){ .recipient = row->recipient, .why = row->why }, 1 },
-                                   row->instead_of, at);
+                decision = forwarding_copies_make(
+                        tx, s, row, (StepList){ &(Step){ .recipient = row->recipient, .why = row->why }, 1 },
+                        row->instead_of, at);
                 decision.reason = TEXT("the recipient's channels have changed");
         }
         return decision;

@@ -25,21 +25,21 @@
 #include "txn/scheduler.h"
 
 /* A message that waits for a broken channel is checked at least this often for a fallback, or for giving up. */
-static const Span PUT_OFF = { INT64_C(1800) * 1000000 };
+static const Span RECHECK_INTERVAL = { INT64_C(1800) * 1000000 };
 
-static bool is_mail(const Txn *tx, Text channel)
+static bool channel_is_mail(const Txn *tx, Text channel)
 {
         const Channel *found = config_channel(tx->config, channel);
         return found && found->driver->is_mail;
 }
 
-static int channel_save(Txn *tx, Text channel, bool is_host)
+static int channel_health_save(Txn *tx, Text channel, bool is_host)
 {
         const ChannelRow row = channels_row(tx->channels, channel, is_host, tx->arena);
         return store_channel_save(tx->store, &row);
 }
 
-static int trouble_over(Txn *tx, const Delivery *sent, HealthNews works)
+static int channel_recovery_record(Txn *tx, const Delivery *sent, HealthNews works)
 {
         const Channel *channel = sent->about->channel;
         int r = 0;
@@ -48,11 +48,11 @@ static int trouble_over(Txn *tx, const Delivery *sent, HealthNews works)
         return r < 0 ? r : channel_problems_end(tx, channel, sent->fate.kind == FATE_ACCEPTED ? sent : NULL);
 }
 
-static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
+static int delivery_problem_report(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
 {
-        const bool is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
-        ProblemRow key =
-                problem_row(channel_problem_notice(row->fate.kind, is_blocked), "channel", row->channel, detail);
+        const bool channel_is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
+        ProblemRow key = problem_row(channel_problem_notice(row->fate.kind, channel_is_blocked), "channel",
+                                     row->channel, detail);
         key.since = row->first_tried_at;
         key.item = is_of_target ? key.item : row->recipient;
         return channel_problem_begin(tx, key, false);
@@ -60,7 +60,7 @@ static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
 
 /* Passes a delivery's result on to whatever waits for it: the case's escalation, or a list's entries. A failed
  * notice of a case that was too old to alert goes on the next list, because no escalation makes up for it. */
-static int fate_pass_on(Txn *tx, Delivery *row)
+static int result_propagate(Txn *tx, Delivery *row)
 {
         outbox_wake_escalation(tx, row);
         if (message_has(row->message, KIND_IS_RELISTED) && row->state == DELIVERY_FAILED &&
@@ -70,7 +70,7 @@ static int fate_pass_on(Txn *tx, Delivery *row)
 }
 
 /* Queues a copy of the message on the recipient's next channel, if there is one. */
-static int fall_over(Txn *tx, Delivery *row)
+static int fallback_enqueue(Txn *tx, Delivery *row)
 {
         const Channel *next = outbox_next_channel(tx, row);
         row->fell_over = true;
@@ -93,7 +93,7 @@ static int fall_over(Txn *tx, Delivery *row)
 
 /* Drops a pending delivery without reporting it. This is also used for an edit that cannot be made because its chat
  * message was deleted or is too old. */
-static int result_withdrawn(Txn *tx, Delivery *row)
+static int delivery_drop_silently(Txn *tx, Delivery *row)
 {
         if (row->state != DELIVERY_PENDING)
                 return 0;
@@ -126,7 +126,7 @@ static int quotations_record(Txn *tx, const Delivery *sent)
         return r;
 }
 
-static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
+static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
 {
         delivery_end(row, DELIVERY_ACCEPTED, tx->now);
         int r = store_delivery_save(tx->store, row);
@@ -153,50 +153,51 @@ static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
         if (r >= 0 && is_owner_alert(row->message, row->why))
                 r = store_case_is_held(tx->store, row->case_number, &is_held);
         if (r >= 0 && (is_held || row->message == MESSAGE_LIST))
-                r = fate_pass_on(tx, row);
+                r = result_propagate(tx, row);
         return r;
 }
 
 /* Returns an error text that is safe to store outside the case, where no erasure reaches it. It avoids a mail
  * server's or a CRM's own words, which may quote the message. */
-static Text trouble_words(const Txn *tx, const Delivery *row)
+static Text error_text_without_quotes(const Txn *tx, const Delivery *row)
 {
         if (row->fate.detail[0])
                 return text_from(row->fate.detail);
         if (row->message == MESSAGE_SYNC && row->fate.code > 0)
                 return arena_textf(tx->arena, "HTTP %d", row->fate.code);
         bool is_of_login = row->fate.code / 10 == 53; /* The server has not seen the message if the login failed. */
-        bool is_quoted = row->fate.code >= 400 && !is_of_login && is_mail(tx, row->channel);
+        bool is_quoted = row->fate.code >= 400 && !is_of_login && channel_is_mail(tx, row->channel);
         return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
 }
 
 static int failure_report(Txn *tx, const Delivery *row, bool is_of_target)
 {
-        Text words = trouble_words(tx, row);
-        return trouble(tx, row, is_of_target,
-                       arena_textf(tx->arena, "it failed for \"" TEXT_F "\": " TEXT_F, TEXT_ARG(row->recipient),
-                                   TEXT_ARG(words)));
+        Text words = error_text_without_quotes(tx, row);
+        return delivery_problem_report(tx, row, is_of_target,
+                                       arena_textf(tx->arena, "it failed for \"" TEXT_F "\": " TEXT_F,
+                                                   TEXT_ARG(row->recipient), TEXT_ARG(words)));
 }
 
 int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
 {
         if (row->changes.data)
-                return result_withdrawn(tx, row);
+                return delivery_drop_silently(tx, row);
         delivery_end(row, DELIVERY_FAILED, tx->now);
         txn_undelivered(tx, row);
-        int r = row->fell_over || has_ended ? 0 : fall_over(tx, row);
+        int r = row->fell_over || has_ended ? 0 : fallback_enqueue(tx, row);
         if (r >= 0)
                 r = store_delivery_save(tx->store, row);
         if (r >= 0)
                 r = failure_report(tx, row, is_of_target);
         if (r >= 0 && !has_ended)
                 r = outbox_forward_failed(tx, row);
-        return r < 0 ? r : fate_pass_on(tx, row);
+        return r < 0 ? r : result_propagate(tx, row);
 }
 
-static int result_gone(Txn *tx, Delivery *row, bool has_ended)
+static int address_disable_and_fail(Txn *tx, Delivery *row, bool has_ended)
 {
-        int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now, trouble_words(tx, row));
+        int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now,
+                                   error_text_without_quotes(tx, row));
         if (r < 0)
                 return r;
         cluster_invalidate(tx->writer->cluster, STALE_ADDRESSES);
@@ -206,42 +207,42 @@ static int result_gone(Txn *tx, Delivery *row, bool has_ended)
 
 /* Returns whether an expired credential or an exhausted quota blocks the channel, so that waiting for it is
  * pointless. */
-static bool is_blocked(const Txn *tx, const Delivery *row)
+static bool channel_is_blocked(const Txn *tx, const Delivery *row)
 {
         return row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
 }
 
 /* Handles a message that has waited for the channel's `patience`, or cannot wait. It queues a copy on the next
  * channel and reports the problem, while this channel is still retried. */
-static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
+static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, Span tried)
 {
-        Text words = trouble_words(tx, row);
-        int r = fall_over(tx, row);
-        if (r >= 0 && is_blocked(tx, row))
-                r = trouble(tx, row, true,
-                            arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
+        Text words = error_text_without_quotes(tx, row);
+        int r = fallback_enqueue(tx, row);
+        if (r >= 0 && channel_is_blocked(tx, row))
+                r = delivery_problem_report(
+                        tx, row, true, arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
         else if (r >= 0 && tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
                 r = failure_report(tx, row, is_of_target);
         else if (r >= 0)
-                r = trouble(tx, row, is_of_target,
-                            arena_textf(tx->arena, "it has not worked for %lld minutes: " TEXT_F,
-                                        (long long)(tried.us / 60000000), TEXT_ARG(words)));
-        return r < 0 ? r : fate_pass_on(tx, row);
+                r = delivery_problem_report(tx, row, is_of_target,
+                                            arena_textf(tx->arena, "it has not worked for %lld minutes: " TEXT_F,
+                                                        (long long)(tried.us / 60000000), TEXT_ARG(words)));
+        return r < 0 ? r : result_propagate(tx, row);
 }
 
 /* Schedules the next attempt after `delay`, but no later than when the fallback channel is due. Starts the fallback
  * if it is due now. */
-static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is_of_target, Span delay)
+static int retry_schedule(Txn *tx, Delivery *row, const Channel *channel, bool is_of_target, Span delay)
 {
         row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* A clock that was ahead may have set it. */
         Span tried = wall_since(tx->now, row->first_tried_at);
-        bool is_urgent = is_blocked(tx, row) || (row->fate.is_rejection && outbox_next_channel(tx, row));
+        bool is_urgent = channel_is_blocked(tx, row) || (row->fate.is_rejection && outbox_next_channel(tx, row));
         bool loses_patience = (tried.us >= channel->patience.us || is_urgent) && !row->fell_over;
         row->next_at = wall_add(tx->now, delay);
         if (!row->fell_over && !loses_patience)
                 row->next_at = wall_earlier(row->next_at, wall_add(row->first_tried_at, channel->patience));
         channels_expect(tx->channels, row->channel, row->next_at);
-        int r = loses_patience ? patience_lost(tx, row, is_of_target, tried) : 0;
+        int r = loses_patience ? fallback_start_and_report(tx, row, is_of_target, tried) : 0;
         return r < 0 ? r : store_delivery_save(tx->store, row);
 }
 
@@ -253,7 +254,7 @@ enum {
 
 /* Returns how long the message may still be retried. No time runs out while the clock is in doubt. A first attempt
  * in the future, from a clock that was ahead, is moved to now. */
-static Span time_left(const Txn *tx, Delivery *row, const Channel *channel)
+static Span retry_time_left(const Txn *tx, Delivery *row, const Channel *channel)
 {
         row->first_tried_at = wall_earlier(row->first_tried_at, tx->now);
         const Span limit = row->message == MESSAGE_OPERATOR ? span_times(SPAN_DAY, OPERATOR_DAYS) : channel->give_up;
@@ -262,19 +263,19 @@ static Span time_left(const Txn *tx, Delivery *row, const Channel *channel)
                                                          : wall_since(wall_add(row->first_tried_at, limit), tx->now);
 }
 
-static int result_temporary(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
+static int temporary_failure_record(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         const Fate *fate = &row->fate;
         if (has_ended) {
                 delivery_end(row, DELIVERY_DROPPED, tx->now);
                 return store_delivery_save(tx->store, row);
         }
-        if (time_left(tx, row, channel).us <= 0)
+        if (retry_time_left(tx, row, channel).us <= 0)
                 return outbox_fail(tx, row, fate->is_of_target, false);
         Span tried = wall_since(tx->now, row->first_tried_at);
         Span delay = fate->is_rejection ? retry_delay_after_rejection(row->attempts, tried, delivery_chance(row))
                                         : retry_delay(row->attempts, fate->retry_after, delivery_chance(row));
-        return delivery_wait(tx, row, channel, fate->is_of_target, delay);
+        return retry_schedule(tx, row, channel, fate->is_of_target, delay);
 }
 
 static int delivery_defer(Txn *tx, Delivery *row, bool is_of_target, Span delay)
@@ -287,18 +288,19 @@ static int delivery_defer(Txn *tx, Delivery *row, bool is_of_target, Span delay)
         if (row->attempts == 0)
                 row->detail = is_of_target ? TEXT("not tried yet: the channel does not work")
                                            : TEXT("not tried yet: earlier messages to this recipient are waiting");
-        Span left = time_left(tx, row, channel);
+        Span left = retry_time_left(tx, row, channel);
         if (left.us <= 0)
                 return outbox_fail(tx, row, is_of_target, false);
-        return delivery_wait(tx, row, channel, is_of_target, (Span){ MIN_OF(left.us, delay.us) });
+        return retry_schedule(tx, row, channel, is_of_target, (Span){ MIN_OF(left.us, delay.us) });
 }
 
 int outbox_defer(Txn *tx, Delivery *row, WallTime until)
 {
-        return delivery_defer(tx, row, true, wall_before(tx->now, until) ? wall_since(until, tx->now) : PUT_OFF);
+        return delivery_defer(tx, row, true,
+                              wall_before(tx->now, until) ? wall_since(until, tx->now) : RECHECK_INTERVAL);
 }
 
-static int result_deferred(Txn *tx, const Delivery *sent)
+static int deferral_record(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         int r = store_delivery_load(tx->store, sent->row, tx->arena, &row);
@@ -323,15 +325,15 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
 
 /* Handles a rejected message to a customer when the receiver has said who is at fault. Operators hear of it only
  * through customer_health.h. */
-static int customer_message_refused(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
+static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         int r = customer_health_refused(tx, row, TEXT_NONE, false);
-        if (r >= 0 && row->fate.kind == FATE_TEMPORARY && !has_ended && time_left(tx, row, channel).us > 0) {
+        if (r >= 0 && row->fate.kind == FATE_TEMPORARY && !has_ended && retry_time_left(tx, row, channel).us > 0) {
                 row->next_at =
                         wall_add(tx->now, retry_delay(row->attempts, row->fate.retry_after, delivery_chance(row)));
                 channels_expect(tx->channels, row->channel, row->next_at);
         } else if (r >= 0) {
-                r = customer_message_bounced(tx, row);
+                r = customer_message_record_bounce(tx, row);
         }
         return r < 0 ? r : store_delivery_save(tx->store, row);
 }
@@ -347,47 +349,48 @@ static bool must_not_be_repeated(const Delivery *row)
 
 /* Stops retrying a message that may have arrived. It is dropped, not failed, so that `closedloopctl retry` does not
  * repeat it either. */
-static int repeats_end(Txn *tx, Delivery *row)
+static int uncertain_message_drop(Txn *tx, Delivery *row)
 {
         const int r = outbox_drop(tx, row, arena_join(tx->arena, row->detail, TEXT(CUSTOMER_UNSURE)));
         return r < 0 ? r : failure_report(tx, row, true);
 }
 
-static int result_refused(Txn *tx, Delivery *row, const Channel *channel)
+static int refusal_record(Txn *tx, Delivery *row, const Channel *channel)
 {
         bool has_ended;
         int r = delivery_has_ended(tx, row, &has_ended);
         if (r < 0)
                 return r;
         if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
-                return customer_message_refused(tx, row, channel, has_ended);
+                return customer_refusal_record(tx, row, channel, has_ended);
         if (must_not_be_repeated(row))
-                return repeats_end(tx, row);
+                return uncertain_message_drop(tx, row);
         if (row->fate.kind == FATE_TEMPORARY)
-                return result_temporary(tx, row, channel, has_ended);
+                return temporary_failure_record(tx, row, channel, has_ended);
         /* HTTP 410 concerns the gateway, not the customer's address. */
         if (is_for_customer(row->message) && row->fate.kind == FATE_GONE)
                 return outbox_fail(tx, row, true, true);
-        return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended)
+        return row->fate.kind == FATE_GONE ? address_disable_and_fail(tx, row, has_ended)
                                            : outbox_fail(tx, row, row->fate.is_of_target, has_ended);
 }
 
 /* Applies what the result says about the channel's health, which the event loop has already worked out. It stores an
  * outage or a pause for restarts, wakes waiting messages after a recovery, and ends the channel's problems. */
-static int result_news(Txn *tx, const Delivery *sent)
+static int channel_health_apply(Txn *tx, const Delivery *sent)
 {
         HealthNews news = sent->fate.health;
         bool pauses = news == HEALTH_SAME && sent->fate.retry_after.us > SPAN_MINUTE.us / 2 && sent->fate.is_of_target;
         if (pauses || news == HEALTH_CHANNEL_BREAKS || news == HEALTH_HOST_BREAKS)
-                return channel_save(tx, sent->channel, news == HEALTH_HOST_BREAKS);
+                return channel_health_save(tx, sent->channel, news == HEALTH_HOST_BREAKS);
         if (news != HEALTH_SAME)
                 channels_wake(tx->channels, sent->channel, news, tx->now);
-        return news == HEALTH_HOST_WORKS || sent->fate.kind == FATE_ACCEPTED ? trouble_over(tx, sent, news) : 0;
+        return news == HEALTH_HOST_WORKS || sent->fate.kind == FATE_ACCEPTED ? channel_recovery_record(tx, sent, news)
+                                                                             : 0;
 }
 
 /* Builds the delivery's row with the result of this attempt. The stored row may have changed, so it is loaded unless
  * the first attempt was accepted. */
-static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
+static int result_row_build(Txn *tx, const Delivery *sent, Delivery *ret)
 {
         *ret = *sent;
         int r = sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED ||
@@ -412,45 +415,45 @@ static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
 
 /* Handles a result that arrives after another instance has taken the message over. Only an acceptance is still
  * recorded, and not for a list that has grown since. */
-static int result_late(Txn *tx, const Delivery *sent)
+static int late_result_record(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         ListCounts counts;
         const AboutList *list = sent->about->list;
         if (sent->fate.kind != FATE_ACCEPTED)
                 return 0;
-        int r = result_row(tx, sent, &row);
+        int r = result_row_build(tx, sent, &row);
         if (r >= 0 && list)
                 r = store_list_counts(tx->store, delivery_list_number(sent), &counts);
         if (r < 0 || row.state == DELIVERY_ACCEPTED || (list && counts.entries != list->counts.entries))
                 return r;
         cluster_invalidate(tx->writer->cluster, STALE_LANES);
-        return result_accepted(tx, &row, sent);
+        return acceptance_record(tx, &row, sent);
 }
 
 int outbox_record_result(Txn *tx, const Delivery *sent)
 {
         Delivery row;
-        int r = result_news(tx, sent);
-        if (r >= 0 && sent->message == MESSAGE_SYNC && (r = sync_returned(tx, sent)) == 0)
+        int r = channel_health_apply(tx, sent);
+        if (r >= 0 && sent->message == MESSAGE_SYNC && (r = sync_on_result(tx, sent)) == 0)
                 return 0;
         if (r >= 0 && sent->is_deferred)
-                return result_deferred(tx, sent);
+                return deferral_record(tx, sent);
         if (r < 0 || delivery_is_untried(sent))
                 return r;
         if (cluster_is_late(tx->writer->cluster, sent->row))
-                return result_late(tx, sent);
+                return late_result_record(tx, sent);
         if (sent->fate.kind == FATE_WITHDRAWN) {
                 r = store_delivery_load(tx->store, sent->row, tx->arena, &row);
                 if (r >= 0 && sent->fate.detail[0])
                         row.detail = text_from(sent->fate.detail);
-                return r < 0 ? r : result_withdrawn(tx, &row);
+                return r < 0 ? r : delivery_drop_silently(tx, &row);
         }
-        r = result_row(tx, sent, &row);
+        r = result_row_build(tx, sent, &row);
         if (r < 0)
                 return r;
-        return sent->fate.kind == FATE_ACCEPTED ? result_accepted(tx, &row, sent)
-                                                : result_refused(tx, &row, sent->about->channel);
+        return sent->fate.kind == FATE_ACCEPTED ? acceptance_record(tx, &row, sent)
+                                                : refusal_record(tx, &row, sent->about->channel);
 }
 
 /* The message fails, and falls back on the recipient's next channel. */
@@ -458,10 +461,10 @@ int outbox_channel_removed(Txn *tx, Delivery *row)
 {
         row->detail = TEXT("the channel is no longer in the configuration");
         if (row->changes.data)
-                return result_withdrawn(tx, row);
+                return delivery_drop_silently(tx, row);
         delivery_end(row, DELIVERY_FAILED, tx->now);
         txn_undelivered(tx, row);
-        int r = row->fell_over ? 0 : fall_over(tx, row);
+        int r = row->fell_over ? 0 : fallback_enqueue(tx, row);
         if (r >= 0)
                 r = store_delivery_save(tx->store, row);
         if (r >= 0)
@@ -471,10 +474,10 @@ int outbox_channel_removed(Txn *tx, Delivery *row)
                                     "channel \"" TEXT_F "\" is no longer in the configuration, but was "
                                     "to reach \"" TEXT_F "\"",
                                     TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
-        return r < 0 ? r : fate_pass_on(tx, row);
+        return r < 0 ? r : result_propagate(tx, row);
 }
 
-static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
+static int bounce_record_for_delivery(Txn *tx, Delivery *row, const Bounce *bounce)
 {
         Case c;
         const bool is_list = row->message == MESSAGE_LIST;
@@ -491,18 +494,19 @@ static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
                 (void)snprintf(row->fate.detail, sizeof(row->fate.detail), TEXT_F, TEXT_ARG(row->detail));
                 r = customer_health_refused(tx, row, bounce->address, true);
                 if (r >= 0)
-                        r = customer_message_bounced(tx, row);
+                        r = customer_message_record_bounce(tx, row);
         }
         if (r >= 0)
                 r = store_delivery_come_back(tx->store, row);
         if (r < 0 || is_for_customer(row->message))
                 return r;
         const bool has_ended = row->case_number > 0 && recipient_drop_reason(tx, &c, row);
-        return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
+        return row->fate.kind == FATE_GONE ? address_disable_and_fail(tx, row, has_ended)
+                                           : outbox_fail(tx, row, false, has_ended);
 }
 
 /* Finds the newest sent mail that matches the bounce, and records the bounce for it. */
-static int bounce_take(Txn *tx, const Bounce *bounce)
+static int bounce_match_and_record(Txn *tx, const Bounce *bounce)
 {
         Delivery list, *rows = &list;
         const DeliveryFilter filter = { .case_number = bounce->case_number, .limit = 64 };
@@ -512,13 +516,13 @@ static int bounce_take(Txn *tx, const Bounce *bounce)
                 Delivery *row = &rows[i];
                 bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
                 const Text reader = is_for_customer(row->message) ? TEXT(CUSTOMER_SIGNER) : row->recipient;
-                if (!text_equal(reader, bounce->person) || !is_mail(tx, row->channel) || is_here || row->list > 0 ||
-                    (bounce->sequence > 0 && row->sequence != bounce->sequence))
+                if (!text_equal(reader, bounce->person) || !channel_is_mail(tx, row->channel) || is_here ||
+                    row->list > 0 || (bounce->sequence > 0 && row->sequence != bounce->sequence))
                         continue;
                 if (row->state == DELIVERY_PENDING) /* The bounce arrived before the result of sending was stored. */
                         return -EAGAIN;
                 if (row->state == DELIVERY_ACCEPTED)
-                        return result_bounced(tx, row, bounce);
+                        return bounce_record_for_delivery(tx, row, bounce);
         }
         return MIN_OF(count, 0);
 }
@@ -528,6 +532,6 @@ int outbox_bounce(Session *session, const Bounce *bounce, WallTime now)
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
         if (r >= 0)
-                r = bounce_take(&tx, bounce);
+                r = bounce_match_and_record(&tx, bounce);
         return cluster_end(&tx, r);
 }

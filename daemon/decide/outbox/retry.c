@@ -33,7 +33,7 @@ static const Channel *retry_channel(const Txn *tx, const Delivery *row)
 
 /* Moves a delivery to another channel. The channel is part of the key, so this adds a new row and drops the old one.
  * If the new row exists already, the delivery stays failed. */
-static int row_move(Txn *tx, Delivery *row, Text channel)
+static int delivery_move_to_channel(Txn *tx, Delivery *row, Text channel)
 {
         Delivery old = *row;
         row->row = row->attempts = row->fate.code = 0;
@@ -56,7 +56,8 @@ static int row_requeue(Txn *tx, Delivery *row)
         row->fell_over = false;
         row->obstacle = OBSTACLE_NONE;
         channels_expect(tx->channels, name, tx->now);
-        int r = text_equal(name, row->channel) ? store_delivery_save(tx->store, row) : row_move(tx, row, name);
+        int r = text_equal(name, row->channel) ? store_delivery_save(tx->store, row)
+                                               : delivery_move_to_channel(tx, row, name);
         bool has_entries = row->message == MESSAGE_LIST && row->state == DELIVERY_PENDING;
         return r >= 0 && has_entries ? outbox_sweep_request(tx, row, DELIVERY_FAILED) : r;
 }

@@ -20,7 +20,7 @@ static bool review_can_reach(const Txn *tx, Text person, WallTime at)
                !absence_at(session_absences(tx->session), person, at) && outbox_private_channel(tx, person);
 }
 
-static WallTime list_time(const Txn *tx, const Person *reader, const Delivery *request)
+static WallTime review_list_send_time(const Txn *tx, const Person *reader, const Delivery *request)
 {
         return list_sending_time(request, reader, LIST_OF_REVIEWS, tx->now);
 }
@@ -34,7 +34,7 @@ static const Person *member_choose(const Txn *tx, Party party, const Delivery *r
                 const size_t at = ((size_t)delivery_review_number(request) + i) % count;
                 const Person *p = party.group ? roster_person(&tx->config->roster, party.group->members[at], tx->now)
                                               : party.person;
-                if (p && (!must_be_reachable || review_can_reach(tx, p->id, list_time(tx, p, request))))
+                if (p && (!must_be_reachable || review_can_reach(tx, p->id, review_list_send_time(tx, p, request))))
                         return p;
         }
         return NULL;
@@ -42,11 +42,11 @@ static const Person *member_choose(const Txn *tx, Party party, const Delivery *r
 
 /* Sets the request's recipient: the owner or their substitute, or else the manager or the catch-all owner. If none
  * of them can be reached, the request waits for the owner's return, or the outbox reports it to the operators. */
-static void request_address(Txn *tx, Party owner, Delivery *request)
+static void request_set_recipient(Txn *tx, Party owner, Delivery *request)
 {
         Staff staff = txn_staff(tx);
         if (owner.person)
-                staff.now = list_time(tx, owner.person, request);
+                staff.now = review_list_send_time(tx, owner.person, request);
         const bool is_away = staff_is_away(&staff, owner);
         const Party candidates[] = { is_away ? staff_stand_in(&staff, owner, TEXT_NONE, tx->arena).party : owner,
                                      roster_party(staff.roster, roster_manager(staff.roster, owner, tx->now), tx->now),
@@ -93,7 +93,7 @@ Delivery review_request(Txn *tx, const Subject *s, int64_t number, WallTime due_
         Delivery request = {
                 .key = delivery_key_plain(number), .why = RECIPIENT_OWNER, .message = MESSAGE_REVIEW, .due_at = due_at
         };
-        request_address(tx, party_is_somebody(owner) ? owner : review_route(tx, s->response).owner, &request);
+        request_set_recipient(tx, party_is_somebody(owner) ? owner : review_route(tx, s->response).owner, &request);
         return request;
 }
 
@@ -104,7 +104,7 @@ typedef struct RequestHistory {
         bool has_reached_absentee; /* The request has reached somebody who is now away or has left. */
 } RequestHistory;
 
-static int history_read(Txn *tx, const Delivery *request, RequestHistory *ret)
+static int request_history_load(Txn *tx, const Delivery *request, RequestHistory *ret)
 {
         for (*ret = (RequestHistory){ 0 };; ret->next_epoch++) {
                 Delivery *rows;
@@ -131,7 +131,7 @@ int review_forward(Txn *tx, Subject *s, Delivery *row)
         RequestHistory history;
         if (text_equal(request.recipient, row->recipient))
                 return 0;
-        int r = history_read(tx, &request, &history);
+        int r = request_history_load(tx, &request, &history);
         request.epoch = history.next_epoch;
         if (r >= 0)
                 r = outbox_drop(tx, row, arena_join(tx->arena, TEXT("it goes to "), request.recipient));
@@ -142,7 +142,7 @@ int review_forward(Txn *tx, Subject *s, Delivery *row)
 
 /* ---- unopened reviews -------------------------------------------------------------------------------------------- */
 
-static int recent_find(Txn *tx, ReviewRow **ret)
+static int recent_reviews_load(Txn *tx, ReviewRow **ret)
 {
         const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, REVIEW_RECENT_DAYS));
         return store_reviews_unopened(tx->store, since, RECENT_MAX, tx->arena, ret);
@@ -153,7 +153,7 @@ int reviews_of_person(Session *session, Text person, WallTime now, Arena *arena,
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         Txn tx = txn_new(session, scratch, now);
         ReviewRow *rows;
-        const int count = recent_find(&tx, &rows);
+        const int count = recent_reviews_load(&tx, &rows);
         int found = 0;
         *ret = arena_array(arena, ReviewItem, (size_t)MAX_OF(count, 0));
         for (int i = 0; i < count; i++) {
@@ -173,7 +173,7 @@ int reviews_of_person(Session *session, Text person, WallTime now, Arena *arena,
 
 /* Moves a request now, because the substitute's list may leave before the list that it is on. A list that is due may be
  * in flight, and is left to the outbox. */
-static int pending_forward(Txn *tx, Subject *s, Delivery *row)
+static int pending_request_forward(Txn *tx, Subject *s, Delivery *row)
 {
         Delivery list = *row;
         const int r = row->list > 0 ? store_delivery_load(tx->store, row->list, tx->arena, &list) : 0;
@@ -182,7 +182,7 @@ static int pending_forward(Txn *tx, Subject *s, Delivery *row)
         return review_forward(tx, s, row);
 }
 
-static int review_cover(Txn *tx, int64_t number)
+static int review_pass_to_substitute(Txn *tx, int64_t number)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
         Subject s;
@@ -191,9 +191,9 @@ static int review_cover(Txn *tx, int64_t number)
         if (r < 0)
                 return r;
         Delivery request = review_request(tx, &s, number, tx->now);
-        r = history_read(tx, &request, &history);
+        r = request_history_load(tx, &request, &history);
         if (r >= 0 && history.pending)
-                return pending_forward(tx, &s, history.pending);
+                return pending_request_forward(tx, &s, history.pending);
         if (r < 0 || history.has_reached_reviewer || !history.has_reached_absentee ||
             !outbox_private_channel(tx, request.recipient))
                 return r;
@@ -204,9 +204,9 @@ static int review_cover(Txn *tx, int64_t number)
 int reviews_cover(Txn *tx)
 {
         ReviewRow *rows;
-        const int count = recent_find(tx, &rows);
+        const int count = recent_reviews_load(tx, &rows);
         int r = count;
         for (int i = count - 1; i >= 0 && r >= 0; i--)
-                r = review_cover(tx, rows[i].response.row);
+                r = review_pass_to_substitute(tx, rows[i].response.row);
         return MIN_OF(r, 0);
 }

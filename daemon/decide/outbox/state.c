@@ -40,7 +40,7 @@ static int channel_failures_load(Txn *tx)
         return MIN_OF(count, 0);
 }
 
-static int pending_load(Txn *tx, bool retries_deferred)
+static int channel_due_times_load(Txn *tx, bool retries_deferred)
 {
         ChannelDue *rows;
         int count = store_channels_due(tx->store, tx->arena, &rows);
@@ -54,7 +54,7 @@ static int pending_load(Txn *tx, bool retries_deferred)
 
 int outbox_poll(Txn *tx)
 {
-        return pending_load(tx, false);
+        return channel_due_times_load(tx, false);
 }
 
 int outbox_reload(Session *session, unsigned stale)
@@ -64,7 +64,7 @@ int outbox_reload(Session *session, unsigned stale)
         if (stale & STALE_WORK)
                 channels_tell_again(tx.channels);
         int r = stale & STALE_FAILURES ? channel_failures_load(&tx) : 0;
-        return r >= 0 && (stale & STALE_WORK) ? pending_load(&tx, stale & STALE_HEALTH) : r;
+        return r >= 0 && (stale & STALE_WORK) ? channel_due_times_load(&tx, stale & STALE_HEALTH) : r;
 }
 
 void outbox_hand_over(Txn *tx, Delivery *d)

@@ -37,7 +37,7 @@ static bool is_same_message(const Delivery *a, const Delivery *b)
 
 /* Returns whether another member's copy makes `row` unnecessary. A copy that is still pending must leave no later
  * than `row`, and have a fallback channel if `row` has one. */
-static bool stands_for(const Txn *tx, const Delivery *copy, const Delivery *row)
+static bool copy_makes_redundant(const Txn *tx, const Delivery *copy, const Delivery *row)
 {
         if (copy->state != DELIVERY_PENDING)
                 return copy->state == DELIVERY_ACCEPTED;
@@ -52,7 +52,7 @@ int team_message_is_duplicate(Txn *tx, const Delivery *row)
         const DeliveryFilter filter = { .case_number = row->case_number, .limit = ROWS_MAX };
         const int count = row->why == RECIPIENT_OWNER ? store_deliveries(tx->store, &filter, tx->arena, &rows) : 0;
         for (int i = 0; i < count; i++)
-                if (is_same_message(&rows[i], row) && stands_for(tx, &rows[i], row))
+                if (is_same_message(&rows[i], row) && copy_makes_redundant(tx, &rows[i], row))
                         return 1;
         return MIN_OF(count, 0);
 }

@@ -55,4 +55,4 @@ int customer_address_unblock(Txn *tx, Text address_hash) MUST_CHECK;
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
 /* Ends a message that was refused or has bounced, according to row->fate.blame. An address that does not exist or
  * has unsubscribed gets no further messages. The caller saves the row. */
-int customer_message_bounced(Txn *tx, Delivery *row) MUST_CHECK;
+int customer_message_record_bounce(Txn *tx, Delivery *row) MUST_CHECK;

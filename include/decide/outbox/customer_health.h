@@ -28,7 +28,7 @@ int customer_health_accepted(Txn *tx, const Delivery *row, Text address) MUST_CH
  * being accepted. The address may be absent. */
 int customer_health_refused(Txn *tx, const Delivery *row, Text address, bool came_back) MUST_CHECK;
 /* Records that a message was not sent because the address is invalid. A response without any address does not count. */
-int customer_health_no_address(Txn *tx, const Subject *s) MUST_CHECK;
+int customer_health_record_invalid_address(Txn *tx, const Subject *s) MUST_CHECK;
 
 int customer_faults_load(Store *store, WallTime now, Arena *arena,
                          CustomerFault ret[static CUSTOMER_FAULT_MAX]) MUST_CHECK;

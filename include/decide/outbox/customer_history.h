@@ -32,7 +32,7 @@ bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text a
 Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, WallTime at);
 /* Returns the name of whoever recorded the last action of this kind that was not undone; absent if there is none, or
  * its author is not a person. */
-Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind kind);
+Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind);
 
 typedef struct AppointmentTold {
         WallTime at;     /* the appointment's time; unset if it is past or was cancelled */

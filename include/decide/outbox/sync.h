@@ -40,4 +40,4 @@ int sync_failures_dismiss(Txn *tx) MUST_CHECK;
 int sync_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
 /* Handles a sync delivery that has returned from the event loop. Returns 1 if the caller should record its result as
  * usual, or 0 if the row stays pending, as when the case has changed meanwhile. */
-int sync_returned(Txn *tx, const Delivery *sent) MUST_CHECK;
+int sync_on_result(Txn *tx, const Delivery *sent) MUST_CHECK;

@@ -27,7 +27,7 @@ bool sync_takes(const Case *c)
         return !c->is_drill && (c->mode == MODE_LIVE || c->mode == MODE_TOO_OLD);
 }
 
-static int row_add(Txn *tx, const Case *c, Text channel)
+static int sync_delivery_add(Txn *tx, const Case *c, Text channel)
 {
         Delivery row = { .case_number = c->number,
                          .key = delivery_key_of_sync(),
@@ -41,7 +41,7 @@ static int row_add(Txn *tx, const Case *c, Text channel)
         return store_delivery_add(tx->store, &row);
 }
 
-static bool is_syncing(const Txn *tx, Text name)
+static bool channel_has_sync(const Txn *tx, Text name)
 {
         const Channel *channel = config_channel(tx->config, name);
         return channel && channel->is_sync;
@@ -50,13 +50,13 @@ static bool is_syncing(const Txn *tx, Text name)
 /* Queues the case on each sync channel that already has it and, if may_add, on the others too. If a channel that had
  * the case no longer syncs, it may have been renamed, so the case is queued on all. Returns the number of channels
  * on which it was queued. */
-static int case_queue(Txn *tx, const Case *c, bool is_new, const Channel *only, bool may_add)
+static int case_sync_enqueue(Txn *tx, const Case *c, bool is_new, const Channel *only, bool may_add)
 {
         Delivery *rows = NULL;
         const int count = is_new ? 0 : store_syncs(tx->store, c->number, tx->arena, &rows);
         int r = MIN_OF(count, 0), queued = 0;
         for (int i = 0; i < count; i++)
-                may_add |= !is_syncing(tx, rows[i].channel);
+                may_add |= !channel_has_sync(tx, rows[i].channel);
         for (size_t i = 0; i < tx->config->sync_channel_count && r >= 0; i++) {
                 const Text name = tx->config->sync_channels[i]->name;
                 int at = 0;
@@ -64,7 +64,8 @@ static int case_queue(Txn *tx, const Case *c, bool is_new, const Channel *only, 
                         at++;
                 if ((only && !text_equal(name, only->name)) || (at == count && !may_add))
                         continue;
-                r = at < count ? store_sync_renew(tx->store, &rows[at], c->sequence, tx->now) : row_add(tx, c, name);
+                r = at < count ? store_sync_renew(tx->store, &rows[at], c->sequence, tx->now)
+                               : sync_delivery_add(tx, c, name);
                 channels_expect(tx->channels, name, tx->now);
                 queued++;
         }
@@ -73,7 +74,7 @@ static int case_queue(Txn *tx, const Case *c, bool is_new, const Channel *only, 
 
 /* Returns whether the event is worth a request of the external system's quota. Most timer events are not, since they
  * only send a reminder. */
-static bool is_change(const Case *before, const CaseEvent *event, const Case *c)
+static bool event_needs_sync(const Case *before, const CaseEvent *event, const Case *c)
 {
         return event->kind != EVENT_DUE || before->state != c->state || before->level != c->level ||
                !text_equal(before->owner, c->owner) || before->window_ends_at.us != c->window_ends_at.us ||
@@ -83,7 +84,7 @@ static bool is_change(const Case *before, const CaseEvent *event, const Case *c)
 /* Returns 1 if an erasure by retention may be sent to systems that have no delivery for the case, 0 if not, or a
  * negative errno. That would create an empty record for each old case, so it is done only if a restore may have lost
  * the case's deliveries. */
-static int expiry_may_add(Txn *tx, const Case *c)
+static int retention_may_create_record(Txn *tx, const Case *c)
 {
         int64_t restored_before = 0;
         const int r = txn_number_get(tx, RESTORED_KEY, &restored_before);
@@ -95,10 +96,10 @@ int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Cas
         /* An erasure at the customer's request is always sent, since an escalation step may have given the system
          * the case. */
         const bool has_expired = event->kind == EVENT_FORGET && text_is(event->by, "clock");
-        if (c->is_drill || !is_change(before, event, c))
+        if (c->is_drill || !event_needs_sync(before, event, c))
                 return 0;
-        const int may_add = has_expired ? expiry_may_add(tx, c) : sync_takes(c);
-        const int r = may_add < 0 ? may_add : case_queue(tx, c, before->state == CASE_NEW, NULL, may_add);
+        const int may_add = has_expired ? retention_may_create_record(tx, c) : sync_takes(c);
+        const int r = may_add < 0 ? may_add : case_sync_enqueue(tx, c, before->state == CASE_NEW, NULL, may_add);
         return MIN_OF(r, 0);
 }
 
@@ -110,7 +111,7 @@ int sync_on_comments_erased(Txn *tx, int64_t case_number)
         const int count = store_syncs(tx->store, case_number, tx->arena, &rows);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++)
-                if (!is_syncing(tx, rows[i].channel)) {
+                if (!channel_has_sync(tx, rows[i].channel)) {
                         channels_expect(tx->channels, rows[i].channel, tx->now);
                         r = store_sync_renew(tx->store, &rows[i], rows[i].sequence, tx->now);
                 }
@@ -118,20 +119,20 @@ int sync_on_comments_erased(Txn *tx, int64_t case_number)
                 return r;
         r = store_case_load(tx->store, case_number, tx->arena, &c);
         if (r >= 0)
-                r = expiry_may_add(tx, &c);
+                r = retention_may_create_record(tx, &c);
         if (r >= 0 && !c.is_drill)
-                r = case_queue(tx, &c, false, NULL, r > 0);
+                r = case_sync_enqueue(tx, &c, false, NULL, r > 0);
         return r == -ENOENT ? 0 : MIN_OF(r, 0);
 }
 
 int sync_resend(Txn *tx, const Case *c, const Channel *only)
 {
-        return c->is_drill ? 0 : case_queue(tx, c, false, only, sync_takes(c) && !case_is_forgotten(c));
+        return c->is_drill ? 0 : case_sync_enqueue(tx, c, false, only, sync_takes(c) && !case_is_forgotten(c));
 }
 
 /* ---- passes over existing cases --------------------------------------------------------------------------------- */
 
-static const char *pass_key(const Txn *tx, const char *what, const Channel *channel)
+static const char *pass_meta_key(const Txn *tx, const char *what, const Channel *channel)
 {
         return arena_textf(tx->arena, "sync %s " TEXT_F, what, TEXT_ARG(channel->name)).data;
 }
@@ -139,14 +140,14 @@ static const char *pass_key(const Txn *tx, const char *what, const Channel *chan
 int sync_pass_load(Txn *tx, const Channel *channel, SyncPass *ret)
 {
         *ret = (SyncPass){ .after = -1 };
-        const int r = txn_number_get(tx, pass_key(tx, "after", channel), &ret->after);
-        return r < 0 || ret->after < 0 ? r : txn_number_get(tx, pass_key(tx, "all", channel), &ret->wants_all);
+        const int r = txn_number_get(tx, pass_meta_key(tx, "after", channel), &ret->after);
+        return r < 0 || ret->after < 0 ? r : txn_number_get(tx, pass_meta_key(tx, "all", channel), &ret->wants_all);
 }
 
 int sync_pass_save(Txn *tx, const Channel *channel, SyncPass pass)
 {
-        const int r = txn_number_set(tx, pass_key(tx, "after", channel), pass.after);
-        return r < 0 ? r : txn_number_set(tx, pass_key(tx, "all", channel), pass.wants_all);
+        const int r = txn_number_set(tx, pass_meta_key(tx, "after", channel), pass.after);
+        return r < 0 ? r : txn_number_set(tx, pass_meta_key(tx, "all", channel), pass.wants_all);
 }
 
 int sync_pass_start(Txn *tx, const Channel *only, bool wants_all)
@@ -208,7 +209,7 @@ int sync_failures_dismiss(Txn *tx)
 
 /* Ends a delivery whose channel no longer syncs. An ordinary change is dropped, and is sent once sync is on again.
  * An erasure fails, so that the operators learn that the system still has the data. */
-static int row_abandon(Txn *tx, Delivery *row)
+static int sync_delivery_abandon(Txn *tx, Delivery *row)
 {
         Case c;
         const int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
@@ -226,8 +227,8 @@ static int row_abandon(Txn *tx, Delivery *row)
 int sync_dispatch(Txn *tx, Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
-        if (!is_syncing(tx, row->channel))
-                return row_abandon(tx, row);
+        if (!channel_has_sync(tx, row->channel))
+                return sync_delivery_abandon(tx, row);
         if (row->message != MESSAGE_SYNC)
                 return outbox_drop(tx, row, TEXT("not sent: the channel gets each change through sync"));
 
@@ -261,7 +262,7 @@ int sync_dispatch(Txn *tx, Delivery *row)
         return r;
 }
 
-int sync_returned(Txn *tx, const Delivery *sent)
+int sync_on_result(Txn *tx, const Delivery *sent)
 {
         const FateKind fate = sent->fate.kind;
         const bool was_tried = fate != FATE_UNTRIED && fate != FATE_WITHDRAWN;

@@ -6,14 +6,14 @@ static bool has_value(Response *r, FieldId field)
         return value->type != VALUE_UNKNOWN && (value->type != VALUE_TEXT || text_trim(value->text).len > 0);
 }
 
-static MustacheUse url_use(const Channel *channel, FieldId field)
+static MustacheUse url_template_field_use(const Channel *channel, FieldId field)
 {
         return channel->url_template ? mustache_use(channel->url_template, BODY_FIELDS + field) : MUSTACHE_UNUSED;
 }
 
 /* Copies the case's latest comment into s->response. A notification quotes only the newest response, but a CRM
  * record would lose its description to a later response that has only a score. */
-static int last_comment_take(Txn *tx, Subject *s)
+static int response_use_last_comment(Txn *tx, Subject *s)
 {
         ResponseRow *rows;
         Response r;
@@ -34,7 +34,7 @@ static bool is_earlier(const ResponseRow *a, const ResponseRow *b)
                                                       : !wall_before(b->submitted_at, a->submitted_at);
 }
 
-static int first_value_take(Txn *tx, Subject *s, FieldId field)
+static int response_use_first_value(Txn *tx, Subject *s, FieldId field)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         ResponseRow *rows, *first = NULL;
@@ -55,7 +55,7 @@ static int first_value_take(Txn *tx, Subject *s, FieldId field)
 
 /* Returns whether an erasure may have removed the field. The external system may then have a record that can no
  * longer be addressed, so the request must fail instead of being dropped. */
-static bool may_be_erased(const Config *config, const Case *c, FieldId field)
+static bool field_may_be_erased(const Config *config, const Case *c, FieldId field)
 {
         for (size_t i = 0; i < config->source_count; i++) {
                 const FieldPlace *place = config->sources[i].place_of[field];
@@ -73,14 +73,14 @@ int sync_response_complete(Txn *tx, const Channel *channel, Subject *s, Text *re
         const FieldTable *fields = &tx->config->fields;
         const bool has_others = s->c.responses > 1;
         int r = has_others && !case_is_forgotten(&s->c) && !has_value(s->response, FIELD_COMMENT)
-                        ? last_comment_take(tx, s)
+                        ? response_use_last_comment(tx, s)
                         : 0;
         for (FieldId field = 0; field < fields->count && r >= 0; field++) {
-                const MustacheUse use = url_use(channel, field);
+                const MustacheUse use = url_template_field_use(channel, field);
                 if (use != MUSTACHE_UNUSED && has_others)
-                        r = first_value_take(tx, s, field);
+                        r = response_use_first_value(tx, s, field);
                 if (use == MUSTACHE_INSERTED && !has_value(s->response, field) &&
-                    !may_be_erased(tx->config, &s->c, field))
+                    !field_may_be_erased(tx->config, &s->c, field))
                         *ret_missing = fields->fields[field].name;
         }
         return r;

@@ -19,7 +19,7 @@ bool customer_may_be_informed(const Txn *tx, const Response *response)
                wall_since(tx->now, response->submitted).us < RESPONSE_HOURS_MAX * SPAN_HOUR.us;
 }
 
-static bool is_informed(const Txn *tx, const Case *c, Message message)
+static bool customer_gets_message_kind(const Txn *tx, const Case *c, Message message)
 {
         const CustomerPlan *plan = &tx->config->customers;
         return plan->channel && plan->sends[message] && c->informs_customer && c->mode == MODE_LIVE &&
@@ -28,7 +28,8 @@ static bool is_informed(const Txn *tx, const Case *c, Message message)
 
 bool customer_expects_appointment(const Txn *tx, const Case *c)
 {
-        return is_informed(tx, c, MESSAGE_CUSTOMER_APPOINTMENT) && follow_up_appointment(c->follow_ups, tx->now);
+        return customer_gets_message_kind(tx, c, MESSAGE_CUSTOMER_APPOINTMENT) &&
+               follow_up_appointment(c->follow_ups, tx->now);
 }
 
 const Silence *customer_silence(const Txn *tx, const Case *c)
@@ -45,7 +46,7 @@ int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
 {
         AddressState state = ADDRESS_WORKING;
         CustomerHistory h;
-        const bool is_wanted = is_informed(tx, &s->c, MESSAGE_CUSTOMER_APPOINTMENT);
+        const bool is_wanted = customer_gets_message_kind(tx, &s->c, MESSAGE_CUSTOMER_APPOINTMENT);
         int r = is_wanted ? customer_address_state(tx, s, &state) : 0;
         *ret = is_wanted && (state > ADDRESS_AT_LIMIT || customer_silence(tx, &s->c));
         /* An address at its limit gets only corrections of an appointment that it was told of. */
@@ -55,7 +56,7 @@ int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
         return r;
 }
 
-static bool is_settled(const Case *c)
+static bool resolution_is_unconfirmed(const Case *c)
 {
         return c->state == CASE_CLOSED && case_claims_resolution(c) && c->customer_view == CUSTOMER_SILENT &&
                !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) && !case_outcome_is_questioned(c);
@@ -65,12 +66,12 @@ static bool is_settled(const Case *c)
  * a reply. */
 static bool awaits_confirmation(const Case *c)
 {
-        return is_settled(c) && !follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        return resolution_is_unconfirmed(c) && !follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
 }
 
 /* Returns the epoch of the messages to the customer. It grows when the case is reopened but, unlike c->epoch, not
  * when it is reassigned. */
-static int32_t round_of(const Case *c)
+static int32_t customer_epoch(const Case *c)
 {
         return (int32_t)deadline_count(c);
 }
@@ -84,7 +85,7 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
                 return !appointment || appointment->number != delivery_follow_up_number(row);
         if (row->message == MESSAGE_CUSTOMER_CANCELLED)
                 return appointment != NULL;
-        if (row->epoch != round_of(c))
+        if (row->epoch != customer_epoch(c))
                 return true;
         if (row->message == MESSAGE_CUSTOMER_RESOLVED)
                 return !awaits_confirmation(c);
@@ -102,7 +103,7 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
 
 /* Returns when the message is due. An SMS waits for the owner's working hours, unless it acknowledges the response
  * or an appointment would come first. */
-static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
+static WallTime message_due_time(const Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
 {
         const CustomerPlan *plan = &tx->config->customers;
         const WallTime asked_at = ladder_delay_from(
@@ -118,19 +119,19 @@ static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Mess
         return is_urgent && message != MESSAGE_CUSTOMER_RESOLVED ? at : open_at;
 }
 
-static int message_add(Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
+static int customer_message_enqueue(Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
 {
         const FollowUp *appointment = follow_up_appointment(next->follow_ups, tx->now);
         Delivery row = {
                 .case_number = next->number,
-                .epoch = round_of(next),
+                .epoch = customer_epoch(next),
                 .key = delivery_key_for_customer(message, next->sequence, appointment, is_repeat),
                 .sequence = next->sequence,
                 .recipient = TEXT("customer"),
                 .channel = tx->config->customers.channel->name,
                 .why = RECIPIENT_CUSTOMER,
                 .message = message,
-                .due_at = due_time(tx, s, next, message, is_repeat),
+                .due_at = message_due_time(tx, s, next, message, is_repeat),
         };
         row.next_at = row.due_at;
         channels_expect(tx->channels, row.channel, row.due_at);
@@ -139,7 +140,7 @@ static int message_add(Txn *tx, const Subject *s, const Case *next, Message mess
 
 /* Queues "Is it resolved?", and drops any unsent copy. If the question was already sent for this closing, it is not
  * repeated merely because a customer's message or a wrong mark has been dealt with. */
-static int question_add(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+static int resolved_question_enqueue(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         CustomerHistory h;
         int r = customer_history_load(tx, next->number, &h);
@@ -149,28 +150,29 @@ static int question_add(Txn *tx, const Subject *s, const CaseEvent *event, const
                         continue;
                 const bool waits = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
                 const bool is_sent = row->state == DELIVERY_ACCEPTED || (row->state == DELIVERY_PENDING && !waits);
-                if (is_sent && (is_settled(&s->c) || event->is_mark) && !wall_before(row->due_at, next->closed_at))
+                if (is_sent && (resolution_is_unconfirmed(&s->c) || event->is_mark) &&
+                    !wall_before(row->due_at, next->closed_at))
                         return 0;
                 if (waits)
                         r = outbox_drop(tx, row, TEXT(CUSTOMER_UNSENT CUSTOMER_OBSOLETE));
         }
-        return r < 0 ? r : message_add(tx, s, next, MESSAGE_CUSTOMER_RESOLVED, false);
+        return r < 0 ? r : customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_RESOLVED, false);
 }
 
 /* ---- a new address ---------------------------------------------------------------------------------------------- */
 
 /* Returns the message that tells a customer who has received nothing so far about the case's current state, or
  * MESSAGE_MAX if there is none. */
-static Message message_of_state(const Txn *tx, const Case *c)
+static Message message_for_current_state(const Txn *tx, const Case *c)
 {
         static const Message BEST_FIRST[] = { MESSAGE_CUSTOMER_APPOINTMENT, MESSAGE_CUSTOMER_RESOLVED,
                                               MESSAGE_CUSTOMER_RECEIVED, MESSAGE_CUSTOMER_UPDATE };
         const FollowUp *appointment = follow_up_appointment(c->follow_ups, tx->now);
         for (size_t i = 0; i < COUNT_OF(BEST_FIRST); i++) {
                 const Delivery row = { .message = BEST_FIRST[i],
-                                       .epoch = round_of(c),
+                                       .epoch = customer_epoch(c),
                                        .occurrence = appointment ? appointment->number : 0 };
-                if (is_informed(tx, c, row.message) && !customer_message_is_obsolete(tx, c, &row))
+                if (customer_gets_message_kind(tx, c, row.message) && !customer_message_is_obsolete(tx, c, &row))
                         return row.message;
         }
         return MESSAGE_MAX;
@@ -211,13 +213,14 @@ static int new_address_inform(Txn *tx, const Subject *s, const Case *next)
         subject_done(&now);
         if (r < 0 || state > ADDRESS_AT_LIMIT || (r = customer_history_load(tx, next->number, &h)) < 0)
                 return r;
-        if (is_informed(tx, next, MESSAGE_CUSTOMER_CANCELLED) && !follow_up_appointment(next->follow_ups, tx->now) &&
+        if (customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_CANCELLED) &&
+            !follow_up_appointment(next->follow_ups, tx->now) &&
             wall_is_set(customer_appointment_told(tx, &h, &(Delivery){ 0 }, hash).at))
-                r = message_add(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, true);
-        const Message message = message_of_state(tx, next);
+                r = customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, true);
+        const Message message = message_for_current_state(tx, next);
         if (r < 0 || message == MESSAGE_MAX || address_has_message(tx, &h, next, message, hash))
                 return r;
-        return message_add(tx, s, next, message, true);
+        return customer_message_enqueue(tx, s, next, message, true);
 }
 
 int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now)
@@ -238,14 +241,17 @@ int customer_resume(Session *session, Text address_hash, int64_t case_number, Wa
 
 /* ---- after each event ------------------------------------------------------------------------------------------- */
 
-static int appointment_follow(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+static int appointment_change_enqueue(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         const FollowUp *former = follow_up_appointment(s->c.follow_ups, tx->now);
         const FollowUp *coming = follow_up_appointment(next->follow_ups, tx->now);
         if (coming && (!former || former->number != coming->number))
-                return message_add(tx, s, next, MESSAGE_CUSTOMER_APPOINTMENT, coming->number != next->sequence);
+                return customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_APPOINTMENT,
+                                                coming->number != next->sequence);
         const bool has_taken_place = event->kind == EVENT_CONTACT;
-        return former && !coming && !has_taken_place ? message_add(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, false) : 0;
+        return former && !coming && !has_taken_place
+                       ? customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, false)
+                       : 0;
 }
 
 static bool may_change_address(const Case *before, const CaseEvent *event)
@@ -257,7 +263,7 @@ static bool may_change_address(const Case *before, const CaseEvent *event)
 
 /* Stops messages to a corrected address if the former one had opted out, since that wish applies to any address. It
  * is recorded as a stop by staff, which they can lift, because the former address may have been a stranger's. */
-static int stop_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
+static int opt_out_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
 {
         Subject now;
         AddressState former = ADDRESS_INVALID, state;
@@ -277,29 +283,30 @@ static int stop_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
 }
 
 /* Returns the message that the event itself causes, or MESSAGE_MAX if there is none. */
-static Message message_of_event(const Txn *tx, const CaseEvent *event, const Case *next)
+static Message message_for_event(const Txn *tx, const CaseEvent *event, const Case *next)
 {
         if (event->kind == EVENT_MESSAGE)
                 return MESSAGE_CUSTOMER_MESSAGE;
         const bool has_tried =
                 event->kind == EVENT_ATTEMPT && next->state == CASE_OPEN && !text_is(event->channel, "email");
         const Message message = has_tried ? MESSAGE_CUSTOMER_TRIED : MESSAGE_CUSTOMER_RECEIVED;
-        return (has_tried || event->informs_customer) && is_informed(tx, next, message) ? message : MESSAGE_MAX;
+        return (has_tried || event->informs_customer) && customer_gets_message_kind(tx, next, message) ? message
+                                                                                                       : MESSAGE_MAX;
 }
 
 int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         const bool is_consent = event->kind == EVENT_UNSUBSCRIBE || event->kind == EVENT_UNBLOCK;
-        const Message message = message_of_event(tx, event, next);
+        const Message message = message_for_event(tx, event, next);
         int r = is_consent ? customer_consent_record(tx, s, event->kind) : 0;
         if (r >= 0 && (event->kind == EVENT_CORRECT || (case_event_is_complaint(event) && event->resets_attempts)))
-                r = stop_carry_over(tx, s, event);
+                r = opt_out_carry_over(tx, s, event);
         if (r >= 0 && message != MESSAGE_MAX)
-                r = message_add(tx, s, next, message, false);
-        if (r >= 0 && is_informed(tx, next, MESSAGE_CUSTOMER_APPOINTMENT))
-                r = appointment_follow(tx, s, event, next);
-        if (r >= 0 && is_informed(tx, next, MESSAGE_CUSTOMER_RESOLVED) && awaits_confirmation(next) &&
+                r = customer_message_enqueue(tx, s, next, message, false);
+        if (r >= 0 && customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_APPOINTMENT))
+                r = appointment_change_enqueue(tx, s, event, next);
+        if (r >= 0 && customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_RESOLVED) && awaits_confirmation(next) &&
             !awaits_confirmation(&s->c))
-                r = question_add(tx, s, event, next);
+                r = resolved_question_enqueue(tx, s, event, next);
         return r >= 0 && may_change_address(&s->c, event) ? new_address_inform(tx, s, next) : r;
 }

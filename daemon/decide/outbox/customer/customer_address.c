@@ -68,7 +68,7 @@ static size_t earlier_spellings(const Txn *tx, Text address, Text ret[static PHO
                        : 0;
 }
 
-static bool is_suppressed(const Txn *tx, Text hash)
+static bool address_is_suppressed(const Txn *tx, Text hash)
 {
         CustomerLogRow *rows;
         int count = store_customer_log_of_address(tx->store, hash, tx->arena, &rows);
@@ -87,7 +87,7 @@ Text customer_address_digest(const Txn *tx, Text address)
         for (Text keys = session_hash_keys(tx->session), key; text_split(&keys, ' ', &key);)
                 for (size_t i = count; i > 0; i--) {
                         const Text hash = spelling_digest(tx, key, spellings[i - 1]);
-                        if (!text_equal(hash, current) && is_suppressed(tx, hash))
+                        if (!text_equal(hash, current) && address_is_suppressed(tx, hash))
                                 return hash;
                 }
         return current;
@@ -202,7 +202,7 @@ const char *address_state_problem(AddressState state)
         return PROBLEMS[state];
 }
 
-static void consent_changed(const Txn *tx)
+static void consent_change_announce(const Txn *tx)
 {
         cluster_invalidate(tx->writer->cluster, STALE_CONSENT);
         scheduler_invalidate(tx->writer->scheduler, STALE_CONSENT);
@@ -214,14 +214,14 @@ static int address_suppress(Txn *tx, Text address_hash, CustomerLogKind why, int
                 .address = address_hash, .kind = why, .at = tx->now, .case_number = case_number
         };
         if (why != CUSTOMER_LOG_BOUNCED)
-                consent_changed(tx);
+                consent_change_announce(tx);
         const int r = store_customer_log_remove(tx->store, address_hash, why);
         return r < 0 ? r : store_customer_log_add(tx->store, &entry);
 }
 
 int customer_address_unblock(Txn *tx, Text address_hash)
 {
-        consent_changed(tx);
+        consent_change_announce(tx);
         int r = txn_number_set(tx, STORE_UNBLOCKED_AT, tx->now.us);
         if (r >= 0)
                 r = store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_BOUNCED);
@@ -269,7 +269,7 @@ int customer_spam_report(Session *session, int64_t case_number, int32_t sequence
 
 /* The delivery counts as failed only if our sender is at fault; otherwise it is dropped. The address comes from the
  * log, because the case's address may have been corrected since. */
-int customer_message_bounced(Txn *tx, Delivery *row)
+int customer_message_record_bounce(Txn *tx, Delivery *row)
 {
         const Blame blame = row->fate.blame;
         const bool is_stopped = blame == BLAME_UNSUBSCRIBED;

@@ -29,7 +29,7 @@ typedef struct Health {
         size_t case_count;
 } Health;
 
-static int64_t integer_of(const JsonValue *object, const char *key)
+static int64_t json_member_integer(const JsonValue *object, const char *key)
 {
         int64_t value = 0;
         (void)json_integer(json_get(object, text_from(key)), &value);
@@ -46,12 +46,12 @@ static int health_load(Store *store, WallTime now, Arena *arena, Health *ret)
         for (size_t i = 0; i < CUSTOMER_FAULT_MAX; i++) {
                 const JsonValue *o = json_at(json_get(root, TEXT("faults")), i);
                 const FaultState f = {
-                        .fault = { { integer_of(o, "since") }, json_text(json_get(o, TEXT("detail"))) },
+                        .fault = { { json_member_integer(o, "since") }, json_text(json_get(o, TEXT("detail"))) },
                         .came_back = json_is_true(json_get(o, TEXT("came_back"))),
-                        .domain = integer_of(o, "domain"),
-                        .accepted = integer_of(o, "accepted"),
-                        .witness = integer_of(o, "witness"),
-                        .over_at = { integer_of(o, "over_at") },
+                        .domain = json_member_integer(o, "domain"),
+                        .accepted = json_member_integer(o, "accepted"),
+                        .witness = json_member_integer(o, "witness"),
+                        .over_at = { json_member_integer(o, "over_at") },
                 };
                 if (f.witness == 0 || wall_before(now, f.over_at))
                         ret->faults[i] = f;
@@ -94,7 +94,7 @@ static int64_t domain_hash(Text address, Arena *arena)
 
 /* ---- the last cases --------------------------------------------------------------------------------------------- */
 
-static size_t case_find(const Health *h, int64_t number)
+static size_t recent_case_index(const Health *h, int64_t number)
 {
         size_t i = 0;
         while (i < h->case_count && h->cases[i] != number && h->cases[i] != -number)
@@ -102,9 +102,9 @@ static size_t case_find(const Health *h, int64_t number)
         return i;
 }
 
-static void case_append(Health *h, int64_t signed_number)
+static void recent_case_append(Health *h, int64_t signed_number)
 {
-        const size_t known = case_find(h, signed_number), gone = known == COUNT_OF(h->cases) ? 0 : known;
+        const size_t known = recent_case_index(h, signed_number), gone = known == COUNT_OF(h->cases) ? 0 : known;
         if (gone < h->case_count)
                 memmove(&h->cases[gone], &h->cases[gone + 1], (--h->case_count - gone) * sizeof(*h->cases));
         h->cases[h->case_count++] = signed_number;
@@ -130,11 +130,11 @@ static void fault_raise(FaultState *f, Text detail, bool came_back, int64_t doma
 
 /* Records a rejected address, and raises the fault if all recent cases were rejected. A bounce updates its case's
  * existing entry, because the few bounces of a large batch arrive together although they were not sent in a row. */
-static void address_refused(Health *h, const Txn *tx, int64_t case_number, Text why, bool came_back)
+static void address_refusal_record(Health *h, const Txn *tx, int64_t case_number, Text why, bool came_back)
 {
-        const size_t known = case_find(h, case_number);
+        const size_t known = recent_case_index(h, case_number);
         if (!came_back)
-                case_append(h, -case_number);
+                recent_case_append(h, -case_number);
         else if (known < h->case_count)
                 h->cases[known] = -case_number;
         if (all_cases_are_refused(h))
@@ -149,7 +149,7 @@ int customer_health_accepted(Txn *tx, const Delivery *row, Text address)
 {
         Health h;
         const int r = health_load(tx->store, tx->now, tx->arena, &h);
-        case_append(&h, row->case_number);
+        recent_case_append(&h, row->case_number);
         for (FaultState *f = h.faults; f < h.faults + CUSTOMER_FAULT_MAX; f++) {
                 if (!wall_is_set(f->fault.since) || f->witness != 0)
                         continue;
@@ -175,20 +175,20 @@ int customer_health_refused(Txn *tx, const Delivery *row, Text address, bool cam
                             arena_textf(tx->arena, "case %lld: " TEXT_F, (long long)row->case_number, TEXT_ARG(why)),
                             came_back, came_back ? domain_hash(address, tx->arena) : 0, tx->now);
         else if (row->fate.blame != BLAME_UNSUBSCRIBED)
-                address_refused(&h, tx, row->case_number, why, came_back);
+                address_refusal_record(&h, tx, row->case_number, why, came_back);
         return r < 0 ? r : health_save(tx->store, &h, tx->arena);
 }
 
-int customer_health_no_address(Txn *tx, const Subject *s)
+int customer_health_record_invalid_address(Txn *tx, const Subject *s)
 {
         const bool is_email = customer_uses_email(tx->config);
         if (!s->response || text_trim(response_text(s->response, is_email ? FIELD_EMAIL : FIELD_PHONE)).len == 0)
                 return 0;
         Health h;
         const int r = health_load(tx->store, tx->now, tx->arena, &h);
-        address_refused(&h, tx, s->c.number,
-                        is_email ? TEXT("the email address is not valid") : TEXT("the phone number is not valid"),
-                        false);
+        address_refusal_record(
+                &h, tx, s->c.number,
+                is_email ? TEXT("the email address is not valid") : TEXT("the phone number is not valid"), false);
         return r < 0 ? r : health_save(tx->store, &h, tx->arena);
 }
 

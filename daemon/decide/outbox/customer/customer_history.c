@@ -41,7 +41,7 @@ bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text a
         return !entry || text_equal(entry->address, address_hash);
 }
 
-static bool knows_case(const CustomerHistory *h, Text person)
+static bool person_knows_case(const CustomerHistory *h, Text person)
 {
         for (int i = 0; i < h->event_count; i++)
                 if (text_equal(h->events[i].event.by, person) && !case_event_is_customers(&h->events[i].event))
@@ -56,11 +56,11 @@ static bool knows_case(const CustomerHistory *h, Text person)
 Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, WallTime at)
 {
         const Person *p = roster_person(&tx->config->roster, person, at);
-        return p && knows_case(h, person) && !absence_at(session_absences(tx->session), person, at) ? p->name
-                                                                                                    : TEXT_NONE;
+        return p && person_knows_case(h, person) && !absence_at(session_absences(tx->session), person, at) ? p->name
+                                                                                                           : TEXT_NONE;
 }
 
-Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind kind)
+Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind)
 {
         for (int i = 0; i < h->event_count; i++)
                 if (h->events[i].event.kind == kind && !events_is_undone(h->events, i)) {

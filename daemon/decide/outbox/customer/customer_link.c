@@ -9,7 +9,7 @@ enum {
 
 /* Returns the offset after any characters at `at` that a line break may leave inside a link, including the next
  * line's quote markers. */
-static size_t wrap_skip(Text text, size_t at)
+static size_t line_wrap_skip(Text text, size_t at)
 {
         while (at < text.len && strchr("= \t\r\n>|", text.data[at]))
                 at++;
@@ -22,7 +22,7 @@ static size_t word_end(Text text, size_t at, const char *word)
         for (; *word; word++) {
                 if (at >= text.len || text.data[at] != *word)
                         return 0;
-                at = word[1] ? wrap_skip(text, at + 1) : at + 1;
+                at = word[1] ? line_wrap_skip(text, at + 1) : at + 1;
         }
         return at;
 }
@@ -33,7 +33,7 @@ static size_t slash_end(Text text, size_t at)
         static const char *const SLASHES[] = { "/", "%2F", "%2f", "%252F", "%252f", "_" };
         size_t end = 0;
         for (size_t i = 0; i < COUNT_OF(SLASHES) && end == 0; i++)
-                end = word_end(text, wrap_skip(text, at), SLASHES[i]);
+                end = word_end(text, line_wrap_skip(text, at), SLASHES[i]);
         return end;
 }
 
@@ -43,7 +43,7 @@ static size_t token_end(Text text, size_t at)
 {
         size_t count = 0;
         while (count < TOKEN_CHARACTERS) {
-                const size_t begin = wrap_skip(text, at);
+                const size_t begin = line_wrap_skip(text, at);
                 size_t len = 0;
                 while (count + len < TOKEN_CHARACTERS && begin + len < text.len &&
                        text_is_word((Text){ text.data + begin + len, 1 }, "-_"))

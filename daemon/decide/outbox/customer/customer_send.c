@@ -82,14 +82,14 @@ static Text staff_name(const Outgoing *o, const FollowUp *appointment, const Cas
         if (appointment)
                 return customer_name_to_act(tx, &o->history, appointment->who, appointment->due_at);
         if (o->row->message == MESSAGE_CUSTOMER_TRIED)
-                return customer_name_of_action(tx, &o->history, EVENT_ATTEMPT);
+                return customer_visible_actor_name(tx, &o->history, EVENT_ATTEMPT);
         if (o->row->message == MESSAGE_CUSTOMER_RESOLVED)
-                return wall_is_set(c->contacted_at) ? customer_name_of_action(tx, &o->history, EVENT_CONTACT)
+                return wall_is_set(c->contacted_at) ? customer_visible_actor_name(tx, &o->history, EVENT_CONTACT)
                                                     : TEXT_NONE;
         return customer_name_to_act(tx, &o->history, c->owner, tx->now);
 }
 
-static const AboutCustomer *customer_describe(const Outgoing *o)
+static const AboutCustomer *about_customer_build(const Outgoing *o)
 {
         Txn *tx = o->tx;
         const Subject *s = o->s;
@@ -128,7 +128,7 @@ static const AboutCustomer *customer_describe(const Outgoing *o)
 
 /* Stores the message's text in the customer log. The history shows it as it was sent, and a reply that quotes it is
  * compared with it. */
-static int message_log(const Outgoing *o)
+static int customer_log_append(const Outgoing *o)
 {
         Txn *tx = o->tx;
         const Wording wording = delivery_wording(outbox_prepare(tx, o->s, &o->s->c, o->row), tx->now, tx->arena);
@@ -154,13 +154,13 @@ static bool is_about_appointment(Message message)
 
 /* Returns whether the message corrects an appointment that the customer was told of. No limit applies to such a
  * message. */
-static bool is_correction(const Outgoing *o)
+static bool message_corrects_appointment(const Outgoing *o)
 {
         return is_about_appointment(o->row->message) && wall_is_set(o->told.at);
 }
 
 /* Returns whether the message still says something that is true and new. */
-static bool is_needed(const Outgoing *o)
+static bool message_is_still_needed(const Outgoing *o)
 {
         const FollowUp *appointment = follow_up_appointment(o->s->c.follow_ups, o->tx->now);
         if (customer_message_is_obsolete(o->tx, &o->s->c, o->row))
@@ -173,7 +173,7 @@ static bool is_needed(const Outgoing *o)
 /* Returns until when the message should wait for another delivery, or unset. An acknowledgement waits up to a minute
  * for the owner's alert, so that it can name the owner. A message about an appointment waits for the result of an
  * earlier one, which shows what the customer believes. */
-static WallTime others_awaited_until(const Outgoing *o)
+static WallTime related_deliveries_wait_end(const Outgoing *o)
 {
         const Delivery *row = o->row;
         for (const Delivery *other = o->history.rows; other < o->history.rows + o->history.row_count; other++) {
@@ -192,7 +192,7 @@ static WallTime others_awaited_until(const Outgoing *o)
 
 /* Returns the next morning if it is night and the SMS is over an hour late, or acknowledges a response that old, so
  * that it does not wake the customer. Otherwise returns unset. */
-static WallTime night_end(const Outgoing *o)
+static WallTime sms_night_delay_end(const Outgoing *o)
 {
         const Txn *tx = o->tx;
         const Zone *zone = party_zone(o->s->scene.owner);
@@ -209,7 +209,7 @@ static WallTime night_end(const Outgoing *o)
 /* Returns when the message may be sent, and may set the row's detail to the reason; a time not after now means at
  * once. A silence is rechecked hourly, because it may end early. "Is it resolved?" waits instead of being dropped if
  * messages from staff have used up the address's limit. */
-static WallTime waits_until(const Outgoing *o)
+static WallTime send_time_decide(const Outgoing *o)
 {
         const Txn *tx = o->tx;
         const Silence *silence = customer_silence(tx, &o->s->c);
@@ -225,7 +225,7 @@ static WallTime waits_until(const Outgoing *o)
                         o->row->detail = TEXT("waits: the limit of messages to this address is reached");
                         return hour;
                 }
-        return wall_later(others_awaited_until(o), night_end(o));
+        return wall_later(related_deliveries_wait_end(o), sms_night_delay_end(o));
 }
 
 /* Sets *ret to the reason if the address's state or limits forbid the message, and sets the row's obstacle. The
@@ -239,7 +239,7 @@ static int address_check(const Outgoing *o, const char **ret)
         };
         const Txn *tx = o->tx;
         o->row->obstacle = OBSTACLES[o->state];
-        if (o->state <= ADDRESS_AT_LIMIT && (o->is_logged || is_correction(o)))
+        if (o->state <= ADDRESS_AT_LIMIT && (o->is_logged || message_corrects_appointment(o)))
                 return 0;
         *ret = o->state != ADDRESS_INVALID       ? address_state_problem(o->state)
                : customer_uses_email(tx->config) ? PHRASE("there is no valid email address")
@@ -260,7 +260,7 @@ static int address_check(const Outgoing *o, const char **ret)
 /* Sets *ret to the reason if the message may already have been sent before a restore, which the restored database
  * cannot know. Messages and appointments that staff entered after the restore are still sent, unless they were read
  * from Kafka again. */
-static int restore_check(const Outgoing *o, const char **ret)
+static int possible_resend_check(const Outgoing *o, const char **ret)
 {
         Discontinuity restore;
         const CaseEvent *cause = customer_history_event(&o->history, o->row->sequence);
@@ -275,7 +275,7 @@ static int restore_check(const Outgoing *o, const char **ret)
 
 /* Returns whether this is an automatic message, and the customer has asked for no contact. That request holds until
  * they write or complain again. */
-static bool is_unwanted(const Outgoing *o)
+static bool customer_has_declined_contact(const Outgoing *o)
 {
         if (o->row->message == MESSAGE_CUSTOMER_MESSAGE || is_about_appointment(o->row->message))
                 return false;
@@ -355,26 +355,26 @@ static int outgoing_dispatch(Outgoing *o)
         Txn *tx = o->tx;
         const char *why_not = NULL;
         const bool is_obsolete = customer_message_is_obsolete(tx, &o->s->c, o->row);
-        const WallTime until = is_obsolete || o->state > ADDRESS_AT_LIMIT ? WALL_NONE : waits_until(o);
+        const WallTime until = is_obsolete || o->state > ADDRESS_AT_LIMIT ? WALL_NONE : send_time_decide(o);
         if (wall_before(tx->now, until))
                 return outbox_postpone(tx, o->row, until);
-        if (!is_needed(o))
+        if (!message_is_still_needed(o))
                 return message_drop(tx, o->row, CUSTOMER_OBSOLETE);
-        if (is_unwanted(o))
+        if (customer_has_declined_contact(o))
                 return message_drop(tx, o->row, PHRASE("the customer asked not to be contacted"));
-        int r = restore_check(o, &why_not);
+        int r = possible_resend_check(o, &why_not);
         if (r >= 0 && !why_not)
                 r = address_check(o, &why_not);
         if (r >= 0 && o->state == ADDRESS_INVALID)
-                r = customer_health_no_address(tx, o->s);
+                r = customer_health_record_invalid_address(tx, o->s);
         if (r < 0 || why_not)
                 return r < 0 ? r : message_drop(tx, o->row, why_not);
-        r = o->is_logged || is_correction(o) ? 0 : hourly_limit_apply(tx, o->row);
+        r = o->is_logged || message_corrects_appointment(o) ? 0 : hourly_limit_apply(tx, o->row);
         if (r != 0)
                 return MIN_OF(r, 0);
 
-        o->s->customer = customer_describe(o);
-        r = o->is_logged ? 0 : message_log(o);
+        o->s->customer = about_customer_build(o);
+        r = o->is_logged ? 0 : customer_log_append(o);
         if (r >= 0)
                 outbox_send(tx, o->s, &o->s->c, o->row);
         return r;

@@ -47,7 +47,7 @@ static int entry_withhold(Txn *tx, Delivery *row)
 }
 
 /* Returns 1 if the entry by itself justifies sending a summary, 0 if not, or a negative errno. */
-static int entry_is_needed(Txn *tx, const SummaryLine *line, const Case *c)
+static int entry_justifies_summary(Txn *tx, const SummaryLine *line, const Case *c)
 {
         const Delivery *entry = &line->entry;
         if (delivery_is_of_step(entry)) /* an attempt or an appointment may have paused the escalation since */
@@ -71,7 +71,7 @@ static int entry_is_needed(Txn *tx, const SummaryLine *line, const Case *c)
         return count < 0 ? count : 1;
 }
 
-static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
+static int entry_add_to_draft(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
 {
         const Case *c = &s->c;
         const SummarySection section = daily_summary_section(row);
@@ -89,7 +89,7 @@ static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
              (section == SUMMARY_OUTCOMES && !person_is_team_only(tx->config, txn_recipient(tx, row)))) &&
             config_channel(tx->config, draft->list->channel)->is_team)
                 return entry_withhold(tx, row);
-        r = entry_is_needed(tx, &line, c);
+        r = entry_justifies_summary(tx, &line, c);
         /* On an earlier try, this line may have replaced the entry that caused the summary. */
         draft->is_needed |= r > 0 || (line.is_overdue && draft->list->hold != HOLD_UNASKED);
         draft_add(tx, draft, line);
@@ -98,7 +98,7 @@ static int entry_read(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
 
 /* Adds the list's queued entries to the draft, except those that are dropped or forwarded. Returns how many were
  * queued. */
-static int entries_read(Txn *tx, SummaryDraft *draft)
+static int entries_add_to_draft(Txn *tx, SummaryDraft *draft)
 {
         Delivery *rows;
         const int count = store_entries(tx->store, delivery_list_number(draft->list), true,
@@ -109,7 +109,7 @@ static int entries_read(Txn *tx, SummaryDraft *draft)
                 r = rows[i].case_number > 0 ? subject_load(tx, rows[i].case_number, false, &s)
                                             : subject_of_message(tx, &rows[i], tx->arena, &s);
                 if (r >= 0)
-                        r = entry_read(tx, draft, &s, &rows[i]);
+                        r = entry_add_to_draft(tx, draft, &s, &rows[i]);
                 else if (r == -ENOENT)
                         r = outbox_drop(tx, &rows[i], TEXT_NONE);
                 if (rows[i].case_number > 0)
@@ -129,7 +129,7 @@ static int keys_compare(const int64_t keys[][2], size_t count)
 }
 
 /* Orders the lines by case. Within a case, the line that will represent the others comes first. */
-static int case_order(const void *left, const void *right)
+static int lines_compare_by_case(const void *left, const void *right)
 {
         const SummaryLine *a = left, *b = right;
         const Delivery *x = &a->entry, *y = &b->entry;
@@ -143,7 +143,7 @@ static int case_order(const void *left, const void *right)
         return keys_compare(keys, COUNT_OF(keys));
 }
 
-static int reading_order(const void *left, const void *right)
+static int lines_compare_for_display(const void *left, const void *right)
 {
         const Delivery *x = left, *y = right;
         const int64_t keys[][2] = { { daily_summary_section(x), daily_summary_section(y) },
@@ -160,7 +160,7 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
 {
         int r = 0;
         int64_t last_outcome = 0;
-        qsort(draft->lines, draft->count, sizeof(SummaryLine), case_order);
+        qsort(draft->lines, draft->count, sizeof(SummaryLine), lines_compare_by_case);
         for (SummaryLine *line = draft->lines; line < draft->lines + draft->count && r >= 0; line++) {
                 Delivery *entry = &line->entry, *first = &merged[MAX_OF(counts->lines, INT64_C(1)) - 1];
                 const SummarySection section = daily_summary_section(entry);
@@ -186,7 +186,7 @@ static int lines_merge(Txn *tx, SummaryDraft *draft, Delivery *merged, SummaryCo
                         r = outbox_drop(tx, entry, TEXT("another line of the summary says the same"));
                 }
         }
-        qsort(merged, (size_t)counts->lines, sizeof(Delivery), reading_order);
+        qsort(merged, (size_t)counts->lines, sizeof(Delivery), lines_compare_for_display);
         return r;
 }
 
@@ -200,14 +200,14 @@ static int line_store(Txn *tx, const Delivery *list, Delivery *line)
         return r <= 0 ? r : store_delivery_save(tx->store, line);
 }
 
-static bool is_news(const Delivery *line)
+static bool line_reports_new_event(const Delivery *line)
 {
         return line->row > 0 && !delivery_is_of_step(line) && daily_summary_section(line) != SUMMARY_SETTLED;
 }
 
 /* Stores up to `room` computed lines, moves the lines that the message shows to the front, and returns their count.
  * Up to half of the message is reserved for new events, which a long backlog of overdue work would otherwise hide. */
-static int lines_finish(Txn *tx, const Delivery *list, Delivery *lines, int count, int room)
+static int lines_store_and_select(Txn *tx, const Delivery *list, Delivery *lines, int count, int room)
 {
         const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;
         const int shown_max = driver->is_mail || driver->is_system ? SUMMARY_SHOWN_IN_MAIL
@@ -215,9 +215,9 @@ static int lines_finish(Txn *tx, const Delivery *list, Delivery *lines, int coun
                                                                    : LIST_SHOWN_MAX;
         int shown = 0, reserved = 0, r = 0;
         for (int i = 0; i < count && reserved < shown_max / 2; i++)
-                reserved += is_news(&lines[i]);
+                reserved += line_reports_new_event(&lines[i]);
         for (int i = 0; i < count && r >= 0; i++) {
-                reserved -= reserved > 0 && is_news(&lines[i]);
+                reserved -= reserved > 0 && line_reports_new_event(&lines[i]);
                 if (lines[i].row == 0 && room-- <= 0)
                         continue;
                 r = lines[i].row == 0 ? line_store(tx, list, &lines[i]) : 0;
@@ -230,7 +230,7 @@ static int lines_finish(Txn *tx, const Delivery *list, Delivery *lines, int coun
 int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts)
 {
         SummaryDraft draft = { .list = list };
-        const int queued = entries_read(tx, &draft);
+        const int queued = entries_add_to_draft(tx, &draft);
         int r = MIN_OF(queued, 0);
         for (size_t i = 0; i < draft.count && !draft.is_needed && r >= 0; i++)
                 if (!draft.lines[i].is_correction)
@@ -246,7 +246,7 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
         if (r >= 0)
                 r = lines_merge(tx, &draft, lines, ret_counts);
         ret_counts->is_partial = queued == ENTRIES_MAX;
-        return r < 0 ? r : lines_finish(tx, list, lines, (int)ret_counts->lines, ENTRIES_MAX - queued);
+        return r < 0 ? r : lines_store_and_select(tx, list, lines, (int)ret_counts->lines, ENTRIES_MAX - queued);
 }
 
 void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)

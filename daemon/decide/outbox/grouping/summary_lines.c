@@ -39,7 +39,7 @@ typedef struct LineSearch {
         size_t count, capacity;
 } LineSearch;
 
-static void line_add(LineSearch *search, const Case *c, const FollowUp *work, Delivery address)
+static void line_add_if_overdue(LineSearch *search, const Case *c, const FollowUp *work, Delivery address)
 {
         Txn *tx = search->tx;
         if (!daily_summary_is_overdue(c, work, tx->now) || summary_is_silenced(tx, c, daily_summary_message(work)))
@@ -48,7 +48,7 @@ static void line_add(LineSearch *search, const Case *c, const FollowUp *work, De
         search->lines[search->count++] = line_new(tx, c, work, address);
 }
 
-static bool reads_for(const LineSearch *search, Text person, RecipientKind why, Text excluded, Delivery *ret)
+static bool reader_is_or_covers(const LineSearch *search, Text person, RecipientKind why, Text excluded, Delivery *ret)
 {
         Txn *tx = search->tx;
         const bool is_self = text_equal(person, search->reader);
@@ -68,14 +68,14 @@ static bool concerns_reader(const LineSearch *search, Party assignee, Delivery *
 {
         Txn *tx = search->tx;
         if (party_includes(assignee, search->reader))
-                return reads_for(search, search->reader, RECIPIENT_OWNER, TEXT_NONE, ret);
+                return reader_is_or_covers(search, search->reader, RECIPIENT_OWNER, TEXT_NONE, ret);
         const LadderScene scene = { .roster = &tx->config->roster, .owner = assignee, .now = tx->now };
         const StepList above = ladder_tell_above(&scene, MESSAGE_WINDOW_MISSED, tx->arena);
         for (size_t i = 0; i < above.count; i++)
-                if (reads_for(search, above.items[i].recipient, above.items[i].why, party_id(assignee), ret))
+                if (reader_is_or_covers(search, above.items[i].recipient, above.items[i].why, party_id(assignee), ret))
                         return true;
         return absence_at(session_absences(tx->session), party_id(assignee), tx->now) &&
-               reads_for(search, party_id(assignee), RECIPIENT_OWNER, TEXT_NONE, ret);
+               reader_is_or_covers(search, party_id(assignee), RECIPIENT_OWNER, TEXT_NONE, ret);
 }
 
 static int owner_lines_add(LineSearch *search, Party owner)
@@ -91,9 +91,10 @@ static int owner_lines_add(LineSearch *search, Party owner)
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
         const int count = store_overdue_of_owner(tx->store, party_id(owner), tx->now, rows, &cases);
         for (int i = 0; i < count; i++)
-                line_add(search, &cases[i],
-                         cases[i].state == CASE_OPEN ? NULL : follow_up_last(cases[i].follow_ups, FOLLOW_UP_RESOLUTION),
-                         address);
+                line_add_if_overdue(
+                        search, &cases[i],
+                        cases[i].state == CASE_OPEN ? NULL : follow_up_last(cases[i].follow_ups, FOLLOW_UP_RESOLUTION),
+                        address);
         return MIN_OF(count, 0);
 }
 
@@ -113,7 +114,7 @@ static int task_lines_add(const void *row, void *userdata)
                 if (concerns_reader(search, recipient_assignee(search->tx, &s, work), &address) ||
                     (work->kind == FOLLOW_UP_REPLY &&
                      concerns_reader(search, recipient_assignee(search->tx, &s, NULL), &address)))
-                        line_add(search, c, work, address);
+                        line_add_if_overdue(search, c, work, address);
         }
         return 0;
 }
@@ -125,7 +126,7 @@ static int escalated_line_add(LineSearch *search, const Delivery *step)
         if (r < 0)
                 return r;
         if (recipient_address(search->tx, &s, step, search->tx->now).handling == HANDLING_SEND)
-                line_add(search, &s.c, NULL, *step);
+                line_add_if_overdue(search, &s.c, NULL, *step);
         subject_done(&s);
         return 0;
 }
@@ -160,7 +161,7 @@ bool summary_is_silenced(const Txn *tx, const Case *c, Message message)
 
 /* Returns who must hear of a missed deadline: the manager if any escalation step names them, or else the people in
  * the first step that escalates. */
-static StepList escalation_readers(Txn *tx, const Subject *s)
+static StepList missed_deadline_recipients(Txn *tx, const Subject *s)
 {
         StepList plan = ladder_plan(&s->scene, tx->arena), found = { plan.items, 0 };
         const Party manager =
@@ -204,7 +205,7 @@ int summary_unreported_lines(Txn *tx, const Subject *s, WallTime after, WallTime
         if (c->state != CASE_OPEN || c->mode != MODE_LIVE || c->is_drill)
                 return 0;
         const WallTime missed_at = wall_later(wall_later(case_call_by(c), c->opened_at), c->silenced_until);
-        const StepList readers = escalation_readers(tx, s);
+        const StepList readers = missed_deadline_recipients(tx, s);
         for (const Step *step = readers.items; step < readers.items + readers.count; step++) {
                 const int is_reported = summary_miss_is_reported(tx, c, step->recipient);
                 if (is_reported < 0)

@@ -21,7 +21,7 @@ bool is_channel_problem(const ProblemType *type)
         return type && type->part == PART_CHANNEL && type->end == END_RECOVERED;
 }
 
-static bool is_of_deliveries(const ProblemRow *row)
+static bool row_is_channel_problem(const ProblemRow *row)
 {
         return is_channel_problem(problem_type_named(row->name));
 }
@@ -43,7 +43,7 @@ static bool uses_channel(const Config *config, Text recipient, Text channel, Wal
 
 /* Returns whether the problem's subject is gone: its person has left or no longer uses the channel, or its channel
  * or host is not configured. */
-static bool is_removed(const Config *config, const ProblemRow *row, WallTime now)
+static bool problem_subject_is_removed(const Config *config, const ProblemRow *row, WallTime now)
 {
         if (text_is(row->kind, "person"))
                 return !uses_channel(config, row->subject, TEXT_NONE, now);
@@ -85,7 +85,7 @@ static int was_notified_lately(Txn *tx, ProblemRow key)
 
 /* Replaces a channel's open problem with the same problem for the one recipient who turns out to be affected,
  * without notifying the operators again. Another recipient's success then no longer ends it. */
-static int recipient_name(Txn *tx, const ProblemRow *open, const ProblemRow *key)
+static int problem_narrow_to_recipient(Txn *tx, const ProblemRow *open, const ProblemRow *key)
 {
         ProblemRow row = *key;
         row.since = open->since;
@@ -98,7 +98,7 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
 {
         const Text host = key.item.len == 0 ? channels_broken_host(tx->channels, key.subject) : TEXT_NONE;
         ProblemRow *rows = NULL;
-        if (is_removed(tx->config, &key, tx->now))
+        if (problem_subject_is_removed(tx->config, &key, tx->now))
                 return 0;
         if (host.data)
                 key = problem_row(NOTICE_DELIVERY_FAILED, "host", host,
@@ -106,12 +106,12 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
                                              TEXT(": its other channels wait, too")));
         int r = store_problems(tx->store, tx->arena, &rows);
         for (int i = 0; i < r; i++)
-                if (is_of_deliveries(&rows[i]) && is_same_fault(tx, &rows[i], &key, has_lasted))
+                if (row_is_channel_problem(&rows[i]) && is_same_fault(tx, &rows[i], &key, has_lasted))
                         return 0;
         for (int i = 0; i < r; i++)
                 if (rows[i].item.len == 0 && text_equal(rows[i].name, key.name) &&
                     text_equal(rows[i].subject, key.subject))
-                        return recipient_name(tx, &rows[i], &key);
+                        return problem_narrow_to_recipient(tx, &rows[i], &key);
         if (r >= 0)
                 r = has_lasted ? 0 : was_notified_lately(tx, key);
         return r != 0 ? MIN_OF(r, 0) : delivery_problem_begin(tx, &key);
@@ -124,11 +124,11 @@ int channel_problem_unreachable(Txn *tx, const Delivery *row)
                 is_digest ? NOTICE_DIGEST_UNDELIVERABLE : NOTICE_PERSON_UNREACHABLE, "person", row->recipient,
                 is_digest ? TEXT("they cannot get their digest: none of their email channels works")
                           : TEXT("they cannot be notified of a case: none of their channels works"));
-        const int r = is_removed(tx->config, &key, tx->now) ? 0 : delivery_problem_begin(tx, &key);
+        const int r = problem_subject_is_removed(tx->config, &key, tx->now) ? 0 : delivery_problem_begin(tx, &key);
         return r < 0 || !is_digest ? r : hints_summarise(tx);
 }
 
-static bool is_disproved(const ProblemRow *row, const Channel *channel, const Delivery *accepted)
+static bool problem_is_disproved(const ProblemRow *row, const Channel *channel, const Delivery *accepted)
 {
         if (text_is(row->kind, "host") || !accepted)
                 return text_is(row->kind, "host") && text_equal(row->subject, host_text(channel->target));
@@ -165,7 +165,7 @@ static int recovery_report(Txn *tx, const Channel *channel, const ProblemRow *ro
 /* Returns a sentence that lists the open problems if the recovery may concern an operator's address; otherwise "".
  * Each problem is reported only once and a rejected message is not retried, so the operators may have missed those
  * reports. */
-static Text missed_problems(const Txn *tx, const ProblemRow *over, const ProblemRow *rows, int count)
+static Text missed_problems_text(const Txn *tx, const ProblemRow *over, const ProblemRow *rows, int count)
 {
         const NoticeId notice = problem_type_named(over->name)->notice;
         const Text recipient = text_is(over->kind, "person") ? over->subject : over->item;
@@ -194,8 +194,8 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
         bool has_others = false;
         for (int i = 0; i < count; i++) {
                 ProblemRow *row = &rows[i];
-                const bool is_over = is_of_deliveries(row) && is_disproved(row, channel, accepted);
-                has_others |= is_of_deliveries(row) && !is_over;
+                const bool is_over = row_is_channel_problem(row) && problem_is_disproved(row, channel, accepted);
+                has_others |= row_is_channel_problem(row) && !is_over;
                 row->ended_at = is_over ? tx->now : WALL_NONE;
         }
         for (int i = 0; i < count && r >= 0; i++) {
@@ -209,7 +209,7 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                                 : arena_textf(tx->arena, TEXT_F " works again after %lld minutes",
                                               TEXT_ARG(row->subject),
                                               (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
-                row->detail = arena_join(tx->arena, row->detail, missed_problems(tx, row, rows, count));
+                row->detail = arena_join(tx->arena, row->detail, missed_problems_text(tx, row, rows, count));
                 r = recovery_report(tx, channel, row);
         }
         outbox_set_has_problems(tx->writer->outbox, has_others || r < 0);
@@ -222,7 +222,7 @@ int channel_problems_close(Txn *tx, const Config *config)
         int r = store_problems(tx->store, tx->arena, &rows);
         for (int i = 0, count = r; i < count && r >= 0; i++)
                 if (problem_type_named(rows[i].name) && rows[i].kind.len > 0 && !text_is(rows[i].kind, "source") &&
-                    is_removed(config, &rows[i], tx->now))
+                    problem_subject_is_removed(config, &rows[i], tx->now))
                         r = problem_forget(tx, &rows[i]);
         return MIN_OF(r, 0);
 }

@@ -47,7 +47,7 @@ ProblemRow problem_row(NoticeId notice, const char *kind, Text subject, Text det
                              .detail = text_trim(detail) };
 }
 
-static Text statement_text(const ProblemRow *row, Arena *arena)
+static Text problem_description(const ProblemRow *row, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         buffer_put(&b, text_from(notice_row(problem_type_named(row->name)->notice)->subject));
@@ -61,7 +61,7 @@ static Text statement_text(const ProblemRow *row, Arena *arena)
 Text problem_message(const ProblemRow *row, bool is_over, Arena *arena)
 {
         const NoticeRow *notice = notice_row(problem_type_named(row->name)->notice);
-        const Text statement = statement_text(row, arena);
+        const Text statement = problem_description(row, arena);
         return is_over ? arena_join(arena, TEXT(RESOLVED), statement)
                        : arena_textf(arena, TEXT_F ". %s %s", TEXT_ARG(statement), notice->cause, notice->cure);
 }
@@ -77,7 +77,7 @@ static int problem_load(Txn *tx, const ProblemRow *key, ProblemRow *ret)
 
 /* Returns whether the operators have heard of the hint lately. A hint whose level has more than doubled counts as
  * new. */
-static bool was_mentioned(const ProblemRow *hint, const ProblemRow *known, WallTime now)
+static bool hint_was_reported_lately(const ProblemRow *hint, const ProblemRow *known, WallTime now)
 {
         return wall_is_set(known->notified_at) && wall_since(now, known->notified_at).us < REMEMBERED_FOR.us &&
                hint->level <= known->level * 2;
@@ -94,7 +94,7 @@ int problem_begin(Txn *tx, const ProblemRow *found)
                 r = problem_load(tx, &(ProblemRow){ found->name, found->subject, TEXT("") }, &known);
         if (r < 0)
                 return r;
-        const bool is_known = is_hint(found) ? was_mentioned(found, &known, tx->now) : is_open;
+        const bool is_known = is_hint(found) ? hint_was_reported_lately(found, &known, tx->now) : is_open;
         row.notified_at = is_known ? known.notified_at : is_hint(found) ? found->notified_at : tx->now;
         row.level = is_known ? known.level : found->level;
         if (!is_hint(found) && problem_type_named(found->name)->end == END_ABSENT)
@@ -121,7 +121,7 @@ int problem_forget(Txn *tx, const ProblemRow *row)
         return store_problem_save(tx->store, &ended);
 }
 
-static int problem_finish(Txn *tx, const ProblemRow *key, Text prefix, Text detail)
+static int problem_end_and_notify(Txn *tx, const ProblemRow *key, Text prefix, Text detail)
 {
         ProblemRow row;
         int r = problem_load(tx, key, &row);
@@ -129,19 +129,19 @@ static int problem_finish(Txn *tx, const ProblemRow *key, Text prefix, Text deta
                 return r;
         r = problem_forget(tx, &row);
         row.detail = detail;
-        return r < 0 || is_hint(&row)
-                       ? r
-                       : outbox_notify_operators(tx, arena_join(tx->arena, prefix, statement_text(&row, tx->arena)));
+        return r < 0 || is_hint(&row) ? r
+                                      : outbox_notify_operators(tx, arena_join(tx->arena, prefix,
+                                                                               problem_description(&row, tx->arena)));
 }
 
 int problem_end(Txn *tx, const ProblemRow *key)
 {
-        return problem_finish(tx, key, TEXT(RESOLVED), key->detail);
+        return problem_end_and_notify(tx, key, TEXT(RESOLVED), key->detail);
 }
 
 int problem_close(Txn *tx, const ProblemRow *key, const char *why)
 {
-        return problem_finish(tx, key, TEXT("closed, not verified: "), text_from(why));
+        return problem_end_and_notify(tx, key, TEXT("closed, not verified: "), text_from(why));
 }
 
 /* Returns the summary's title: the first sentence of the first hint's detail, which is more specific than its type. */
@@ -171,7 +171,7 @@ int hints_summarise(Txn *tx)
         for (int i = 0; i < count && r >= 0; i++) {
                 if (!is_hint(&rows[i]) || wall_is_set(rows[i].notified_at))
                         continue;
-                buffer_putf(&b, "\n- " TEXT_F, TEXT_ARG(statement_text(&rows[i], tx->arena)));
+                buffer_putf(&b, "\n- " TEXT_F, TEXT_ARG(problem_description(&rows[i], tx->arena)));
                 if (listed++ == 0)
                         first = &rows[i];
                 rows[i].notified_at = tx->now;
