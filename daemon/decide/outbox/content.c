@@ -101,8 +101,10 @@ static CaseId delivery_stable_id(const Delivery *row, const About *about)
 static Text reply_address(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
 {
         bool has_buttons = about->channel->has_buttons;
-        if (!(has_buttons || tx->config->inbox.address.data) || !about->reader || !about->c || tx->batch->is_played ||
-            about->channel->is_team)
+        const bool can_receive_reply = has_buttons || tx->config->inbox.address.data;
+        if (!can_receive_reply || about->channel->is_team || tx->batch->is_played)
+                return TEXT_NONE;
+        if (!about->reader || !about->c)
                 return TEXT_NONE;
         const Link link = { .case_number = about->c->number,
                             .sequence = row->sequence,
@@ -123,11 +125,15 @@ static Text note_without_quotation(const Delivery *d, Text quoted, bool is_team)
 {
         const Text note = d->note, reason = arena_join(d->memory, TEXT("("), quoted, TEXT(")"));
         const char *quote = memmem(note.data, note.len, "“", sizeof("“") - 1);
-        const size_t kept = quoted.len > 0 && text_ends(note, quoted) ? note.len - quoted.len
-                            : is_team && text_ends(note, reason)      ? note.len - reason.len
-                            : quote                                   ? (size_t)(quote - note.data)
-                            : quoted.len > 0                          ? 0
-                                                                      : note.len;
+        size_t kept = note.len;
+        if (quoted.len > 0 && text_ends(note, quoted))
+                kept = note.len - quoted.len;
+        else if (is_team && text_ends(note, reason))
+                kept = note.len - reason.len;
+        else if (quote)
+                kept = (size_t)(quote - note.data);
+        else if (quoted.len > 0)
+                kept = 0;
         const char *instead = is_team ? NOTE_HIDDEN_FROM_TEAM : PHRASE("(The text is not shown here.)");
         return kept == note.len ? note
                                 : arena_join(d->memory, (Text){ note.data, kept },
@@ -139,8 +145,9 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
 {
         Occasion *occasion = &about->occasion;
         const bool is_team = quoting == QUOTING_WITHOUT_NOTES || quoting == QUOTING_WITHOUT_MESSAGES;
-        const bool has_note = d->note.data && !delivery_is_of_step(d) && message_has(d->message, KIND_SHOWS_NOTE) &&
-                              d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
+        const bool note_may_quote =
+                message_has(d->message, KIND_SHOWS_NOTE) && d->message != MESSAGE_ANSWER && d->message != MESSAGE_SHIFT;
+        const bool has_note = d->note.data && !delivery_is_of_step(d) && note_may_quote;
         const bool is_no = occasion->is_from_customer && occasion->kind == EVENT_REJECT;
         if (has_note && is_no && quoting == QUOTING_WITHOUT_MESSAGES)
                 d->note = text_from(
@@ -174,6 +181,16 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
         about->response = r;
 }
 
+/* Returns how many entries or responses the message reports, or 0 if its kind has no count. */
+static int64_t reported_count(const Subject *s, const Delivery *row)
+{
+        if (s->list)
+                return s->list->counts.pending;
+        if (row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL)
+                return delivery_response_count(row);
+        return 0;
+}
+
 Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         Arena *memory = s->memory;
@@ -188,10 +205,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                 .linked = s->linked,
                 .list = s->list,
                 .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
-                .count = s->list ? s->list->counts.pending
-                         : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL
-                                 ? delivery_response_count(row)
-                                 : 0,
+                .count = reported_count(s, row),
                 .delay = wall_since(tx->now, s->list ? s->list->counts.since : row->due_at),
         };
         if (about->digest && about->reader && tx->config->digest.asks_receipts)
@@ -200,8 +214,8 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                                      &(Link){ 0, delivery_digest_number(row), .key = person_key(about->reader),
                                               .id = link_id(row->due_at, person_key(about->reader)) },
                                      memory);
-        if ((s->list || row->message == MESSAGE_REVIEW) && about->reader && about->channel->driver->is_mail &&
-            tx->config->inbox.address.data)
+        const bool is_list_or_review = s->list || row->message == MESSAGE_REVIEW;
+        if (is_list_or_review && about->reader && about->channel->driver->is_mail && tx->config->inbox.address.data)
                 about->reply_to = link_address(/* This address only identifies bounces. */
                                                session_reply_key(tx->session), tx->config->inbox.address,
                                                &(Link){ 0, (int32_t)row->row, .key = person_key(about->reader),

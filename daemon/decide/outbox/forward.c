@@ -25,7 +25,7 @@ static int copy_enqueue(Txn *tx, Delivery *copy)
         for (int i = 0; i < count; i++) {
                 if (!delivery_is_sibling(&rows[i], copy))
                         continue;
-                if (rows[i].state <= DELIVERY_ACCEPTED)
+                if (rows[i].state == DELIVERY_PENDING || rows[i].state == DELIVERY_ACCEPTED)
                         return 0;
                 /* If this channel has failed, reuse the fallback channel's row. */
                 if (channel && text_equal(rows[i].channel, channel->name))
@@ -47,13 +47,20 @@ static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decisi
         EventRow *cause = NULL;
         const bool is_of_action =
                 decision->has_role_moved && message_has(row->message, KIND_SHOWS_NOTE) && !delivery_is_of_step(row);
-        const int count =
-                is_of_action ? store_events_after(tx->store, row->case_number, row->sequence - 1, 1, tx->arena, &cause)
-                             : 0;
-        int r = MIN_OF(count, 0);
-        for (size_t i = 0; i < decision->copy_count && r >= 0; i++)
-                if (count == 0 || !text_equal(cause->event.by, decision->copies[i].recipient))
-                        r = copy_enqueue(tx, &decision->copies[i]);
+        int count = 0;
+        if (is_of_action) {
+                count = store_events_after(tx->store, row->case_number, row->sequence - 1, 1, tx->arena, &cause);
+                if (count < 0)
+                        return count;
+        }
+        int r = 0;
+        for (size_t i = 0; i < decision->copy_count; i++) {
+                if (count > 0 && text_equal(cause->event.by, decision->copies[i].recipient))
+                        continue;
+                r = copy_enqueue(tx, &decision->copies[i]);
+                if (r < 0)
+                        return r;
+        }
         return r;
 }
 
@@ -75,8 +82,9 @@ static int decision_apply(Txn *tx, const Subject *s, Delivery *row, const Addres
                                                  : TEXT_NONE;
                 r = outbox_drop(tx, row, arena_join(tx->arena, last_result, decision->reason));
         }
-        if (r >= 0)
-                r = copies_enqueue(tx, row, decision);
+        if (r < 0)
+                return r;
+        r = copies_enqueue(tx, row, decision);
         return r < 0 ? r : 1;
 }
 
@@ -115,17 +123,21 @@ int outbox_forward_failed(Txn *tx, const Delivery *row)
         int r = outbox_list_load(tx, delivery_list_number(row), &list);
         if (r < 0 || list.state != DELIVERY_FAILED || list_kind(row, NULL) != LIST_OF_SUMMARY)
                 return r;
-        const int count = r = store_entries(tx->store, delivery_list_number(row), true, (Page){ .limit = ROWS_MAX },
-                                            tx->arena, &entries);
-        for (int i = 0; i < count && r >= 0; i++) {
+        const int count = store_entries(tx->store, delivery_list_number(row), true, (Page){ .limit = ROWS_MAX },
+                                        tx->arena, &entries);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 Delivery *line = &entries[i];
                 if (delivery_is_to_assignee(line) || daily_summary_section(line) >= SUMMARY_TOO_OLD)
                         continue; /* The line goes into the next summary. */
                 line->detail = TEXT("its summary was rejected");
                 delivery_end(line, DELIVERY_FAILED, tx->now);
                 r = store_delivery_save(tx->store, line) ?: failure_forward(tx, line);
+                if (r < 0)
+                        return r;
         }
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 /* A message for the former owner must not wait for that person's working hours before it is forwarded. */
@@ -138,9 +150,11 @@ int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
         Subject now = *s;
         now.c = outcome->next;
         const int count = store_deliveries_pending(tx->store, now.c.number, tx->arena, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
+                int r = 0;
                 if (outbox_is_in_flight(tx, row->row))
                         continue;
                 /* An undo may restore a follow-up, so its messages are dropped only when they leave. */
@@ -154,6 +168,8 @@ int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
                                 decision.copies[j].due_at = wall_later(decision.copies[j].due_at, tx->now);
                         r = decision.has_role_moved ? decision_apply(tx, &now, row, &decision) : 0;
                 }
+                if (r < 0)
+                        return r;
         }
-        return MIN_OF(r, 0);
+        return 0;
 }

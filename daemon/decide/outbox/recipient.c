@@ -37,9 +37,10 @@ static const char *follow_up_drop_reason(const Txn *tx, const FollowUp *work, co
 /* Returns whether a later alert shows the response that this update is about, which makes the update redundant. */
 static bool is_in_later_alert(const Case *c, const Delivery *row)
 {
-        return c->state == CASE_OPEN && row->epoch != c->epoch &&
-               (!wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
-                !text_equal(row->recipient, c->owner));
+        if (c->state != CASE_OPEN || row->epoch == c->epoch)
+                return false;
+        return !wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
+               !text_equal(row->recipient, c->owner);
 }
 
 static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery *row)
@@ -168,6 +169,21 @@ static StepList step_recipients(const LadderScene *scene, const Case *c, const D
         return found;
 }
 
+static bool is_about_leavers_case(const Txn *tx, const Case *c, const Delivery *row)
+{
+        return !is_of_follow_up(row->message) && owner_is_gone(tx, c->owner);
+}
+
+/* Returns the ID of the owner's manager or director, if the message is for exactly that role; otherwise absent. */
+static Text addressed_superior(const Delivery *row, Party owner)
+{
+        if (row->why == RECIPIENT_MANAGER)
+                return party_manager(owner);
+        if (row->why == RECIPIENT_DIRECTOR && !delivery_is_of_step(row) && !is_of_follow_up(row->message))
+                return party_director(owner);
+        return TEXT_NONE;
+}
+
 /* Returns whether the role that the message is for has passed from `meant` to others, and if so sets *ret to them.
  * Returns false for a message that is for `meant` personally. */
 static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text meant, StepList *ret)
@@ -179,9 +195,8 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
         const bool is_employed = roster_person(&tx->config->roster, meant, tx->now);
         const bool is_own = delivery_is_to_assignee(row) || row->message == MESSAGE_TOO_OLD;
         /* A leaver's closed cases remain their manager's, and a request for help stays with the person who was asked. */
-        const bool is_named = !is_for_superior(row->why) ||
-                              (!is_of_follow_up(row->message) && owner_is_gone(tx, s->c.owner)) ||
-                              (request && request->kind == FOLLOW_UP_HELP);
+        const bool is_help_request = request && request->kind == FOLLOW_UP_HELP;
+        const bool is_named = !is_for_superior(row->why) || is_about_leavers_case(tx, &s->c, row) || is_help_request;
         if (!is_own && (is_employed ? is_named : !delivery_is_of_step(row) && !is_for_superior(row->why)))
                 return false;
 
@@ -189,17 +204,15 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
         scene.now = tx->now;
         scene.owner = row->message == MESSAGE_TOO_OLD ? scene.catch_all
                                                       : recipient_assignee(tx, s, delivery_follow_up(&s->c, row));
-        const Text holder =
-                is_own                          ? party_id(scene.owner)
-                : row->why == RECIPIENT_MANAGER ? party_manager(scene.owner)
-                : row->why == RECIPIENT_DIRECTOR && !delivery_is_of_step(row) && !is_of_follow_up(row->message)
-                        ? party_director(scene.owner)
-                        : TEXT_NONE;
+        const Text holder = is_own ? party_id(scene.owner) : addressed_superior(row, scene.owner);
         if (is_employed && party_includes(roster_party(scene.roster, holder, tx->now), meant))
                 return false;
-        *ret = is_own                     ? ladder_tell_owner(&scene, row->message, tx->arena)
-               : delivery_is_of_step(row) ? step_recipients(&scene, &s->c, row, tx->arena)
-                                          : ladder_tell_above(&scene, row->message, tx->arena);
+        if (is_own)
+                *ret = ladder_tell_owner(&scene, row->message, tx->arena);
+        else if (delivery_is_of_step(row))
+                *ret = step_recipients(&scene, &s->c, row, tx->arena);
+        else
+                *ret = ladder_tell_above(&scene, row->message, tx->arena);
         bool has_moved = true;
         for (size_t i = 0; i < ret->count; i++) {
                 has_moved &= !text_equal(ret->items[i].recipient, meant);
@@ -235,8 +248,9 @@ static void absence_assume(Staff *staff, Text person, Arena *arena)
  * disabled. */
 static bool message_failed_on_all_channels(const Txn *tx, const Delivery *row, Text person)
 {
-        if (!row || row->case_number == 0 || delivery_is_to_assignee(row) ||
-            (row->state != DELIVERY_FAILED && !row->instead_of.data))
+        if (!row || row->case_number == 0 || delivery_is_to_assignee(row))
+                return false;
+        if (row->state != DELIVERY_FAILED && !row->instead_of.data)
                 return false;
         Delivery theirs = *row, *rows;
         bool has_state[DELIVERY_STATE_MAX] = { false };
@@ -355,14 +369,22 @@ static Addressing forwarding_copies_make(Txn *tx, const Subject *s, const Delive
         return decision;
 }
 
+static const char *cover_state_text(const Txn *tx, Text person, CoverWhy cover)
+{
+        if (cover == COVER_AWAY)
+                return "is away";
+        if (cover == COVER_DAY_OFF)
+                return "has a day off";
+        if (cover == COVER_UNREACHABLE)
+                return "has no working channel";
+        if (cover == COVER_LEFT)
+                return person_gone_reason(&tx->config->roster, person, tx->now) ?: "is not in people.csv";
+        return "is no longer responsible";
+}
+
 static Text cover_reason(const Txn *tx, Text person, CoverWhy cover)
 {
-        const char *state = cover == COVER_AWAY          ? "is away"
-                            : cover == COVER_DAY_OFF     ? "has a day off"
-                            : cover == COVER_UNREACHABLE ? "has no working channel"
-                            : cover == COVER_LEFT
-                                    ? person_gone_reason(&tx->config->roster, person, tx->now) ?: "is not in people.csv"
-                                    : "is no longer responsible";
+        const char *state = cover_state_text(tx, person, cover);
         return arena_textf(tx->arena, "%s" TEXT_F " %s", cover == COVER_LEFT ? "not sent: " : "", TEXT_ARG(person),
                            state);
 }
@@ -521,13 +543,17 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
 
 static Quoting quoting_allowed_for_reader(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
-        /* A recipient whom the configuration names may read everything, and so may one whose own reply or task it is
-         * about. */
+        if (recipient_is_channel(row) || is_for_customer(row->message))
+                return QUOTING_ALL;
+
+        /* A recipient whom the configuration names may read everything, and so may one whose own reply or task it is about.
+ * Their substitute may not. */
         const bool is_step =
                 delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
-        if (recipient_is_channel(row) || is_for_customer(row->message) || (is_step && !row->instead_of.data) ||
-            row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER ||
-            (is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON && !row->instead_of.data))
+        const bool is_own_task = is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON;
+        if ((is_step || is_own_task) && !row->instead_of.data)
+                return QUOTING_ALL;
+        if (row->why == RECIPIENT_INFORM || row->message == MESSAGE_ANSWER)
                 return QUOTING_ALL;
         Subject now = *s;
         Txn reading = *tx;
@@ -581,8 +607,9 @@ Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const 
 
 static bool channel_accepts_kind(const Channel *channel, Message kind)
 {
-        return !channel->is_shared && !(channel->is_team && message_has(kind, KIND_IS_PRIVATE)) &&
-               (kind != MESSAGE_DIGEST || channel->driver->takes_digests);
+        if (channel->is_shared || (channel->is_team && message_has(kind, KIND_IS_PRIVATE)))
+                return false;
+        return kind != MESSAGE_DIGEST || channel->driver->takes_digests;
 }
 
 /* Returns the recipient's next usable channel after `after`, or their first if `after` is not theirs. The order is

@@ -27,6 +27,18 @@
 /* A message that waits for a broken channel is checked at least this often for a fallback, or for giving up. */
 static const Span RECHECK_INTERVAL = { INT64_C(1800) * 1000000 };
 
+enum {
+        STATUS_ERROR_MIN = 400, /* HTTP and SMTP codes from here on are errors */
+        HTTP_GATEWAY_TIMEOUT = 504,
+        BOUNCE_ROWS_MAX = 64, /* how many of a case's newest deliveries are searched for a bounced mail */
+};
+
+/* The codes 530 to 539 concern authentication (RFC 4954). */
+static bool smtp_code_is_auth_failure(int32_t code)
+{
+        return code >= 530 && code <= 539;
+}
+
 static bool channel_is_mail(const Txn *tx, Text channel)
 {
         const Channel *found = config_channel(tx->config, channel);
@@ -50,9 +62,9 @@ static int channel_recovery_record(Txn *tx, const Delivery *sent, HealthNews wor
 
 static int delivery_problem_report(Txn *tx, const Delivery *row, bool is_of_target, Text detail)
 {
-        const bool channel_is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
-        ProblemRow key = problem_row(channel_problem_notice(row->fate.kind, channel_is_blocked), "channel",
-                                     row->channel, detail);
+        const bool is_blocked = row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
+        ProblemRow key =
+                problem_row(channel_problem_notice(row->fate.kind, is_blocked), "channel", row->channel, detail);
         key.since = row->first_tried_at;
         key.item = is_of_target ? key.item : row->recipient;
         return channel_problem_begin(tx, key, false);
@@ -121,8 +133,13 @@ static int quotations_record(Txn *tx, const Delivery *sent)
         if (!sent->about->channel->is_team)
                 return 0;
         int r = quotation_record(tx, sent);
-        for (size_t i = 0; list && i < list->shown_count && r >= 0; i++)
+        if (r < 0)
+                return r;
+        for (size_t i = 0; list && i < list->shown_count; i++) {
                 r = quotation_record(tx, list->shown[i]);
+                if (r < 0)
+                        return r;
+        }
         return r;
 }
 
@@ -141,7 +158,8 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
         if (r >= 0)
                 r = outbox_edit_late(tx, sent, row);
         const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
-        if (r >= 0 && (sent->was_kept || is_late) && sent->about->reader && sent->about->reader->channel_count > 1) {
+        const bool has_other_channels = sent->about->reader && sent->about->reader->channel_count > 1;
+        if (r >= 0 && (sent->was_kept || is_late) && has_other_channels) {
                 const MessageKey key = { sent->row, sent->epoch, sent->rung, sent->occurrence, sent->recipient };
                 r = store_delivery_drop_others(tx->store, row, tx->now);
                 if (r >= 0)
@@ -165,8 +183,9 @@ static Text error_text_without_quotes(const Txn *tx, const Delivery *row)
                 return text_from(row->fate.detail);
         if (row->message == MESSAGE_SYNC && row->fate.code > 0)
                 return arena_textf(tx->arena, "HTTP %d", row->fate.code);
-        bool is_of_login = row->fate.code / 10 == 53; /* The server has not seen the message if the login failed. */
-        bool is_quoted = row->fate.code >= 400 && !is_of_login && channel_is_mail(tx, row->channel);
+        bool is_of_login = smtp_code_is_auth_failure(
+                row->fate.code); /* The server has not seen the message if the login failed. */
+        bool is_quoted = row->fate.code >= STATUS_ERROR_MIN && !is_of_login && channel_is_mail(tx, row->channel);
         return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
 }
 
@@ -185,13 +204,20 @@ int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
         delivery_end(row, DELIVERY_FAILED, tx->now);
         txn_undelivered(tx, row);
         int r = row->fell_over || has_ended ? 0 : fallback_enqueue(tx, row);
-        if (r >= 0)
-                r = store_delivery_save(tx->store, row);
-        if (r >= 0)
-                r = failure_report(tx, row, is_of_target);
-        if (r >= 0 && !has_ended)
+        if (r < 0)
+                return r;
+        r = store_delivery_save(tx->store, row);
+        if (r < 0)
+                return r;
+        r = failure_report(tx, row, is_of_target);
+        if (r < 0)
+                return r;
+        if (!has_ended) {
                 r = outbox_forward_failed(tx, row);
-        return r < 0 ? r : result_propagate(tx, row);
+                if (r < 0)
+                        return r;
+        }
+        return result_propagate(tx, row);
 }
 
 static int address_disable_and_fail(Txn *tx, Delivery *row, bool has_ended)
@@ -218,15 +244,17 @@ static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, 
 {
         Text words = error_text_without_quotes(tx, row);
         int r = fallback_enqueue(tx, row);
-        if (r >= 0 && channel_is_blocked(tx, row))
+        if (r < 0)
+                return r;
+        if (channel_is_blocked(tx, row))
                 r = delivery_problem_report(
                         tx, row, true, arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
-        else if (r >= 0 && tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
+        else if (tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
                 r = failure_report(tx, row, is_of_target);
-        else if (r >= 0)
+        else
                 r = delivery_problem_report(tx, row, is_of_target,
                                             arena_textf(tx->arena, "it has not worked for %lld minutes: " TEXT_F,
-                                                        (long long)(tried.us / 60000000), TEXT_ARG(words)));
+                                                        (long long)(tried.us / SPAN_MINUTE.us), TEXT_ARG(words)));
         return r < 0 ? r : result_propagate(tx, row);
 }
 
@@ -328,11 +356,13 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
 static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         int r = customer_health_refused(tx, row, TEXT_NONE, false);
-        if (r >= 0 && row->fate.kind == FATE_TEMPORARY && !has_ended && retry_time_left(tx, row, channel).us > 0) {
+        if (r < 0)
+                return r;
+        if (row->fate.kind == FATE_TEMPORARY && !has_ended && retry_time_left(tx, row, channel).us > 0) {
                 row->next_at =
                         wall_add(tx->now, retry_delay(row->attempts, row->fate.retry_after, delivery_chance(row)));
                 channels_expect(tx->channels, row->channel, row->next_at);
-        } else if (r >= 0) {
+        } else {
                 r = customer_message_record_bounce(tx, row);
         }
         return r < 0 ? r : store_delivery_save(tx->store, row);
@@ -343,8 +373,10 @@ static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channe
 static bool must_not_be_repeated(const Delivery *row)
 {
         const Fate *fate = &row->fate;
-        return is_for_customer(row->message) && fate->kind == FATE_TEMPORARY &&
-               (fate->is_unknown || fate->code == 504) && (row->attempts > 1 || fate->was_repeated);
+        const bool may_have_arrived =
+                fate->kind == FATE_TEMPORARY && (fate->is_unknown || fate->code == HTTP_GATEWAY_TIMEOUT);
+        const bool was_repeated = row->attempts > 1 || fate->was_repeated;
+        return is_for_customer(row->message) && may_have_arrived && was_repeated;
 }
 
 /* Stops retrying a message that may have arrived. It is dropped, not failed, so that `closedloopctl retry` does not
@@ -435,11 +467,16 @@ int outbox_record_result(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         int r = channel_health_apply(tx, sent);
-        if (r >= 0 && sent->message == MESSAGE_SYNC && (r = sync_on_result(tx, sent)) == 0)
-                return 0;
-        if (r >= 0 && sent->is_deferred)
+        if (r < 0)
+                return r;
+        if (sent->message == MESSAGE_SYNC) {
+                r = sync_on_result(tx, sent);
+                if (r <= 0)
+                        return r;
+        }
+        if (sent->is_deferred)
                 return deferral_record(tx, sent);
-        if (r < 0 || delivery_is_untried(sent))
+        if (delivery_is_untried(sent))
                 return r;
         if (cluster_is_late(tx->writer->cluster, sent->row))
                 return late_result_record(tx, sent);
@@ -465,15 +502,17 @@ int outbox_channel_removed(Txn *tx, Delivery *row)
         delivery_end(row, DELIVERY_FAILED, tx->now);
         txn_undelivered(tx, row);
         int r = row->fell_over ? 0 : fallback_enqueue(tx, row);
-        if (r >= 0)
-                r = store_delivery_save(tx->store, row);
-        if (r >= 0)
-                r = outbox_notify_operators_daily(
-                        tx, arena_join(tx->arena, TEXT("removed channel "), row->channel).data,
-                        arena_textf(tx->arena,
-                                    "channel \"" TEXT_F "\" is no longer in the configuration, but was "
-                                    "to reach \"" TEXT_F "\"",
-                                    TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
+        if (r < 0)
+                return r;
+        r = store_delivery_save(tx->store, row);
+        if (r < 0)
+                return r;
+        r = outbox_notify_operators_daily(tx, arena_join(tx->arena, TEXT("removed channel "), row->channel).data,
+                                          arena_textf(tx->arena,
+                                                      "channel \"" TEXT_F
+                                                      "\" is no longer in the configuration, but was "
+                                                      "to reach \"" TEXT_F "\"",
+                                                      TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
         return r < 0 ? r : result_propagate(tx, row);
 }
 
@@ -509,15 +548,16 @@ static int bounce_record_for_delivery(Txn *tx, Delivery *row, const Bounce *boun
 static int bounce_match_and_record(Txn *tx, const Bounce *bounce)
 {
         Delivery list, *rows = &list;
-        const DeliveryFilter filter = { .case_number = bounce->case_number, .limit = 64 };
+        const DeliveryFilter filter = { .case_number = bounce->case_number, .limit = BOUNCE_ROWS_MAX };
         int count = bounce->list > 0 ? store_delivery_load(tx->store, bounce->list, tx->arena, &list) ?: 1
                                      : store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
-                bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
+                const bool is_unsent = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
                 const Text reader = is_for_customer(row->message) ? TEXT(CUSTOMER_SIGNER) : row->recipient;
-                if (!text_equal(reader, bounce->person) || !channel_is_mail(tx, row->channel) || is_here ||
-                    row->list > 0 || (bounce->sequence > 0 && row->sequence != bounce->sequence))
+                const bool is_their_mail = text_equal(reader, bounce->person) && channel_is_mail(tx, row->channel);
+                const bool is_of_other_event = bounce->sequence > 0 && row->sequence != bounce->sequence;
+                if (!is_their_mail || is_unsent || row->list > 0 || is_of_other_event)
                         continue;
                 if (row->state == DELIVERY_PENDING) /* The bounce arrived before the result of sending was stored. */
                         return -EAGAIN;

@@ -132,11 +132,15 @@ int review_forward(Txn *tx, Subject *s, Delivery *row)
         if (text_equal(request.recipient, row->recipient))
                 return 0;
         int r = request_history_load(tx, &request, &history);
+        if (r < 0)
+                return r;
         request.epoch = history.next_epoch;
-        if (r >= 0)
-                r = outbox_drop(tx, row, arena_join(tx->arena, TEXT("it goes to "), request.recipient));
-        if (r >= 0 && !history.has_reached_reviewer)
-                r = outbox_enqueue(tx, s, NULL, &request);
+        r = outbox_drop(tx, row, arena_join(tx->arena, TEXT("it goes to "), request.recipient));
+        if (r < 0)
+                return r;
+        if (history.has_reached_reviewer)
+                return 1;
+        r = outbox_enqueue(tx, s, NULL, &request);
         return r < 0 ? r : 1;
 }
 
@@ -177,8 +181,11 @@ static int pending_request_forward(Txn *tx, Subject *s, Delivery *row)
 {
         Delivery list = *row;
         const int r = row->list > 0 ? store_delivery_load(tx->store, row->list, tx->arena, &list) : 0;
-        if (r < 0 || list.state != DELIVERY_PENDING || list.fell_over || !wall_before(tx->now, list.next_at))
+        if (r < 0)
                 return r == -ENOENT ? 0 : r;
+        const bool is_waiting = list.state == DELIVERY_PENDING && !list.fell_over && wall_before(tx->now, list.next_at);
+        if (!is_waiting)
+                return r;
         return review_forward(tx, s, row);
 }
 
@@ -192,9 +199,11 @@ static int review_pass_to_substitute(Txn *tx, int64_t number)
                 return r;
         Delivery request = review_request(tx, &s, number, tx->now);
         r = request_history_load(tx, &request, &history);
-        if (r >= 0 && history.pending)
+        if (r < 0)
+                return r;
+        if (history.pending)
                 return pending_request_forward(tx, &s, history.pending);
-        if (r < 0 || history.has_reached_reviewer || !history.has_reached_absentee ||
+        if (history.has_reached_reviewer || !history.has_reached_absentee ||
             !outbox_private_channel(tx, request.recipient))
                 return r;
         request.epoch = history.next_epoch;
@@ -205,8 +214,12 @@ int reviews_cover(Txn *tx)
 {
         ReviewRow *rows;
         const int count = recent_reviews_load(tx, &rows);
-        int r = count;
-        for (int i = count - 1; i >= 0 && r >= 0; i--)
-                r = review_pass_to_substitute(tx, rows[i].response.row);
-        return MIN_OF(r, 0);
+        if (count < 0)
+                return count;
+        for (int i = count - 1; i >= 0; i--) {
+                const int r = review_pass_to_substitute(tx, rows[i].response.row);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }

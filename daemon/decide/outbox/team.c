@@ -31,8 +31,8 @@ int team_message_withhold(Txn *tx, Delivery *row)
 
 static bool is_same_message(const Delivery *a, const Delivery *b)
 {
-        return a->message == b->message && a->epoch == b->epoch && a->rung == b->rung &&
-               a->occurrence == b->occurrence && a->why == b->why && text_equal(a->channel, b->channel);
+        const bool has_same_key = a->epoch == b->epoch && a->rung == b->rung && a->occurrence == b->occurrence;
+        return has_same_key && a->message == b->message && a->why == b->why && text_equal(a->channel, b->channel);
 }
 
 /* Returns whether another member's copy makes `row` unnecessary. A copy that is still pending must leave no later

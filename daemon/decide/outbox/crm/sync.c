@@ -54,31 +54,38 @@ static int case_sync_enqueue(Txn *tx, const Case *c, bool is_new, const Channel 
 {
         Delivery *rows = NULL;
         const int count = is_new ? 0 : store_syncs(tx->store, c->number, tx->arena, &rows);
-        int r = MIN_OF(count, 0), queued = 0;
+        if (count < 0)
+                return count;
+        int queued = 0;
         for (int i = 0; i < count; i++)
                 may_add |= !channel_has_sync(tx, rows[i].channel);
-        for (size_t i = 0; i < tx->config->sync_channel_count && r >= 0; i++) {
+        for (size_t i = 0; i < tx->config->sync_channel_count; i++) {
                 const Text name = tx->config->sync_channels[i]->name;
                 int at = 0;
                 while (at < count && !text_equal(rows[at].channel, name))
                         at++;
                 if ((only && !text_equal(name, only->name)) || (at == count && !may_add))
                         continue;
-                r = at < count ? store_sync_renew(tx->store, &rows[at], c->sequence, tx->now)
-                               : sync_delivery_add(tx, c, name);
+                const int r = at < count ? store_sync_renew(tx->store, &rows[at], c->sequence, tx->now)
+                                         : sync_delivery_add(tx, c, name);
                 channels_expect(tx->channels, name, tx->now);
+                if (r < 0)
+                        return r;
                 queued++;
         }
-        return r < 0 ? r : queued;
+        return queued;
 }
 
 /* Returns whether the event is worth a request of the external system's quota. Most timer events are not, since they
  * only send a reminder. */
 static bool event_needs_sync(const Case *before, const CaseEvent *event, const Case *c)
 {
-        return event->kind != EVENT_DUE || before->state != c->state || before->level != c->level ||
-               !text_equal(before->owner, c->owner) || before->window_ends_at.us != c->window_ends_at.us ||
-               before->resolve_by.us != c->resolve_by.us;
+        if (event->kind != EVENT_DUE)
+                return true;
+        const bool has_new_deadline =
+                before->window_ends_at.us != c->window_ends_at.us || before->resolve_by.us != c->resolve_by.us;
+        return before->state != c->state || before->level != c->level || !text_equal(before->owner, c->owner) ||
+               has_new_deadline;
 }
 
 /* Returns 1 if an erasure by retention may be sent to systems that have no delivery for the case, 0 if not, or a
@@ -109,13 +116,18 @@ int sync_on_comments_erased(Txn *tx, int64_t case_number)
         Case c;
         Delivery *rows = NULL;
         const int count = store_syncs(tx->store, case_number, tx->arena, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                if (!channel_has_sync(tx, rows[i].channel)) {
-                        channels_expect(tx->channels, rows[i].channel, tx->now);
-                        r = store_sync_renew(tx->store, &rows[i], rows[i].sequence, tx->now);
-                }
-        if (r < 0 || tx->config->sync_channel_count == 0)
+        if (count < 0)
+                return count;
+        int r = 0;
+        for (int i = 0; i < count; i++) {
+                if (channel_has_sync(tx, rows[i].channel))
+                        continue;
+                channels_expect(tx->channels, rows[i].channel, tx->now);
+                r = store_sync_renew(tx->store, &rows[i], rows[i].sequence, tx->now);
+                if (r < 0)
+                        return r;
+        }
+        if (tx->config->sync_channel_count == 0)
                 return r;
         r = store_case_load(tx->store, case_number, tx->arena, &c);
         if (r >= 0)
@@ -172,8 +184,9 @@ int sync_on_restore(Txn *tx)
         if (tx->config->sync_channel_count == 0)
                 return 0;
         int r = store_case_next(tx->store, &next);
-        if (r >= 0)
-                r = txn_number_set(tx, RESTORED_KEY, next);
+        if (r < 0)
+                return r;
+        r = txn_number_set(tx, RESTORED_KEY, next);
         return r < 0 ? r : sync_pass_start(tx, NULL, false);
 }
 
@@ -245,8 +258,9 @@ int sync_dispatch(Txn *tx, Delivery *row)
         Subject s;
         row->busy_until = over_at;
         int r = store_delivery_save(tx->store, row);
-        if (r >= 0)
-                r = subject_load(tx, row->case_number, true, &s);
+        if (r < 0)
+                return r;
+        r = subject_load(tx, row->case_number, true, &s);
         if (r < 0)
                 return r;
         row->busy_until = WALL_NONE; /* this copy is stored with the result */

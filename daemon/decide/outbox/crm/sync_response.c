@@ -1,5 +1,9 @@
 #include "outbox/sync_response.h"
 
+enum {
+        COMMENT_ROWS_MAX = 10 /* how many of a case's newest responses are searched for a comment */
+};
+
 static bool has_value(Response *r, FieldId field)
 {
         const Value *value = response_value(r, field);
@@ -17,7 +21,8 @@ static int response_use_last_comment(Txn *tx, Subject *s)
 {
         ResponseRow *rows;
         Response r;
-        const int count = store_responses_of_case(tx->store, s->c.number, (Page){ .limit = 10 }, s->memory, &rows);
+        const int count =
+                store_responses_of_case(tx->store, s->c.number, (Page){ .limit = COMMENT_ROWS_MAX }, s->memory, &rows);
         for (int i = 0; i < count && !has_value(s->response, FIELD_COMMENT); i++) {
                 response_restore(tx, &rows[i], s->memory, &r);
                 if (!rows[i].is_withdrawn)

@@ -22,8 +22,8 @@ bool customer_may_be_informed(const Txn *tx, const Response *response)
 static bool customer_gets_message_kind(const Txn *tx, const Case *c, Message message)
 {
         const CustomerPlan *plan = &tx->config->customers;
-        return plan->channel && plan->sends[message] && c->informs_customer && c->mode == MODE_LIVE &&
-               !case_is_forgotten(c);
+        const bool is_enabled = plan->channel && plan->sends[message];
+        return is_enabled && c->informs_customer && c->mode == MODE_LIVE && !case_is_forgotten(c);
 }
 
 bool customer_expects_appointment(const Txn *tx, const Case *c)
@@ -58,7 +58,8 @@ int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
 
 static bool resolution_is_unconfirmed(const Case *c)
 {
-        return c->state == CASE_CLOSED && case_claims_resolution(c) && c->customer_view == CUSTOMER_SILENT &&
+        const bool is_closed_as_resolved = c->state == CASE_CLOSED && case_claims_resolution(c);
+        return is_closed_as_resolved && c->customer_view == CUSTOMER_SILENT &&
                !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) && !case_outcome_is_questioned(c);
 }
 
@@ -91,12 +92,14 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
                 return !awaits_confirmation(c);
         if (row->message == MESSAGE_CUSTOMER_UPDATE)
                 return c->state == CASE_CLOSED && !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
+        if (c->state != CASE_OPEN || c->appointments > 0)
+                return true;
         const bool has_tried = c->attempts > 0;
-        return c->state != CASE_OPEN || c->appointments > 0 ||
-               (row->message == MESSAGE_CUSTOMER_TRIED
-                        ? !has_tried
-                        : has_tried && tx->config->customers.sends[MESSAGE_CUSTOMER_TRIED] &&
-                                  !text_is(c->last_attempt_channel, "email"));
+        if (row->message == MESSAGE_CUSTOMER_TRIED)
+                return !has_tried;
+        /* The message about an attempt replaces the acknowledgement. */
+        return has_tried && tx->config->customers.sends[MESSAGE_CUSTOMER_TRIED] &&
+               !text_is(c->last_attempt_channel, "email");
 }
 
 /* ---- queueing a message ------------------------------------------------------------------------------------- */
@@ -144,7 +147,9 @@ static int resolved_question_enqueue(Txn *tx, const Subject *s, const CaseEvent 
 {
         CustomerHistory h;
         int r = customer_history_load(tx, next->number, &h);
-        for (int i = 0; r >= 0 && i < h.row_count; i++) {
+        if (r < 0)
+                return r;
+        for (int i = 0; i < h.row_count; i++) {
                 Delivery *row = &h.rows[i];
                 if (row->message != MESSAGE_CUSTOMER_RESOLVED)
                         continue;
@@ -153,10 +158,13 @@ static int resolved_question_enqueue(Txn *tx, const Subject *s, const CaseEvent 
                 if (is_sent && (resolution_is_unconfirmed(&s->c) || event->is_mark) &&
                     !wall_before(row->due_at, next->closed_at))
                         return 0;
-                if (waits)
-                        r = outbox_drop(tx, row, TEXT(CUSTOMER_UNSENT CUSTOMER_OBSOLETE));
+                if (!waits)
+                        continue;
+                r = outbox_drop(tx, row, TEXT(CUSTOMER_UNSENT CUSTOMER_OBSOLETE));
+                if (r < 0)
+                        return r;
         }
-        return r < 0 ? r : customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_RESOLVED, false);
+        return customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_RESOLVED, false);
 }
 
 /* ---- a new address ---------------------------------------------------------------------------------------------- */
@@ -190,8 +198,9 @@ static bool address_has_message(Txn *tx, const CustomerHistory *h, const Case *c
                 const bool is_elsewhere =
                         entry && !text_equal(entry->address, hash) && outbox_is_in_flight(tx, row->row);
                 const bool is_current = !customer_message_is_obsolete(tx, c, row);
-                if (row->state == DELIVERY_PENDING ? is_current && !is_elsewhere
-                                                   : customer_has_received(h, row, hash) && (is_any || is_current))
+                if (row->state == DELIVERY_PENDING && is_current && !is_elsewhere)
+                        return true;
+                if (customer_has_received(h, row, hash) && (is_any || is_current))
                         return true;
         }
         return false;
@@ -256,9 +265,11 @@ static int appointment_change_enqueue(Txn *tx, const Subject *s, const CaseEvent
 
 static bool may_change_address(const Case *before, const CaseEvent *event)
 {
-        return event->kind == EVENT_CORRECT || event->kind == EVENT_UNBLOCK || event->kind == EVENT_CHANGED ||
-               (event->kind == EVENT_UNDO && before->is_corrected) ||
-               (event->kind == EVENT_FLAGGED && before->state != CASE_NEW);
+        if (event->kind == EVENT_UNDO)
+                return before->is_corrected;
+        if (event->kind == EVENT_FLAGGED)
+                return before->state != CASE_NEW;
+        return event->kind == EVENT_CORRECT || event->kind == EVENT_UNBLOCK || event->kind == EVENT_CHANGED;
 }
 
 /* Stops messages to a corrected address if the former one had opted out, since that wish applies to any address. It
@@ -299,14 +310,28 @@ int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, 
         const bool is_consent = event->kind == EVENT_UNSUBSCRIBE || event->kind == EVENT_UNBLOCK;
         const Message message = message_for_event(tx, event, next);
         int r = is_consent ? customer_consent_record(tx, s, event->kind) : 0;
-        if (r >= 0 && (event->kind == EVENT_CORRECT || (case_event_is_complaint(event) && event->resets_attempts)))
+        if (r < 0)
+                return r;
+        if (event->kind == EVENT_CORRECT || (case_event_is_complaint(event) && event->resets_attempts)) {
                 r = opt_out_carry_over(tx, s, event);
-        if (r >= 0 && message != MESSAGE_MAX)
+                if (r < 0)
+                        return r;
+        }
+        if (message != MESSAGE_MAX) {
                 r = customer_message_enqueue(tx, s, next, message, false);
-        if (r >= 0 && customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_APPOINTMENT))
+                if (r < 0)
+                        return r;
+        }
+        if (customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_APPOINTMENT)) {
                 r = appointment_change_enqueue(tx, s, event, next);
-        if (r >= 0 && customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_RESOLVED) && awaits_confirmation(next) &&
-            !awaits_confirmation(&s->c))
+                if (r < 0)
+                        return r;
+        }
+        if (customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_RESOLVED) && awaits_confirmation(next) &&
+            !awaits_confirmation(&s->c)) {
                 r = resolved_question_enqueue(tx, s, event, next);
-        return r >= 0 && may_change_address(&s->c, event) ? new_address_inform(tx, s, next) : r;
+                if (r < 0)
+                        return r;
+        }
+        return may_change_address(&s->c, event) ? new_address_inform(tx, s, next) : r;
 }

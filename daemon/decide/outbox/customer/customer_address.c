@@ -223,8 +223,9 @@ int customer_address_unblock(Txn *tx, Text address_hash)
 {
         consent_change_announce(tx);
         int r = txn_number_set(tx, STORE_UNBLOCKED_AT, tx->now.us);
-        if (r >= 0)
-                r = store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_BOUNCED);
+        if (r < 0)
+                return r;
+        r = store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_BOUNCED);
         return r < 0 ? r : store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_STOPPED);
 }
 

@@ -10,6 +10,7 @@ enum {
         /* While a single domain rejects our sender, a message that another domain accepts proves little. This many
          * end the fault anyway, since the first domain may never get another message. */
         OTHER_DOMAINS_ENOUGH = 10,
+        DOMAIN_HASH_VALUES = 4093,
 };
 
 typedef struct FaultState {
@@ -88,7 +89,7 @@ static int64_t domain_hash(Text address, Arena *arena)
 {
         Text domain = address, mailbox;
         return text_split(&domain, '@', &mailbox) && domain.len > 0
-                       ? 1 + (int64_t)(text_hash(arena_lower(arena, domain)) % 4093)
+                       ? 1 + (int64_t)(text_hash(arena_lower(arena, domain)) % DOMAIN_HASH_VALUES)
                        : 0;
 }
 
@@ -196,7 +197,9 @@ int customer_faults_load(Store *store, WallTime now, Arena *arena, CustomerFault
 {
         Health h;
         const int r = health_load(store, now, arena, &h);
-        for (size_t i = 0; i < CUSTOMER_FAULT_MAX && r >= 0; i++)
+        if (r < 0)
+                return r;
+        for (size_t i = 0; i < CUSTOMER_FAULT_MAX; i++)
                 ret[i] = h.faults[i].fault;
         return r;
 }

@@ -3,6 +3,10 @@
 #include "case/delivery_key.h"
 #include "store/outbox.h"
 
+enum {
+        STATUS_ERROR_MIN = 400 /* HTTP and SMTP codes from here on are errors */
+};
+
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret)
 {
         EventRow *events = NULL;
@@ -10,12 +14,16 @@ int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *r
         CustomerLogRow *log = NULL;
         const DeliveryFilter filter = { .case_number = case_number };
         const int event_count = store_events(tx->store, case_number, PAGE_ALL, tx->arena, &events);
-        const int row_count = event_count < 0 ? event_count : store_deliveries(tx->store, &filter, tx->arena, &rows);
-        const int log_count =
-                row_count < 0 ? row_count : store_customer_log_of_case(tx->store, case_number, tx->arena, &log);
-        if (log_count >= 0)
-                *ret = (CustomerHistory){ events, rows, log, event_count, row_count, log_count };
-        return MIN_OF(log_count, 0);
+        if (event_count < 0)
+                return event_count;
+        const int row_count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        if (row_count < 0)
+                return row_count;
+        const int log_count = store_customer_log_of_case(tx->store, case_number, tx->arena, &log);
+        if (log_count < 0)
+                return log_count;
+        *ret = (CustomerHistory){ events, rows, log, event_count, row_count, log_count };
+        return 0;
 }
 
 const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence)
@@ -74,10 +82,13 @@ Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventK
  * result. */
 static bool may_have_arrived(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
+        if (customer_has_received(h, row, address_hash))
+                return true;
         const CustomerLogRow *entry = customer_history_entry(h, row);
-        return customer_has_received(h, row, address_hash) ||
-               (entry && text_equal(entry->address, address_hash) && row->state != DELIVERY_FAILED &&
-                row->obstacle == OBSTACLE_NONE && row->fate.code < 400);
+        const bool was_sent_here = entry && text_equal(entry->address, address_hash);
+        const bool was_rejected =
+                row->state == DELIVERY_FAILED || row->obstacle != OBSTACLE_NONE || row->fate.code >= STATUS_ERROR_MIN;
+        return was_sent_here && !was_rejected;
 }
 
 AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *h, const Delivery *before,

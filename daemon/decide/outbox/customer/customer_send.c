@@ -182,9 +182,10 @@ static WallTime related_deliveries_wait_end(const Outgoing *o)
                 if (is_about_appointment(row->message) && is_about_appointment(other->message) &&
                     outbox_is_in_flight(o->tx, other->row))
                         return wall_add(o->tx->now, SPAN_SECOND);
-                if (row->message == MESSAGE_CUSTOMER_RECEIVED && is_owner_alert(other->message, other->why) &&
-                    !o->s->c.owner_is_group && other->list == 0 && other->attempts == 0 &&
-                    !wall_before(o->tx->now, other->due_at))
+                const bool is_personal_alert = is_owner_alert(other->message, other->why) && !o->s->c.owner_is_group;
+                const bool is_about_to_leave =
+                        other->list == 0 && other->attempts == 0 && !wall_before(o->tx->now, other->due_at);
+                if (row->message == MESSAGE_CUSTOMER_RECEIVED && is_personal_alert && is_about_to_leave)
                         return wall_add(row->due_at, SPAN_MINUTE);
         }
         return WALL_NONE;
@@ -241,9 +242,12 @@ static int address_check(const Outgoing *o, const char **ret)
         o->row->obstacle = OBSTACLES[o->state];
         if (o->state <= ADDRESS_AT_LIMIT && (o->is_logged || message_corrects_appointment(o)))
                 return 0;
-        *ret = o->state != ADDRESS_INVALID       ? address_state_problem(o->state)
-               : customer_uses_email(tx->config) ? PHRASE("there is no valid email address")
-                                                 : PHRASE("there is no valid phone number");
+        if (o->state != ADDRESS_INVALID)
+                *ret = address_state_problem(o->state);
+        else if (customer_uses_email(tx->config))
+                *ret = PHRASE("there is no valid email address");
+        else
+                *ret = PHRASE("there is no valid phone number");
         if (*ret || o->row->message != MESSAGE_CUSTOMER_RECEIVED)
                 return 0;
 
@@ -330,16 +334,18 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
                             "ones wait, and are dropped after a day. Check whether the responses are genuine",
                             (long long)limit));
         row->detail = TEXT("waits: the hourly limit of messages to customers is reached");
-        if (r >= 0)
-                r = outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_MINUTE, 15)));
+        if (r < 0)
+                return r;
+        r = outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_MINUTE, 15)));
         return r < 0 ? r : 1;
 }
 
 static int outgoing_load(Outgoing *o)
 {
         int r = customer_history_load(o->tx, o->row->case_number, &o->history);
-        if (r >= 0)
-                r = customer_address_state(o->tx, o->s, &o->state);
+        if (r < 0)
+                return r;
+        r = customer_address_state(o->tx, o->s, &o->state);
         if (r < 0)
                 return r;
         const CustomerLogRow *entry = customer_history_entry(&o->history, o->row);
@@ -363,20 +369,29 @@ static int outgoing_dispatch(Outgoing *o)
         if (customer_has_declined_contact(o))
                 return message_drop(tx, o->row, PHRASE("the customer asked not to be contacted"));
         int r = possible_resend_check(o, &why_not);
-        if (r >= 0 && !why_not)
+        if (r < 0)
+                return r;
+        if (!why_not) {
                 r = address_check(o, &why_not);
-        if (r >= 0 && o->state == ADDRESS_INVALID)
+                if (r < 0)
+                        return r;
+        }
+        if (o->state == ADDRESS_INVALID) {
                 r = customer_health_record_invalid_address(tx, o->s);
-        if (r < 0 || why_not)
-                return r < 0 ? r : message_drop(tx, o->row, why_not);
+                if (r < 0)
+                        return r;
+        }
+        if (why_not)
+                return message_drop(tx, o->row, why_not);
         r = o->is_logged || message_corrects_appointment(o) ? 0 : hourly_limit_apply(tx, o->row);
         if (r != 0)
                 return MIN_OF(r, 0);
 
         o->s->customer = about_customer_build(o);
         r = o->is_logged ? 0 : customer_log_append(o);
-        if (r >= 0)
-                outbox_send(tx, o->s, &o->s->c, o->row);
+        if (r < 0)
+                return r;
+        outbox_send(tx, o->s, &o->s->c, o->row);
         return r;
 }
 

@@ -66,7 +66,7 @@ static int entry_justifies_summary(Txn *tx, const SummaryLine *line, const Case 
                 store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = ENTRIES_MAX }, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 if (rows[i].message == MESSAGE_LOST && rows[i].sequence == entry->sequence &&
-                    rows[i].state <= DELIVERY_ACCEPTED)
+                    (rows[i].state == DELIVERY_PENDING || rows[i].state == DELIVERY_ACCEPTED))
                         return 0;
         return count < 0 ? count : 1;
 }
@@ -103,19 +103,20 @@ static int entries_add_to_draft(Txn *tx, SummaryDraft *draft)
         Delivery *rows;
         const int count = store_entries(tx->store, delivery_list_number(draft->list), true,
                                         (Page){ .limit = ENTRIES_MAX }, tx->arena, &rows);
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
+        for (int i = 0; i < count; i++) {
                 Subject s = { 0 };
-                r = rows[i].case_number > 0 ? subject_load(tx, rows[i].case_number, false, &s)
-                                            : subject_of_message(tx, &rows[i], tx->arena, &s);
+                int r = rows[i].case_number > 0 ? subject_load(tx, rows[i].case_number, false, &s)
+                                                : subject_of_message(tx, &rows[i], tx->arena, &s);
                 if (r >= 0)
                         r = entry_add_to_draft(tx, draft, &s, &rows[i]);
                 else if (r == -ENOENT)
                         r = outbox_drop(tx, &rows[i], TEXT_NONE);
                 if (rows[i].case_number > 0)
                         subject_done(&s);
+                if (r < 0)
+                        return r;
         }
-        return r < 0 ? r : count;
+        return count;
 }
 
 /* ---- one line for each case -------------------------------------------------------------------------------------- */
@@ -210,9 +211,11 @@ static bool line_reports_new_event(const Delivery *line)
 static int lines_store_and_select(Txn *tx, const Delivery *list, Delivery *lines, int count, int room)
 {
         const ChannelDriver *driver = config_channel(tx->config, list->channel)->driver;
-        const int shown_max = driver->is_mail || driver->is_system ? SUMMARY_SHOWN_IN_MAIL
-                              : driver->has_full_layout            ? SUMMARY_SHOWN_IN_CHAT
-                                                                   : LIST_SHOWN_MAX;
+        int shown_max = LIST_SHOWN_MAX;
+        if (driver->is_mail || driver->is_system)
+                shown_max = SUMMARY_SHOWN_IN_MAIL;
+        else if (driver->has_full_layout)
+                shown_max = SUMMARY_SHOWN_IN_CHAT;
         int shown = 0, reserved = 0, r = 0;
         for (int i = 0; i < count && reserved < shown_max / 2; i++)
                 reserved += line_reports_new_event(&lines[i]);
@@ -231,11 +234,17 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
 {
         SummaryDraft draft = { .list = list };
         const int queued = entries_add_to_draft(tx, &draft);
-        int r = MIN_OF(queued, 0);
-        for (size_t i = 0; i < draft.count && !draft.is_needed && r >= 0; i++)
-                if (!draft.lines[i].is_correction)
-                        r = outbox_drop(tx, &draft.lines[i].entry, TEXT("not worth a daily summary by itself"));
-        if (r < 0 || !draft.is_needed)
+        if (queued < 0)
+                return queued;
+        int r = 0;
+        for (size_t i = 0; i < draft.count && !draft.is_needed; i++) {
+                if (draft.lines[i].is_correction)
+                        continue;
+                r = outbox_drop(tx, &draft.lines[i].entry, TEXT("not worth a daily summary by itself"));
+                if (r < 0)
+                        return r;
+        }
+        if (!draft.is_needed)
                 return r;
 
         Delivery *computed;

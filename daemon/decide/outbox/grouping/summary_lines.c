@@ -191,8 +191,9 @@ int summary_miss_is_reported(Txn *tx, const Case *c, Text reader)
                                            delivery_is_of_step(row) && !wall_before(tx->now, row->due_at);
                 const bool has_arrived =
                         row->state == DELIVERY_ACCEPTED && !wall_before(row->ended_at, case_call_by(c));
-                if (is_theirs && row->why != RECIPIENT_OWNER && (is_on_its_way || has_arrived) &&
-                    (delivery_is_of_step(row) || row->message == MESSAGE_WINDOW_MISSED))
+                const bool is_escalation = row->why != RECIPIENT_OWNER &&
+                                           (delivery_is_of_step(row) || row->message == MESSAGE_WINDOW_MISSED);
+                if (is_theirs && is_escalation && (is_on_its_way || has_arrived))
                         return 1;
         }
         return MIN_OF(count, 0);

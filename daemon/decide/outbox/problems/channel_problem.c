@@ -10,10 +10,11 @@
 
 NoticeId channel_problem_notice(FateKind fate, bool is_blocked)
 {
-        return fate == FATE_GONE        ? NOTICE_CHANNEL_GONE
-               : fate == FATE_PERMANENT ? NOTICE_DELIVERY_REFUSED
-               : is_blocked             ? NOTICE_CHANNEL_BLOCKED
-                                        : NOTICE_DELIVERY_FAILED;
+        if (fate == FATE_GONE)
+                return NOTICE_CHANNEL_GONE;
+        if (fate == FATE_PERMANENT)
+                return NOTICE_DELIVERY_REFUSED;
+        return is_blocked ? NOTICE_CHANNEL_BLOCKED : NOTICE_DELIVERY_FAILED;
 }
 
 bool is_channel_problem(const ProblemType *type)
@@ -63,8 +64,9 @@ static bool is_same_fault(const Txn *tx, const ProblemRow *open, const ProblemRo
         const Channel *channel = text_is(open->kind, "channel") ? config_channel(tx->config, open->subject) : NULL;
         if (text_is(key->kind, "host") && channel && open->item.len == 0)
                 return text_equal(host_text(channel->target), key->subject);
-        return text_equal(open->kind, key->kind) && text_equal(open->subject, key->subject) &&
-               (text_equal(open->item, key->item) || (has_lasted && text_equal(open->name, key->name)));
+        if (!text_equal(open->kind, key->kind) || !text_equal(open->subject, key->subject))
+                return false;
+        return text_equal(open->item, key->item) || (has_lasted && text_equal(open->name, key->name));
 }
 
 static int was_notified_lately(Txn *tx, ProblemRow key)
@@ -104,16 +106,17 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
                 key = problem_row(NOTICE_DELIVERY_FAILED, "host", host,
                                   arena_join(tx->arena, key.detail, TEXT(". It is all of "), host,
                                              TEXT(": its other channels wait, too")));
-        int r = store_problems(tx->store, tx->arena, &rows);
-        for (int i = 0; i < r; i++)
+        const int count = store_problems(tx->store, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++)
                 if (row_is_channel_problem(&rows[i]) && is_same_fault(tx, &rows[i], &key, has_lasted))
                         return 0;
-        for (int i = 0; i < r; i++)
+        for (int i = 0; i < count; i++)
                 if (rows[i].item.len == 0 && text_equal(rows[i].name, key.name) &&
                     text_equal(rows[i].subject, key.subject))
                         return problem_narrow_to_recipient(tx, &rows[i], &key);
-        if (r >= 0)
-                r = has_lasted ? 0 : was_notified_lately(tx, key);
+        const int r = has_lasted ? 0 : was_notified_lately(tx, key);
         return r != 0 ? MIN_OF(r, 0) : delivery_problem_begin(tx, &key);
 }
 
@@ -219,10 +222,17 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
 int channel_problems_close(Txn *tx, const Config *config)
 {
         ProblemRow *rows = NULL;
-        int r = store_problems(tx->store, tx->arena, &rows);
-        for (int i = 0, count = r; i < count && r >= 0; i++)
-                if (problem_type_named(rows[i].name) && rows[i].kind.len > 0 && !text_is(rows[i].kind, "source") &&
-                    problem_subject_is_removed(config, &rows[i], tx->now))
-                        r = problem_forget(tx, &rows[i]);
-        return MIN_OF(r, 0);
+        const int count = store_problems(tx->store, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                const bool may_be_removed =
+                        problem_type_named(rows[i].name) && rows[i].kind.len > 0 && !text_is(rows[i].kind, "source");
+                if (!may_be_removed || !problem_subject_is_removed(config, &rows[i], tx->now))
+                        continue;
+                const int r = problem_forget(tx, &rows[i]);
+                if (r < 0)
+                        return r;
+        }
+        return 0;
 }

@@ -72,7 +72,9 @@ static int problem_load(Txn *tx, const ProblemRow *key, ProblemRow *ret)
 {
         *ret = (ProblemRow){ 0 };
         const int r = store_problem_load(tx->store, key, tx->arena, ret);
-        return r == -ENOENT ? 0 : r < 0 ? r : !wall_is_set(ret->ended_at);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        return !wall_is_set(ret->ended_at);
 }
 
 /* Returns whether the operators have heard of the hint lately. A hint whose level has more than doubled counts as
@@ -167,8 +169,10 @@ int hints_summarise(Txn *tx)
         int r = txn_number_get(tx, SUMMARY_KEY, &last.us);
         if (r < 0 || (!wall_before(tx->now, last) && wall_since(tx->now, last).us < SUMMARY_EVERY.us))
                 return r;
-        const int count = r = store_problems(tx->store, tx->arena, &rows);
-        for (int i = 0; i < count && r >= 0; i++) {
+        const int count = store_problems(tx->store, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 if (!is_hint(&rows[i]) || wall_is_set(rows[i].notified_at))
                         continue;
                 buffer_putf(&b, "\n- " TEXT_F, TEXT_ARG(problem_description(&rows[i], tx->arena)));
@@ -176,12 +180,15 @@ int hints_summarise(Txn *tx)
                         first = &rows[i];
                 rows[i].notified_at = tx->now;
                 r = store_problem_save(tx->store, &rows[i]);
+                if (r < 0)
+                        return r;
         }
-        if (r < 0 || !first)
-                return MIN_OF(r, 0);
+        if (!first)
+                return 0;
         r = txn_number_set(tx, SUMMARY_KEY, tx->now.us);
-        if (r >= 0)
-                r = store_problems_trim(tx->store, wall_sub(tx->now, REMEMBERED_FOR));
+        if (r < 0)
+                return r;
+        r = store_problems_trim(tx->store, wall_sub(tx->now, REMEMBERED_FOR));
         if (r < 0)
                 return r;
         return outbox_notify_operators(tx, arena_join(tx->arena, summary_title(first, listed, tx->arena),
