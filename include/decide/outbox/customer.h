@@ -34,8 +34,6 @@ int customer_message_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
  * also lifts a stop by staff and a bounce, since the customer has received the link. case_number is 0 if the link is
  * no longer valid for a case. */
 int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
-/* Handles a spam complaint by unsubscribing the address that got the message for the case's event `sequence`. */
-int customer_spam_report(Session *session, int64_t case_number, int32_t sequence, WallTime now) MUST_CHECK;
 /* Notifies the operators, at most once a day, that an incoming mail could not be added to its case. case_number is 0
  * if the case is unknown. */
 int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now) MUST_CHECK;

@@ -53,6 +53,9 @@ int customer_consent_record(Txn *tx, const Subject *s, EventKind kind) MUST_CHEC
 int customer_address_unblock(Txn *tx, Text address_hash) MUST_CHECK;
 /* Records the customer's own unsubscription, in a transaction of its own. case_number is 0 if the case is unknown. */
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
+/* Handles a spam complaint, in a transaction of its own: unsubscribes the address that got the message for the case's
+ * event `sequence`. */
+int customer_spam_report(Session *session, int64_t case_number, int32_t sequence, WallTime now) MUST_CHECK;
 /* Ends a message that was refused or has bounced, according to row->fate.blame. An address that does not exist or
  * has unsubscribed gets no further messages. The caller saves the row. */
 int customer_message_record_bounce(Txn *tx, Delivery *row) MUST_CHECK;
