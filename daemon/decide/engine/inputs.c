@@ -96,7 +96,7 @@ static int action_chain_apply(Txn *tx, Act *act)
 static int kafka_action_apply(Txn *tx, Act *act)
 {
         enum {
-                REASON_BYTES_MAX = 300 /* it may quote the record */
+                REASON_BYTES_MAX = 300 /* The reason is truncated, because it may quote the record. */
         };
         DeadLetterRow letter = *act->record;
         int r = 0;

@@ -33,7 +33,7 @@ static int missed_deadline_enqueue_lines(Txn *tx, const DeadlineRound *round, co
         const Party owner = roster_party(&tx->config->roster, miss->owner, tx->now);
         if (miss->notified_manager.data && party_is_somebody(owner) &&
             text_equal(miss->notified_manager, party_manager(owner)))
-                return 0; /* the usual result, without loading the case */
+                return 0; /* Usually the manager was notified, so the case need not be loaded. */
         Subject s;
         Delivery *lines;
         int r = subject_load(tx, miss->number, false, &s);

@@ -68,7 +68,8 @@ static int entry_apply_list_result(Txn *tx, const ListSight *list, Delivery *row
         if (needs_next_list)
                 return outbox_entry_release(tx, row, HOLD_UNASKED);
         bool wakes = is_owner_alert(row->message, row->why) && (list->is_given_up || list->state == DELIVERY_ACCEPTED);
-        /* A case that has recorded its alert as accepted would not notice a bounce. */
+        /* After an acceptance, wake only a held case. One that has recorded its alert as accepted would not notice a
+         * later bounce. */
         r = wakes && list->state == DELIVERY_ACCEPTED ? store_case_is_held(tx->store, row->case_number, &wakes) : 0;
         if (wakes)
                 txn_wake_case(tx, row->case_number);

@@ -94,7 +94,8 @@ typedef struct KindRule {
 #define NEWS HANDLING_SEND, HANDLING_DROP
 #define HAND_OVER HANDLING_DROP, HANDLING_FORWARD /* The new assignee gets a hand-over message of their own. */
 
-/* Kinds without a row, such as receipts and sign-in links, never go to anybody else. */
+/* What happens to each kind of message if its role has moved, or its recipient is away. Kinds that are not listed,
+ * such as receipts and sign-in links, never go to anybody else. */
 /* clang-format off */
 static const KindRule RULES[MESSAGE_MAX] = {
         [MESSAGE_ALERT]              = { HANDLING_DROP, HANDLING_DROP },
@@ -360,7 +361,7 @@ static Addressing forwarding_copies_make(Txn *tx, const Subject *s, const Delive
                 const ListKind kind = outbox_list_kind(tx, s, subject_case(s), copy);
                 if (kind == LIST_OF_SUMMARY) /* The copy is still in time for this morning's summary. */
                         copy->due_at = wall_earlier(row->due_at, tx->now);
-                else if (list_is_of_morning(kind)) /* today's list may just have left */
+                else if (list_is_of_morning(kind)) /* Today's list may just have been sent, so take the next. */
                         copy->due_at = list_morning(kind, txn_recipient(tx, copy), wall_add(at, SPAN_SECOND));
                 /* A postscript keeps its time, since a silence may hold it. */
                 else if (subject_case(s) && !is_postscript(row->message))
@@ -546,8 +547,8 @@ static Quoting quoting_allowed_for_reader(const Txn *tx, const Subject *s, const
         if (recipient_is_channel(row) || is_for_customer(row->message))
                 return QUOTING_ALL;
 
-        /* A recipient whom the configuration names may read everything, and so may one whose own reply or task it is about.
- * Their substitute may not. */
+        /* A recipient whom the configuration names may read everything, and so may one whose own reply or task the
+         * message is about. A substitute does not inherit this right. */
         const bool is_step =
                 delivery_step(row) >= 0 || (delivery_is_computed_line(row) && !is_of_follow_up(row->message));
         const bool is_own_task = is_of_follow_up(row->message) && row->why == RECIPIENT_PERSON;

@@ -183,8 +183,8 @@ static Text error_text_without_quotes(const Txn *tx, const Delivery *row)
                 return text_from(row->fate.detail);
         if (row->message == MESSAGE_SYNC && row->fate.code > 0)
                 return arena_textf(tx->arena, "HTTP %d", row->fate.code);
-        bool is_of_login = smtp_code_is_auth_failure(
-                row->fate.code); /* The server has not seen the message if the login failed. */
+        /* The server has not seen the message if the login failed. */
+        bool is_of_login = smtp_code_is_auth_failure(row->fate.code);
         bool is_quoted = row->fate.code >= STATUS_ERROR_MIN && !is_of_login && channel_is_mail(tx, row->channel);
         return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
 }

@@ -88,7 +88,8 @@ int rotation_prepare(const Config *config, WallTime now, Arena *arena, Text *ret
                         arena_textf(arena, "could not create %s: %s", config->backup.directory.data, strerror(-r));
                 return r;
         }
-        /* backup.keep may have been lowered to make room. A failure is reported after the backup, not instead of it. */
+        /* Prune first, since backup.keep may have been lowered to make room. A failure is ignored here, so that the
+         * backup still runs; the pruning after the backup reports it. */
         (void)!rotation_prune(config, TEXT_NONE, arena, &(Text){ 0 });
         const int r = space_check(config, arena, reterr_message);
         if (r < 0)

@@ -218,7 +218,7 @@ typedef struct Tenure {
         unsigned duties; /* a bit for each Duty */
 } Tenure;
 
-/* Filled by the engine. */
+/* The results of a batch, which the engine fills in. */
 typedef struct BatchResult {
         Tenure tenure;
         int error; /* 0, or the store's error, in which case the batch has had no effect */
@@ -268,7 +268,7 @@ struct Batch {
         size_t move_count, move_capacity;
         TallySet tallies; /* the tallies of the records that `moves` covers and that are not among the inputs */
         ScoreList scores; /* the scores of all responses that `moves` covers */
-        bool is_behind;   /* Kafka may have records of yesterday that are not read yet */
+        bool is_behind;   /* Kafka may still have unread records from yesterday. */
         int64_t published; /* the last event that was published to Kafka; 0: no progress */
         Input *inputs;
         size_t input_count, input_capacity;

@@ -31,7 +31,7 @@ typedef enum Stale {
         STALE_DISTRUST = 1 << 16, /* an operator has confirmed that the clock is right */
         /* These never leave the process. */
         STALE_RELOAD = 1 << 24,
-        STALE_ROLLBACK = 1 << 25, /* also at startup */
+        STALE_ROLLBACK = 1 << 25, /* a transaction was rolled back; also set at startup */
         STALE_TIME = 1 << 26,     /* the clock stepped, or doubt about it began or ended */
 } Stale;
 

@@ -197,7 +197,8 @@ static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseReque
                 request->matched = c;
         response_set_text(request->response, FIELD_CUSTOMER,
                           r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
-        rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request); /* a rule may test the ID */
+        /* A rule may test the ID, so that is set first. */
+        rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request);
         if (r == 0 && (r = case_find_joined(tx, request, c)) > 0)
                 response_set_text(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
         return r;

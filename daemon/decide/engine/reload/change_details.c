@@ -215,7 +215,8 @@ static int source_case_count(const void *row, void *userdata)
         return 0;
 }
 
-/* A response joins only a case of its own source, so after a rename these customers would get a second case. */
+/* Reports the open cases of a source that is removed or renamed. A response joins only a case of its own source, so
+ * after a rename these customers would get a second case. */
 static int removed_source_report(Session *session, Text source, bool may_be_renamed, Arena *arena, Change *change)
 {
         SourceCases found = { source, buffer_in(arena) };

@@ -263,7 +263,7 @@ int sync_dispatch(Txn *tx, Delivery *row)
         r = subject_load(tx, row->case_number, true, &s);
         if (r < 0)
                 return r;
-        row->busy_until = WALL_NONE; /* this copy is stored with the result */
+        row->busy_until = WALL_NONE; /* This copy of the row is saved when the request is over. */
         Text missing = TEXT_NONE;
         r = sync_response_complete(tx, channel, &s, &missing);
         if (r >= 0 && missing.data)

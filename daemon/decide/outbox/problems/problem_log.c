@@ -91,8 +91,8 @@ int problem_begin(Txn *tx, const ProblemRow *found)
         const int is_open = problem_load(tx, found, &known);
         row.since = is_open > 0 ? known.since : wall_is_set(found->since) ? found->since : tx->now;
         int r = is_open;
-        if (r >= 0 && is_hint(found) &&
-            !wall_is_set(known.notified_at)) /* a live check may have found it before the audit */
+        /* A live check may have reported the same hint, without an item, before the audit found it. */
+        if (r >= 0 && is_hint(found) && !wall_is_set(known.notified_at))
                 r = problem_load(tx, &(ProblemRow){ found->name, found->subject, TEXT("") }, &known);
         if (r < 0)
                 return r;
@@ -151,7 +151,7 @@ static Text summary_title(const ProblemRow *first, int count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         const char *end = first->detail.data ? memmem(first->detail.data, first->detail.len, ". ", 2) : NULL;
-        if (!text_is(first->kind, "entry")) /* that detail begins with a file and line */
+        if (!text_is(first->kind, "entry")) /* An entry's detail already names its file and line. */
                 buffer_putf(&b, "\"" TEXT_F "\": ", TEXT_ARG(first->subject));
         buffer_put(&b, end ? (Text){ first->detail.data, (size_t)(end - first->detail.data) } : first->detail);
         if (count > 1)

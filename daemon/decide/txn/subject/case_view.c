@@ -6,7 +6,8 @@
 #include "txn/contact_details.h"
 
 enum {
-        SURVEYS_MAX = 16 /* a shared customer ID can put thousands into one case */
+        /* Only so many survey responses are merged, since a shared customer ID can put thousands into one case. */
+        SURVEYS_MAX = 16
 };
 
 typedef struct CaseResponses {
@@ -145,7 +146,6 @@ int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret)
         if (r < 0 && r != -ENOENT)
                 return r;
         response_restore(tx, &row, arena, ret);
-        /* An erasure clears the newest response first, so older data may still be there. */
         if (r == -ENOENT)
                 return 0;
         /* An erasure clears the newest response first, so older responses and corrections may still be there. */
