@@ -5,17 +5,16 @@
  *     the administrator, a token without a person  every case in full; for a token, only within its territory
  *     the owner, the owning group, their tokens    the case in full
  *     the owner's manager and director             the case in full
- *     managers further up, operators               the case and the customer's name; managers also the masked
- *     comment
+ *     managers further up, operators               the case and the customer's name; managers also the masked comment
  *     a manager's delegate, during the absence     the manager's rights over the team
  *     reports.case_readers                         every case in full, read-only
  *     reports.feedback_readers                     all comments, masked
  *     reports.readers, operators                   all reports; may read and edit all improvements
- *     managers                                     their teams' reports; may read all improvements, and edit their
- *     teams'
+ *     managers                                     their teams' reports; may read all improvements, and edit
+ *                                                  those of their teams
  *     an improvement's owner                       may read and edit that improvement
  *     the holder of a team link                    the linked case as its message showed it, without notes; may not
- *     write to the customer
+ *                                                  write to the customer
  *
  * Drills, shadow and control cases are hidden from people and personal tokens, since nobody is meant to act on them.
  * Owns:    nothing; the functions are pure. A principal points into its Config, which the caller keeps alive. */
