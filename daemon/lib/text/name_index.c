@@ -11,14 +11,14 @@ enum {
 
 typedef struct NameSlot {
         Text key;
-        Text value; /* absent: ambiguous */
+        Text value; /* The value is absent if the name is ambiguous. */
         int rank;
 } NameSlot;
 
 struct NameIndex {
         Arena *arena;
         NameSlot *slots;
-        size_t count, capacity; /* a power of two, at most half full */
+        size_t count, capacity; /* The capacity is a power of two, and the table is at most half full. */
 };
 
 Text name_normalize(Arena *arena, Text name)
@@ -47,6 +47,7 @@ NameIndex *name_index_new(Arena *arena)
         return index;
 }
 
+/* Returns the slot that holds the key, or the empty slot in which it belongs. */
 static NameSlot *slot_of(const NameIndex *index, Text key)
 {
         size_t at = text_hash(key) & (index->capacity - 1);

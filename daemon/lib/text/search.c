@@ -8,12 +8,12 @@
 #include "text/typography.h"
 
 enum {
-        CACHED_CODES = 0x20000, /* includes emoji */
+        CACHED_CODES = 0x20000, /* Code points below this are cached, which includes emoji. */
         PHONE_DIGITS_MIN = 4,
         NATIONAL_DIGITS_MIN = 7
 };
 
-/* What people type for characters that have no canonical decomposition. */
+/* The replacements that people type for characters that have no canonical decomposition. */
 static const struct {
         uint32_t code;
         const char *typed;
@@ -49,14 +49,17 @@ static void normal_put(Buffer *b, Text line)
         }
 }
 
-/* What normal_put() makes of one character. */
+/* The output of normal_put() for one character. */
 typedef struct NormalForm {
         char bytes[6];
-        uint8_t len; /* more than fit: the form is too long, or may combine with the character before it */
+        /* The length of `bytes`. A value above its size means that the cache cannot be used: the form is too long,
+         * or may combine with the character before it. */
+        uint8_t len;
         bool is_known;
 } NormalForm;
 
-/* Whether it can combine with the character before it. Apart from accents, only Hangul does so across blocks. */
+/* Returns true if the character can combine with the preceding one. Apart from accents, only Hangul does so across
+ * blocks of 256 code points. */
 static bool is_second_part(ucs4_t code)
 {
         for (ucs4_t first = code & ~0xffU; first <= (code | 0xff); first++)
@@ -91,14 +94,15 @@ static NormalForm form_of(Character c, Arena *scratch)
         return form;
 }
 
-/* Like normal_put(). False, with nothing added, if neighbours in the line affect each other: they combine, or are spaces. */
+/* Like normal_put(), but uses the cache. Returns false, and appends nothing, if a character has no cached form or
+ * interacts with its neighbour, as combining characters and repeated spaces do. */
 static bool cached_put(Buffer *b, Text line)
 {
         char *const start = buffer_room(b, line.len * sizeof(NormalForm) + 1), *end = start;
         must(start != NULL);
         for (size_t at = 0; at < line.len;) {
                 const int8_t byte = (int8_t)line.data[at];
-                if (byte > ' ' && byte != '`') { /* only their case changes */
+                if (byte > ' ' && byte != '`') { /* Visible ASCII only changes case. */
                         *end++ = char_lower(line.data[at++]);
                         continue;
                 }
@@ -114,7 +118,7 @@ static bool cached_put(Buffer *b, Text line)
         return true;
 }
 
-/* Line by line, so that one unusual character does not send the whole text through the slow path. */
+/* Works line by line, so that one unusual character does not send the whole text through the slow path. */
 Text search_normalize(Text text, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -129,7 +133,8 @@ Text search_normalize(Text text, Arena *arena)
         return buffer_text(&b);
 }
 
-/* Without trunk and international prefixes: leading zeros, and the "(0)" of "+44 (0)20". */
+/* Returns a phone number's digits without trunk and international prefixes: leading zeros, and the "(0)" of "+44
+ * (0)20". */
 static Text phone_digits(Text phone, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -141,7 +146,7 @@ static Text phone_digits(Text phone, Arena *arena)
         return buffer_text(&b);
 }
 
-/* People put quotation marks around names. */
+/* Replaces double quotation marks with spaces, because people put them around names. */
 static Text quotes_blank(Text query, Arena *arena)
 {
         const Text normal = typography_normalize(arena, query);
@@ -162,9 +167,9 @@ TextSearch search_parse(Text query, Arena *arena)
         if (strspn(rest.data, "0123456789+-./() ") == rest.len && digits.len >= PHONE_DIGITS_MIN)
                 search.digits = digits;
         search.words = arena_array(arena, Text, rest.len / 2 + 1);
-        /* The groups of a phone number are no words: "20" and "55" occur in too many other numbers. */
+        /* A phone number is not split into words, because groups like "20" and "55" occur in too many other numbers. */
         while (text_split(&rest, search.digits.data ? '\0' : ' ', &word)) {
-                word.len -= text_ends(word, TEXT(",")); /* "Silva, Maria" */
+                word.len -= text_ends(word, TEXT(",")); /* Drop the comma in "Silva, Maria". */
                 if (word.len > 0)
                         search.words[search.word_count++] = word;
         }

@@ -10,7 +10,7 @@ enum {
         NFKC_GROWTH = 12 /* U+FDFA grows from 3 to 33 bytes */
 };
 
-/* In ascending order. */
+/* Quotation marks and their ASCII forms, sorted by code point for binary search. */
 static const struct {
         uint32_t code;
         char ascii;
@@ -20,7 +20,8 @@ static const struct {
         { 0x201e, '"' },  { 0x201f, '"' },  { 0x2032, '\'' }, { 0x2033, '"' },  { 0xff40, '\'' },
 };
 
-/* Of a byte of UTF-8. These first bytes start only characters that stay: Latin-1 letters, Cyrillic, Han and most Hangul. */
+/* Returns nonzero if normalization may change the character that starts with this UTF-8 byte. The lead bytes in
+ * `stays` start only characters that never change: Latin-1 letters, Cyrillic, Han and most Hangul. */
 static uint8_t may_change(char byte, char next)
 {
         const uint8_t c = (uint8_t)byte;
@@ -28,8 +29,8 @@ static uint8_t may_change(char byte, char next)
         return (c < ' ') | (c == '`') | ((c == ' ') & (next == ' ')) | ((c >= 0xc0) & !stays);
 }
 
-/* The length of the start that stays as it is. Rules run on every response, so this goes by blocks, which compilers
- * vectorise. */
+/* Returns the length of the prefix that needs no normalization. Rules run on every response, so the text is scanned
+ * in blocks, which compilers vectorise. */
 static size_t unchanged_bytes(Text text)
 {
         size_t at = 0;
@@ -45,13 +46,13 @@ static size_t unchanged_bytes(Text text)
         return at;
 }
 
-/* The ASCII character that takes its place; 0: none does. */
+/* Returns the ASCII replacement for the character, or 0 if it has none. */
 static char ascii_form(uint32_t code)
 {
         const size_t at = FIRST_INDEX(COUNT_OF(QUOTES), i, QUOTES[i].code >= code);
         if (at < COUNT_OF(QUOTES) && QUOTES[at].code == code)
                 return QUOTES[at].ascii;
-        if (code >= 0xff01 && code <= 0xff5e) /* full width; Chinese text has its commas here */
+        if (code >= 0xff01 && code <= 0xff5e) /* Full-width ASCII, such as the commas in Chinese text. */
                 return (char)(code - 0xff01 + '!');
         if (uc_is_property_white_space(code))
                 return ' ';

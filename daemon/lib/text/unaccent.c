@@ -9,7 +9,7 @@
 Text text_unaccent(Text text, Arena *arena)
 {
         Text folded = text_fold(arena, text);
-        if (text_characters(folded) == folded.len) /* ASCII */
+        if (text_characters(folded) == folded.len) /* ASCII text has no accents. */
                 return arena_text(arena, folded);
         size_t len = folded.len * FOLD_GROWTH + 1;
         uint8_t *room = arena_alloc(arena, len);

@@ -9,15 +9,18 @@
 
 enum {
         TYPED_BYTES_MAX = 1024,
-        DIGITS_MIN = 8, /* of a phone number with its calling code */
+        DIGITS_MIN = 8, /* The shortest phone number, including its calling code. */
         DIGITS_MAX = 15,
         NATIONAL_DIGITS_MIN = 7,
-        UNMISTAKABLE_DIGITS = 9, /* behind a calling code without its "+" */
+        /* A calling code without "+" is recognised if this many digits follow it and the country's number length is
+         * unknown. */
+        UNMISTAKABLE_DIGITS = 9,
 };
 
 /* ---- email ------------------------------------------------------------------------------------------------------ */
 
-/* What is in angle brackets, unless the name before them holds another address. */
+/* Returns the address in "Name <address>". Returns the text unchanged if it has another form, or if the name
+ * contains a different address. */
 static Text address_without_name(Text text)
 {
         Text address = text, name;
@@ -53,10 +56,11 @@ Text email_normalise(Text typed, Arena *arena)
 /* ---- phone ------------------------------------------------------------------------------------------------------ */
 
 typedef struct NumberingPlan {
-        const char *codes;             /* calling codes, separated by spaces */
-        const char *trunk;             /* precedes a national number, and is not dialled from abroad */
-        size_t digits_min, digits_max; /* of a national number without it; 0: they vary too much to recognise one */
-        const char *exit;              /* precedes an international number; NULL: only "00" */
+        const char *codes; /* The calling codes that use this plan, separated by spaces. */
+        const char *trunk; /* The prefix of a national number, which is not dialled from abroad. */
+        /* The length of a national number without the trunk prefix; 0 if lengths vary too much to recognise one. */
+        size_t digits_min, digits_max;
+        const char *exit; /* A prefix for international calls, accepted besides "00"; may be NULL. */
 } NumberingPlan;
 
 static const NumberingPlan PLANS[] = {
@@ -70,7 +74,7 @@ static const NumberingPlan PLANS[] = {
         { "20 44", "0", 9, 10 },
         { "54 63 90 91 92 234", "0", 10, 10 },
         { "55 86", "0", 10, 11 },
-        /* No trunk prefix. Where numbers start with a zero, as in Italy, it is dialled from abroad too. */
+        /* These countries have no trunk prefix. A leading zero, as in Italy, is dialled from abroad too. */
         { "45 47 65 216 241 356 357 371 502 503 506 852 853 965 968 973 974", "", 8, 8 },
         { "354 372 507", "", 7, 8 },
         { "34 48 56 242 351 420", "", 9, 9 },
@@ -89,7 +93,7 @@ static const NumberingPlan *plan_of(Text code)
         return &USUAL;
 }
 
-/* No calling code is the start of another. */
+/* Returns the calling code at the start of the digits. This is unambiguous, because no code is a prefix of another. */
 static Text code_of(Text digits)
 {
         static const char SHORT[] = "1 7 20 27 30 31 32 33 34 36 39 40 41 43 44 45 46 47 48 49 51 52 53 54 55 56 57 58 "
@@ -100,7 +104,7 @@ static Text code_of(Text digits)
         return text_cut(digits, 3);
 }
 
-/* False if the digits do not start with it. */
+/* Removes the prefix from *digits. Returns false if the prefix is NULL or empty, or the digits do not start with it. */
 static bool prefix_remove(Text *digits, const char *prefix)
 {
         if (!prefix || !prefix[0] || !text_starts(*digits, text_from(prefix)))
@@ -124,7 +128,8 @@ static Text number_make(Text code, Text national, Arena *arena)
         return arena_join(arena, TEXT("+"), code, national);
 }
 
-/* People keep the trunk prefix: "+44 (0)20 ...". */
+/* Normalises digits that start with a calling code. Drops the trunk prefix that people leave in, as in "+44 (0)20
+ * ...". */
 static Text international_read(Text digits, Arena *arena)
 {
         const Text code = code_of(digits);
@@ -135,8 +140,8 @@ static Text international_read(Text digits, Arena *arena)
         return number_make(code, national, arena);
 }
 
-/* A spreadsheet drops a leading zero or "+". Where the length does not tell which, or whether the number is foreign, there
- * is no result: a guess would reach a stranger. */
+/* Normalises a number without an international prefix. A spreadsheet may have dropped a leading zero or "+". Returns
+ * TEXT_NONE if the length does not show which, or whether the number is foreign: a guess would reach a stranger. */
 static Text national_read(Text digits, Text code, Arena *arena)
 {
         const NumberingPlan *plan = plan_of(code);
@@ -158,7 +163,7 @@ Text phone_normalise(Text typed, Text calling_code, Arena *arena)
 {
         const Text written = outside_phone(arena, typed);
         Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < written.len && !char_is_letter(written.data[i]); i++) /* up to an extension */
+        for (size_t i = 0; i < written.len && !char_is_letter(written.data[i]); i++) /* Stop at an extension. */
                 if (char_is_digit(written.data[i]) || (written.data[i] == '+' && b.len == 0))
                         buffer_put_char(&b, written.data[i]);
         if (b.len < NATIONAL_DIGITS_MIN)

@@ -17,7 +17,7 @@ bool customer_equal(Text a, Text b)
 
 uint64_t customer_hash(Text id)
 {
-        char lower[320]; /* the longest email address */
+        char lower[320]; /* No valid email address is longer. */
         if (id.len > sizeof(lower) || !customer_is_address(id))
                 return text_hash(id);
         for (size_t i = 0; i < id.len; i++)

@@ -4,11 +4,11 @@
 
 #include "values/spelling.h"
 
-/* What was found in the text, before the numbers get their meaning. */
+/* The parts of a date as written, before the numbers are assigned to year, month and day. */
 typedef struct DateParts {
         int numbers[3];
         size_t digits[3], count;
-        int month; /* by name; 0: none */
+        int month; /* The month, if it was given by name; otherwise 0. */
         bool is_dotted;
         TimeOfDay time;
         bool has_time, has_offset;
@@ -94,7 +94,8 @@ bool time_of_day_take(Text *rest, TimeOfDay *ret)
         return true;
 }
 
-/* "Z", " UTC", "+01:00", " GMT+0100 (CET)", "+01:00[Europe/Berlin]". */
+/* Consumes an optional UTC offset such as "Z", " UTC", "+01:00", " GMT+0100 (CET)" or "+01:00[Europe/Berlin]".
+ * Returns false if the offset is invalid. */
 static bool offset_take(Text *rest, DateParts *p)
 {
         TimeOfDay offset;
@@ -116,7 +117,7 @@ static bool offset_take(Text *rest, DateParts *p)
         }
         *rest = text_trim(*rest);
         if (p->has_offset && rest->len > 0 && (strchr("([", rest->data[0]) || spelling_word(*rest).len == rest->len))
-                rest->len = 0; /* the name of the zone adds nothing to its offset */
+                rest->len = 0; /* Ignore a zone name that follows the offset. */
         return true;
 }
 
@@ -168,6 +169,7 @@ static bool parts_read(Text rest, DateParts *p)
         return p->count + (p->month > 0) == 3 && p->time.hour < 24 && p->time.minute < 60 && p->time.second <= 60;
 }
 
+/* Assigns the numbers to year, month and day. Returns false if the date is invalid or ambiguous. */
 static bool parts_resolve(const DateParts *p, DateOrder order, DateTime *ret)
 {
         const size_t year_at = p->digits[0] == 4 ? 0 : p->count - 1;
@@ -197,7 +199,7 @@ static bool parts_resolve(const DateParts *p, DateOrder order, DateTime *ret)
         return true;
 }
 
-/* Spreadsheets count days from the end of 1899. */
+/* Parses a spreadsheet's serial date, which counts days from the end of 1899. */
 static bool serial_read(Text text, DateTime *ret)
 {
         enum {
@@ -223,7 +225,7 @@ bool datetime_parse(Text text, DateOrder order, DateTime *ret)
 bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret)
 {
         enum {
-                ZONE_WORDS_MAX = 5 /* "(hora de verano del Pacífico)" */
+                ZONE_WORDS_MAX = 5 /* A zone name can be as long as "(hora de verano del Pacífico)". */
         };
         char buffer[PLAIN_BYTES];
         DateTime t;

@@ -3,10 +3,10 @@
 #include "values/datetime.h"
 #include "values/spelling.h"
 
-/* The readers return false with the fault noted. */
+/* The parser's state. On an error, the read_ functions set fault and fault_at, and return false. */
 typedef struct HoursReader {
         Text rest;
-        int language; /* of the day names */
+        int language; /* The language of the day names. */
         const char *fault_at, *fault;
 } HoursReader;
 
@@ -23,7 +23,7 @@ static void skip_spaces(HoursReader *r)
                 r->rest = text_from_offset(r->rest, bytes);
 }
 
-/* Takes the next word or sign, and the spaces around it, if it is one of "a|b". */
+/* Consumes the next word or punctuation mark, and the spaces around it, if it is one of the tokens in "a|b". */
 static bool take_token(HoursReader *r, const char *tokens)
 {
         HoursReader after = *r;
@@ -56,7 +56,7 @@ static bool read_day(HoursReader *r, int *ret)
                                                     : "expected a day, as in Mo or Mo-Fr");
 }
 
-/* Adds a day or a range of days; bit 0 is Monday. */
+/* Parses a day or a range of days, and sets their bits in *days. Bit 0 is Monday. */
 static bool read_days(HoursReader *r, unsigned *days)
 {
         int first = 0, last = 6;
@@ -115,7 +115,8 @@ static bool read_span(HoursReader *r, DaySpan *ret)
         if (!has_leading_zero && !from.has_meridiem && !until.has_meridiem && from.hour < 5 && until.hour < 10)
                 return read_fault(r, start, "morning or afternoon? Write 01:00-05:00 or 13:00-17:00");
         *ret = span_between(from, until, has_leading_zero);
-        /* Not each end before its start: who writes 09:00-05:00 means five in the afternoon. */
+        /* Only a span from 15:00 or later to 12:00 or earlier runs overnight. Someone who writes 09:00-05:00 means
+         * five in the afternoon, and gets an error. */
         if (ret->from_minute >= 15 * 60 && ret->until_minute <= 12 * 60)
                 ret->until_minute += 1440;
         if (ret->until_minute <= ret->from_minute)
@@ -125,7 +126,7 @@ static bool read_span(HoursReader *r, DaySpan *ret)
         return true;
 }
 
-/* Keeps the day's spans in order. */
+/* Inserts the span into the day's sorted list. Returns NULL, or an error message. */
 static const char *day_put(Hours *hours, int day, DaySpan span)
 {
         _Static_assert(HOURS_SPANS_MAX == 6, "the message says how many");
@@ -174,7 +175,7 @@ static bool read_spans(HoursReader *r, unsigned days, Hours *hours)
         return true;
 }
 
-/* Days and their spans, with the separator after them. */
+/* Parses one list of days and its time spans, and the separator after them. */
 static bool read_part(HoursReader *r, Hours *hours)
 {
         unsigned days = 0;
@@ -192,7 +193,8 @@ static bool read_part(HoursReader *r, Hours *hours)
         return read_spans(r, days, hours);
 }
 
-/* "9-17 Mon-Fri", only as the whole text: with more parts it is unclear which days the times belong to. */
+/* Parses the form "9-17 Mon-Fri". It must be the whole text: with more parts it is unclear which days the times
+ * belong to. */
 static bool read_times_first(HoursReader r, Hours *hours)
 {
         HoursReader times = r;
@@ -219,7 +221,8 @@ static bool read_week(HoursReader *r, Hours *hours)
         return open_days(hours) != 0 || read_fault(r, r->rest.data, "expected a time such as 08:00");
 }
 
-/* English comes first. Other languages must agree: "Do" is Thursday in German and Sunday in Spanish. */
+/* Tries English day names first. Otherwise all languages that can parse the text must give the same hours, because
+ * "Do" is Thursday in German and Sunday in Spanish. */
 static bool read_any_language(HoursReader *r, Hours *ret)
 {
         const Text text = r->rest;

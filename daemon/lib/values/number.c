@@ -6,13 +6,13 @@
 
 static const char DIGITS[] = "0123456789";
 
-/* A list, because "5 MIO" and "2 DAY" look like ISO 4217 codes too. */
+/* Currencies are listed explicitly, because the words in "5 MIO" and "2 DAY" look like ISO 4217 codes too. */
 static const char CURRENCIES[] =
         "aed|ars|aud|bhd|brl|cad|chf|clp|cny|cop|czk|dkk|egp|eur|gbp|hkd|huf|idr|ils|inr|jod|jpy|krw|kwd|mad|mxn|"
         "myr|ngn|nok|nzd|omr|pen|php|pln|qar|ron|sar|sek|sgd|thb|tnd|try|usd|zar|euro|euros|dollar|dollars|"
         "pounds|pesos|reais|kr|kr.|fr.|r$|us$|a$|c$|ca$|au$|mx$|ريال|درهم|جنيه|ر.س|د.ا";
 
-/* What surrounds the digits of a number. */
+/* The sign and currency found before or after the digits of a number. */
 typedef struct Affixes {
         bool is_negative, has_currency;
 } Affixes;
@@ -33,7 +33,8 @@ static bool affix_read(Text affix, Affixes *a)
                (uc_is_property_currency_symbol(text_next(&rest).code) && rest.len == 0);
 }
 
-/* Digits, or groups of three with one kind of separator. Indian numbers have groups of two before the last. */
+/* Accepts plain digits, or groups of three with one kind of separator. Indian numbers have groups of two before the
+ * last. */
 static bool is_whole_number(Text text)
 {
         size_t first = MIN_OF(strspn(text.data, DIGITS), text.len);
@@ -49,6 +50,7 @@ static bool is_whole_number(Text text)
         return true;
 }
 
+/* Converts the digits to a number. `point` is the offset of the decimal separator; all other separators are skipped. */
 static bool digits_value(Text text, size_t point, double *ret)
 {
         char plain[PLAIN_BYTES + 1] = "0";
@@ -59,7 +61,7 @@ static bool digits_value(Text text, size_t point, double *ret)
         return text_number((Text){ plain, len }, ret);
 }
 
-/* The text ends with a digit. */
+/* Parses digits and separators in both interpretations of Number. The text must end with a digit. */
 static bool digits_read(Text text, Number *ret)
 {
         size_t point = text.len - 1;
@@ -135,7 +137,8 @@ static bool number_take(Text *rest, double *ret)
         return is_read;
 }
 
-/* Skips "/10", " out of 10" or "%". False if any other number follows. */
+/* Skips a suffix such as "/10", " out of 10" or "%". Returns false if it contradicts scale_max, or if any other
+ * number follows. */
 static bool scale_take(Text *rest, double scale_max)
 {
         double end;
@@ -149,7 +152,8 @@ static bool scale_take(Text *rest, double scale_max)
                number_take(rest, &end) && end == scale_max && !strpbrk(rest->data, DIGITS);
 }
 
-/* "0 - Not at all likely" and "0 Not at all likely", but not "10 days late". */
+/* Returns true if the text after a number is empty or a score's label, as in "0 - Not at all likely" and "0 Not at
+ * all likely", but not in "10 days late". */
 static bool is_label_after(Text after)
 {
         Text label = text_trim(after), rest = label;
@@ -173,7 +177,7 @@ bool score_parse(Text text, double scale_max, double *ret)
                 return stars_read(plain, scale_max, ret);
         bool is_negative = text_is(before, "-") || text_ends(before, TEXT("(-")) || text_ends(before, TEXT(" -"));
         before.len -= is_negative || text_ends(before, TEXT("+"));
-        if (text_ends(before, TEXT("-"))) /* an id such as "C-7" */
+        if (text_ends(before, TEXT("-"))) /* This is an ID such as "C-7". */
                 return false;
         while (text_ends(before, TEXT(" ")))
                 before.len--;
@@ -201,7 +205,7 @@ static size_t digits_multiply_add(uint8_t *digits, size_t count, unsigned factor
         return i;
 }
 
-/* Exact, because database connectors write integer keys as decimals. */
+/* The conversion is exact, because database connectors write integer keys as decimals. */
 void decimal_put(JsonWriter *w, Text unscaled, int64_t scale)
 {
         if (unscaled.len > DECIMAL_BYTES_MAX || scale < -DECIMAL_DIGITS_MAX || scale > DECIMAL_DIGITS_MAX) {

@@ -11,7 +11,7 @@ enum {
 typedef struct PersonName {
         Text words[WORDS_MAX];
         size_t count;
-        unsigned titles; /* a bit for each entry of TITLES */
+        unsigned titles; /* The titles found in the name, one bit for each entry of TITLES. */
 } PersonName;
 
 static const char *const TITLES[] = { " mr herr monsieur sr senor senhor ",
@@ -49,7 +49,8 @@ static bool is_initial_of(Text word, Text other)
         return word.len == 1 && char_is_letter(word.data[0]) && text_starts(other, word);
 }
 
-/* Each word is one of the full name's, or the initial of one that is not written out. */
+/* Returns true if every word of `name` occurs in `full`, or is the initial of a word that `name` does not spell out.
+ * At least one word must match exactly. */
 static bool is_short_for(const PersonName *name, const PersonName *full)
 {
         size_t whole = 0;
@@ -69,6 +70,6 @@ bool person_names_agree(Text a, Text b, Arena *scratch)
         if (names_match(a, b))
                 return true;
         const PersonName x = name_parse(a, scratch), y = name_parse(b, scratch);
-        const bool is_couple = ((x.titles | y.titles) & 3) == 3; /* "Mr Reis" and "Mrs Reis" */
+        const bool is_couple = ((x.titles | y.titles) & 3) == 3; /* "Mr Reis" and "Mrs Reis" are different people. */
         return !is_couple && (is_short_for(&x, &y) || is_short_for(&y, &x));
 }

@@ -5,10 +5,11 @@
 
 enum {
         PLACEHOLDER_BYTES_MAX = 80,
-        MASK_LETTERS_MIN = 3 /* "xxx" */
+        MASK_LETTERS_MIN = 3 /* The shortest mask is "xxx". */
 };
 
-/* In lower case and without punctuation. "test" is missing on purpose: people expect an alert for their test. */
+/* Words that are sent instead of a real identity, in lower case and without punctuation. "test" is missing on
+ * purpose: people expect an alert for their test. */
 static const char *const IDENTITIES[] = {
         "anon",          "anonimo",      "anonym",      "anonyme", "anonymous",    "anonymoususer", "anónimo",
         "anônimo",       "convidado",    "customerid",  "default", "desconhecido", "desconocido",   "dummy",
@@ -18,7 +19,8 @@ static const char *const IDENTITIES[] = {
         "unassigned",    "unbekannt",    "undefined",   "unknown", "userid",       "visitor",       "walkin",
 };
 
-/* Fewer than above, because Gast, Nan and Nil are also names. */
+/* The local parts of placeholder email addresses. The list is shorter than IDENTITIES, because Gast, Nan and Nil are
+ * also names. */
 static const char *const MAILBOXES[] = { "anonymous", "donotreply", "dummy", "guest",   "noemail",  "nomail",
                                          "none",      "noreply",    "null",  "unknown", "undefined" };
 
@@ -30,7 +32,8 @@ static bool has_digit(Text text)
         return false;
 }
 
-/* "{{id}}", "${e://Field/id}", "%%id%%", "*|ID|*", "[id]". A GUID in braces and an address in angle brackets are real. */
+/* Matches "{{id}}", "${e://Field/id}", "%%id%%", "*|ID|*" and "[id]", but not a GUID in braces or an address in
+ * angle brackets, which are real values. */
 static bool is_variable(Text text)
 {
         if (text.len < 3 || !memchr("{[<%*$", text.data[0], 6))
@@ -40,7 +43,7 @@ static bool is_variable(Text text)
         return memchr("}]>%*$", text.data[text.len - 1], 6) && !has_digit(text) && !customer_is_address(text);
 }
 
-/* The length of the template variable with which the text starts; 0 if it starts with none. */
+/* Returns the length of the template variable at the start of the text, or 0 if there is none. */
 static size_t variable_length(Text text)
 {
         static const char *const MARKS[][2] = {
@@ -88,7 +91,8 @@ bool placeholder_is_value(Text text)
         return is_variable(text) || placeholder_is_explicit(text);
 }
 
-/* The text in lower case, without ASCII punctuation and leading zeros. Absent if it has another digit, as most real IDs do. */
+/* Returns the text in lower case, without ASCII punctuation and leading zeros. Returns TEXT_NONE if it contains a
+ * digit from 1 to 9, as most real IDs do. */
 static Text letters_of(Text text, char buffer[static PLACEHOLDER_BYTES_MAX])
 {
         size_t len = 0;

@@ -28,7 +28,7 @@ static const char *const WEEKDAYS[SPELLING_LANGUAGES][7] = {
         { "الاثنين", "الثلاثاء", "الاربعاء", "الخميس", "الجمعة", "السبت", "الاحد" },
 };
 
-/* 0 if the character stays as it is. */
+/* Returns the ASCII replacement for a Unicode digit, space, dash or number separator, or 0 for any other character. */
 static char ascii_variant(uint32_t code)
 {
         enum {
@@ -106,6 +106,7 @@ bool spelling_is_one_of(Text text, const char *words)
         return spells_one_of(text, words, false);
 }
 
+/* Returns the index of the only name that starts with the word, or -1 if none or several do. */
 static int unique_abbreviation(Text word, const char *const *names, int count)
 {
         int found = -1;
@@ -141,7 +142,7 @@ bool flag_parse(Text text, bool *ret)
         char buffer[PLAIN_BYTES];
         Text plain = spelling_plain(text, buffer), first = spelling_word(plain);
         Text rest = text_trim(text_from_offset(plain, first.len));
-        /* "No, thanks" is an answer; "No preference" is not. */
+        /* "No, thanks" means no, but "No preference" does not. */
         bool stands_alone =
                 rest.len == 0 || strchr(",.!(", rest.data[0]) || text_starts(rest, TEXT("- ")) ||
                 text_starts(rest, TEXT("،")) ||

@@ -1,5 +1,5 @@
-/* child.h - this very program once more, for what must neither hold up the daemon nor end it: also after an upgrade has
- * replaced its file.
+/* child.h - runs this program as a child process, for work that must neither block nor crash the daemon. It executes
+ * /proc/self/exe, so it also works after an upgrade has replaced the binary.
  * Errors:  negative errno. */
 #pragma once
 
@@ -7,6 +7,9 @@
 
 #include "base/must.h"
 
-/* closedloopd OPTION VALUE, with these as its standard output and error, and no other descriptor of ours. */
+/* Starts `closedloopd OPTION VALUE` with the descriptors `output` and `errors` as its stdout and stderr. Descriptors
+ * above stderr are not inherited. */
 int child_spawn(const char *option, const char *value, int output, int errors, pid_t *ret) MUST_CHECK;
-int child_wait(pid_t child); /* for one that has closed its output, or was killed; gives its wait status */
+/* Blocks until the child has exited, and returns its wait status. Call it after the child has closed its output or
+ * was killed. */
+int child_wait(pid_t child);

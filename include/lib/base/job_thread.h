@@ -1,6 +1,6 @@
-/* job_thread.h - a thread that does one job after the other, in the order in which they were asked for, and gives them
- * back to the loop. A long one is cut into steps, each a job of its own: then what others ask for comes in between.
- * Owns:    the thread, and jobs that were asked for; not what their userdata stands for.
+/* job_thread.h - a worker thread that runs jobs one at a time, in the order in which they were added, and reports
+ * their completion on the event loop. Split long work into several jobs, so that other jobs can run in between.
+ * Owns:    the thread and the queued jobs, but not their userdata.
  * Called:  from the loop thread. */
 #pragma once
 
@@ -9,18 +9,19 @@
 #include "base/instant.h"
 
 typedef struct Job {
-        void (*run)(void *userdata);  /* on the thread */
-        void (*done)(void *userdata); /* on the loop; NULL: nobody waits for it */
+        void (*run)(void *userdata);  /* Runs on the worker thread. */
+        void (*done)(void *userdata); /* Runs on the event loop after run() has returned; may be NULL. */
         void *userdata;
 } Job;
 
 typedef struct JobThread JobThread;
 
-/* nice: how much others go before it where there are too few processors; 0: nobody does. */
+/* Starts the thread. A positive `nice` lowers its CPU priority by that much; 0 leaves it unchanged. Returns 0 or
+ * -errno. */
 int job_thread_new(sd_event *event, const char *name, int nice, JobThread **ret) MUST_CHECK;
-/* Waits for the job under way, at most `patience`, and frees everything; what was not begun is never run, and of nothing
- * is it said that it is done. False: it did not end in time, nothing was freed, and the process should end without more
- * ado. NULL: there is none. Also from the done of its only job. */
+/* Waits at most `patience` for the running job, then frees the thread and returns true. Queued jobs are not run, and
+ * pending done() callbacks are not called. On a timeout it frees nothing and returns false, and the process should
+ * exit at once. Accepts NULL. It may be called from the done() callback of the thread's only job. */
 bool job_thread_stop(JobThread *thread, Span patience);
 
 void job_thread_add(JobThread *thread, Job job);

@@ -1,5 +1,6 @@
-/* number_set.h - a set of positive row numbers in memory: deliveries that are out, cases that are held.
- * Owns: its table (malloc); grows by doubling, never shrinks. Removal leaves no trace (backward shift). */
+/* number_set.h - an in-memory hash set of positive row IDs, such as those of deliveries in flight or of held cases.
+ * Owns:    its table (malloc), which grows by doubling and never shrinks. Removal shifts entries back and leaves no
+ *          tombstones. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,8 +8,8 @@
 #include <stdint.h>
 
 typedef struct NumberSet {
-        int64_t *slots; /* 0: free */
-        size_t capacity; /* a power of two */
+        int64_t *slots; /* An empty slot holds 0. */
+        size_t capacity; /* The number of slots, a power of two. */
         size_t count;
 } NumberSet;
 
@@ -16,4 +17,5 @@ bool number_set_has(const NumberSet *set, int64_t number);
 void number_set_add(NumberSet *set, int64_t number);
 void number_set_remove(NumberSet *set, int64_t number);
 void number_set_clear(NumberSet *set);
+/* Frees the table and leaves an empty set. */
 void number_set_done(NumberSet *set);

@@ -5,10 +5,11 @@
 
 #include "base/arena.h"
 
-/* Case folded, NFKC, trimmed, with single spaces and plain hyphens, without invisible characters; NUL-terminated. */
+/* Returns the name case-folded, in NFKC and trimmed, with single spaces and plain hyphens, and without invisible
+ * characters. The result is NUL-terminated. */
 Text name_normalize(Arena *arena, Text name);
 
-/* The same without any spaces: two names match if their keys are equal. */
+/* Like name_normalize(), but also removes all spaces. Two names match if their keys are equal. */
 Text name_key(Arena *arena, Text name);
 bool names_match(Text a, Text b);
 
@@ -18,9 +19,10 @@ NameIndex *name_index_new(Arena *arena);
 
 /* A name that is added with two different values becomes ambiguous. Empty names are ignored. */
 void name_index_add(NameIndex *index, Text name, Text value);
-/* Only the values of a name's lowest rank count. */
+/* Like name_index_add(), with a priority: if a name is added several times, only the values with the lowest rank
+ * count. */
 void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank);
 
-/* TEXT_NONE if the name is unknown or ambiguous. */
+/* Returns the name's value, or TEXT_NONE if the name is unknown or ambiguous. */
 Text name_index_find(const NameIndex *index, Text name);
-bool name_index_has(const NameIndex *index, Text name); /* also if it is ambiguous */
+bool name_index_has(const NameIndex *index, Text name); /* Returns true for an ambiguous name too. */

@@ -7,14 +7,14 @@
 #include "base/arena.h"
 
 typedef struct TextSearch {
-        Text *words; /* normalized */
+        Text *words; /* The query's words, after search_normalize(). */
         size_t word_count;
-        Text digits;    /* of a phone number, without leading zeros; absent: the query is none */
-        int64_t number; /* "12" or "#12" is also a case number; 0: the query is none */
+        Text digits;    /* The query's digits without leading zeros; absent unless it looks like a phone number. */
+        int64_t number; /* The case number, if the query is like "12" or "#12"; otherwise 0. */
 } TextSearch;
 
-/* "#12" has no words: it means only that case. */
+/* Parses a query. A query like "#12" yields no words, and so matches only that case number. */
 TextSearch search_parse(Text query, Arena *arena);
 bool search_matches(const TextSearch *search, Text text, Arena *scratch);
 bool search_matches_phone(const TextSearch *search, Text phone, Arena *scratch);
-Text search_normalize(Text text, Arena *arena); /* without case and accents */
+Text search_normalize(Text text, Arena *arena); /* Returns the text case-folded and without accents. */

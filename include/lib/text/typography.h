@@ -4,9 +4,11 @@
 
 #include "base/arena.h"
 
-/* Unicode NFKC (full-width letters, ligatures), with ASCII apostrophes, quotation marks and hyphens, one space for any run
- * of white space, and no invisible characters. Case and accents stay, and the ends are not trimmed. */
+/* Returns the text in Unicode NFKC (no full-width letters or ligatures), with ASCII apostrophes, quotation marks and
+ * hyphens, one space for any run of white space, and no invisible characters. Case and accents stay, and the ends
+ * are not trimmed. */
 Text typography_normalize(Arena *arena, Text text);
 
-/* The same for a regular expression: a character that turns into punctuation still stands for itself. */
+/* Like typography_normalize(), for a regular expression. A character that becomes ASCII punctuation is quoted, so
+ * that it does not turn into an operator. */
 Text typography_normalize_pattern(Arena *arena, Text pattern);

@@ -1,8 +1,9 @@
-/* unaccent.h - text for comparisons that ignore case and accents: "MUÑOZ" and "Munoz" become equal.
- * Pure.    The input must be valid UTF-8; the result is in the arena and NUL-terminated. */
+/* unaccent.h - removes case and accents before texts are compared, so that "MUÑOZ" and "Munoz" become equal.
+ * The function is pure. The input must be valid UTF-8; the result is in the arena and NUL-terminated. */
 #pragma once
 
 #include "base/arena.h"
 
-/* Also merges the Arabic letters that people type for each other. */
+/* Returns the text case-folded and without accents. Also unifies the Arabic letters that people type
+ * interchangeably. */
 Text text_unaccent(Text text, Arena *arena);

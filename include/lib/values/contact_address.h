@@ -1,21 +1,23 @@
-/* contact_address.h - email addresses and phone numbers as people type them, in the form that providers accept.
- * Pure.    Results are in the arena, and absent if the text is not one such address.
+/* contact_address.h - converts typed email addresses and phone numbers to the form that providers accept.
+ * Owns:    nothing; results are in the arena. All functions are pure.
+ * Errors:  TEXT_NONE if the text is not exactly one valid address or number.
  * Source:  RFC 5321 and 5891 (IDNA); ITU-T E.164, and the ITU's list of dialling procedures. */
 #pragma once
 
 #include "base/arena.h"
 
-/* "Anna <anna@müller.example>" is "anna@xn--mller-kva.example". */
+/* Returns the bare address with an ASCII domain: "Anna <anna@müller.example>" becomes "anna@xn--mller-kva.example". */
 Text email_normalise(Text typed, Arena *arena);
 
-/* "07700 900123" with the calling code "+44" is "+447700900123". A national number needs a calling code; a short code such
- * as 999 is never a result. */
+/* Returns the number in E.164 form: "07700 900123" with the calling code "+44" becomes "+447700900123". A national
+ * number needs a calling code. Short codes such as 999 are rejected. */
 Text phone_normalise(Text typed, Text calling_code, Arena *arena);
-bool calling_code_is_valid(Text text); /* such as "+44" */
+bool calling_code_is_valid(Text text); /* A valid calling code looks like "+44". */
 
 enum {
         PHONE_SPELLINGS_MAX = 4
 };
 
-/* The other digit sequences that phone_normalise() turns into this number. Returns their count. */
+/* Fills ret with other notations of a normalised number, such as its national form, which phone_normalise() would
+ * turn into that number. Returns their count. */
 size_t phone_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX]);

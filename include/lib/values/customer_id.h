@@ -1,5 +1,5 @@
-/* customer_id.h - when two customer ids mean the same customer. Ids are stored and shown as they were written. An e-mail
- * address (an "@" with text on both sides) is compared ignoring ASCII case; any other id is compared exactly. */
+/* customer_id.h - compares and hashes customer IDs. IDs are stored and shown as they were written. An email address
+ * (an "@" with text on both sides) is compared ignoring ASCII case; any other ID is compared exactly. */
 #pragma once
 
 #include "base/arena.h"
@@ -7,6 +7,6 @@
 bool customer_is_address(Text id);
 bool customer_equal(Text a, Text b);
 
-/* The form to hash or index: an address in lower case, otherwise the id itself. */
+/* Returns the form to hash or index: an email address in lower case, or any other ID unchanged. */
 Text customer_key(Arena *arena, Text id);
-uint64_t customer_hash(Text id); /* of that key */
+uint64_t customer_hash(Text id); /* Returns the hash of customer_key(id), without allocating. */

@@ -1,4 +1,4 @@
-/* datetime.h - dates and times as people, spreadsheets and other programs write them. Pure. */
+/* datetime.h - parses dates and times as people, spreadsheets and other programs write them. All functions are pure. */
 #pragma once
 
 #include "values/calendar.h"
@@ -8,35 +8,39 @@ typedef enum DateOrder {
         DATE_ORDER_UNKNOWN,
         DATE_ORDER_DAY_FIRST,
         DATE_ORDER_MONTH_FIRST,
-        DATE_ORDER_MIXED, /* a file that has both; read like unknown */
+        DATE_ORDER_MIXED, /* The file uses both orders. Parsing treats this like DATE_ORDER_UNKNOWN. */
 } DateOrder;
 
 typedef struct DateTime {
         Civil civil;
         bool has_time, has_offset;
-        bool has_short_year; /* 69 to 99 are 1969 to 1999, as in POSIX */
+        bool has_short_year; /* The year had two digits. As in POSIX, 69 to 99 mean 1969 to 1999. */
         int32_t offset_seconds;
 } DateTime;
 
-/* ISO 8601, RFC 5322, "31.12.26", "12/31/2026 5:07 PM", "29 Jan 2026", "3 de marzo de 2026", a spreadsheet's day number.
- * False if it is no date, or is ambiguous and the order is not known. */
+/* Parses ISO 8601, RFC 5322, "31.12.26", "12/31/2026 5:07 PM", "29 Jan 2026", "3 de marzo de 2026", or a
+ * spreadsheet's serial day number. Returns false if the text is not a date, or if day and month are ambiguous and
+ * `order` does not decide. */
 bool datetime_parse(Text text, DateOrder order, DateTime *ret);
 
-/* The same, but an unknown zone after the time ("CST", "America/Chicago") is skipped. This is for exports, in which the day
- * as written matters and there is no other time to fall back on. */
+/* Like datetime_parse(), but skips an unknown time zone after the time ("CST", "America/Chicago"). This is for
+ * exports, in which the day as written matters and there is no other time to fall back on. */
 bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret);
 
-/* The order that this date proves, as 12/31/2026 does. */
+/* Returns the only order in which the text is a valid date (month first for 12/31/2026), or DATE_ORDER_UNKNOWN. */
 DateOrder datetime_order(Text text);
 
-int64_t datetime_day(const DateTime *t);                        /* as written, in days since 1970 */
-WallTime datetime_instant(const DateTime *t, const Zone *zone); /* the zone applies if it has no offset */
+/* Returns the date as written, ignoring any offset, in days since 1970. */
+int64_t datetime_day(const DateTime *t);
+/* Converts t to an instant, using `zone` only if t has no UTC offset. */
+WallTime datetime_instant(const DateTime *t, const Zone *zone);
 
 typedef struct TimeOfDay {
-        int hour, minute, second, microsecond; /* not range-checked */
+        int hour, minute, second, microsecond; /* The parser does not check their ranges. */
         bool has_meridiem;
-        bool is_bare; /* only a number, such as "9" */
+        bool is_bare; /* The text was only an hour, such as "9". */
 } TimeOfDay;
 
-/* Cuts "17:07", "17:07:00.5", "17.07", "17h07", "1707", "5 pm" or "17" off the text. */
+/* Parses a time at the start of *rest and advances past it: "17:07", "17:07:00.5", "17.07", "17h07", "1707", "5 pm"
+ * or "17". Returns false, leaving *rest unchanged, if there is none. */
 bool time_of_day_take(Text *rest, TimeOfDay *ret);

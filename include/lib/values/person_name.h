@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 
-/* Whether one name is the other or a short form of it: "Jörg Müller" agrees with "MUELLER, Joerg", "J. Muller" and
- * "Herr Müller". That alone identifies nobody; use it together with a customer ID or phone number. */
+/* Returns true if the names are equal or one is a short form of the other: "Jörg Müller" agrees with "MUELLER,
+ * Joerg", "J. Muller" and "Herr Müller". A match alone identifies nobody; use it together with a customer ID or
+ * phone number. */
 bool person_names_agree(Text a, Text b, Arena *scratch);

@@ -1,19 +1,23 @@
-/* placeholder.h - values that systems send in place of a missing one. Pure. */
+/* placeholder.h - recognises the placeholders that other systems send instead of a missing value. All functions are
+ * pure. */
 #pragma once
 
 #include "base/text.h"
 
-/* A template variable that was not filled in, such as "{{name}}", and nothing else. */
+/* Returns true if the whole text is one unexpanded template variable, such as "{{name}}". */
 bool placeholder_is_variable(Text text);
 
-/* One or more such variables, as in "{{title}} {{name}}", and nothing else. */
+/* Returns true if the text consists only of unexpanded template variables, as in "{{title}} {{name}}". */
 bool placeholder_is_template(Text text);
 
-/* In a comment, a number or a flag: such a variable, or a word such as "null" or "N/A". */
+/* Returns true for an unexpanded template variable, or a word such as "null" or "N/A". Use it for comments, numbers
+ * and flags. */
 bool placeholder_is_explicit(Text text);
 
-/* In an ID or a name, also "[name]" or "*NAME*". In other text, these may be a category or emphasis. */
+/* Like placeholder_is_explicit(), but also matches "[name]" and "*NAME*". Use it only for IDs and names: in other
+ * text, those forms may be a category or emphasis. */
 bool placeholder_is_value(Text text);
 
-/* In a field that identifies someone, also "0", "guest" or "noreply@shop.example". */
+/* Returns true if a field that should identify a person holds a placeholder, which here includes "0", "guest" and
+ * "noreply@shop.example". */
 bool placeholder_is_identity(Text text);
