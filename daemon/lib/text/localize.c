@@ -39,7 +39,7 @@ Text localize_tenths(double value, bool with_sign, const Language *language, Are
                            { "tenths", arena_textf(arena, "%.0f", fmod(tenths, 10)) });
 }
 
-static Text cents_text(double value, const Notation *notation, Arena *arena)
+static Text amount_format_with_cents(double value, const Notation *notation, Arena *arena)
 {
         const double cents = round(value * 100);
         const Text whole = localize_whole(floor(cents / 100), notation, arena);
@@ -49,7 +49,7 @@ static Text cents_text(double value, const Notation *notation, Arena *arena)
                            { "tenths", arena_textf(arena, "%02.0f", fmod(cents, 100)) });
 }
 
-static Text rounded_text(double value, const Notation *notation, Arena *arena)
+static Text amount_format_rounded(double value, const Notation *notation, Arena *arena)
 {
         const double step = fmax(1, pow(10, ceil(log10(value + 1)) - 3)), rounded = round(value / step) * step;
         if (rounded < 1e6)
@@ -80,7 +80,8 @@ Text localize_money(double value, MoneyPrecision precision, const Notation *nota
         if (precision != MONEY_CENTS)
                 value = round(value);
         const Text symbol = notation->is_for_programs ? TEXT_NONE : localize_currency_symbol(notation->currency);
-        Text text = (precision == MONEY_ROUNDED ? rounded_text : cents_text)(fabs(value), notation, arena);
+        Text text = (precision == MONEY_ROUNDED ? amount_format_rounded : amount_format_with_cents)(fabs(value),
+                                                                                                    notation, arena);
         if (symbol.data)
                 text = phrase_with(arena, notation->language, PHRASE("%symbol%%amount%"), { "symbol", symbol },
                                    { "amount", text });

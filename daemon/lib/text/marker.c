@@ -2,7 +2,7 @@
 
 #include <strings.h>
 
-static bool is_at(Text text, size_t offset, Text marker)
+static bool marker_is_at_offset(Text text, size_t offset, Text marker)
 {
         return text.len - offset >= marker.len && strncasecmp(text.data + offset, marker.data, marker.len) == 0;
 }
@@ -10,7 +10,7 @@ static bool is_at(Text text, size_t offset, Text marker)
 size_t marker_prefix(Text text, const char *markers)
 {
         for (Text rest = text_from(markers), marker; text.len > 0 && text_split(&rest, '|', &marker);)
-                if (is_at(text, 0, marker))
+                if (marker_is_at_offset(text, 0, marker))
                         return marker.len;
         return 0;
 }
@@ -19,7 +19,7 @@ bool marker_occurs(Text text, const char *markers)
 {
         for (Text rest = text_from(markers), marker; text_split(&rest, '|', &marker);)
                 for (size_t offset = 0; offset < text.len; offset++)
-                        if (is_at(text, offset, marker))
+                        if (marker_is_at_offset(text, offset, marker))
                                 return true;
         return false;
 }

@@ -48,7 +48,7 @@ NameIndex *name_index_new(Arena *arena)
 }
 
 /* Returns the slot that holds the key, or the empty slot in which it belongs. */
-static NameSlot *slot_of(const NameIndex *index, Text key)
+static NameSlot *slot_find_by_key(const NameIndex *index, Text key)
 {
         size_t at = text_hash(key) & (index->capacity - 1);
         while (index->slots[at].key.data && !text_equal(index->slots[at].key, key))
@@ -63,7 +63,7 @@ static void index_grow(NameIndex *index)
         index->slots = arena_array(index->arena, NameSlot, index->capacity);
         for (size_t i = 0; i < old.capacity; i++)
                 if (old.slots[i].key.data)
-                        *slot_of(index, old.slots[i].key) = old.slots[i];
+                        *slot_find_by_key(index, old.slots[i].key) = old.slots[i];
 }
 
 void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank)
@@ -74,7 +74,7 @@ void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank)
                 return;
         if (index->count * 2 >= index->capacity)
                 index_grow(index);
-        NameSlot *slot = slot_of(index, key);
+        NameSlot *slot = slot_find_by_key(index, key);
         if (!slot->key.data) {
                 *slot = (NameSlot){ arena_text(index->arena, key), value, rank };
                 index->count++;
@@ -90,7 +90,7 @@ void name_index_add(NameIndex *index, Text name, Text value)
         name_index_add_ranked(index, name, value, 0);
 }
 
-static const NameSlot *slot_find(const NameIndex *index, Text name)
+static const NameSlot *slot_find_by_name(const NameIndex *index, Text name)
 {
         /* Every response's territory is looked up, and most are short codes in printable ASCII. */
         char lower[32];
@@ -98,17 +98,17 @@ static const NameSlot *slot_find(const NameIndex *index, Text name)
         for (; len < MIN_OF(name.len, sizeof(lower)) && name.data[len] > ' ' && name.data[len] <= '~'; len++)
                 lower[len] = char_lower(name.data[len]);
         if (len > 0 && len == name.len)
-                return slot_of(index, (Text){ lower, len });
+                return slot_find_by_key(index, (Text){ lower, len });
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
-        return slot_of(index, name_key(scratch, name));
+        return slot_find_by_key(index, name_key(scratch, name));
 }
 
 Text name_index_find(const NameIndex *index, Text name)
 {
-        return slot_find(index, name)->value;
+        return slot_find_by_name(index, name)->value;
 }
 
 bool name_index_has(const NameIndex *index, Text name)
 {
-        return slot_find(index, name)->key.data != NULL;
+        return slot_find_by_name(index, name)->key.data != NULL;
 }

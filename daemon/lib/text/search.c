@@ -38,7 +38,7 @@ static void unaccented_put(Buffer *b, ucs4_t code)
                 buffer_put_character(b, code);
 }
 
-static void normal_put(Buffer *b, Text line)
+static void line_put_normalized(Buffer *b, Text line)
 {
         for (Text rest = text_fold(b->arena, typography_normalize(b->arena, line)); rest.len > 0;) {
                 const uint32_t code = text_next(&rest).code;
@@ -49,7 +49,7 @@ static void normal_put(Buffer *b, Text line)
         }
 }
 
-/* The output of normal_put() for one character. */
+/* The output of line_put_normalized() for one character. */
 typedef struct NormalForm {
         char bytes[6];
         /* The length of `bytes`. A value above its size means that the cache cannot be used: the form is too long,
@@ -60,7 +60,7 @@ typedef struct NormalForm {
 
 /* Returns true if the character can combine with the preceding one. Apart from accents, only Hangul does so across
  * blocks of 256 code points. */
-static bool is_second_part(ucs4_t code)
+static bool combines_with_previous(ucs4_t code)
 {
         for (ucs4_t first = code & ~0xffU; first <= (code | 0xff); first++)
                 if (uc_composition(first, code))
@@ -68,35 +68,35 @@ static bool is_second_part(ucs4_t code)
         return uc_composition(0xac00, code) != 0;
 }
 
-static NormalForm form_make(Text character, Arena *scratch)
+static NormalForm normal_form_compute(Text character, Arena *scratch)
 {
         Buffer b = buffer_in(scratch);
-        normal_put(&b, character);
+        line_put_normalized(&b, character);
         Text normal = buffer_text(&b);
         NormalForm form = { .len = (uint8_t)b.len, .is_known = true };
         memcpy(form.bytes, normal.data, MIN_OF(b.len, sizeof(form.bytes)));
-        if (b.len > 0 && is_second_part(text_next(&normal).code))
+        if (b.len > 0 && combines_with_previous(text_next(&normal).code))
                 form.len = UINT8_MAX;
         return form;
 }
 
 /* Normalizing is the largest cost of a search, so each character's form is cached, for all threads. */
-static NormalForm form_of(Character c, Arena *scratch)
+static NormalForm normal_form_cached(Character c, Arena *scratch)
 {
         static _Atomic NormalForm cache[CACHED_CODES];
         if (c.code >= CACHED_CODES || c.is_broken)
                 return (NormalForm){ .len = UINT8_MAX };
         NormalForm form = cache[c.code];
         if (!form.is_known) {
-                form = form_make(c.bytes, scratch);
+                form = normal_form_compute(c.bytes, scratch);
                 cache[c.code] = form;
         }
         return form;
 }
 
-/* Like normal_put(), but uses the cache. Returns false, and appends nothing, if a character has no cached form or
+/* Like line_put_normalized(), but uses the cache. Returns false, and appends nothing, if a character has no cached form or
  * interacts with its neighbour, as combining characters and repeated spaces do. */
-static bool cached_put(Buffer *b, Text line)
+static bool line_put_from_cache(Buffer *b, Text line)
 {
         char *const start = buffer_room(b, line.len * sizeof(NormalForm) + 1), *end = start;
         must(start != NULL);
@@ -107,7 +107,7 @@ static bool cached_put(Buffer *b, Text line)
                         continue;
                 }
                 const Character c = text_next(&(Text){ line.data + at, line.len - at });
-                const NormalForm form = form_of(c, b->arena);
+                const NormalForm form = normal_form_cached(c, b->arena);
                 if (form.len > sizeof(form.bytes) || (form.bytes[0] == ' ' && end > start && end[-1] == ' '))
                         return false;
                 memcpy(end, &form, sizeof(form));
@@ -127,8 +127,8 @@ Text search_normalize(Text text, Arena *arena)
         while (text_split(&text, '\n', &line)) {
                 if (b.len > 0)
                         buffer_put_char(&b, '\n');
-                if (!cached_put(&b, line))
-                        normal_put(&b, line);
+                if (!line_put_from_cache(&b, line))
+                        line_put_normalized(&b, line);
         }
         return buffer_text(&b);
 }
@@ -147,7 +147,7 @@ static Text phone_digits(Text phone, Arena *arena)
 }
 
 /* Replaces double quotation marks with spaces, because people put them around names. */
-static Text quotes_blank(Text query, Arena *arena)
+static Text quotes_replace_with_spaces(Text query, Arena *arena)
 {
         const Text normal = typography_normalize(arena, query);
         char *blanked = arena_alloc(arena, normal.len + 1);
@@ -159,7 +159,7 @@ static Text quotes_blank(Text query, Arena *arena)
 TextSearch search_parse(Text query, Arena *arena)
 {
         TextSearch search = { 0 };
-        Text rest = search_normalize(text_trim(quotes_blank(query, arena)), arena), word;
+        Text rest = search_normalize(text_trim(quotes_replace_with_spaces(query, arena)), arena), word;
         const bool has_hash = text_starts(rest, TEXT("#"));
         if (text_integer(text_from_offset(rest, has_hash), &search.number) && has_hash)
                 return search;

@@ -22,7 +22,7 @@ static const struct {
 
 /* Returns nonzero if normalization may change the character that starts with this UTF-8 byte. The lead bytes in
  * `stays` start only characters that never change: Latin-1 letters, Cyrillic, Han and most Hangul. */
-static uint8_t may_change(char byte, char next)
+static uint8_t byte_may_need_normalizing(char byte, char next)
 {
         const uint8_t c = (uint8_t)byte;
         const uint8_t stays = (c == 0xc3) | (c == 0xd0) | (c == 0xd1) | ((c >= 0xe4) & (c <= 0xec) & (c != 0xea));
@@ -31,17 +31,17 @@ static uint8_t may_change(char byte, char next)
 
 /* Returns the length of the prefix that needs no normalization. Rules run on every response, so the text is scanned
  * in blocks, which compilers vectorise. */
-static size_t unchanged_bytes(Text text)
+static size_t unchanged_prefix_length(Text text)
 {
         size_t at = 0;
         for (; at + BLOCK_BYTES < text.len; at += BLOCK_BYTES) {
                 uint8_t found = 0;
                 for (size_t i = 0; i < BLOCK_BYTES; i++)
-                        found |= may_change(text.data[at + i], text.data[at + i + 1]);
+                        found |= byte_may_need_normalizing(text.data[at + i], text.data[at + i + 1]);
                 if (found)
                         break;
         }
-        while (at < text.len && !may_change(text.data[at], at + 1 < text.len ? text.data[at + 1] : '\0'))
+        while (at < text.len && !byte_may_need_normalizing(text.data[at], at + 1 < text.len ? text.data[at + 1] : '\0'))
                 at++;
         return at;
 }
@@ -71,7 +71,7 @@ static bool needs_nfkc(uint32_t code)
         return uc_combining_class(code) > 0 || (code >= 0x1160 && code <= 0x11ff); /* Hangul vowels and finals */
 }
 
-static Text nfkc(Arena *arena, Text text)
+static Text nfkc_normalize(Arena *arena, Text text)
 {
         size_t len = text.len * NFKC_GROWTH;
         uint8_t *room = arena_alloc(arena, len);
@@ -87,13 +87,13 @@ static bool ends_in_space(const Buffer *b)
 
 Text typography_normalize(Arena *arena, Text text)
 {
-        size_t run = unchanged_bytes(text);
+        size_t run = unchanged_prefix_length(text);
         if (run == text.len)
                 return text;
         Buffer b = buffer_in(arena);
         bool is_composed = true;
         (void)buffer_room(&b, text.len + 1);
-        for (Text rest = text; rest.len > 0; run = unchanged_bytes(rest)) {
+        for (Text rest = text; rest.len > 0; run = unchanged_prefix_length(rest)) {
                 if (run > 0) {
                         const size_t skipped = rest.data[0] == ' ' && ends_in_space(&b);
                         buffer_put(&b, (Text){ rest.data + skipped, run - skipped });
@@ -110,7 +110,7 @@ Text typography_normalize(Arena *arena, Text text)
                 }
         }
         const Text mapped = buffer_text(&b);
-        return !is_composed ? nfkc(arena, mapped) : text_equal(mapped, text) ? text : mapped;
+        return !is_composed ? nfkc_normalize(arena, mapped) : text_equal(mapped, text) ? text : mapped;
 }
 
 Text typography_normalize_pattern(Arena *arena, Text pattern)

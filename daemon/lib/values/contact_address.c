@@ -83,7 +83,7 @@ static const NumberingPlan PLANS[] = {
         { "39 378", "", 9, 10 },
 };
 
-static const NumberingPlan *plan_of(Text code)
+static const NumberingPlan *numbering_plan_find(Text code)
 {
         static const NumberingPlan USUAL = { .trunk = "0" };
         for (size_t i = 0; i < COUNT_OF(PLANS); i++)
@@ -94,7 +94,7 @@ static const NumberingPlan *plan_of(Text code)
 }
 
 /* Returns the calling code at the start of the digits. This is unambiguous, because no code is a prefix of another. */
-static Text code_of(Text digits)
+static Text leading_calling_code(Text digits)
 {
         static const char SHORT[] = "1 7 20 27 30 31 32 33 34 36 39 40 41 43 44 45 46 47 48 49 51 52 53 54 55 56 57 58 "
                                     "60 61 62 63 64 65 66 81 82 84 86 90 91 92 93 94 95 98";
@@ -113,16 +113,16 @@ static bool prefix_remove(Text *digits, const char *prefix)
         return true;
 }
 
-static bool plan_fits(const NumberingPlan *plan, Text national)
+static bool plan_allows_length(const NumberingPlan *plan, Text national)
 {
         return national.len >= plan->digits_min && national.len <= plan->digits_max;
 }
 
-static Text number_make(Text code, Text national, Arena *arena)
+static Text e164_number_make(Text code, Text national, Arena *arena)
 {
         const size_t digits = code.len + national.len;
         if (digits < DIGITS_MIN || digits > DIGITS_MAX || code.data[0] == '0' ||
-            (national.data[0] == '0' && plan_of(code)->trunk[0]) ||
+            (national.data[0] == '0' && numbering_plan_find(code)->trunk[0]) ||
             (text_is(code, "1") && (national.len != 10 || national.data[0] == '1')))
                 return TEXT_NONE;
         return arena_join(arena, TEXT("+"), code, national);
@@ -130,32 +130,33 @@ static Text number_make(Text code, Text national, Arena *arena)
 
 /* Normalises digits that start with a calling code. Drops the trunk prefix that people leave in, as in "+44 (0)20
  * ...". */
-static Text international_read(Text digits, Arena *arena)
+static Text international_number_normalise(Text digits, Arena *arena)
 {
-        const Text code = code_of(digits);
-        const NumberingPlan *plan = plan_of(code);
+        const Text code = leading_calling_code(digits);
+        const NumberingPlan *plan = numbering_plan_find(code);
         Text national = text_from_offset(digits, code.len);
         if (plan->trunk[0] == '0')
                 (void)prefix_remove(&national, plan->trunk);
-        return number_make(code, national, arena);
+        return e164_number_make(code, national, arena);
 }
 
 /* Normalises a number without an international prefix. A spreadsheet may have dropped a leading zero or "+". Returns
  * TEXT_NONE if the length does not show which, or whether the number is foreign: a guess would reach a stranger. */
-static Text national_read(Text digits, Text code, Arena *arena)
+static Text national_number_normalise(Text digits, Text code, Arena *arena)
 {
-        const NumberingPlan *plan = plan_of(code);
+        const NumberingPlan *plan = numbering_plan_find(code);
         Text national = digits;
         const bool has_trunk = prefix_remove(&national, plan->trunk);
-        if (has_trunk && (plan->digits_max > 0 ? plan_fits(plan, national) : national.len >= NATIONAL_DIGITS_MIN))
-                return number_make(code, national, arena);
-        if (plan_fits(plan, digits))
-                return number_make(code, digits, arena);
+        if (has_trunk &&
+            (plan->digits_max > 0 ? plan_allows_length(plan, national) : national.len >= NATIONAL_DIGITS_MIN))
+                return e164_number_make(code, national, arena);
+        if (plan_allows_length(plan, digits))
+                return e164_number_make(code, digits, arena);
         if (!text_starts(digits, code))
                 return TEXT_NONE;
         national = text_from_offset(digits, code.len);
-        return (plan->digits_max > 0 ? plan_fits(plan, national) : national.len >= UNMISTAKABLE_DIGITS)
-                       ? international_read(digits, arena)
+        return (plan->digits_max > 0 ? plan_allows_length(plan, national) : national.len >= UNMISTAKABLE_DIGITS)
+                       ? international_number_normalise(digits, arena)
                        : TEXT_NONE;
 }
 
@@ -173,11 +174,11 @@ Text phone_normalise(Text typed, Text calling_code, Arena *arena)
         (void)prefix_remove(&calling_code, "+");
         if (prefix_remove(&digits, "+")) {
                 (void)prefix_remove(&digits, "00");
-                return international_read(digits, arena);
+                return international_number_normalise(digits, arena);
         }
-        if (prefix_remove(&digits, plan_of(calling_code)->exit) || prefix_remove(&digits, "00"))
-                return international_read(digits, arena);
-        return calling_code.len > 0 ? national_read(digits, calling_code, arena) : TEXT_NONE;
+        if (prefix_remove(&digits, numbering_plan_find(calling_code)->exit) || prefix_remove(&digits, "00"))
+                return international_number_normalise(digits, arena);
+        return calling_code.len > 0 ? national_number_normalise(digits, calling_code, arena) : TEXT_NONE;
 }
 
 bool calling_code_is_valid(Text text)
@@ -186,15 +187,15 @@ bool calling_code_is_valid(Text text)
                 return false;
         char padded[] = "000";
         memcpy(padded, text.data, text.len);
-        return strspn(padded, "0123456789") == 3 && text_equal(code_of(text_from(padded)), text);
+        return strspn(padded, "0123456789") == 3 && text_equal(leading_calling_code(text_from(padded)), text);
 }
 
 size_t phone_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX])
 {
         (void)prefix_remove(&number, "+");
         (void)prefix_remove(&calling_code, "+");
-        const Text code = code_of(number), national = text_from_offset(number, code.len);
-        const NumberingPlan *plan = plan_of(code), *home = plan_of(calling_code);
+        const Text code = leading_calling_code(number), national = text_from_offset(number, code.len);
+        const NumberingPlan *plan = numbering_plan_find(code), *home = numbering_plan_find(calling_code);
         size_t count = 0;
         if (plan->trunk[0] == '0')
                 ret[count++] = arena_join(arena, TEXT("+"), code, text_from(plan->trunk), national);

@@ -33,7 +33,7 @@ static const struct {
         { "pst", -8 },
 };
 
-static size_t digit_count(Text text)
+static size_t leading_digit_count(Text text)
 {
         size_t count = 0;
         while (count < text.len && char_is_digit(text.data[count]))
@@ -41,7 +41,7 @@ static size_t digit_count(Text text)
         return count;
 }
 
-static bool minutes_take(Text *rest, TimeOfDay *t)
+static bool minutes_and_seconds_take(Text *rest, TimeOfDay *t)
 {
         int digit;
         if (!text_scan(rest, ":2", &t->minute) && !text_scan(rest, ".2", &t->minute) &&
@@ -57,7 +57,7 @@ static bool minutes_take(Text *rest, TimeOfDay *t)
         return true;
 }
 
-static void suffix_take(Text *rest, TimeOfDay *t)
+static void time_suffix_take(Text *rest, TimeOfDay *t)
 {
         static const char MORNING[] = "am|a.m|a.m.|a. m|a. m.|vorm.|ص", AFTERNOON[] = "pm|p.m|p.m.|p. m|p. m.|nachm.|م";
         Text after = text_from_offset(*rest, text_blank_bytes(*rest, 0)), word = spelling_word(after);
@@ -79,15 +79,15 @@ bool time_of_day_take(Text *rest, TimeOfDay *ret)
 {
         TimeOfDay t = { 0 };
         Text left = *rest;
-        size_t digits = digit_count(left);
+        size_t digits = leading_digit_count(left);
         if (digits == 4 || digits == 6)
                 (void)text_scan(&left, digits == 4 ? "22" : "222", &t.hour, &t.minute, &t.second);
         else if (digits <= 2 && text_scan(&left, digits == 2 ? "2" : "1", &t.hour))
-                t.is_bare = !minutes_take(&left, &t);
+                t.is_bare = !minutes_and_seconds_take(&left, &t);
         else
                 return false;
-        suffix_take(&left, &t);
-        if (digit_count(left) > 0 || text_starts(left, TEXT(":")))
+        time_suffix_take(&left, &t);
+        if (leading_digit_count(left) > 0 || text_starts(left, TEXT(":")))
                 return false;
         *rest = left;
         *ret = t;
@@ -96,7 +96,7 @@ bool time_of_day_take(Text *rest, TimeOfDay *ret)
 
 /* Consumes an optional UTC offset such as "Z", " UTC", "+01:00", " GMT+0100 (CET)" or "+01:00[Europe/Berlin]".
  * Returns false if the offset is invalid. */
-static bool offset_take(Text *rest, DateParts *p)
+static bool utc_offset_take(Text *rest, DateParts *p)
 {
         TimeOfDay offset;
         *rest = text_trim(*rest);
@@ -121,15 +121,15 @@ static bool offset_take(Text *rest, DateParts *p)
         return true;
 }
 
-static bool number_take(Text *rest, DateParts *p)
+static bool date_number_or_time_take(Text *rest, DateParts *p)
 {
-        size_t digits = digit_count(*rest);
+        size_t digits = leading_digit_count(*rest);
         bool has_date = p->count + (p->month > 0) >= 3;
         if (has_date || text_starts(text_from_offset(*rest, digits), TEXT(":"))) {
                 if (p->has_time || !time_of_day_take(rest, &p->time) || p->time.is_bare)
                         return false;
                 p->has_time = true;
-                return offset_take(rest, p);
+                return utc_offset_take(rest, p);
         }
         if (p->count == 0 && (digits == 8 || digits == 14)) {
                 p->count = 3;
@@ -144,7 +144,7 @@ static bool number_take(Text *rest, DateParts *p)
         return true;
 }
 
-static bool word_take(Text *rest, DateParts *p)
+static bool date_word_take(Text *rest, DateParts *p)
 {
         Text word = spelling_word(*rest);
         *rest = text_from_offset(*rest, word.len);
@@ -163,7 +163,7 @@ static bool parts_read(Text rest, DateParts *p)
         while (rest.len > 0) {
                 if (strchr(" ,./-", rest.data[0]))
                         rest = text_from_offset(rest, 1);
-                else if (!(char_is_digit(rest.data[0]) ? number_take(&rest, p) : word_take(&rest, p)))
+                else if (!(char_is_digit(rest.data[0]) ? date_number_or_time_take(&rest, p) : date_word_take(&rest, p)))
                         return false;
         }
         return p->count + (p->month > 0) == 3 && p->time.hour < 24 && p->time.minute < 60 && p->time.second <= 60;
@@ -200,14 +200,14 @@ static bool parts_resolve(const DateParts *p, DateOrder order, DateTime *ret)
 }
 
 /* Parses a spreadsheet's serial date, which counts days from the end of 1899. */
-static bool serial_read(Text text, DateTime *ret)
+static bool spreadsheet_date_parse(Text text, DateTime *ret)
 {
         enum {
                 SERIAL_1970 = 25569,
                 SERIAL_2100 = 73051
         };
         double days;
-        if (digit_count(text) != 5 || !text_number(text, &days) || days < SERIAL_1970 || days > SERIAL_2100)
+        if (leading_digit_count(text) != 5 || !text_number(text, &days) || days < SERIAL_1970 || days > SERIAL_2100)
                 return false;
         *ret = (DateTime){ .civil = civil_from_us(llround((days - SERIAL_1970) * 86400) * SPAN_SECOND.us),
                            .has_time = text.len > 5 };
@@ -219,7 +219,7 @@ bool datetime_parse(Text text, DateOrder order, DateTime *ret)
         char buffer[PLAIN_BYTES];
         Text plain = spelling_plain(text, buffer);
         DateParts parts = { 0 };
-        return serial_read(plain, ret) || (parts_read(plain, &parts) && parts_resolve(&parts, order, ret));
+        return spreadsheet_date_parse(plain, ret) || (parts_read(plain, &parts) && parts_resolve(&parts, order, ret));
 }
 
 bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret)

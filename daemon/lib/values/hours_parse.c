@@ -10,7 +10,7 @@ typedef struct HoursReader {
         const char *fault_at, *fault;
 } HoursReader;
 
-static bool read_fault(HoursReader *r, const char *at, const char *message)
+static bool fault_set(HoursReader *r, const char *at, const char *message)
 {
         r->fault_at = at;
         r->fault = message;
@@ -51,9 +51,9 @@ static bool read_day(HoursReader *r, int *ret)
         *ret = weekday_parse(word, r->language);
         r->rest = text_from_offset(r->rest, word.len);
         (void)text_scan(&r->rest, ".");
-        return *ret >= 0 || read_fault(r, word.data,
-                                       word.len > 0 ? "unknown day; days are Mo Tu We Th Fr Sa Su"
-                                                    : "expected a day, as in Mo or Mo-Fr");
+        return *ret >= 0 || fault_set(r, word.data,
+                                      word.len > 0 ? "unknown day; days are Mo Tu We Th Fr Sa Su"
+                                                   : "expected a day, as in Mo or Mo-Fr");
 }
 
 /* Parses a day or a range of days, and sets their bits in *days. Bit 0 is Monday. */
@@ -78,16 +78,16 @@ static bool read_time(HoursReader *r, bool is_end, TimeOfDay *ret)
 {
         const char *start = r->rest.data;
         if (!time_of_day_take(&r->rest, ret))
-                return read_fault(r, start, "expected a time such as 08:00");
+                return fault_set(r, start, "expected a time such as 08:00");
         if (ret->hour == 24 && !is_end)
-                return read_fault(r, start, "24:00 can only end a day; a day starts at 00:00");
+                return fault_set(r, start, "24:00 can only end a day; a day starts at 00:00");
         if (ret->minute > 59 || ret->hour * 60 + ret->minute > 1440)
-                return read_fault(r, start, "there is no such time of day; times are 00:00 to 24:00");
+                return fault_set(r, start, "there is no such time of day; times are 00:00 to 24:00");
         return true;
 }
 
 /* "1-5pm" starts at 13:00, "9-5" ends at 17:00, and "12am" ends the day. A leading zero means the 24-hour clock. */
-static DaySpan span_between(TimeOfDay from, TimeOfDay until, bool has_leading_zero)
+static DaySpan span_from_times(TimeOfDay from, TimeOfDay until, bool has_leading_zero)
 {
         if (until.has_meridiem && until.hour == 0 && until.minute == 0)
                 until.hour = 24;
@@ -106,28 +106,28 @@ static bool read_span(HoursReader *r, DaySpan *ret)
         if (!read_time(r, false, &from))
                 return false;
         if (!take_token(r, RANGE))
-                return read_fault(r, r->rest.data, "expected '-' and the time at which it ends, as in 08:00-12:00");
+                return fault_set(r, r->rest.data, "expected '-' and the time at which it ends, as in 08:00-12:00");
         bool has_leading_zero = start[0] == '0' || text_starts(r->rest, TEXT("0"));
         if (!read_time(r, true, &until))
                 return false;
         if (r->rest.len > 0 && !strchr(",;/", r->rest.data[0]) && text_blank_bytes(r->rest, 0) == 0)
-                return read_fault(r, r->rest.data, "expected a space or a comma after the time");
+                return fault_set(r, r->rest.data, "expected a space or a comma after the time");
         if (!has_leading_zero && !from.has_meridiem && !until.has_meridiem && from.hour < 5 && until.hour < 10)
-                return read_fault(r, start, "morning or afternoon? Write 01:00-05:00 or 13:00-17:00");
-        *ret = span_between(from, until, has_leading_zero);
+                return fault_set(r, start, "morning or afternoon? Write 01:00-05:00 or 13:00-17:00");
+        *ret = span_from_times(from, until, has_leading_zero);
         /* Only a span from 15:00 or later to 12:00 or earlier runs overnight. Someone who writes 09:00-05:00 means
          * five in the afternoon, and gets an error. */
         if (ret->from_minute >= 15 * 60 && ret->until_minute <= 12 * 60)
                 ret->until_minute += 1440;
         if (ret->until_minute <= ret->from_minute)
-                return read_fault(r, start,
-                                  "the end is not after the start; a night begins from 15:00 on and ends by 12:00, as "
-                                  "in 22:00-06:00");
+                return fault_set(r, start,
+                                 "the end is not after the start; a night begins from 15:00 on and ends by 12:00, as "
+                                 "in 22:00-06:00");
         return true;
 }
 
 /* Inserts the span into the day's sorted list. Returns NULL, or an error message. */
-static const char *day_put(Hours *hours, int day, DaySpan span)
+static const char *day_insert_span(Hours *hours, int day, DaySpan span)
 {
         _Static_assert(HOURS_SPANS_MAX == 6, "the message says how many");
         DaySpan *spans = hours->spans[day];
@@ -149,7 +149,7 @@ static const char *day_put(Hours *hours, int day, DaySpan span)
         return NULL;
 }
 
-static unsigned open_days(const Hours *hours)
+static unsigned open_days_mask(const Hours *hours)
 {
         unsigned days = 0;
         for (int day = 0; day < 7; day++)
@@ -165,9 +165,9 @@ static bool read_spans(HoursReader *r, unsigned days, Hours *hours)
                 if (!read_span(r, &span))
                         return false;
                 for (int day = 0; day < 7; day++) {
-                        const char *fault = days >> day & 1 ? day_put(hours, day, span) : NULL;
+                        const char *fault = days >> day & 1 ? day_insert_span(hours, day, span) : NULL;
                         if (fault)
-                                return read_fault(r, start, fault);
+                                return fault_set(r, start, fault);
                 }
                 (void)take_token(r, LIST);
                 skip_spaces(r);
@@ -176,7 +176,7 @@ static bool read_spans(HoursReader *r, unsigned days, Hours *hours)
 }
 
 /* Parses one list of days and its time spans, and the separator after them. */
-static bool read_part(HoursReader *r, Hours *hours)
+static bool read_days_and_spans(HoursReader *r, Hours *hours)
 {
         unsigned days = 0;
         do {
@@ -185,8 +185,8 @@ static bool read_part(HoursReader *r, Hours *hours)
                 (void)(take_token(r, LIST) || take_token(r, ":"));
                 if (take_token(r, "off|closed")) {
                         (void)take_token(r, LIST);
-                        return (days & open_days(hours)) == 0 ||
-                               read_fault(r, r->rest.data, "a day is both open and closed");
+                        return (days & open_days_mask(hours)) == 0 ||
+                               fault_set(r, r->rest.data, "a day is both open and closed");
                 }
                 skip_spaces(r);
         } while (spelling_word(r->rest).len > 0);
@@ -195,7 +195,7 @@ static bool read_part(HoursReader *r, Hours *hours)
 
 /* Parses the form "9-17 Mon-Fri". It must be the whole text: with more parts it is unclear which days the times
  * belong to. */
-static bool read_times_first(HoursReader r, Hours *hours)
+static bool read_spans_then_days(HoursReader r, Hours *hours)
 {
         HoursReader times = r;
         unsigned days = 0;
@@ -213,12 +213,12 @@ static bool read_times_first(HoursReader r, Hours *hours)
 static bool read_week(HoursReader *r, Hours *hours)
 {
         skip_spaces(r);
-        if (at_digit(r) && read_times_first(*r, hours))
+        if (at_digit(r) && read_spans_then_days(*r, hours))
                 return true;
         while (r->rest.len > 0)
-                if (!read_part(r, hours))
+                if (!read_days_and_spans(r, hours))
                         return false;
-        return open_days(hours) != 0 || read_fault(r, r->rest.data, "expected a time such as 08:00");
+        return open_days_mask(hours) != 0 || fault_set(r, r->rest.data, "expected a time such as 08:00");
 }
 
 /* Tries English day names first. Otherwise all languages that can parse the text must give the same hours, because
@@ -234,8 +234,8 @@ static bool read_any_language(HoursReader *r, Hours *ret)
                 if (!read_week(&(HoursReader){ text, language }, &hours))
                         continue;
                 if (is_read && memcmp(hours.spans, ret->spans, sizeof(hours.spans)) != 0)
-                        return read_fault(r, text.data,
-                                          "the day names differ between languages; use Mo Tu We Th Fr Sa Su");
+                        return fault_set(r, text.data,
+                                         "the day names differ between languages; use Mo Tu We Th Fr Sa Su");
                 *ret = hours;
                 is_read = true;
         }

@@ -51,7 +51,7 @@ static bool is_whole_number(Text text)
 }
 
 /* Converts the digits to a number. `point` is the offset of the decimal separator; all other separators are skipped. */
-static bool digits_value(Text text, size_t point, double *ret)
+static bool digits_to_double(Text text, size_t point, double *ret)
 {
         char plain[PLAIN_BYTES + 1] = "0";
         size_t len = 1;
@@ -62,14 +62,14 @@ static bool digits_value(Text text, size_t point, double *ret)
 }
 
 /* Parses digits and separators in both interpretations of Number. The text must end with a digit. */
-static bool digits_read(Text text, Number *ret)
+static bool digits_parse_both_ways(Text text, Number *ret)
 {
         size_t point = text.len - 1;
         while (point > 0 && char_is_digit(text.data[point]))
                 point--;
-        bool is_grouped = is_whole_number(text) && digits_value(text, SIZE_MAX, &ret->grouped);
+        bool is_grouped = is_whole_number(text) && digits_to_double(text, SIZE_MAX, &ret->grouped);
         bool is_decimal = strchr(".,", text.data[point]) && !memchr(text.data, text.data[point], point) &&
-                          is_whole_number((Text){ text.data, point }) && digits_value(text, point, &ret->decimal);
+                          is_whole_number((Text){ text.data, point }) && digits_to_double(text, point, &ret->decimal);
         if (!is_decimal)
                 ret->decimal = ret->grouped;
         if (!is_grouped)
@@ -96,7 +96,7 @@ bool number_parse(Text text, Number *ret)
         Text suffix = text_from_offset(plain, end);
         affixes.has_currency = text_scan(&suffix, ",-") || text_scan(&suffix, ".-");
         if (!affix_read((Text){ plain.data, first }, &affixes) || !affix_read(suffix, &affixes) ||
-            !digits_read((Text){ plain.data + first, end - first }, &n))
+            !digits_parse_both_ways((Text){ plain.data + first, end - first }, &n))
                 return false;
         double sign = affixes.is_negative ? -1 : 1;
         *ret = (Number){ sign * (affixes.has_currency ? n.grouped : n.decimal), sign * n.grouped };
@@ -132,14 +132,14 @@ static bool number_take(Text *rest, double *ret)
         size_t point = strspn(rest->data, DIGITS), len = point;
         if (len < rest->len && strchr(".,", rest->data[len]) && char_is_digit(rest->data[len + 1]))
                 len += 1 + strspn(rest->data + len + 1, DIGITS);
-        bool is_read = point > 0 && digits_value((Text){ rest->data, len }, point, ret);
+        bool is_read = point > 0 && digits_to_double((Text){ rest->data, len }, point, ret);
         *rest = text_from_offset(*rest, len);
         return is_read;
 }
 
 /* Skips a suffix such as "/10", " out of 10" or "%". Returns false if it contradicts scale_max, or if any other
  * number follows. */
-static bool scale_take(Text *rest, double scale_max)
+static bool scale_suffix_skip(Text *rest, double scale_max)
 {
         double end;
         Text between = { rest->data, strcspn(rest->data, DIGITS) };
@@ -154,7 +154,7 @@ static bool scale_take(Text *rest, double scale_max)
 
 /* Returns true if the text after a number is empty or a score's label, as in "0 - Not at all likely" and "0 Not at
  * all likely", but not in "10 days late". */
-static bool is_label_after(Text after)
+static bool suffix_is_score_label(Text after)
 {
         Text label = text_trim(after), rest = label;
         if (label.len == 0 || strchr("-:=.()[]|", label.data[0]) || after.data[0] == '\n' ||
@@ -182,7 +182,7 @@ bool score_parse(Text text, double scale_max, double *ret)
         while (text_ends(before, TEXT(" ")))
                 before.len--;
         if ((before.len > 0 && !strchr("-:=([|\n", before.data[before.len - 1])) || strpbrk(plain.data, "<>") ||
-            !number_take(&rest, &score) || !scale_take(&rest, scale_max) || !is_label_after(rest))
+            !number_take(&rest, &score) || !scale_suffix_skip(&rest, scale_max) || !suffix_is_score_label(rest))
                 return false;
         *ret = is_negative ? -score : score;
         return true;

@@ -17,7 +17,7 @@ typedef struct PersonName {
 static const char *const TITLES[] = { " mr herr monsieur sr senor senhor ",
                                       " mrs ms miss frau madame mme sra senora senhora ", " dr dra prof " };
 
-static void word_add(PersonName *name, Text word, Arena *arena)
+static void word_or_title_add(PersonName *name, Text word, Arena *arena)
 {
         const Text padded = arena_join(arena, TEXT(" "), word, TEXT(" "));
         for (size_t i = 0; i < COUNT_OF(TITLES); i++)
@@ -40,7 +40,7 @@ static PersonName name_parse(Text typed, Arena *arena)
                         buffer_put_char(&b, strchr(".,-()\"", text.data[i]) ? ' ' : text.data[i]);
         }
         for (Text rest = buffer_text(&b), word; text_split(&rest, ' ', &word);)
-                word_add(&name, word, arena);
+                word_or_title_add(&name, word, arena);
         return name;
 }
 

@@ -34,7 +34,7 @@ static bool has_digit(Text text)
 
 /* Matches "{{id}}", "${e://Field/id}", "%%id%%", "*|ID|*" and "[id]", but not a GUID in braces or an address in
  * angle brackets, which are real values. */
-static bool is_variable(Text text)
+static bool looks_like_variable(Text text)
 {
         if (text.len < 3 || !memchr("{[<%*$", text.data[0], 6))
                 return false;
@@ -88,12 +88,12 @@ bool placeholder_is_value(Text text)
         /* Every response ID passes here, so the usual ones leave early. */
         if (text.len == 0 || text.len > PLACEHOLDER_BYTES_MAX || char_is_digit(text.data[text.len - 1]))
                 return false;
-        return is_variable(text) || placeholder_is_explicit(text);
+        return looks_like_variable(text) || placeholder_is_explicit(text);
 }
 
 /* Returns the text in lower case, without ASCII punctuation and leading zeros. Returns TEXT_NONE if it contains a
  * digit from 1 to 9, as most real IDs do. */
-static Text letters_of(Text text, char buffer[static PLACEHOLDER_BYTES_MAX])
+static Text identity_normalize(Text text, char buffer[static PLACEHOLDER_BYTES_MAX])
 {
         size_t len = 0;
         for (size_t i = 0; i < text.len; i++) {
@@ -106,7 +106,7 @@ static Text letters_of(Text text, char buffer[static PLACEHOLDER_BYTES_MAX])
         return (Text){ buffer, len };
 }
 
-static bool is_mask(Text letters)
+static bool is_masked_with_x(Text letters)
 {
         for (size_t i = 0; i < letters.len; i++)
                 if (letters.data[i] != 'x')
@@ -120,11 +120,11 @@ bool placeholder_is_identity(Text text)
         Text mailbox;
         if (text.len > PLACEHOLDER_BYTES_MAX)
                 return false;
-        if (is_variable(text) || text_is(text, "-1"))
+        if (looks_like_variable(text) || text_is(text, "-1"))
                 return true;
         if (customer_is_address(text) && text_split(&text, '@', &mailbox))
-                return text_is_one_of(letters_of(mailbox, buffer), MAILBOXES);
-        const Text letters = letters_of(text, buffer);
-        return letters.data &&
-               (letters.len == 0 || is_mask(letters) || text_is_one_of(letters, IDENTITIES) || text_means_null(text));
+                return text_is_one_of(identity_normalize(mailbox, buffer), MAILBOXES);
+        const Text letters = identity_normalize(text, buffer);
+        return letters.data && (letters.len == 0 || is_masked_with_x(letters) || text_is_one_of(letters, IDENTITIES) ||
+                                text_means_null(text));
 }

@@ -83,7 +83,7 @@ static uint32_t base_letter(uint32_t code)
         return uc_tolower(uc_canonical_decomposition(code, parts) > 0 ? parts[0] : code);
 }
 
-static bool spells(Text text, Text word, bool may_abbreviate)
+static bool word_matches(Text text, Text word, bool may_abbreviate)
 {
         while (text.len > 0) {
                 uint32_t code = text_next(&text).code;
@@ -93,25 +93,25 @@ static bool spells(Text text, Text word, bool may_abbreviate)
         return may_abbreviate || word.len == 0;
 }
 
-static bool spells_one_of(Text text, const char *words, bool may_abbreviate)
+static bool word_matches_any(Text text, const char *words, bool may_abbreviate)
 {
         for (Text rest = text_from(words), word; text_split(&rest, '|', &word);)
-                if (spells(text, word, may_abbreviate))
+                if (word_matches(text, word, may_abbreviate))
                         return true;
         return false;
 }
 
 bool spelling_is_one_of(Text text, const char *words)
 {
-        return spells_one_of(text, words, false);
+        return word_matches_any(text, words, false);
 }
 
 /* Returns the index of the only name that starts with the word, or -1 if none or several do. */
-static int unique_abbreviation(Text word, const char *const *names, int count)
+static int abbreviation_find(Text word, const char *const *names, int count)
 {
         int found = -1;
         for (int i = 0; i < count; i++) {
-                if (!spells_one_of(word, names[i], true))
+                if (!word_matches_any(word, names[i], true))
                         continue;
                 if (found >= 0)
                         return -1;
@@ -122,14 +122,14 @@ static int unique_abbreviation(Text word, const char *const *names, int count)
 
 int month_parse(Text word)
 {
-        int index = word.len < 3 ? -1 : unique_abbreviation(word, MONTHS, 12);
+        int index = word.len < 3 ? -1 : abbreviation_find(word, MONTHS, 12);
         return index < 0 ? -1 : index + 1;
 }
 
 int weekday_parse(Text word, int language)
 {
         must(language >= 0 && language < SPELLING_LANGUAGES);
-        return unique_abbreviation(word, WEEKDAYS[language], 7);
+        return abbreviation_find(word, WEEKDAYS[language], 7);
 }
 
 bool flag_parse(Text text, bool *ret)
