@@ -33,7 +33,11 @@ Text localize_percent(double percent, const Notation *notation, Arena *arena)
 Text localize_tenths(double value, bool with_sign, const Language *language, Arena *arena)
 {
         const double tenths = round(fabs(value) * 10);
-        const char *sign = tenths < 1 ? "" : value < 0 ? "-" : with_sign ? "+" : "";
+        const char *sign = with_sign ? "+" : "";
+        if (tenths < 1)
+                sign = "";
+        else if (value < 0)
+                sign = "-";
         return phrase_with(arena, language, PHRASE("%whole%.%tenths%"),
                            { "whole", arena_textf(arena, "%s%.0f", sign, floor(tenths / 10)) },
                            { "tenths", arena_textf(arena, "%.0f", fmod(tenths, 10)) });
@@ -109,8 +113,11 @@ Text localize_date(Text iso, bool with_year, const Language *language, Arena *ar
 {
         Text rest = iso, year, digits;
         int64_t month, day;
-        if (!text_split(&rest, '-', &year) || year.len != 4 || !text_split(&rest, '-', &digits) ||
-            !text_integer(digits, &month) || month < 1 || month > 12)
+        if (!text_split(&rest, '-', &year) || year.len != 4)
+                return iso;
+        if (!text_split(&rest, '-', &digits) || !text_integer(digits, &month))
+                return iso;
+        if (month < 1 || month > 12)
                 return iso;
         if (rest.len == 0)
                 return arena_join(arena, text_from(localize_month(language, (int)month)), TEXT(" "), year);

@@ -110,7 +110,9 @@ Text typography_normalize(Arena *arena, Text text)
                 }
         }
         const Text mapped = buffer_text(&b);
-        return !is_composed ? nfkc_normalize(arena, mapped) : text_equal(mapped, text) ? text : mapped;
+        if (!is_composed)
+                return nfkc_normalize(arena, mapped);
+        return text_equal(mapped, text) ? text : mapped;
 }
 
 Text typography_normalize_pattern(Arena *arena, Text pattern)

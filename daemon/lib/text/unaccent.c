@@ -6,6 +6,14 @@
 #include "base/buffer.h"
 #include "text/fold.h"
 
+enum {
+        ARABIC_TEH_MARBUTA = 0x629,
+        ARABIC_TATWEEL = 0x640,
+        ARABIC_HEH = 0x647,
+        ARABIC_ALEF_MAKSURA = 0x649,
+        ARABIC_YEH = 0x64a,
+};
+
 Text text_unaccent(Text text, Arena *arena)
 {
         Text folded = text_fold(arena, text);
@@ -19,8 +27,13 @@ Text text_unaccent(Text text, Arena *arena)
         Buffer b = buffer_in(arena);
         while (rest.len > 0) {
                 uint32_t code = text_next(&rest).code;
-                if (uc_combining_class(code) == 0 && code != 0x640)
-                        buffer_put_character(&b, code == 0x649 ? 0x64a : code == 0x629 ? 0x647 : code);
+                if (uc_combining_class(code) != 0 || code == ARABIC_TATWEEL)
+                        continue;
+                if (code == ARABIC_ALEF_MAKSURA)
+                        code = ARABIC_YEH;
+                else if (code == ARABIC_TEH_MARBUTA)
+                        code = ARABIC_HEH;
+                buffer_put_character(&b, code);
         }
         return buffer_text(&b);
 }

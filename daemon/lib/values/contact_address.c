@@ -121,9 +121,12 @@ static bool plan_allows_length(const NumberingPlan *plan, Text national)
 static Text e164_number_make(Text code, Text national, Arena *arena)
 {
         const size_t digits = code.len + national.len;
-        if (digits < DIGITS_MIN || digits > DIGITS_MAX || code.data[0] == '0' ||
-            (national.data[0] == '0' && numbering_plan_find(code)->trunk[0]) ||
-            (text_is(code, "1") && (national.len != 10 || national.data[0] == '1')))
+        if (digits < DIGITS_MIN || digits > DIGITS_MAX || code.data[0] == '0')
+                return TEXT_NONE;
+        if (national.data[0] == '0' && numbering_plan_find(code)->trunk[0])
+                return TEXT_NONE;
+        const bool is_north_american = text_is(code, "1");
+        if (is_north_american && (national.len != 10 || national.data[0] == '1'))
                 return TEXT_NONE;
         return arena_join(arena, TEXT("+"), code, national);
 }

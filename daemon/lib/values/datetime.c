@@ -174,11 +174,14 @@ static bool parts_resolve(const DateParts *p, DateOrder order, DateTime *ret)
 {
         const size_t year_at = p->digits[0] == 4 ? 0 : p->count - 1;
         const int *n = year_at == 0 ? p->numbers + 1 : p->numbers;
-        const bool is_open = p->month == 0 && year_at > 0 && !p->is_dotted;
+        const bool needs_order = p->month == 0 && year_at > 0 && !p->is_dotted;
         const bool is_known = order == DATE_ORDER_DAY_FIRST || order == DATE_ORDER_MONTH_FIRST;
-        if (is_open && !is_known && n[0] != n[1] && n[0] <= 12 && n[1] <= 12)
+        const bool fits_both_orders = n[0] != n[1] && n[0] <= 12 && n[1] <= 12;
+        if (needs_order && !is_known && fits_both_orders)
                 return false;
-        bool is_month_first = !is_open ? year_at == 0 : is_known ? order == DATE_ORDER_MONTH_FIRST : n[1] > 12;
+        bool is_month_first = year_at == 0;
+        if (needs_order)
+                is_month_first = is_known ? order == DATE_ORDER_MONTH_FIRST : n[1] > 12;
         int month = p->month > 0 ? p->month : n[!is_month_first], day = p->month > 0 ? n[0] : n[is_month_first];
         int year = p->numbers[year_at];
         if (p->digits[year_at] == 2)

@@ -89,12 +89,15 @@ static bool read_time(HoursReader *r, bool is_end, TimeOfDay *ret)
 /* "1-5pm" starts at 13:00, "9-5" ends at 17:00, and "12am" ends the day. A leading zero means the 24-hour clock. */
 static DaySpan span_from_times(TimeOfDay from, TimeOfDay until, bool has_leading_zero)
 {
-        if (until.has_meridiem && until.hour == 0 && until.minute == 0)
+        const bool ends_at_midnight = until.has_meridiem && until.hour == 0 && until.minute == 0;
+        const bool only_end_has_meridiem = until.has_meridiem && !from.has_meridiem;
+        const bool starts_in_afternoon = only_end_has_meridiem && from.hour < 6 && from.hour + 12 < until.hour;
+        const bool ends_in_afternoon = !until.has_meridiem && until.hour < from.hour && from.hour <= 12;
+        if (ends_at_midnight)
                 until.hour = 24;
-        else if (!has_leading_zero && until.has_meridiem && !from.has_meridiem && from.hour < 6 &&
-                 from.hour + 12 < until.hour)
+        else if (!has_leading_zero && starts_in_afternoon)
                 from.hour += 12;
-        else if (!has_leading_zero && !until.has_meridiem && until.hour < from.hour && from.hour <= 12)
+        else if (!has_leading_zero && ends_in_afternoon)
                 until.hour += 12;
         return (DaySpan){ (int16_t)(from.hour * 60 + from.minute), (int16_t)(until.hour * 60 + until.minute) };
 }
@@ -112,7 +115,8 @@ static bool read_span(HoursReader *r, DaySpan *ret)
                 return false;
         if (r->rest.len > 0 && !strchr(",;/", r->rest.data[0]) && text_blank_bytes(r->rest, 0) == 0)
                 return fault_set(r, r->rest.data, "expected a space or a comma after the time");
-        if (!has_leading_zero && !from.has_meridiem && !until.has_meridiem && from.hour < 5 && until.hour < 10)
+        const bool is_clock_stated = has_leading_zero || from.has_meridiem || until.has_meridiem;
+        if (!is_clock_stated && from.hour < 5 && until.hour < 10)
                 return fault_set(r, start, "morning or afternoon? Write 01:00-05:00 or 13:00-17:00");
         *ret = span_from_times(from, until, has_leading_zero);
         /* Only a span from 15:00 or later to 12:00 or earlier runs overnight. Someone who writes 09:00-05:00 means

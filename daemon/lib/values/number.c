@@ -43,10 +43,13 @@ static bool is_whole_number(Text text)
         char separator = text.data[first];
         if (first == 0 || first > 3 || text.data[0] == '0' || !strchr("., '", separator))
                 return false;
-        for (Text rest = text_from_offset(text, first + 1), group; text_split(&rest, separator, &group);)
-                if (strspn(group.data, DIGITS) < group.len ||
-                    (group.len != 3 && !(group.len == 2 && rest.data && separator == ',')))
+        for (Text rest = text_from_offset(text, first + 1), group; text_split(&rest, separator, &group);) {
+                if (strspn(group.data, DIGITS) < group.len)
                         return false;
+                const bool is_indian_group = group.len == 2 && rest.data && separator == ',';
+                if (group.len != 3 && !is_indian_group)
+                        return false;
+        }
         return true;
 }
 
@@ -181,8 +184,10 @@ bool score_parse(Text text, double scale_max, double *ret)
                 return false;
         while (text_ends(before, TEXT(" ")))
                 before.len--;
-        if ((before.len > 0 && !strchr("-:=([|\n", before.data[before.len - 1])) || strpbrk(plain.data, "<>") ||
-            !number_take(&rest, &score) || !scale_suffix_skip(&rest, scale_max) || !suffix_is_score_label(rest))
+        const bool follows_other_text = before.len > 0 && !strchr("-:=([|\n", before.data[before.len - 1]);
+        if (follows_other_text || strpbrk(plain.data, "<>"))
+                return false;
+        if (!number_take(&rest, &score) || !scale_suffix_skip(&rest, scale_max) || !suffix_is_score_label(rest))
                 return false;
         *ret = is_negative ? -score : score;
         return true;

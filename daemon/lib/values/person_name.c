@@ -5,7 +5,8 @@
 #include "text/search.h"
 
 enum {
-        WORDS_MAX = 16
+        WORDS_MAX = 16,
+        TITLES_MR_AND_MRS = 3 /* The bits for the first two entries of TITLES. */
 };
 
 typedef struct PersonName {
@@ -70,6 +71,7 @@ bool person_names_agree(Text a, Text b, Arena *scratch)
         if (names_match(a, b))
                 return true;
         const PersonName x = name_parse(a, scratch), y = name_parse(b, scratch);
-        const bool is_couple = ((x.titles | y.titles) & 3) == 3; /* "Mr Reis" and "Mrs Reis" are different people. */
+        /* "Mr Reis" and "Mrs Reis" are different people. */
+        const bool is_couple = ((x.titles | y.titles) & TITLES_MR_AND_MRS) == TITLES_MR_AND_MRS;
         return !is_couple && (is_short_for(&x, &y) || is_short_for(&y, &x));
 }

@@ -125,6 +125,8 @@ bool placeholder_is_identity(Text text)
         if (customer_is_address(text) && text_split(&text, '@', &mailbox))
                 return text_is_one_of(identity_normalize(mailbox, buffer), MAILBOXES);
         const Text letters = identity_normalize(text, buffer);
-        return letters.data && (letters.len == 0 || is_masked_with_x(letters) || text_is_one_of(letters, IDENTITIES) ||
-                                text_means_null(text));
+        if (!letters.data)
+                return false;
+        return letters.len == 0 || is_masked_with_x(letters) || text_is_one_of(letters, IDENTITIES) ||
+               text_means_null(text);
 }

@@ -143,9 +143,10 @@ bool flag_parse(Text text, bool *ret)
         Text plain = spelling_plain(text, buffer), first = spelling_word(plain);
         Text rest = text_trim(text_from_offset(plain, first.len));
         /* "No, thanks" means no, but "No preference" does not. */
-        bool stands_alone =
-                rest.len == 0 || strchr(",.!(", rest.data[0]) || text_starts(rest, TEXT("- ")) ||
-                text_starts(rest, TEXT("،")) ||
+        const bool ends_clause = rest.len == 0 || strchr(",.!(", rest.data[0]) || text_starts(rest, TEXT("- ")) ||
+                                 text_starts(rest, TEXT("،"));
+        const bool stands_alone =
+                ends_clause ||
                 spelling_is_one_of(
                         rest,
                         "please|thanks|thank you|bitte|gerne|danke|por favor|gracias|merci|obrigado|obrigada|شكرا");
