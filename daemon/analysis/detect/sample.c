@@ -20,7 +20,8 @@ enum {
         LISTED_MAX = 40,
 };
 
-/* Members of an object that pairs a question with its answer. */
+/* In an object that pairs a question with its answer, SELECTOR_KEYS identify the question and ANSWER_KEYS hold the
+ * answer. */
 static const char SELECTOR_KEYS[] = "field.ref|field.id|ref|key|question_id|questionId|question.id|question|"
                                     "question.text|id|name|label|title|question_text|questionText|questionLabel";
 static const char ANSWER_KEYS[] = "answer|answers|textanswers|value|values|answervalue|answer_value|answertext|"
@@ -71,7 +72,7 @@ Text path_member(Arena *arena, Text path, Text key)
                           text_is_word(key, "_-") ? key : path_quoted(arena, key));
 }
 
-/* keys: "field.ref". */
+/* Returns the nested member at dot-separated keys such as "field.ref", or NULL. */
 static const JsonValue *member_at(const JsonValue *object, Text keys)
 {
         for (Text key; text_split(&keys, '.', &key);)
@@ -97,20 +98,20 @@ static void texts_put(Buffer *b, const JsonValue *value)
                 texts_put(b, w.value);
 }
 
-/* Jotform's "text" is the question. */
+/* In Jotform's answer objects, the member "text" holds the question. */
 static bool has_question_as_text(const JsonValue *object)
 {
         return json_get(object, TEXT("text")) && (json_get(object, TEXT("answer")) || json_get(object, TEXT("order")));
 }
 
-/* "questionLabel", "survey_type" */
+/* Returns true if the key holds a question's text or type, as "questionLabel" and "survey_type" do. */
 static bool describes_answer(Arena *arena, const JsonValue *object, Text key)
 {
         const Text words = words_from(arena, key);
         if (text_is(key, "text") || text_is(key, "title") || text_is(key, "name"))
                 return has_member(object, text_is(key, "text") ? "answer" : "answer|value") ||
                        has_question_as_text(object);
-        if (text_is(key, "question") || text_is(key, "field")) /* AskNicely's "question" is the response */
+        if (text_is(key, "question") || text_is(key, "field")) /* AskNicely's "question" holds the response. */
                 return !has_member(json_get(object, key), "score|answer");
         return words_are_all(words,
                              "question|survey|score|rating|metric|metrics|sub|type|subtype|label|heading|text|title") &&
@@ -118,7 +119,7 @@ static bool describes_answer(Arena *arena, const JsonValue *object, Text key)
                 words_have(words_first(words), "question"));
 }
 
-/* Typeform has the text of a question only in the definition of the form. */
+/* Appends the question's title from the form definition, the only place where Typeform has it. */
 static void definition_put(Buffer *b, const JsonValue *root, const JsonValue *answer)
 {
         const Text id = json_text(member_at(answer, TEXT("field.id")));
@@ -127,7 +128,7 @@ static void definition_put(Buffer *b, const JsonValue *root, const JsonValue *an
                         texts_put(b, json_get(w.value, TEXT("title")));
 }
 
-/* What an object says about the answers in it; empty if nothing. */
+/* Returns the words of the question and question type that an object gives for its answers; empty if it gives none. */
 static Text object_about(Arena *arena, const JsonValue *root, const JsonValue *object)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -196,7 +197,7 @@ static SampleLeaf member_leaf(const ResponseSample *s, SampleLeaf at, const Json
         }
         SampleLeaf leaf = leaf_named(arena, at, path, key);
         leaf.is_label |= is_label;
-        if (json_get(object, arena_join(arena, key, TEXT("_NPS_GROUP")))) /* Qualtrics */
+        if (json_get(object, arena_join(arena, key, TEXT("_NPS_GROUP")))) /* Qualtrics marks NPS this way. */
                 leaf.about = TEXT(" nps ");
         else if (!at.name.data && json_get(s->questions, key))
                 leaf.about = words_from(arena, question_text(arena, json_get(s->questions, key)));
@@ -214,8 +215,9 @@ static bool is_in_another_response(const LeafWalk *walk, Text path)
         return false;
 }
 
-/* Skipped questions shift the others, so an item is selected by its key where it has one. The key must name the question
- * and not this one answer, so one that other responses have too comes first. */
+/* Returns the leaf for an array item. Skipped questions shift the indexes, so the path selects the item by a key if
+ * it has one. The key must identify the question and not this one answer, so a key that also occurs in other
+ * responses is preferred. */
 static SampleLeaf item_leaf(const LeafWalk *walk, SampleLeaf at, const JsonValue *item, size_t index)
 {
         Arena *arena = walk->sample->arena;
@@ -240,8 +242,9 @@ static SampleLeaf item_leaf(const LeafWalk *walk, SampleLeaf at, const JsonValue
         return leaf;
 }
 
-/* Qualtrics, Typeform and Formbricks repeat the question ids, SurveyMonkey and Jotform the answer, and Debezium the row
- * as it was before a change. Kafka Connect puts a schema beside the payload. */
+/* Returns true for a member that duplicates other data. Qualtrics, Typeform and Formbricks repeat the question IDs,
+ * SurveyMonkey and Jotform the answer, and Debezium the row as it was before a change. Kafka Connect puts a schema
+ * beside the payload. */
 static bool is_repetition(const JsonValue *object, Text key)
 {
         return spelling_is_one_of(key, "labels|displayedvalues|definition|ttc|prettyformat") ||
@@ -264,7 +267,8 @@ static void leaves_collect(const LeafWalk *walk, SampleLeaf at, const JsonValue 
                 at.about = about.len == 0 ? at.about : at.is_question ? arena_join(s->arena, at.about, about) : about;
                 at.is_question |= at.name.data && (has_question_as_text(value) ||
                                                    has_member(value, "answer|textanswers|question_id|questionid"));
-                if (at.is_question && at.owner >= REFERENT_SURVEY) /* such as "survey_data" */
+                /* A question under a key such as "survey_data" still belongs to the response. */
+                if (at.is_question && at.owner >= REFERENT_SURVEY)
                         at.owner = REFERENT_RESPONSE;
         }
         for (JsonWalk w = json_walk(value); s->leaf_count < SAMPLE_LEAVES_MAX && json_next(&w); index++)
@@ -296,7 +300,7 @@ const char *sample_add(ResponseSample *s, Text json)
 
 /* ---- Values ---- */
 
-/* Three words, not all of them capitalised as in a name or a street. */
+/* Returns true for three or more words, unless they are all capitalised like a name or a street. */
 static bool is_sentence(Text text)
 {
         size_t words = 0, small = 0;
@@ -353,7 +357,8 @@ static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
         }
 }
 
-/* A number that is also a heading would choose that column, so it is left out. */
+/* Gives the leaf the next menu number. Skips a number that is also a column heading, because typing it would choose
+ * that column. */
 static void leaf_number(ResponseSample *s, SampleLeaf *leaf, size_t *last)
 {
         while (leaf->number == 0 && !leaf->is_label)
@@ -424,7 +429,7 @@ Text sample_question(const ResponseSample *s, const SampleLeaf *leaf)
         return leaf->question.data ? leaf->question : json_text(json_at(json_get(s->questions, leaf->name), 0));
 }
 
-/* NULL if none fits, or several. */
+/* Returns the leaf that has the given menu number, name or question, or NULL if none or several do. */
 static const SampleLeaf *leaf_meant(const ResponseSample *s, Text given)
 {
         const SampleLeaf *found = NULL;

@@ -9,7 +9,7 @@ enum {
         LABEL_WORDS_MAX = 6,
 };
 
-/* A number in a question, and the text up to its neighbours. */
+/* A number found in a question, with the text between it and the previous and next numbers. */
 typedef struct Mark {
         int64_t value;
         Text before, after;
@@ -36,17 +36,17 @@ bool scale_is_worded_answer(Text cell)
         bool has_letter = false;
         for (size_t i = 0; i < cell.len; i++)
                 has_letter |= char_is_letter(cell.data[i]) || (cell.data[i] & 0x80);
-        if (!has_letter || cell.len >= PLAIN_BYTES || cell.data[0] == '#' || /* a spreadsheet's error */
-            text_number(cell, &number) || score_parse(cell, 10, &number) || score_parse(cell, 5, &number) ||
-            score_parse(cell, 100, &number) || score_parse(cell, 7, &number))
+        if (!has_letter || cell.len >= PLAIN_BYTES || cell.data[0] == '#' || text_number(cell, &number) ||
+            score_parse(cell, 10, &number) || score_parse(cell, 5, &number) || score_parse(cell, 100, &number) ||
+            score_parse(cell, 7, &number))
                 return false;
         const Text words = words_from(scratch, cell);
-        if (tone_sign(tone_of(cell, scratch)) < 0) /* "Poor response" */
+        if (tone_sign(tone_of(cell, scratch)) < 0) /* A complaint such as "Poor response" is an answer. */
                 return true;
         return !words_have(words, NO_ANSWER) && !words_are_all(words, "n|a|d|k|r|s|c|x|na|dk|ka|nr|ns|nc|nd|nsp|nil");
 }
 
-/* 1: good, -1: bad, 0: neither. */
+/* Returns 1 if the label describes a good result, -1 for a bad one, and 0 for neither. */
 static int label_sign(const SampleLeaf *leaf, Text label, Arena *arena)
 {
         const Text words = words_from(arena, label);
@@ -61,7 +61,8 @@ static int label_sign(const SampleLeaf *leaf, Text label, Arena *arena)
         return sign != 0 ? sign : scale_measures_trouble(leaf) ? -amount : amount;
 }
 
-/* Without the number of the question: "Q1", "1." */
+/* Finds the numbers in a question and returns their count. Skips the question's own number, as in "Q1" or a leading
+ * "1.". */
 static size_t marks_find(Text text, Mark marks[static MARKS_MAX])
 {
         size_t count = 0, gap = 0;
@@ -93,7 +94,7 @@ static bool is_range(const Mark *from, Arena *arena)
                !words_have(next, "day*|week*|month*|year*|times|tage*|monat*|jahr*|dias|meses|anos|jours|mois|ans");
 }
 
-/* The label precedes the number in "poor (1)" and "poor = 1". */
+/* Returns the label of a number. It follows the number, except in "poor (1)" and "poor = 1". */
 static Text mark_label(const Mark *m)
 {
         const Text before = text_trim(m->before), after = text_trim(m->after);
@@ -116,7 +117,8 @@ static bool is_defined(const Mark *m, Arena *arena)
                           "being|is|means|ist|bedeutet|es|siendo|significa|est|etant|signifie|sendo|يعني|تعني|هو");
 }
 
-/* Both ends must have opposite labels, or one end a definition: "5 = best". */
+/* Reads the range and direction that a question states. A direction needs opposite labels at both ends, or a
+ * definition of one end, such as "5 = best". */
 static StatedScale question_read(const SampleLeaf *leaf, Text question, Arena *arena)
 {
         Mark marks[MARKS_MAX];
@@ -144,10 +146,12 @@ static StatedScale question_read(const SampleLeaf *leaf, Text question, Arena *a
         return scale;
 }
 
-/* Whether the labels of higher numbers are the better ones. */
+/* Infers the direction from values like "1 - Very good". Returns 1 if higher numbers have better labels, -1 if lower
+ * numbers do, and 0 if it is unclear. */
 static int labels_direction(const ResponseSample *s, const SampleLeaf *leaf, Arena *arena)
 {
-        double sums[3] = { 0 }, counts[3] = { 0 }; /* of the numbers with a bad, neutral and good label */
+        /* The sum and count of the distinct numbers with a bad [0], neutral [1] and good [2] label. */
+        double sums[3] = { 0 }, counts[3] = { 0 };
         for (size_t i = 0; i < s->count; i++) {
                 double number;
                 if (text_is_among(leaf->values[i], leaf->values, i) || !score_parse(leaf->values[i], 10, &number) ||
@@ -159,12 +163,14 @@ static int labels_direction(const ResponseSample *s, const SampleLeaf *leaf, Are
         }
         if (counts[0] + counts[2] == 0)
                 return 0;
-        if (counts[0] + counts[1] == 0 && counts[2] == 2 && sums[2] == 1 + 2) /* "1: very good" and "2: good" */
+        /* The only values are like "1: very good" and "2: good". */
+        if (counts[0] + counts[1] == 0 && counts[2] == 2 && sums[2] == 1 + 2)
                 return -1;
         const int bad = counts[0] > 0 ? 0 : 1, good = counts[2] > 0 ? 2 : 1;
         if (counts[bad] == 0 || counts[good] == 0)
                 return 0;
-        /* An unlabelled number may be a code, so one label counts only at the low end. */
+        /* An unlabelled number may be a code. So if there are only good or only bad labels, they count only at the
+         * low end of the scale. */
         if (good - bad == 1 && sums[good == 2 ? 2 : 0] / counts[good == 2 ? 2 : 0] > 1.5)
                 return 0;
         return sums[good] / counts[good] > sums[bad] / counts[bad] ? 1 : -1;

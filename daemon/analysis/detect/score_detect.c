@@ -10,13 +10,13 @@
 #include "values/spelling.h"
 
 enum {
-        SOME_VALUES = 5,  /* if none of so many is above 5, the scale hardly goes to 10 */
-        MANY_VALUES = 20, /* enough to outweigh the wording of a question */
+        SOME_VALUES = 5,  /* If this many values are all 5 or less, the scale is unlikely to go up to 10. */
+        MANY_VALUES = 20, /* This many values outweigh the wording of a question. */
 };
 
 static const struct {
         const char *labels;
-        bool is_score; /* whatever the field is called */
+        bool is_score; /* These labels identify a score, whatever the field's name. */
 } VERBAL_SCALES[] = {
         { "very dissatisfied,extremely dissatisfied,highly dissatisfied,very unsatisfied,not at all satisfied,"
           "not satisfied at all|dissatisfied,somewhat dissatisfied,unsatisfied,not very satisfied,not so satisfied,"
@@ -61,7 +61,7 @@ static const struct {
 
 typedef struct ScoreValues {
         size_t count, fractions, negative, above_100;
-        size_t points[11], above_10; /* how often each score was given */
+        size_t points[11], above_10; /* The number of values at each score from 0 to 10, and above 10. */
 } ScoreValues;
 
 static ScoreValues values_count(const ResponseSample *s, const SampleLeaf *leaf)
@@ -78,7 +78,7 @@ static ScoreValues values_count(const ResponseSample *s, const SampleLeaf *leaf)
                         v.negative++;
                 else if (number > 10)
                         v.above_10++;
-                else if (number > 5 && number < 5.5) /* no evidence that the scale has a 6 */
+                else if (number > 5 && number < 5.5) /* A value such as 5.2 is no evidence that the scale has a 6. */
                         v.points[5]++;
                 else
                         v.points[(size_t)ceil(number)]++;
@@ -94,7 +94,8 @@ static size_t values_between(const ScoreValues *v, size_t from, size_t to)
         return count;
 }
 
-/* Customers mostly give high scores, whereas counters are mostly low. */
+/* Returns true if the values look like scores from 1 to 5 or 0 to 10. Most must be in the upper half: customers
+ * mostly give high scores, whereas counters are mostly low. */
 static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
 {
         const size_t top = values_between(v, 9, 10) > 0 ? 10 : 5;
@@ -102,7 +103,8 @@ static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
                values_between(v, top == 5, top) == v->count && values_between(v, top / 2 + 1, top) * 2 > v->count;
 }
 
-/* A spreadsheet's column for computing NPS: 1, 0 and -1, or 100, 0 and -100, or the groups 1 to 3. */
+/* Recognises a spreadsheet's helper column for computing NPS, which holds 1, 0 and -1, or 100, 0 and -100, or the
+ * groups 1 to 3. */
 static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
 {
         if (leaf->distinct > 3 || leaf->distinct < 2 || v->fractions > 0)
@@ -112,7 +114,7 @@ static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
                        : v->count >= MANY_VALUES && values_between(v, 1, 3) == v->count;
 }
 
-/* From 1; 0 if it is none of them. */
+/* Returns the position of the value among the scale's labels, counted from 1, or 0 if it matches none. */
 static int label_number(Text value, const char *labels)
 {
         int number = 1;
@@ -123,7 +125,8 @@ static int label_number(Text value, const char *labels)
         return 0;
 }
 
-/* The verbal scale that most values are from, or -1. */
+/* Returns the index of the entry of VERBAL_SCALES that matches the most values, or -1 if none matches more than
+ * half. */
 static int verbal_scale(const ResponseSample *s, const SampleLeaf *leaf)
 {
         size_t most = leaf->filled / 2;
@@ -142,7 +145,7 @@ static int verbal_scale(const ResponseSample *s, const SampleLeaf *leaf)
 /* Some exports write the label in place of the number at either end of a scale: "Not at all likely", 1 ... 9, "Extremely
  * likely". Each end has one word or none. */
 typedef struct EndWords {
-        Text words[2]; /* the bad one and the good one */
+        Text words[2]; /* The labels of the worst and the best score. */
         size_t counts[2];
 } EndWords;
 
@@ -211,7 +214,7 @@ FieldId score_kind(const SampleLeaf *leaf)
         for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++)
                 if (field_guess(field, leaf->parent) > 1)
                         return field;
-        /* SurveyMonkey labels the ends of its NPS scale. */
+        /* SurveyMonkey's NPS scale is recognised by the label of its low end. */
         return leaf->filled > 0 && strstr(leaf->example.data, "t all likely - 0") ? FIELD_NPS : FIELD_KNOWN_MAX;
 }
 
@@ -233,7 +236,7 @@ static bool is_bookkeeping(const SampleLeaf *leaf)
                  words_have(words_first(leaf->words), "count|num|is|has|min|max")));
 }
 
-/* An earlier score, somebody else's, or one that a program has computed. */
+/* Returns true if the field seems to hold an earlier score, somebody else's, or one that a program has computed. */
 static bool is_another_score(const SampleLeaf *leaf)
 {
         return leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_ACCOUNT ||
@@ -255,7 +258,7 @@ typedef enum ScoreRank {
         RANK_NONE,
         RANK_POSSIBLE,
         RANK_NAMED,
-        RANK_NPS, /* surveys ask for it once, and rate many details beside it */
+        RANK_NPS, /* NPS ranks highest, because a survey asks for it once but has many detail ratings. */
 } ScoreRank;
 
 static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
@@ -282,7 +285,7 @@ bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf)
         return score_rank(s, leaf) >= RANK_NAMED;
 }
 
-/* Some platforms repeat the score outside the list of answers. */
+/* Returns true if both leaves hold the same score. Some platforms repeat it outside the list of answers. */
 static bool is_copy(const ResponseSample *s, const SampleLeaf *a, const SampleLeaf *b)
 {
         if (score_kind(a) != score_kind(b) || text_equal(a->holder, b->holder))
@@ -305,7 +308,8 @@ static void candidate_add(const ResponseSample *s, LeafList *list, const SampleL
         leaves_add(s->arena, list, leaf);
 }
 
-/* The question of a score would have said so. */
+/* Returns true if the values alone identify the leaf as a score. A leaf with a full question does not qualify: if it
+ * were a score, its question would have shown that. */
 static bool is_score_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = values_count(s, leaf);
@@ -332,7 +336,8 @@ ScoreCandidates score_candidates(const ResponseSample *s)
         return found;
 }
 
-/* From 0: a scale up to 10, a shorter one that customers seem to have filled, any other, and the rest. */
+/* Ranks a leaf by its values, best first: 0 for a scale up to 10, 1 for a verbal or well-filled shorter scale, 2 for
+ * other numbers from 0 to 10, and 3 for the rest. */
 static int choice_order(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = values_count(s, leaf);
@@ -343,7 +348,7 @@ static int choice_order(const ResponseSample *s, const SampleLeaf *leaf)
         return values_between(&v, 9, 10) > 0 && values_between(&v, 6, 8) > 0 ? 0 : fills_scale(leaf, &v) ? 1 : 2;
 }
 
-/* Also with words that are on no known scale. */
+/* Returns true if the leaf could be a rating, even if its values are words from no known scale. */
 static bool may_be_rating(const ResponseSample *s, const SampleLeaf *leaf)
 {
         enum {
@@ -367,7 +372,7 @@ bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf)
         return may_be_rating(s, leaf) && (is_called_rating(leaf) || choice_order(s, leaf) <= 1);
 }
 
-/* The numbers of the leaves do not follow this order, because scripts choose columns by them. */
+/* The leaves keep their menu numbers despite this sorting, because scripts choose columns by number. */
 LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
 {
         const LeafList all = sample_leaves(s);
@@ -413,7 +418,8 @@ static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, co
 {
         const FieldId kind = score_kind(leaf);
         const bool is_nps =
-                kind != FIELD_CSAT && max - min == 10 && (min == 0 || min == 1); /* exports may count from 1 */
+                /* Some exports number the eleven NPS points from 1. */
+                kind != FIELD_CSAT && max - min == 10 && (min == 0 || min == 1);
         return (ScoreChoice){ leaf,
                               kind == FIELD_CES ? FIELD_CES
                               : is_nps          ? FIELD_NPS
@@ -425,7 +431,8 @@ static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, co
                               .is_range_guessed = true };
 }
 
-/* "never|1|2|3|4|5|6|7|8|9|surely" runs from 0 to 10. */
+/* Builds a scale with one point for each label, counted from 1. As an exception, "never|1|2|3|4|5|6|7|8|9|surely"
+ * runs from 0 to 10. */
 static ScoreChoice labelled_scale(const SampleLeaf *leaf, const char *labels)
 {
         int64_t points = 1;
@@ -446,7 +453,8 @@ static bool is_declared_nps(const SampleLeaf *leaf)
         return words_have(leaf->words, "nps|ltr") || words_have(leaf->about, "nps|enps");
 }
 
-/* No value is above 7. In doubt the widest scale is proposed, because it misses no dissatisfied customer. */
+/* Guesses the scale if no value is above 7. In doubt it proposes the widest scale, because that misses no
+ * dissatisfied customer. */
 static ScoreChoice short_scale(const SampleLeaf *leaf, const ScoreValues *v)
 {
         const FieldId kind = score_kind(leaf);
@@ -495,7 +503,7 @@ static ScoreChoice stated_scale(const ResponseSample *s, const SampleLeaf *leaf,
                                 const ScoreValues *v)
 {
         ScoreChoice score = scale_of(leaf, stated.min, stated.max, NULL);
-        size_t within = v->count - leaf->numbers; /* words at the ends */
+        size_t within = v->count - leaf->numbers; /* The end labels count as values within the scale. */
         for (size_t i = 0; i < s->count; i++)
                 within += isnan(score_value(&score, leaf->values[i])) ? 0 : 1;
         if (within * 3 < v->count * 2)
@@ -520,13 +528,14 @@ static ScoreChoice observed_scale(const SampleLeaf *leaf, ScoreValues v)
                 codes_remove(&v);
         ScoreChoice score = values_between(&v, 8, 10) > 0 ? scale_of(leaf, 0, 10, NULL) : short_scale(leaf, &v);
         score.is_top_unsure |= score.max == 10 && v.count >= MANY_VALUES && v.points[10] == 0 && !is_declared_nps(leaf);
-        if (score.field == FIELD_NPS && kind != FIELD_NPS && v.fractions * 2 > v.count) /* means have no promoters */
+        /* Averages have no promoters. */
+        if (score.field == FIELD_NPS && kind != FIELD_NPS && v.fractions * 2 > v.count)
                 score.field = FIELD_CSAT;
         score.is_range_guessed = kind != FIELD_NPS || score.field != FIELD_NPS;
         return score;
 }
 
-/* The number that a word for the best score stands for; 0 if the other values leave that open. */
+/* Returns the number that the label of the best score stands for, or 0 if the other values do not determine it. */
 static size_t top_of_words(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
 {
         size_t highest = 10;
@@ -544,7 +553,7 @@ static ScoreChoice numeric_scale(const ResponseSample *s, const SampleLeaf *leaf
 {
         const EndWords ends = stated.direction < 0 ? (EndWords){ 0 } : end_words_find(s, leaf);
         const size_t top = ends.counts[1] > 0 ? top_of_words(leaf, &v, stated) : 0;
-        ScoreValues all = v; /* the worst score is 0 or 1, and every scale has a 1 */
+        ScoreValues all = v; /* Count the worst label as 1: it stands for 0 or 1, and every scale has a 1. */
         all.points[1] += ends.counts[0];
         all.points[top] += top > 0 ? ends.counts[1] : 0;
         all.count += ends.counts[0] + (top > 0 ? ends.counts[1] : 0);
@@ -593,7 +602,7 @@ bool score_scale_set(ScoreChoice *score, Text scale)
         if (detected.labels && (MIN_OF(worst, best) > detected.min || MAX_OF(worst, best) < detected.max))
                 return false;
         *score = scale_of(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
-        if (worst == 1 && best == 10 && score_kind(score->leaf) == FIELD_NPS) /* as in stated_scale() */
+        if (worst == 1 && best == 10 && score_kind(score->leaf) == FIELD_NPS) /* NPS may also run from 1 to 10. */
                 score->field = FIELD_NPS;
         score->labels = detected.labels;
         memcpy(score->end_words, detected.end_words, sizeof(score->end_words));
@@ -632,6 +641,6 @@ double score_value(const ScoreChoice *score, Text cell)
 int64_t score_threshold(const ScoreChoice *score)
 {
         if (score->field == FIELD_NPS)
-                return score->max - 4; /* below two scores for promoters and two for passives */
+                return score->max - 4; /* The top two scores are promoters, and the next two passives. */
         return score->max >= 10 && score->min >= 0 ? score->max * 6 / 10 : (score->min + score->max - 1) / 2;
 }

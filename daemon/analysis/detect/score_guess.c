@@ -2,7 +2,8 @@
 
 #include "detect/score_detect.h"
 
-/* init doubts an NPS above 10, which may have been computed from scores. Here it may have been rescaled. */
+/* Returns the numeric leaves named just "nps". `init` distrusts such a field if it has values above 10, which may
+ * have been computed from scores. For the audit it counts, because the score may have been rescaled. */
 static LeafList leaves_named(const ResponseSample *s)
 {
         LeafList list = { 0 };
@@ -26,7 +27,8 @@ ScoreGuesses score_guesses(const Text *responses, size_t count, Arena *arena)
                 const SampleLeaf *leaf = leaves.items[i];
                 const ScoreChoice score = score_detect(s, leaf);
                 const FieldId kind = score_kind(leaf);
-                /* Where init proposes the widest scale, the narrowest raises no false alarm. */
+                /* If the scale is in doubt, `init` proposes the widest one. The audit assumes the narrowest, which
+                 * raises no false alarms. */
                 const bool is_short = score.doubt && score.max == 10 && kind != FIELD_NPS;
                 ScoreGuess guess = { .min = score.min, .max = is_short ? 5 : score.max, .labels = score.labels };
                 TextFault fault;

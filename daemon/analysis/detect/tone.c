@@ -4,10 +4,10 @@
 
 enum {
         TEXT_BYTES_MAX = 600,
-        NEGATION_WORDS = 3 /* how far a negation reaches */
+        NEGATION_WORDS = 3 /* A negation applies to this many following words. */
 };
 
-/* As words_from() writes them: without capitals and accents. */
+/* The keywords are in the form that words_from() produces: lower case, without accents. */
 static const char PRAISE[] =
         "good|great|best|excellent*|amazing|awesome|fantasti*|wonderful*|brilliant|superb|outstanding|perfe*|nice|fine|"
         "well|lovely|love|loved|enjoyed|happy|pleased|delighted|satisf*|friendly|helpful|kind|thank*|easy|likely|"

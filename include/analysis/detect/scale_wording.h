@@ -1,18 +1,21 @@
-/* scale_wording.h - what a question or the labels of its answers say about a scale. Pure. */
+/* scale_wording.h - infers a scale's range and direction from the wording of a question and of its answer labels.
+ * All functions are pure. */
 #pragma once
 
 #include "detect/sample.h"
 
 typedef struct StatedScale {
-        int64_t min, max; /* equal: no range is stated */
+        int64_t min, max; /* Both are 0 if no range is stated. */
         int direction;    /* 1: high is good; -1: low is good; 0: not stated */
 } StatedScale;
 
-/* Reads "(1-5)", "1 = very satisfied, 5 = very dissatisfied", "poor (1) to good (4)", and values like "1 - Very good". */
+/* Returns the scale that the leaf's question or labels state. Understands "(1-5)", "1 = very satisfied, 5 = very
+ * dissatisfied", "poor (1) to good (4)", and values like "1 - Very good". */
 StatedScale scale_stated(const ResponseSample *s, const SampleLeaf *leaf);
 
-/* The cell is in words, and they do not mean "no answer", as "Don't know" and "Not applicable" do. */
+/* Returns true if the cell holds an answer in words rather than a number. Non-answers such as "Don't know" and "Not
+ * applicable" do not count. */
 bool scale_is_worded_answer(Text cell);
 
-/* It asks for an amount of something bad, such as effort. */
+/* Returns true if the leaf's question asks for the amount of something bad, such as effort. */
 bool scale_measures_trouble(const SampleLeaf *leaf);

@@ -1,57 +1,71 @@
-/* score_detect.h - finds the score in a sample, and its scale.
+/* score_detect.h - finds the field that holds the score in a sample of responses, and detects its scale.
  * Owns:    nothing; everything is in the sample's arena. */
 #pragma once
 
 #include "detect/sample.h"
 
-/* What shows which end of a scale is the good one. */
+/* The kind of evidence for which end of a scale is the good one. */
 typedef enum DirectionEvidence {
         EVIDENCE_NONE,
-        EVIDENCE_VALUES,   /* most are high */
-        EVIDENCE_COMMENTS, /* or another score */
-        EVIDENCE_STATED,   /* by the question, the labels or the user */
-        EVIDENCE_AGAINST,
+        EVIDENCE_VALUES,   /* Most scores are high. */
+        EVIDENCE_COMMENTS, /* The comments, or another score, agree with the direction. */
+        EVIDENCE_STATED,   /* The question, the labels or the user state the direction. */
+        EVIDENCE_AGAINST,  /* The evidence contradicts the chosen direction. */
 } DirectionEvidence;
 
 typedef struct ScoreChoice {
         const SampleLeaf *leaf;
         FieldId field;
         int64_t min, max;
-        const char *labels; /* "bad,poor|fair|good": the words for each point from 1 on; NULL: it is a number */
-        bool labels_start_at_0; /* instead of 1 */
-        Text end_words[2];  /* in place of the worst and the best number; absent: none */
-        const char *doubt;  /* why the scale may be another; NULL: it is certain */
-        bool needs_answer;  /* the doubt is more than a lack of high scores in the sample */
-        bool is_reversed;   /* min is the best score */
-        bool is_range_guessed, is_top_unsure; /* the latter: the usual highest mirrored score never occurs */
-        bool may_be_summary;                  /* the values look like averages or percentages */
+        const char *labels; /* The labels of each point from 1 upwards, as in "bad,poor|fair|good"; NULL for a numeric scale. */
+        bool labels_start_at_0; /* The first label stands for 0 instead of 1. */
+        Text end_words[2];  /* The words that the data uses instead of the worst and the best number; absent if it uses none. */
+        const char *doubt;  /* A message that says why the detected scale may be wrong; NULL if it is certain. */
+        bool needs_answer;  /* The user must confirm the scale: the doubt is more than a lack of high scores in the sample. */
+        bool is_reversed;   /* The scale's minimum is the best score. */
+        /* is_range_guessed: min and max were inferred from the values. is_top_unsure: the usual highest score (after
+         * mirroring) never occurs in the sample. */
+        bool is_range_guessed, is_top_unsure;
+        bool may_be_summary;                  /* The values look like averages or percentages. */
         DirectionEvidence evidence;
 } ScoreChoice;
 
 typedef struct ScoreCandidates {
-        LeafList leaves; /* the likeliest; empty if nothing could be a score */
-        bool is_named;   /* their names or questions say that they are scores */
-        bool is_certain; /* there is one, and it is named or its values fill a scale */
+        LeafList leaves; /* The most likely score fields; empty if no field could be a score. */
+        bool is_named;   /* The candidates' names or questions identify them as scores. */
+        bool is_certain; /* There is exactly one candidate, and it is named as a score or its values fill a scale. */
 } ScoreCandidates;
 
 ScoreCandidates score_candidates(const ResponseSample *s);
-void score_number_first(ResponseSample *s); /* if the user must choose, the candidates get the first numbers */
-const char *score_problem(const ResponseSample *s, ScoreCandidates candidates); /* if it is not certain */
+/* If the score field is uncertain, renumbers the leaves so that the candidates come first in the user's menu. */
+void score_number_first(ResponseSample *s);
+/* Returns a message that says why no score field was chosen. Call it only if candidates.is_certain is false. */
+const char *score_problem(const ResponseSample *s, ScoreCandidates candidates);
+/* Returns true if the leaf's name, question or answer labels identify it as a score. */
 bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf);
-bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf); /* by its name or its values */
-LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates); /* to offer, the likeliest first */
+/* Returns true if the leaf's name or values suggest a rating. */
+bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf);
+/* Returns the leaves to offer to the user as the score, the most likely first. */
+LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates);
 
-/* NPS, CSAT or CES, by its name or question; FIELD_KNOWN_MAX if those do not say. */
+/* Returns FIELD_NPS, FIELD_CSAT or FIELD_CES according to the leaf's name or question, or FIELD_KNOWN_MAX if they do
+ * not show the kind. */
 FieldId score_kind(const SampleLeaf *leaf);
-FieldId score_kind_in(Text words); /* the same for the result of words_from() */
-bool score_kinds_are_mixed(const SampleLeaf *leaf); /* the responses declare different kinds for it */
+FieldId score_kind_in(Text words); /* Like score_kind(), for a result of words_from(). */
+/* Returns true if the responses declare different kinds of score for this leaf. */
+bool score_kinds_are_mixed(const SampleLeaf *leaf);
 
+/* Detects the scale of the scores in this leaf. */
 ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf);
 #define SCALE_FORMS "the scale from worst to best, such as 0-10, 1-5, 5-1 or \"bad|okay|good\""
-bool score_scale_set(ScoreChoice *score, Text scale); /* NUL-terminated; false if it has none of these forms */
-Text score_scale_text(const ScoreChoice *score, Arena *arena); /* from worst to best: "1-5" or "5-1" */
+/* Overrides the detected scale with one that the user typed, which must be NUL-terminated. Returns false if it is
+ * not in one of the SCALE_FORMS, or is narrower than the detected labels. */
+bool score_scale_set(ScoreChoice *score, Text scale);
+Text score_scale_text(const ScoreChoice *score, Arena *arena); /* Formats the scale from worst to best: "1-5" or "5-1". */
 
-/* Scores are mirrored on a reversed scale, so that higher is better. Mirroring again gives the file's number. */
+/* Mirrors a value on a reversed scale, so that higher is always better. Mirroring twice gives the original number. */
 double score_mirror(const ScoreChoice *score, double value);
-double score_value(const ScoreChoice *score, Text cell); /* mirrored; NAN if it is not on the scale */
-int64_t score_threshold(const ScoreChoice *score);    /* the usual highest score of a dissatisfied customer */
+/* Parses a cell into a mirrored score. Returns NAN if it is not on the scale. */
+double score_value(const ScoreChoice *score, Text cell);
+/* Returns the highest score that usually counts as dissatisfied on this scale. */
+int64_t score_threshold(const ScoreChoice *score);
