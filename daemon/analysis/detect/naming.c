@@ -28,7 +28,7 @@ static bool is_word_byte(char c)
 }
 
 /* With spaces for the punctuation outside ASCII. */
-static Text punctuation_remove(Arena *arena, Text name)
+static Text unicode_punctuation_to_spaces(Arena *arena, Text name)
 {
         Buffer b = buffer_in(arena);
         while (name.len > 0) {
@@ -56,7 +56,7 @@ static bool starts_word(Text name, size_t i)
                (!is_capital(before) || (char_is_letter(after) && !is_capital(after)));
 }
 
-static void word_put(Buffer *b, Text word)
+static void word_put_splitting_suffix(Buffer *b, Text word)
 {
         enum {
                 STEM_BYTES_MIN = 3
@@ -77,14 +77,14 @@ Text words_from(Arena *arena, Text name)
 {
         Buffer b = buffer_in(arena);
         const bool is_valid = text_is_utf8(name);
-        name = is_valid ? punctuation_remove(arena, name) : name;
+        name = is_valid ? unicode_punctuation_to_spaces(arena, name) : name;
         buffer_put_char(&b, ' ');
         for (size_t start = 0, end; start < name.len && is_valid; start = MAX_OF(end, start + 1)) {
                 for (end = start; end < name.len && is_word_byte(name.data[end]);)
                         if (++end < name.len && starts_word(name, end))
                                 break;
                 if (end > start)
-                        word_put(&b, text_unaccent((Text){ name.data + start, end - start }, arena));
+                        word_put_splitting_suffix(&b, text_unaccent((Text){ name.data + start, end - start }, arena));
         }
         return buffer_text(&b);
 }
@@ -114,7 +114,7 @@ Text words_last(Text words)
         return words.len > 1 ? text_from_offset(words, words_without_last(words).len - 1) : words;
 }
 
-static bool word_is_in(Text words, Text word)
+static bool words_contain_pattern(Text words, Text word)
 {
         const bool has_any_start = text_scan(&word, "*"), has_any_end = text_ends(word, TEXT("*"));
         word.len -= has_any_end;
@@ -128,7 +128,7 @@ static bool word_is_in(Text words, Text word)
 bool words_have(Text words, const char *wanted)
 {
         for (Text rest = text_from(wanted), word; text_split(&rest, '|', &word);)
-                if (word_is_in(words, word))
+                if (words_contain_pattern(words, word))
                         return true;
         return false;
 }

@@ -80,7 +80,7 @@ static const JsonValue *member_at(const JsonValue *object, Text keys)
         return object;
 }
 
-static bool has_member(const JsonValue *object, const char *keys)
+static bool has_any_member(const JsonValue *object, const char *keys)
 {
         for (JsonWalk w = json_walk(object); json_next(&w);)
                 if (spelling_is_one_of(w.key, keys))
@@ -90,12 +90,12 @@ static bool has_member(const JsonValue *object, const char *keys)
 
 /* ---- Questions ---- */
 
-static void texts_put(Buffer *b, const JsonValue *value)
+static void nested_strings_put(Buffer *b, const JsonValue *value)
 {
         if (json_text(value).len > 0)
                 buffer_putf(b, TEXT_F " ", TEXT_ARG(json_text(value)));
         for (JsonWalk w = json_walk(value); json_type(value) == JSON_OBJECT && json_next(&w);)
-                texts_put(b, w.value);
+                nested_strings_put(b, w.value);
 }
 
 /* In Jotform's answer objects, the member "text" holds the question. */
@@ -105,14 +105,14 @@ static bool has_question_as_text(const JsonValue *object)
 }
 
 /* Returns true if the key holds a question's text or type, as "questionLabel" and "survey_type" do. */
-static bool describes_answer(Arena *arena, const JsonValue *object, Text key)
+static bool key_describes_question(Arena *arena, const JsonValue *object, Text key)
 {
         const Text words = words_from(arena, key);
         if (text_is(key, "text") || text_is(key, "title") || text_is(key, "name"))
-                return has_member(object, text_is(key, "text") ? "answer" : "answer|value") ||
+                return has_any_member(object, text_is(key, "text") ? "answer" : "answer|value") ||
                        has_question_as_text(object);
         if (text_is(key, "question") || text_is(key, "field")) /* AskNicely's "question" holds the response. */
-                return !has_member(json_get(object, key), "score|answer");
+                return !has_any_member(json_get(object, key), "score|answer");
         return words_are_all(words,
                              "question|survey|score|rating|metric|metrics|sub|type|subtype|label|heading|text|title") &&
                (words_have(words_last(words), "type|subtype|metric|heading") || text_is(key, "label") ||
@@ -120,33 +120,33 @@ static bool describes_answer(Arena *arena, const JsonValue *object, Text key)
 }
 
 /* Appends the question's title from the form definition, the only place where Typeform has it. */
-static void definition_put(Buffer *b, const JsonValue *root, const JsonValue *answer)
+static void typeform_question_put(Buffer *b, const JsonValue *root, const JsonValue *answer)
 {
         const Text id = json_text(member_at(answer, TEXT("field.id")));
         for (JsonWalk w = json_walk(member_at(root, TEXT("form_response.definition.fields"))); json_next(&w);)
                 if (id.data && text_equal(json_text(json_get(w.value, TEXT("id"))), id))
-                        texts_put(b, json_get(w.value, TEXT("title")));
+                        nested_strings_put(b, json_get(w.value, TEXT("title")));
 }
 
 /* Returns the words of the question and question type that an object gives for its answers; empty if it gives none. */
-static Text object_about(Arena *arena, const JsonValue *root, const JsonValue *object)
+static Text object_question_words(Arena *arena, const JsonValue *root, const JsonValue *object)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Buffer b = buffer_in(scratch);
-        definition_put(&b, root, object);
+        typeform_question_put(&b, root, object);
         for (JsonWalk w = json_walk(object); json_next(&w);)
-                if (describes_answer(scratch, object, w.key))
-                        texts_put(&b, w.value);
+                if (key_describes_question(scratch, object, w.key))
+                        nested_strings_put(&b, w.value);
                 else if (spelling_is_one_of(json_text(w.value), "promoter|passive|detractor"))
                         buffer_put_literal(&b, "nps ");
         return b.len > 0 ? words_from(arena, text_cut(buffer_text(&b), ABOUT_BYTES_MAX)) : TEXT("");
 }
 
-static bool is_label_key(Arena *arena, const SampleLeaf *at, const JsonValue *object, Text key)
+static bool key_is_question_metadata(Arena *arena, const SampleLeaf *at, const JsonValue *object, Text key)
 {
         if (at->is_question && spelling_is_one_of(key, "id|title|name|key|ref|order|position|min|max|options"))
                 return true;
-        return (at->is_question || text_starts(key, TEXT("question"))) && describes_answer(arena, object, key);
+        return (at->is_question || text_starts(key, TEXT("question"))) && key_describes_question(arena, object, key);
 }
 
 /* ---- Leaves ---- */
@@ -170,7 +170,7 @@ static void leaf_add(ResponseSample *s, SampleLeaf leaf)
         s->leaves[s->leaf_count++] = leaf;
 }
 
-static SampleLeaf leaf_named(Arena *arena, SampleLeaf at, Text path, Text name)
+static SampleLeaf child_leaf_make(Arena *arena, SampleLeaf at, Text path, Text name)
 {
         const Referent referent = leaf_referent(&at);
         return (SampleLeaf){ path,    name,     at.name,  words_from(arena, name),
@@ -182,11 +182,12 @@ static Text question_text(Arena *arena, const JsonValue *headings)
         return arena_join(arena, json_text(json_at(headings, 0)), TEXT(" "), json_text(json_at(headings, 1)));
 }
 
-static SampleLeaf member_leaf(const ResponseSample *s, SampleLeaf at, const JsonValue *object, Text key)
+static SampleLeaf leaf_for_object_member(const ResponseSample *s, SampleLeaf at, const JsonValue *object, Text key)
 {
         Arena *arena = s->arena;
         const Text path = path_member(arena, at.path, key);
-        const bool is_answer = spelling_is_one_of(key, ANSWER_KEYS), is_label = is_label_key(arena, &at, object, key);
+        const bool is_answer = spelling_is_one_of(key, ANSWER_KEYS),
+                   is_label = key_is_question_metadata(arena, &at, object, key);
         if (at.name.data && !is_label &&
             ((is_answer && at.is_question) ||
              spelling_is_one_of(key, "value|values|string|int|long|float|double|$oid|$date"))) {
@@ -195,7 +196,7 @@ static SampleLeaf member_leaf(const ResponseSample *s, SampleLeaf at, const Json
                         at.about = arena_join(arena, at.about, words_from(arena, key));
                 return at;
         }
-        SampleLeaf leaf = leaf_named(arena, at, path, key);
+        SampleLeaf leaf = child_leaf_make(arena, at, path, key);
         leaf.is_label |= is_label;
         if (json_get(object, arena_join(arena, key, TEXT("_NPS_GROUP")))) /* Qualtrics marks NPS this way. */
                 leaf.about = TEXT(" nps ");
@@ -218,10 +219,10 @@ static bool is_in_another_response(const LeafWalk *walk, Text path)
 /* Returns the leaf for an array item. Skipped questions shift the indexes, so the path selects the item by a key if
  * it has one. The key must identify the question and not this one answer, so a key that also occurs in other
  * responses is preferred. */
-static SampleLeaf item_leaf(const LeafWalk *walk, SampleLeaf at, const JsonValue *item, size_t index)
+static SampleLeaf leaf_for_array_item(const LeafWalk *walk, SampleLeaf at, const JsonValue *item, size_t index)
 {
         Arena *arena = walk->sample->arena;
-        const bool has_answer = has_member(item, ANSWER_KEYS) || has_member(item, "questions|field|question");
+        const bool has_answer = has_any_member(item, ANSWER_KEYS) || has_any_member(item, "questions|field|question");
         SampleLeaf leaf = at;
         leaf.path = TEXT_NONE;
         for (Text rest = text_from(SELECTOR_KEYS), key; has_answer && text_split(&rest, '|', &key);) {
@@ -232,7 +233,7 @@ static SampleLeaf item_leaf(const LeafWalk *walk, SampleLeaf at, const JsonValue
                                               path_quoted(arena, name).data);
                 const bool recurs = is_in_another_response(walk, path);
                 if (!leaf.path.data || recurs)
-                        leaf = leaf_named(arena, at, path, name);
+                        leaf = child_leaf_make(arena, at, path, name);
                 leaf.is_question = true;
                 if (recurs)
                         break;
@@ -245,7 +246,7 @@ static SampleLeaf item_leaf(const LeafWalk *walk, SampleLeaf at, const JsonValue
 /* Returns true for a member that duplicates other data. Qualtrics, Typeform and Formbricks repeat the question IDs,
  * SurveyMonkey and Jotform the answer, and Debezium the row as it was before a change. Kafka Connect puts a schema
  * beside the payload. */
-static bool is_repetition(const JsonValue *object, Text key)
+static bool member_is_redundant(const JsonValue *object, Text key)
 {
         return spelling_is_one_of(key, "labels|displayedvalues|definition|ttc|prettyformat") ||
                (text_is(key, "simple_text") && json_get(object, TEXT("text"))) ||
@@ -263,19 +264,19 @@ static void leaves_collect(const LeafWalk *walk, SampleLeaf at, const JsonValue 
                 return;
         }
         if (json_type(value) == JSON_OBJECT) {
-                const Text about = object_about(s->arena, s->responses[walk->response], value);
+                const Text about = object_question_words(s->arena, s->responses[walk->response], value);
                 at.about = about.len == 0 ? at.about : at.is_question ? arena_join(s->arena, at.about, about) : about;
                 at.is_question |= at.name.data && (has_question_as_text(value) ||
-                                                   has_member(value, "answer|textanswers|question_id|questionid"));
+                                                   has_any_member(value, "answer|textanswers|question_id|questionid"));
                 /* A question under a key such as "survey_data" still belongs to the response. */
                 if (at.is_question && at.owner >= REFERENT_SURVEY)
                         at.owner = REFERENT_RESPONSE;
         }
         for (JsonWalk w = json_walk(value); s->leaf_count < SAMPLE_LEAVES_MAX && json_next(&w); index++)
-                if (!w.is_object || !is_repetition(value, w.key))
+                if (!w.is_object || !member_is_redundant(value, w.key))
                         leaves_collect(walk,
-                                       w.is_object ? member_leaf(s, at, value, w.key)
-                                                   : item_leaf(walk, at, w.value, index),
+                                       w.is_object ? leaf_for_object_member(s, at, value, w.key)
+                                                   : leaf_for_array_item(walk, at, w.value, index),
                                        w.value);
 }
 
@@ -359,21 +360,21 @@ static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
 
 /* Gives the leaf the next menu number. Skips a number that is also a column heading, because typing it would choose
  * that column. */
-static void leaf_number(ResponseSample *s, SampleLeaf *leaf, size_t *last)
+static void leaf_assign_number(ResponseSample *s, SampleLeaf *leaf, size_t *last)
 {
         while (leaf->number == 0 && !leaf->is_label)
                 leaf->number = json_get(s->responses[0], arena_textf(s->arena, "%zu", ++*last)) ? 0 : *last;
 }
 
-void sample_number(ResponseSample *s, LeafList first)
+void sample_renumber_leaves(ResponseSample *s, LeafList first)
 {
         size_t last = 0;
         for (size_t i = 0; i < s->leaf_count; i++)
                 s->leaves[i].number = 0;
         for (size_t i = 0; i < first.count; i++)
-                leaf_number(s, &s->leaves[first.items[i] - s->leaves], &last);
+                leaf_assign_number(s, &s->leaves[first.items[i] - s->leaves], &last);
         for (size_t i = 0; i < s->leaf_count; i++)
-                leaf_number(s, &s->leaves[i], &last);
+                leaf_assign_number(s, &s->leaves[i], &last);
 }
 
 void sample_analyse(ResponseSample *s)
@@ -382,7 +383,7 @@ void sample_analyse(ResponseSample *s)
                 leaves_collect(&(LeafWalk){ s, i }, (SampleLeaf){ TEXT(""), .about = TEXT("") }, s->responses[i]);
         for (size_t i = 0; i < s->leaf_count; i++)
                 leaf_analyse(s, &s->leaves[i]);
-        sample_number(s, (LeafList){ 0 });
+        sample_renumber_leaves(s, (LeafList){ 0 });
 }
 
 void sample_narrow(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers)
@@ -418,8 +419,8 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path)
                         return &s->leaves[i];
         const char *dot = memrchr(path.data, '.', path.len);
         SampleLeaf *leaf = arena_new_of(s->arena, SampleLeaf);
-        *leaf = leaf_named(s->arena, (SampleLeaf){ TEXT("") }, arena_text(s->arena, path),
-                           dot ? text_from_offset(path, (size_t)(dot + 1 - path.data)) : path);
+        *leaf = child_leaf_make(s->arena, (SampleLeaf){ TEXT("") }, arena_text(s->arena, path),
+                                dot ? text_from_offset(path, (size_t)(dot + 1 - path.data)) : path);
         leaf_analyse(s, leaf);
         return leaf;
 }
@@ -430,7 +431,7 @@ Text sample_question(const ResponseSample *s, const SampleLeaf *leaf)
 }
 
 /* Returns the leaf that has the given menu number, name or question, or NULL if none or several do. */
-static const SampleLeaf *leaf_meant(const ResponseSample *s, Text given)
+static const SampleLeaf *leaf_find_by_user_input(const ResponseSample *s, Text given)
 {
         const SampleLeaf *found = NULL;
         int64_t number;
@@ -452,7 +453,8 @@ const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf 
 {
         static const SampleLeaf NONE;
         const SampleLeaf *leaf = text_is(given, "none") ? &NONE : sample_leaf(s, given);
-        if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path) && !(leaf = leaf_meant(s, given)))
+        if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path) &&
+            !(leaf = leaf_find_by_user_input(s, given)))
                 return arena_textf(s->arena, "the sample has no \"" TEXT_F "\". Its paths are:%s", TEXT_ARG(given),
                                    leaves_text(s->arena, sample_leaves(s)))
                         .data;
@@ -470,7 +472,7 @@ const SampleLeaf *sample_named(const ResponseSample *s, const char *names)
         return NULL;
 }
 
-static int leaf_order(const void *left, const void *right)
+static int leaf_compare_by_number(const void *left, const void *right)
 {
         const SampleLeaf *a = *(const SampleLeaf *const *)left, *b = *(const SampleLeaf *const *)right;
         return (a->number > b->number) - (a->number < b->number);
@@ -483,7 +485,7 @@ LeafList sample_leaves(const ResponseSample *s)
                 if (!s->leaves[i].is_label)
                         leaves_add(s->arena, &list, &s->leaves[i]);
         if (list.count > 0)
-                qsort((void *)list.items, list.count, sizeof(const SampleLeaf *), leaf_order);
+                qsort((void *)list.items, list.count, sizeof(const SampleLeaf *), leaf_compare_by_number);
         return list;
 }
 
@@ -543,7 +545,7 @@ bool leaves_have(LeafList list, const SampleLeaf *leaf)
         return list.count > 0;
 }
 
-static const char *leaf_summary(Arena *arena, const SampleLeaf *leaf)
+static const char *leaf_range_or_example(Arena *arena, const SampleLeaf *leaf)
 {
         if (!leaf_is_mostly(leaf, leaf->numbers) || leaf->lowest == leaf->highest)
                 return sample_example_text(arena, leaf->example);
@@ -554,7 +556,8 @@ static const char *leaf_summary(Arena *arena, const SampleLeaf *leaf)
 
 const char *leaf_text(Arena *arena, const SampleLeaf *leaf)
 {
-        const Text text = arena_textf(arena, "%s (in the sample: %s)", leaf->path.data, leaf_summary(arena, leaf));
+        const Text text =
+                arena_textf(arena, "%s (in the sample: %s)", leaf->path.data, leaf_range_or_example(arena, leaf));
         return arena_text(arena, sink_terminal(arena, text)).data;
 }
 
@@ -565,10 +568,10 @@ const char *leaves_text(Arena *arena, LeafList list)
                 const SampleLeaf *leaf = list.items[i];
                 if (i < LISTED_MAX)
                         buffer_putf(&b, "\n  %2zu  %-30s  %s", leaf->number, leaf->path.data,
-                                    leaf_summary(arena, leaf));
+                                    leaf_range_or_example(arena, leaf));
                 else
                         buffer_putf(&b, "%s%zu %s (%s)", (i - LISTED_MAX) % 3 == 0 ? "\n  " : ", ", leaf->number,
-                                    leaf->path.data, leaf_summary(arena, leaf));
+                                    leaf->path.data, leaf_range_or_example(arena, leaf));
         }
         return arena_text(arena, sink_terminal(arena, buffer_text(&b))).data;
 }

@@ -47,7 +47,7 @@ bool scale_is_worded_answer(Text cell)
 }
 
 /* Returns 1 if the label describes a good result, -1 for a bad one, and 0 for neither. */
-static int label_sign(const SampleLeaf *leaf, Text label, Arena *arena)
+static int label_sentiment(const SampleLeaf *leaf, Text label, Arena *arena)
 {
         const Text words = words_from(arena, label);
         const int sign = tone_sign(tone_of(label, arena));
@@ -63,7 +63,7 @@ static int label_sign(const SampleLeaf *leaf, Text label, Arena *arena)
 
 /* Finds the numbers in a question and returns their count. Skips the question's own number, as in "Q1" or a leading
  * "1.". */
-static size_t marks_find(Text text, Mark marks[static MARKS_MAX])
+static size_t question_numbers_find(Text text, Mark marks[static MARKS_MAX])
 {
         size_t count = 0, gap = 0;
         for (size_t i = 1; i < text.len && count < MARKS_MAX; i++) {
@@ -84,7 +84,7 @@ static bool is_usual_range(int64_t min, int64_t max)
         return (min == 0 || min == 1) && ((max >= 3 && max <= 10) || max == 100);
 }
 
-static bool is_range(const Mark *from, Arena *arena)
+static bool number_starts_range(const Mark *from, Arena *arena)
 {
         const Text between = words_from(arena, from->after);
         const Text next = words_first(words_from(arena, from[1].after));
@@ -95,7 +95,7 @@ static bool is_range(const Mark *from, Arena *arena)
 }
 
 /* Returns the label of a number. It follows the number, except in "poor (1)" and "poor = 1". */
-static Text mark_label(const Mark *m)
+static Text number_label(const Mark *m)
 {
         const Text before = text_trim(m->before), after = text_trim(m->after);
         if (!(text_ends(before, TEXT("(")) && text_starts(after, TEXT(")"))) && !text_ends(before, TEXT("="))) {
@@ -110,7 +110,7 @@ static Text mark_label(const Mark *m)
         return text_from_offset(before, start);
 }
 
-static bool is_defined(const Mark *m, Arena *arena)
+static bool number_has_definition(const Mark *m, Arena *arena)
 {
         return text_starts(text_trim(m->after), TEXT("=")) || text_ends(text_trim(m->before), TEXT("=")) ||
                words_have(words_first(words_from(arena, m->after)),
@@ -119,17 +119,17 @@ static bool is_defined(const Mark *m, Arena *arena)
 
 /* Reads the range and direction that a question states. A direction needs opposite labels at both ends, or a
  * definition of one end, such as "5 = best". */
-static StatedScale question_read(const SampleLeaf *leaf, Text question, Arena *arena)
+static StatedScale question_parse_scale(const SampleLeaf *leaf, Text question, Arena *arena)
 {
         Mark marks[MARKS_MAX];
         StatedScale scale = { 0 };
-        const size_t count = marks_find(question, marks);
+        const size_t count = question_numbers_find(question, marks);
         int low = 0, high = 0, defined = 0;
         int64_t first = 0, last = 0;
         for (const Mark *m = marks; m < marks + count; m++) {
-                if (m + 1 < marks + count && is_range(m, arena))
+                if (m + 1 < marks + count && number_starts_range(m, arena))
                         scale = (StatedScale){ MIN_OF(m->value, m[1].value), MAX_OF(m->value, m[1].value) };
-                const int sign = m->value >= 0 && m->value <= 10 ? label_sign(leaf, mark_label(m), arena) : 0;
+                const int sign = m->value >= 0 && m->value <= 10 ? label_sentiment(leaf, number_label(m), arena) : 0;
                 if (sign != 0 && m->value <= 1) {
                         low = sign;
                         first = m->value;
@@ -137,7 +137,7 @@ static StatedScale question_read(const SampleLeaf *leaf, Text question, Arena *a
                         high = sign;
                         last = m->value;
                 }
-                if (sign != 0 && m->value != 2 && is_defined(m, arena))
+                if (sign != 0 && m->value != 2 && number_has_definition(m, arena))
                         defined = m->value <= 1 ? -sign : sign;
         }
         if (scale.max == 0 && low * high < 0)
@@ -157,7 +157,7 @@ static int labels_direction(const ResponseSample *s, const SampleLeaf *leaf, Are
                 if (text_is_among(leaf->values[i], leaf->values, i) || !score_parse(leaf->values[i], 10, &number) ||
                     number > 10 || number < 0)
                         continue;
-                const int kind = 1 + label_sign(leaf, leaf->values[i], arena);
+                const int kind = 1 + label_sentiment(leaf, leaf->values[i], arena);
                 sums[kind] += number;
                 counts[kind]++;
         }
@@ -176,13 +176,14 @@ static int labels_direction(const ResponseSample *s, const SampleLeaf *leaf, Are
         return sums[good] / counts[good] > sums[bad] / counts[bad] ? 1 : -1;
 }
 
-StatedScale scale_stated(const ResponseSample *s, const SampleLeaf *leaf)
+StatedScale scale_read_from_wording(const ResponseSample *s, const SampleLeaf *leaf)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         char buffer[PLAIN_BYTES];
         const Text question = sample_question(s, leaf);
         const Text whole = arena_join(arena, leaf->name, TEXT("; "), question.data ? question : leaf->about);
-        StatedScale scale = question_read(leaf, whole.len < PLAIN_BYTES ? spelling_plain(whole, buffer) : whole, arena);
+        StatedScale scale =
+                question_parse_scale(leaf, whole.len < PLAIN_BYTES ? spelling_plain(whole, buffer) : whole, arena);
         const int by_labels = labels_direction(s, leaf, arena);
         if (scale.direction == 0 && words_have(leaf->words, "schulnote*"))
                 scale = (StatedScale){ 1, 6, -1 };

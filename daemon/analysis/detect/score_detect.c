@@ -64,7 +64,7 @@ typedef struct ScoreValues {
         size_t points[11], above_10; /* The number of values at each score from 0 to 10, and above 10. */
 } ScoreValues;
 
-static ScoreValues values_count(const ResponseSample *s, const SampleLeaf *leaf)
+static ScoreValues score_histogram_build(const ResponseSample *s, const SampleLeaf *leaf)
 {
         ScoreValues v = { 0 };
         for (size_t i = 0; i < s->count; i++) {
@@ -86,7 +86,7 @@ static ScoreValues values_count(const ResponseSample *s, const SampleLeaf *leaf)
         return v;
 }
 
-static size_t values_between(const ScoreValues *v, size_t from, size_t to)
+static size_t values_count_between(const ScoreValues *v, size_t from, size_t to)
 {
         size_t count = 0;
         for (size_t i = from; i <= to; i++)
@@ -98,9 +98,10 @@ static size_t values_between(const ScoreValues *v, size_t from, size_t to)
  * mostly give high scores, whereas counters are mostly low. */
 static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
 {
-        const size_t top = values_between(v, 9, 10) > 0 ? 10 : 5;
+        const size_t top = values_count_between(v, 9, 10) > 0 ? 10 : 5;
         return v->count >= SOME_VALUES && leaf->distinct >= 4 && v->fractions == 0 &&
-               values_between(v, top == 5, top) == v->count && values_between(v, top / 2 + 1, top) * 2 > v->count;
+               values_count_between(v, top == 5, top) == v->count &&
+               values_count_between(v, top / 2 + 1, top) * 2 > v->count;
 }
 
 /* Recognises a spreadsheet's helper column for computing NPS, which holds 1, 0 and -1, or 100, 0 and -100, or the
@@ -109,13 +110,13 @@ static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
 {
         if (leaf->distinct > 3 || leaf->distinct < 2 || v->fractions > 0)
                 return false;
-        return v->negative + v->above_10 + values_between(v, 0, 1) == v->count
+        return v->negative + v->above_10 + values_count_between(v, 0, 1) == v->count
                        ? v->negative > 0 || v->count >= SOME_VALUES
-                       : v->count >= MANY_VALUES && values_between(v, 1, 3) == v->count;
+                       : v->count >= MANY_VALUES && values_count_between(v, 1, 3) == v->count;
 }
 
 /* Returns the position of the value among the scale's labels, counted from 1, or 0 if it matches none. */
-static int label_number(Text value, const char *labels)
+static int label_position(Text value, const char *labels)
 {
         int number = 1;
         for (Text points = text_from(labels), point; text_split(&points, '|', &point); number++)
@@ -127,14 +128,14 @@ static int label_number(Text value, const char *labels)
 
 /* Returns the index of the entry of VERBAL_SCALES that matches the most values, or -1 if none matches more than
  * half. */
-static int verbal_scale(const ResponseSample *s, const SampleLeaf *leaf)
+static int verbal_scale_find(const ResponseSample *s, const SampleLeaf *leaf)
 {
         size_t most = leaf->filled / 2;
         int found = -1;
         for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES) && leaf->distinct <= MANY_VALUES; j++) {
                 size_t count = 0;
                 for (size_t i = 0; i < s->count; i++)
-                        count += label_number(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
+                        count += label_position(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
                 if (count > most)
                         found = (int)j;
                 most = MAX_OF(most, count);
@@ -172,7 +173,7 @@ static bool holds_numbers(const ResponseSample *s, const SampleLeaf *leaf)
         if (leaf_is_mostly(leaf, leaf->numbers))
                 return true;
         const EndWords ends = end_words_find(s, leaf);
-        return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale(s, leaf) < 0);
+        return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale_find(s, leaf) < 0);
 }
 
 /* ---- Names ---- */
@@ -218,7 +219,7 @@ FieldId score_kind(const SampleLeaf *leaf)
         return leaf->filled > 0 && strstr(leaf->example.data, "t all likely - 0") ? FIELD_NPS : FIELD_KNOWN_MAX;
 }
 
-static bool is_named_score(const SampleLeaf *leaf)
+static bool has_score_keyword(const SampleLeaf *leaf)
 {
         static const char WORDS[] = "*score|*rating|ratings|rate|star|stars|opinion scale|linear scale|control scale|"
                                     "*bewertung|bewerten|note|nota|cijfer|puntuacion|calificacion|valoracion|avaliacao|"
@@ -226,7 +227,7 @@ static bool is_named_score(const SampleLeaf *leaf)
         return words_have(leaf->words, WORDS) || words_have(leaf->about, WORDS);
 }
 
-static bool is_bookkeeping(const SampleLeaf *leaf)
+static bool is_technical_field(const SampleLeaf *leaf)
 {
         return text_ends(leaf->name, TEXT(" - Group")) ||
                (!words_are_question(leaf->words) &&
@@ -237,7 +238,7 @@ static bool is_bookkeeping(const SampleLeaf *leaf)
 }
 
 /* Returns true if the field seems to hold an earlier score, somebody else's, or one that a program has computed. */
-static bool is_another_score(const SampleLeaf *leaf)
+static bool is_unrelated_score(const SampleLeaf *leaf)
 {
         return leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_ACCOUNT ||
                text_is(leaf->parent, "calculated") ||
@@ -263,18 +264,18 @@ typedef enum ScoreRank {
 
 static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        if (leaf->is_label || leaf_is_in_envelope(leaf) || is_bookkeeping(leaf))
+        if (leaf->is_label || leaf_is_in_envelope(leaf) || is_technical_field(leaf))
                 return RANK_NONE;
         const FieldId kind = score_kind(leaf);
-        const bool is_named = kind != FIELD_KNOWN_MAX || is_named_score(leaf);
+        const bool is_named = kind != FIELD_KNOWN_MAX || has_score_keyword(leaf);
         if (!holds_numbers(s, leaf)) {
-                const int scale = verbal_scale(s, leaf);
+                const int scale = verbal_scale_find(s, leaf);
                 return scale < 0 ? RANK_NONE : is_named || VERBAL_SCALES[scale].is_score ? RANK_NAMED : RANK_POSSIBLE;
         }
-        const ScoreValues v = values_count(s, leaf);
+        const ScoreValues v = score_histogram_build(s, leaf);
         if (!is_named)
-                return values_between(&v, 0, 10) == v.count ? RANK_POSSIBLE : RANK_NONE;
-        if (is_another_score(leaf) || (kind == FIELD_NPS && is_computed_nps(leaf, &v)) ||
+                return values_count_between(&v, 0, 10) == v.count ? RANK_POSSIBLE : RANK_NONE;
+        if (is_unrelated_score(leaf) || (kind == FIELD_NPS && is_computed_nps(leaf, &v)) ||
             (kind == FIELD_KNOWN_MAX && (v.fractions * 2 > v.count || leaf->owner == REFERENT_PERSON)))
                 return RANK_POSSIBLE;
         return kind == FIELD_NPS && leaf->owner != REFERENT_PERSON ? RANK_NPS : RANK_NAMED;
@@ -286,7 +287,7 @@ bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf)
 }
 
 /* Returns true if both leaves hold the same score. Some platforms repeat it outside the list of answers. */
-static bool is_copy(const ResponseSample *s, const SampleLeaf *a, const SampleLeaf *b)
+static bool is_duplicate_score(const ResponseSample *s, const SampleLeaf *a, const SampleLeaf *b)
 {
         if (score_kind(a) != score_kind(b) || text_equal(a->holder, b->holder))
                 return false;
@@ -299,7 +300,7 @@ static bool is_copy(const ResponseSample *s, const SampleLeaf *a, const SampleLe
 static void candidate_add(const ResponseSample *s, LeafList *list, const SampleLeaf *leaf)
 {
         for (size_t i = 0; i < list->count; i++) {
-                if (!is_copy(s, list->items[i], leaf))
+                if (!is_duplicate_score(s, list->items[i], leaf))
                         continue;
                 if (list->items[i]->owner != REFERENT_RESPONSE && leaf->owner == REFERENT_RESPONSE)
                         list->items[i] = leaf;
@@ -312,8 +313,8 @@ static void candidate_add(const ResponseSample *s, LeafList *list, const SampleL
  * were a score, its question would have shown that. */
 static bool is_score_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const ScoreValues v = values_count(s, leaf);
-        return fills_scale(leaf, &v) && !is_another_score(leaf) && !words_are_question(leaf->about) &&
+        const ScoreValues v = score_histogram_build(s, leaf);
+        return fills_scale(leaf, &v) && !is_unrelated_score(leaf) && !words_are_question(leaf->about) &&
                (leaf->is_question || leaf->owner == REFERENT_RESPONSE || v.count >= MANY_VALUES ||
                 words_have(words_first(leaf->words), "q|qid|question|answer|value") || text_is(leaf->parent, "data"));
 }
@@ -338,14 +339,16 @@ ScoreCandidates score_candidates(const ResponseSample *s)
 
 /* Ranks a leaf by its values, best first: 0 for a scale up to 10, 1 for a verbal or well-filled shorter scale, 2 for
  * other numbers from 0 to 10, and 3 for the rest. */
-static int choice_order(const ResponseSample *s, const SampleLeaf *leaf)
+static int leaf_rank_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const ScoreValues v = values_count(s, leaf);
+        const ScoreValues v = score_histogram_build(s, leaf);
         if (!leaf_is_mostly(leaf, leaf->numbers))
-                return verbal_scale(s, leaf) >= 0 ? 1 : 3;
-        if (values_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
+                return verbal_scale_find(s, leaf) >= 0 ? 1 : 3;
+        if (values_count_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
                 return 3;
-        return values_between(&v, 9, 10) > 0 && values_between(&v, 6, 8) > 0 ? 0 : fills_scale(leaf, &v) ? 1 : 2;
+        return values_count_between(&v, 9, 10) > 0 && values_count_between(&v, 6, 8) > 0 ? 0
+               : fills_scale(leaf, &v)                                                   ? 1
+                                                                                         : 2;
 }
 
 /* Returns true if the leaf could be a rating, even if its values are words from no known scale. */
@@ -357,19 +360,19 @@ static bool may_be_rating(const ResponseSample *s, const SampleLeaf *leaf)
         if (score_rank(s, leaf) > RANK_NONE)
                 return true;
         const bool is_counter =
-                is_bookkeeping(leaf) && leaf->numbers == leaf->filled && leaf->lowest < 1 && leaf->highest < 9;
+                is_technical_field(leaf) && leaf->numbers == leaf->filled && leaf->lowest < 1 && leaf->highest < 9;
         return leaf->distinct > 1 && leaf->distinct <= ANSWERS_MAX && leaf->distinct < leaf->filled &&
                leaf->times == 0 && !is_counter;
 }
 
 static bool is_called_rating(const SampleLeaf *leaf)
 {
-        return !is_bookkeeping(leaf) && (score_kind(leaf) != FIELD_KNOWN_MAX || is_named_score(leaf));
+        return !is_technical_field(leaf) && (score_kind(leaf) != FIELD_KNOWN_MAX || has_score_keyword(leaf));
 }
 
 bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        return may_be_rating(s, leaf) && (is_called_rating(leaf) || choice_order(s, leaf) <= 1);
+        return may_be_rating(s, leaf) && (is_called_rating(leaf) || leaf_rank_by_values(s, leaf) <= 1);
 }
 
 /* The leaves keep their menu numbers despite this sorting, because scripts choose columns by number. */
@@ -383,7 +386,7 @@ LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
                                   : is_called_rating(leaf) && may_be_rating(s, leaf)          ? 1
                                                                                               : 2;
                 if (candidates.leaves.count == 0 || may_be_rating(s, leaf))
-                        leaves_add(s->arena, &by_order[4 * group + choice_order(s, leaf)], leaf);
+                        leaves_add(s->arena, &by_order[4 * group + leaf_rank_by_values(s, leaf)], leaf);
         }
         for (const LeafList *list = by_order; list < by_order + COUNT_OF(by_order); list++)
                 for (size_t i = 0; i < list->count; i++)
@@ -395,7 +398,7 @@ void score_number_first(ResponseSample *s)
 {
         const ScoreCandidates found = score_candidates(s);
         if (!found.is_certain)
-                sample_number(s, found.leaves);
+                sample_renumber_leaves(s, found.leaves);
 }
 
 const char *score_problem(const ResponseSample *s, ScoreCandidates candidates)
@@ -414,7 +417,7 @@ const char *score_problem(const ResponseSample *s, ScoreCandidates candidates)
 
 static const char TOO_FEW[] = "its values fit several scales";
 
-static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, const char *doubt)
+static ScoreChoice score_choice_make(const SampleLeaf *leaf, int64_t min, int64_t max, const char *doubt)
 {
         const FieldId kind = score_kind(leaf);
         const bool is_nps =
@@ -433,14 +436,14 @@ static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, co
 
 /* Builds a scale with one point for each label, counted from 1. As an exception, "never|1|2|3|4|5|6|7|8|9|surely"
  * runs from 0 to 10. */
-static ScoreChoice labelled_scale(const SampleLeaf *leaf, const char *labels)
+static ScoreChoice scale_from_labels(const SampleLeaf *leaf, const char *labels)
 {
         int64_t points = 1;
         for (const char *c = labels; *c; c++)
                 points += *c == '|';
         const bool starts_at_0 =
-                points == 11 && label_number(TEXT("5"), labels) == 6 && label_number(TEXT("6"), labels) == 7;
-        ScoreChoice score = scale_of(leaf, !starts_at_0, points - starts_at_0, NULL);
+                points == 11 && label_position(TEXT("5"), labels) == 6 && label_position(TEXT("6"), labels) == 7;
+        ScoreChoice score = score_choice_make(leaf, !starts_at_0, points - starts_at_0, NULL);
         score.labels = labels;
         score.labels_start_at_0 = starts_at_0;
         score.is_range_guessed = false;
@@ -455,42 +458,44 @@ static bool is_declared_nps(const SampleLeaf *leaf)
 
 /* Guesses the scale if no value is above 7. In doubt it proposes the widest scale, because that misses no
  * dissatisfied customer. */
-static ScoreChoice short_scale(const SampleLeaf *leaf, const ScoreValues *v)
+static ScoreChoice short_scale_guess(const SampleLeaf *leaf, const ScoreValues *v)
 {
         const FieldId kind = score_kind(leaf);
-        const bool has_many = v->count >= MANY_VALUES, has_high = values_between(v, 6, 7) > 0;
+        const bool has_many = v->count >= MANY_VALUES, has_high = values_count_between(v, 6, 7) > 0;
         if (kind == FIELD_NPS &&
             (is_declared_nps(leaf) || (v->count < SOME_VALUES && !words_have(leaf->about, "star*|5"))))
-                return scale_of(leaf, 0, 10, NULL);
-        if (values_between(v, 0, 1) == v->count && v->points[0] > 0 && (has_many || words_have(leaf->about, "thumbs")))
-                return scale_of(leaf, 0, 1, has_many ? "it has only the values 0 and 1" : NULL);
+                return score_choice_make(leaf, 0, 10, NULL);
+        if (values_count_between(v, 0, 1) == v->count && v->points[0] > 0 &&
+            (has_many || words_have(leaf->about, "thumbs")))
+                return score_choice_make(leaf, 0, 1, has_many ? "it has only the values 0 and 1" : NULL);
         if (v->points[0] > 0)
-                return has_many && !has_high ? scale_of(leaf, 1, 5, "0 may be a score or mean no answer")
-                                             : scale_of(leaf, 0, 10, TOO_FEW);
-        if (words_have(leaf->about, "csat 3|three") && values_between(v, 1, 3) == v->count)
-                return scale_of(leaf, 1, 3, NULL);
+                return has_many && !has_high ? score_choice_make(leaf, 1, 5, "0 may be a score or mean no answer")
+                                             : score_choice_make(leaf, 0, 10, TOO_FEW);
+        if (words_have(leaf->about, "csat 3|three") && values_count_between(v, 1, 3) == v->count)
+                return score_choice_make(leaf, 1, 3, NULL);
         if (words_have(leaf->about, "ces 7") || (has_many && v->points[7] > 0))
-                return scale_of(leaf, 1, 7, NULL);
+                return score_choice_make(leaf, 1, 7, NULL);
         if (has_high)
-                return has_many ? scale_of(leaf, 1, 6, "6 may be the best score, the worst, or mean no answer")
-                                : scale_of(leaf, kind == FIELD_CES, kind == FIELD_CES ? 7 : 10, TOO_FEW);
+                return has_many ? score_choice_make(leaf, 1, 6, "6 may be the best score, the worst, or mean no answer")
+                                : score_choice_make(leaf, kind == FIELD_CES, kind == FIELD_CES ? 7 : 10, TOO_FEW);
         if (kind == FIELD_CSAT && has_many && v->points[5] == 0) {
-                ScoreChoice score = scale_of(leaf, 1, v->points[4] > 0 ? 4 : v->points[3] > 0 ? 3 : 5, NULL);
+                ScoreChoice score = score_choice_make(leaf, 1, v->points[4] > 0 ? 4 : v->points[3] > 0 ? 3 : 5, NULL);
                 score.is_top_unsure = true;
                 return score;
         }
         if (kind == FIELD_CSAT || (v->count >= SOME_VALUES && v->points[5] > 0 && (has_many || kind != FIELD_NPS)))
-                return scale_of(leaf, 1, 5, NULL);
-        return kind == FIELD_CES || has_many ? scale_of(leaf, 1, 5, TOO_FEW) : scale_of(leaf, 0, 10, TOO_FEW);
+                return score_choice_make(leaf, 1, 5, NULL);
+        return kind == FIELD_CES || has_many ? score_choice_make(leaf, 1, 5, TOO_FEW)
+                                             : score_choice_make(leaf, 0, 10, TOO_FEW);
 }
 
 /* Surveys code "don't know" as 8 or 9. Removes a few such values that a gap sets apart from the scores. */
-static void codes_remove(ScoreValues *v)
+static void no_answer_codes_remove(ScoreValues *v)
 {
         size_t top = 5;
         while (top < 7 && v->points[top + 1] > 0)
                 top++;
-        const size_t codes = values_between(v, top + 1, 10);
+        const size_t codes = values_count_between(v, top + 1, 10);
         const bool is_wide_gap = top == 5 && v->points[7] == 0;
         if (v->points[top + 1] > 0 || v->count < (is_wide_gap ? 2 * SOME_VALUES : MANY_VALUES) ||
             codes * (v->points[10] > 0 ? 20 : 5) > v->count)
@@ -499,34 +504,38 @@ static void codes_remove(ScoreValues *v)
         v->count -= codes;
 }
 
-static ScoreChoice stated_scale(const ResponseSample *s, const SampleLeaf *leaf, StatedScale stated,
-                                const ScoreValues *v)
+static ScoreChoice scale_from_question(const ResponseSample *s, const SampleLeaf *leaf, StatedScale stated,
+                                       const ScoreValues *v)
 {
-        ScoreChoice score = scale_of(leaf, stated.min, stated.max, NULL);
+        ScoreChoice score = score_choice_make(leaf, stated.min, stated.max, NULL);
         size_t within = v->count - leaf->numbers; /* The end labels count as values within the scale. */
         for (size_t i = 0; i < s->count; i++)
                 within += isnan(score_value(&score, leaf->values[i])) ? 0 : 1;
         if (within * 3 < v->count * 2)
-                score = scale_of(leaf, stated.min, stated.max, "its values do not fit the scale in its question");
+                score = score_choice_make(leaf, stated.min, stated.max,
+                                          "its values do not fit the scale in its question");
         else if (stated.max == 10 && stated.direction >= 0) /* 1-10 has the same promoters and detractors as 0-10 */
-                score = scale_of(leaf, 0, 10, NULL);
+                score = score_choice_make(leaf, 0, 10, NULL);
         score.min = stated.max == 10 && v->points[0] > 0 ? 0 : stated.min;
         score.is_range_guessed = false;
         return score;
 }
 
-static ScoreChoice observed_scale(const SampleLeaf *leaf, ScoreValues v)
+static ScoreChoice scale_from_values(const SampleLeaf *leaf, ScoreValues v)
 {
         const FieldId kind = score_kind(leaf);
         if (kind == FIELD_NPS && is_computed_nps(leaf, &v))
-                return scale_of(leaf, 0, 10, "its values look like groups or results computed from the scores");
+                return score_choice_make(leaf, 0, 10,
+                                         "its values look like groups or results computed from the scores");
         /* A few values such as -1 or 99 are codes for "no answer". */
         if ((v.negative + v.above_10) * 4 > v.count && kind != FIELD_NPS)
-                return scale_of(leaf, 0, 100, v.negative + v.above_100 > 0 ? "its values fit no usual scale" : NULL);
-        v.count = values_between(&v, 0, 10);
+                return score_choice_make(leaf, 0, 100,
+                                         v.negative + v.above_100 > 0 ? "its values fit no usual scale" : NULL);
+        v.count = values_count_between(&v, 0, 10);
         if (kind != FIELD_NPS && v.points[0] == 0)
-                codes_remove(&v);
-        ScoreChoice score = values_between(&v, 8, 10) > 0 ? scale_of(leaf, 0, 10, NULL) : short_scale(leaf, &v);
+                no_answer_codes_remove(&v);
+        ScoreChoice score = values_count_between(&v, 8, 10) > 0 ? score_choice_make(leaf, 0, 10, NULL)
+                                                                : short_scale_guess(leaf, &v);
         score.is_top_unsure |= score.max == 10 && v.count >= MANY_VALUES && v.points[10] == 0 && !is_declared_nps(leaf);
         /* Averages have no promoters. */
         if (score.field == FIELD_NPS && kind != FIELD_NPS && v.fractions * 2 > v.count)
@@ -536,7 +545,7 @@ static ScoreChoice observed_scale(const SampleLeaf *leaf, ScoreValues v)
 }
 
 /* Returns the number that the label of the best score stands for, or 0 if the other values do not determine it. */
-static size_t top_of_words(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
+static size_t best_label_value(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
 {
         size_t highest = 10;
         while (highest > 0 && v->points[highest] == 0)
@@ -549,15 +558,16 @@ static size_t top_of_words(const SampleLeaf *leaf, const ScoreValues *v, StatedS
         return highest < top && top <= 10 ? top : 0;
 }
 
-static ScoreChoice numeric_scale(const ResponseSample *s, const SampleLeaf *leaf, ScoreValues v, StatedScale stated)
+static ScoreChoice numeric_scale_detect(const ResponseSample *s, const SampleLeaf *leaf, ScoreValues v,
+                                        StatedScale stated)
 {
         const EndWords ends = stated.direction < 0 ? (EndWords){ 0 } : end_words_find(s, leaf);
-        const size_t top = ends.counts[1] > 0 ? top_of_words(leaf, &v, stated) : 0;
+        const size_t top = ends.counts[1] > 0 ? best_label_value(leaf, &v, stated) : 0;
         ScoreValues all = v; /* Count the worst label as 1: it stands for 0 or 1, and every scale has a 1. */
         all.points[1] += ends.counts[0];
         all.points[top] += top > 0 ? ends.counts[1] : 0;
         all.count += ends.counts[0] + (top > 0 ? ends.counts[1] : 0);
-        ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &all) : observed_scale(leaf, all);
+        ScoreChoice score = stated.max > 0 ? scale_from_question(s, leaf, stated, &all) : scale_from_values(leaf, all);
         if (score.max <= 10 && v.points[score.min] == 0)
                 score.end_words[0] = ends.words[0];
         if (top > 0)
@@ -567,16 +577,16 @@ static ScoreChoice numeric_scale(const ResponseSample *s, const SampleLeaf *leaf
 
 ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const int verbal = holds_numbers(s, leaf) ? -1 : verbal_scale(s, leaf);
+        const int verbal = holds_numbers(s, leaf) ? -1 : verbal_scale_find(s, leaf);
         if (verbal >= 0)
-                return labelled_scale(leaf, VERBAL_SCALES[verbal].labels);
+                return scale_from_labels(leaf, VERBAL_SCALES[verbal].labels);
         if (leaf->filled > 0 && leaf->numbers == 0)
-                return scale_of(leaf, 1, 5, "its values are not numbers");
+                return score_choice_make(leaf, 1, 5, "its values are not numbers");
         if (score_kinds_are_mixed(leaf))
-                return scale_of(leaf, 0, 10, "it holds the answers to different kinds of question");
-        const ScoreValues v = values_count(s, leaf);
-        const StatedScale stated = scale_stated(s, leaf);
-        ScoreChoice score = numeric_scale(s, leaf, v, stated);
+                return score_choice_make(leaf, 0, 10, "it holds the answers to different kinds of question");
+        const ScoreValues v = score_histogram_build(s, leaf);
+        const StatedScale stated = scale_read_from_wording(s, leaf);
+        ScoreChoice score = numeric_scale_detect(s, leaf, v, stated);
         score.is_reversed = stated.direction < 0;
         score.may_be_summary =
                 (v.count >= SOME_VALUES && v.fractions * 2 > v.count) || (score.max == 100 && score.is_range_guessed);
@@ -592,7 +602,7 @@ bool score_scale_set(ScoreChoice *score, Text scale)
         const ScoreChoice detected = *score;
         int64_t worst, best;
         if (memchr(scale.data, '|', scale.len)) {
-                *score = labelled_scale(score->leaf, scale.data);
+                *score = scale_from_labels(score->leaf, scale.data);
                 return true;
         }
         if (!dash || !text_integer((Text){ scale.data, at }, &worst) ||
@@ -601,7 +611,7 @@ bool score_scale_set(ScoreChoice *score, Text scale)
                 return false;
         if (detected.labels && (MIN_OF(worst, best) > detected.min || MAX_OF(worst, best) < detected.max))
                 return false;
-        *score = scale_of(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
+        *score = score_choice_make(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
         if (worst == 1 && best == 10 && score_kind(score->leaf) == FIELD_NPS) /* NPS may also run from 1 to 10. */
                 score->field = FIELD_NPS;
         score->labels = detected.labels;
@@ -631,7 +641,7 @@ double score_value(const ScoreChoice *score, Text cell)
                 if (score->end_words[i].data && cell.len > 0 && cell.len < PLAIN_BYTES &&
                     names_match(score->end_words[i], cell))
                         return (double)(i == 0 ? score->min : score->max);
-        const int label = score->labels ? label_number(cell, score->labels) : 0;
+        const int label = score->labels ? label_position(cell, score->labels) : 0;
         double value = label - score->labels_start_at_0;
         if (label == 0 && !score_parse(cell, (double)score->max, &value))
                 return NAN;

@@ -4,7 +4,7 @@
 
 /* Returns the numeric leaves named just "nps". `init` distrusts such a field if it has values above 10, which may
  * have been computed from scores. For the audit it counts, because the score may have been rescaled. */
-static LeafList leaves_named(const ResponseSample *s)
+static LeafList leaves_named_nps(const ResponseSample *s)
 {
         LeafList list = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
@@ -21,7 +21,7 @@ ScoreGuesses score_guesses(const Text *responses, size_t count, Arena *arena)
                 (void)sample_add(s, responses[i]);
         sample_analyse(s);
         const ScoreCandidates candidates = score_candidates(s);
-        const LeafList leaves = candidates.is_named || candidates.is_certain ? candidates.leaves : leaves_named(s);
+        const LeafList leaves = candidates.is_named || candidates.is_certain ? candidates.leaves : leaves_named_nps(s);
         ScoreGuesses found = { arena_array(arena, ScoreGuess, leaves.count + 1) };
         for (size_t i = 0; i < leaves.count; i++) {
                 const SampleLeaf *leaf = leaves.items[i];

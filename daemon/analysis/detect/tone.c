@@ -38,7 +38,7 @@ static const char NEGATIONS[] =
         "weder|nada|nunca|nadie|ni|sin|poco|ningun*|pas|jamais|aucun*|sans|peu|nao|nem|sem|pouco|"
         "nenhum*|ninguem|غير|لا|لم|لن|ليس|بدون";
 
-static void clause_add(Tone *t, Text words)
+static void clause_count_keywords(Tone *t, Text words)
 {
         int reach = 0;
         for (Text word; words.len > 1; words = text_from_offset(words, word.len - 1)) {
@@ -66,7 +66,7 @@ Tone tone_of(Text text, Arena *scratch)
         for (size_t start = 0, end = 0; end <= text.len; end++) {
                 if (end < text.len && !strchr(".,;!?/\n", text.data[end]))
                         continue;
-                clause_add(&t, words_from(scratch, (Text){ text.data + start, end - start }));
+                clause_count_keywords(&t, words_from(scratch, (Text){ text.data + start, end - start }));
                 start = end + 1;
         }
         return t;

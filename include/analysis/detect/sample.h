@@ -54,7 +54,7 @@ typedef struct ResponseSample {
 const char *sample_add(ResponseSample *s, Text json);
 void sample_analyse(ResponseSample *s); /* Builds the leaves. Call it after the last sample_add(). */
 /* Assigns new menu numbers to the leaves, beginning with those in `first`. */
-void sample_number(ResponseSample *s, LeafList first);
+void sample_renumber_leaves(ResponseSample *s, LeafList first);
 
 /* For data with one row per question: keeps only the responses whose `column` equals `question`, and records it as
  * the question of `answers`. Pointers to leaves stay valid. */

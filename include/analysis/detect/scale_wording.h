@@ -11,7 +11,7 @@ typedef struct StatedScale {
 
 /* Returns the scale that the leaf's question or labels state. Understands "(1-5)", "1 = very satisfied, 5 = very
  * dissatisfied", "poor (1) to good (4)", and values like "1 - Very good". */
-StatedScale scale_stated(const ResponseSample *s, const SampleLeaf *leaf);
+StatedScale scale_read_from_wording(const ResponseSample *s, const SampleLeaf *leaf);
 
 /* Returns true if the cell holds an answer in words rather than a number. Non-answers such as "Don't know" and "Not
  * applicable" do not count. */
