@@ -52,8 +52,10 @@ static bool starts_word(Text name, size_t i)
         const char before = name.data[i - 1], c = name.data[i], after = i + 1 < name.len ? name.data[i + 1] : ' ';
         if (char_is_digit(before) != char_is_digit(c))
                 return true;
-        return is_capital(c) && char_is_letter(before) &&
-               (!is_capital(before) || (char_is_letter(after) && !is_capital(after)));
+        if (!is_capital(c) || !char_is_letter(before))
+                return false;
+        const bool precedes_lower_case = char_is_letter(after) && !is_capital(after);
+        return !is_capital(before) || precedes_lower_case;
 }
 
 static void word_put_splitting_suffix(Buffer *b, Text word)
@@ -118,10 +120,13 @@ static bool words_contain_pattern(Text words, Text word)
 {
         const bool has_any_start = text_scan(&word, "*"), has_any_end = text_ends(word, TEXT("*"));
         word.len -= has_any_end;
-        for (size_t i = 1; i + word.len < words.len; i++)
-                if ((has_any_start || words.data[i - 1] == ' ') && memcmp(words.data + i, word.data, word.len) == 0 &&
-                    (has_any_end || words.data[i + word.len] == ' '))
+        for (size_t i = 1; i + word.len < words.len; i++) {
+                const bool start_matches = has_any_start || words.data[i - 1] == ' ';
+                if (!start_matches || memcmp(words.data + i, word.data, word.len) != 0)
+                        continue;
+                if (has_any_end || words.data[i + word.len] == ' ')
                         return true;
+        }
         return false;
 }
 

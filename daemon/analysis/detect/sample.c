@@ -62,8 +62,9 @@ Text sample_value_text(Arena *arena, const JsonValue *value)
         if (json_type(value) == JSON_INTEGER)
                 return arena_text(arena, integer_text(value, digits));
         const Text text = json_number(value, &number) ? number_written(number, arena) : text_trim(json_text(value));
-        return text.len == 0 || sample_is_na(value) || text_means_null(text) || placeholder_is_value(text) ? TEXT("")
-                                                                                                           : text;
+        const bool is_missing =
+                text.len == 0 || sample_is_na(value) || text_means_null(text) || placeholder_is_value(text);
+        return is_missing ? TEXT("") : text;
 }
 
 Text path_member(Arena *arena, Text path, Text key)
@@ -108,9 +109,10 @@ static bool has_question_as_text(const JsonValue *object)
 static bool key_describes_question(Arena *arena, const JsonValue *object, Text key)
 {
         const Text words = words_from(arena, key);
-        if (text_is(key, "text") || text_is(key, "title") || text_is(key, "name"))
-                return has_any_member(object, text_is(key, "text") ? "answer" : "answer|value") ||
-                       has_question_as_text(object);
+        if (text_is(key, "text") || text_is(key, "title") || text_is(key, "name")) {
+                const char *answer_keys = text_is(key, "text") ? "answer" : "answer|value";
+                return has_any_member(object, answer_keys) || has_question_as_text(object);
+        }
         if (text_is(key, "question") || text_is(key, "field")) /* AskNicely's "question" holds the response. */
                 return !has_any_member(json_get(object, key), "score|answer");
         return words_are_all(words,
@@ -188,9 +190,10 @@ static SampleLeaf leaf_for_object_member(const ResponseSample *s, SampleLeaf at,
         const Text path = path_member(arena, at.path, key);
         const bool is_answer = spelling_is_one_of(key, ANSWER_KEYS),
                    is_label = key_is_question_metadata(arena, &at, object, key);
-        if (at.name.data && !is_label &&
-            ((is_answer && at.is_question) ||
-             spelling_is_one_of(key, "value|values|string|int|long|float|double|$oid|$date"))) {
+        /* Such a key only wraps the value, so the leaf keeps the name of its parent. */
+        const bool is_wrapper = (is_answer && at.is_question) ||
+                                spelling_is_one_of(key, "value|values|string|int|long|float|double|$oid|$date");
+        if (at.name.data && !is_label && is_wrapper) {
                 at.path = path;
                 if (spelling_is_one_of(key, "score|rating"))
                         at.about = arena_join(arena, at.about, words_from(arena, key));
@@ -248,10 +251,13 @@ static SampleLeaf leaf_for_array_item(const LeafWalk *walk, SampleLeaf at, const
  * beside the payload. */
 static bool member_is_redundant(const JsonValue *object, Text key)
 {
-        return spelling_is_one_of(key, "labels|displayedvalues|definition|ttc|prettyformat") ||
-               (text_is(key, "simple_text") && json_get(object, TEXT("text"))) ||
-               (text_is(key, "before") && json_get(object, TEXT("after"))) ||
-               (text_is(key, "schema") && json_get(object, TEXT("payload")));
+        if (text_is(key, "simple_text"))
+                return json_get(object, TEXT("text")) != NULL;
+        if (text_is(key, "before"))
+                return json_get(object, TEXT("after")) != NULL;
+        if (text_is(key, "schema"))
+                return json_get(object, TEXT("payload")) != NULL;
+        return spelling_is_one_of(key, "labels|displayedvalues|definition|ttc|prettyformat");
 }
 
 static void leaves_collect(const LeafWalk *walk, SampleLeaf at, const JsonValue *value)
@@ -265,7 +271,8 @@ static void leaves_collect(const LeafWalk *walk, SampleLeaf at, const JsonValue 
         }
         if (json_type(value) == JSON_OBJECT) {
                 const Text about = object_question_words(s->arena, s->responses[walk->response], value);
-                at.about = about.len == 0 ? at.about : at.is_question ? arena_join(s->arena, at.about, about) : about;
+                if (about.len > 0)
+                        at.about = at.is_question ? arena_join(s->arena, at.about, about) : about;
                 at.is_question |= at.name.data && (has_question_as_text(value) ||
                                                    has_any_member(value, "answer|textanswers|question_id|questionid"));
                 /* A question under a key such as "survey_data" still belongs to the response. */
@@ -308,9 +315,11 @@ static bool is_sentence(Text text)
         if (text.data[0] == '<' || text.data[0] == '{')
                 return false;
         for (Text word; text_split(&text, ' ', &word);) {
-                small += words > 0 && word.len > 0 && character_is_of_word(word.data) && !char_is_digit(word.data[0]) &&
-                         !character_is_capital(word.data);
-                words += word.len > 0;
+                if (word.len == 0)
+                        continue;
+                if (words > 0 && character_is_of_word(word.data))
+                        small += !char_is_digit(word.data[0]) && !character_is_capital(word.data);
+                words++;
         }
         return words >= 3 && small > 0;
 }

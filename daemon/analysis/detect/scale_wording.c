@@ -36,9 +36,15 @@ bool scale_is_worded_answer(Text cell)
         bool has_letter = false;
         for (size_t i = 0; i < cell.len; i++)
                 has_letter |= char_is_letter(cell.data[i]) || (cell.data[i] & 0x80);
-        if (!has_letter || cell.len >= PLAIN_BYTES || cell.data[0] == '#' || text_number(cell, &number) ||
-            score_parse(cell, 10, &number) || score_parse(cell, 5, &number) || score_parse(cell, 100, &number) ||
-            score_parse(cell, 7, &number))
+        if (!has_letter || cell.len >= PLAIN_BYTES)
+                return false;
+        if (cell.data[0] == '#') /* A spreadsheet's error, such as "#REF!". */
+                return false;
+        if (text_number(cell, &number))
+                return false;
+        const bool is_score = score_parse(cell, 10, &number) || score_parse(cell, 5, &number) ||
+                              score_parse(cell, 100, &number) || score_parse(cell, 7, &number);
+        if (is_score)
                 return false;
         const Text words = words_from(scratch, cell);
         if (tone_sign(tone_of(cell, scratch)) < 0) /* A complaint such as "Poor response" is an answer. */
@@ -58,7 +64,9 @@ static int label_sentiment(const SampleLeaf *leaf, Text label, Arena *arena)
                                                        "eleve*|beaucoup|مرتفع*|عال*|كبير*");
         if (words_count(words) > LABEL_WORDS_MAX + 2 || words_have(words, "neither|weder|ni|nem"))
                 return 0;
-        return sign != 0 ? sign : scale_measures_trouble(leaf) ? -amount : amount;
+        if (sign != 0)
+                return sign;
+        return scale_measures_trouble(leaf) ? -amount : amount;
 }
 
 /* Finds the numbers in a question and returns their count. Skips the question's own number, as in "Q1" or a leading
@@ -81,16 +89,19 @@ static size_t question_numbers_find(Text text, Mark marks[static MARKS_MAX])
 
 static bool is_usual_range(int64_t min, int64_t max)
 {
-        return (min == 0 || min == 1) && ((max >= 3 && max <= 10) || max == 100);
+        const bool is_usual_max = (max >= 3 && max <= 10) || max == 100;
+        return (min == 0 || min == 1) && is_usual_max;
 }
 
 static bool number_starts_range(const Mark *from, Arena *arena)
 {
         const Text between = words_from(arena, from->after);
         const Text next = words_first(words_from(arena, from[1].after));
-        return is_usual_range(MIN_OF(from->value, from[1].value), MAX_OF(from->value, from[1].value)) &&
-               (text_is(text_trim(from->after), "-") || text_is(text_trim(from->after), "–") ||
-                (words_count(between) == 1 && words_have(between, "to|through|bis|a|al|ate|الي"))) &&
+        if (!is_usual_range(MIN_OF(from->value, from[1].value), MAX_OF(from->value, from[1].value)))
+                return false;
+        const bool is_dash = text_is(text_trim(from->after), "-") || text_is(text_trim(from->after), "–");
+        const bool is_range_word = words_count(between) == 1 && words_have(between, "to|through|bis|a|al|ate|الي");
+        return (is_dash || is_range_word) &&
                !words_have(next, "day*|week*|month*|year*|times|tage*|monat*|jahr*|dias|meses|anos|jours|mois|ans");
 }
 

@@ -10,8 +10,9 @@
 #include "values/spelling.h"
 
 enum {
-        SOME_VALUES = 5,  /* If this many values are all 5 or less, the scale is unlikely to go up to 10. */
-        MANY_VALUES = 20, /* This many values outweigh the wording of a question. */
+        SOME_VALUES = 5,      /* If this many values are all 5 or less, the scale is unlikely to go up to 10. */
+        MANY_VALUES = 20,     /* This many values outweigh the wording of a question. */
+        SCALE_END_MAX = 1000, /* The largest absolute value for an end of a scale that the user types. */
 };
 
 static const struct {
@@ -99,8 +100,9 @@ static size_t values_count_between(const ScoreValues *v, size_t from, size_t to)
 static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
 {
         const size_t top = values_count_between(v, 9, 10) > 0 ? 10 : 5;
-        return v->count >= SOME_VALUES && leaf->distinct >= 4 && v->fractions == 0 &&
-               values_count_between(v, top == 5, top) == v->count &&
+        if (v->count < SOME_VALUES || leaf->distinct < 4 || v->fractions > 0)
+                return false;
+        return values_count_between(v, top == 5, top) == v->count &&
                values_count_between(v, top / 2 + 1, top) * 2 > v->count;
 }
 
@@ -110,9 +112,10 @@ static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
 {
         if (leaf->distinct > 3 || leaf->distinct < 2 || v->fractions > 0)
                 return false;
-        return v->negative + v->above_10 + values_count_between(v, 0, 1) == v->count
-                       ? v->negative > 0 || v->count >= SOME_VALUES
-                       : v->count >= MANY_VALUES && values_count_between(v, 1, 3) == v->count;
+        const bool has_no_value_from_2_to_10 = v->negative + v->above_10 + values_count_between(v, 0, 1) == v->count;
+        if (has_no_value_from_2_to_10)
+                return v->negative > 0 || v->count >= SOME_VALUES;
+        return v->count >= MANY_VALUES && values_count_between(v, 1, 3) == v->count;
 }
 
 /* Returns the position of the value among the scale's labels, counted from 1, or 0 if it matches none. */
@@ -240,11 +243,11 @@ static bool is_technical_field(const SampleLeaf *leaf)
 /* Returns true if the field seems to hold an earlier score, somebody else's, or one that a program has computed. */
 static bool is_unrelated_score(const SampleLeaf *leaf)
 {
-        return leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_ACCOUNT ||
-               text_is(leaf->parent, "calculated") ||
-               (!words_are_question(leaf->words) &&
-                words_have(leaf->words, "prev*|prior|last|avg|average|mean|total|predicted|sentiment|spam|lead|credit|"
-                                        "health|risk|churn|fraud|confidence|*captcha|engagement|priority"));
+        if (leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_ACCOUNT || text_is(leaf->parent, "calculated"))
+                return true;
+        return !words_are_question(leaf->words) &&
+               words_have(leaf->words, "prev*|prior|last|avg|average|mean|total|predicted|sentiment|spam|lead|credit|"
+                                       "health|risk|churn|fraud|confidence|*captcha|engagement|priority");
 }
 
 static bool is_computed_nps(const SampleLeaf *leaf, const ScoreValues *v)
@@ -270,13 +273,17 @@ static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
         const bool is_named = kind != FIELD_KNOWN_MAX || has_score_keyword(leaf);
         if (!holds_numbers(s, leaf)) {
                 const int scale = verbal_scale_find(s, leaf);
-                return scale < 0 ? RANK_NONE : is_named || VERBAL_SCALES[scale].is_score ? RANK_NAMED : RANK_POSSIBLE;
+                if (scale < 0)
+                        return RANK_NONE;
+                return is_named || VERBAL_SCALES[scale].is_score ? RANK_NAMED : RANK_POSSIBLE;
         }
         const ScoreValues v = score_histogram_build(s, leaf);
         if (!is_named)
                 return values_count_between(&v, 0, 10) == v.count ? RANK_POSSIBLE : RANK_NONE;
-        if (is_unrelated_score(leaf) || (kind == FIELD_NPS && is_computed_nps(leaf, &v)) ||
-            (kind == FIELD_KNOWN_MAX && (v.fractions * 2 > v.count || leaf->owner == REFERENT_PERSON)))
+        if (is_unrelated_score(leaf) || (kind == FIELD_NPS && is_computed_nps(leaf, &v)))
+                return RANK_POSSIBLE;
+        const bool is_mostly_fractions = v.fractions * 2 > v.count;
+        if (kind == FIELD_KNOWN_MAX && (is_mostly_fractions || leaf->owner == REFERENT_PERSON))
                 return RANK_POSSIBLE;
         return kind == FIELD_NPS && leaf->owner != REFERENT_PERSON ? RANK_NPS : RANK_NAMED;
 }
@@ -314,9 +321,11 @@ static void candidate_add(const ResponseSample *s, LeafList *list, const SampleL
 static bool is_score_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = score_histogram_build(s, leaf);
-        return fills_scale(leaf, &v) && !is_unrelated_score(leaf) && !words_are_question(leaf->about) &&
-               (leaf->is_question || leaf->owner == REFERENT_RESPONSE || v.count >= MANY_VALUES ||
-                words_have(words_first(leaf->words), "q|qid|question|answer|value") || text_is(leaf->parent, "data"));
+        if (!fills_scale(leaf, &v) || is_unrelated_score(leaf) || words_are_question(leaf->about))
+                return false;
+        if (leaf->is_question || leaf->owner == REFERENT_RESPONSE || v.count >= MANY_VALUES)
+                return true;
+        return words_have(words_first(leaf->words), "q|qid|question|answer|value") || text_is(leaf->parent, "data");
 }
 
 ScoreCandidates score_candidates(const ResponseSample *s)
@@ -346,23 +355,24 @@ static int leaf_rank_by_values(const ResponseSample *s, const SampleLeaf *leaf)
                 return verbal_scale_find(s, leaf) >= 0 ? 1 : 3;
         if (values_count_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
                 return 3;
-        return values_count_between(&v, 9, 10) > 0 && values_count_between(&v, 6, 8) > 0 ? 0
-               : fills_scale(leaf, &v)                                                   ? 1
-                                                                                         : 2;
+        if (values_count_between(&v, 9, 10) > 0 && values_count_between(&v, 6, 8) > 0)
+                return 0;
+        return fills_scale(leaf, &v) ? 1 : 2;
 }
 
 /* Returns true if the leaf could be a rating, even if its values are words from no known scale. */
 static bool may_be_rating(const ResponseSample *s, const SampleLeaf *leaf)
 {
         enum {
-                ANSWERS_MAX = 12 /* 0 to 10, and "don't know" */
+                ANSWERS_MAX = 12 /* The scores 0 to 10, and "don't know". */
         };
         if (score_rank(s, leaf) > RANK_NONE)
                 return true;
         const bool is_counter =
                 is_technical_field(leaf) && leaf->numbers == leaf->filled && leaf->lowest < 1 && leaf->highest < 9;
-        return leaf->distinct > 1 && leaf->distinct <= ANSWERS_MAX && leaf->distinct < leaf->filled &&
-               leaf->times == 0 && !is_counter;
+        const bool has_few_repeated_values =
+                leaf->distinct > 1 && leaf->distinct <= ANSWERS_MAX && leaf->distinct < leaf->filled;
+        return has_few_repeated_values && leaf->times == 0 && !is_counter;
 }
 
 static bool is_called_rating(const SampleLeaf *leaf)
@@ -382,9 +392,11 @@ LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
         LeafList by_order[3 * 4] = { 0 }, sorted = { 0 };
         for (size_t i = 0; i < all.count; i++) {
                 const SampleLeaf *leaf = all.items[i];
-                const int group = candidates.is_named && leaves_have(candidates.leaves, leaf) ? 0
-                                  : is_called_rating(leaf) && may_be_rating(s, leaf)          ? 1
-                                                                                              : 2;
+                int group = 2;
+                if (candidates.is_named && leaves_have(candidates.leaves, leaf))
+                        group = 0;
+                else if (is_called_rating(leaf) && may_be_rating(s, leaf))
+                        group = 1;
                 if (candidates.leaves.count == 0 || may_be_rating(s, leaf))
                         leaves_add(s->arena, &by_order[4 * group + leaf_rank_by_values(s, leaf)], leaf);
         }
@@ -423,10 +435,11 @@ static ScoreChoice score_choice_make(const SampleLeaf *leaf, int64_t min, int64_
         const bool is_nps =
                 /* Some exports number the eleven NPS points from 1. */
                 kind != FIELD_CSAT && max - min == 10 && (min == 0 || min == 1);
+        FieldId field = is_nps ? FIELD_NPS : FIELD_CSAT;
+        if (kind == FIELD_CES)
+                field = FIELD_CES;
         return (ScoreChoice){ leaf,
-                              kind == FIELD_CES ? FIELD_CES
-                              : is_nps          ? FIELD_NPS
-                                                : FIELD_CSAT,
+                              field,
                               min,
                               max,
                               .doubt = doubt,
@@ -465,8 +478,8 @@ static ScoreChoice short_scale_guess(const SampleLeaf *leaf, const ScoreValues *
         if (kind == FIELD_NPS &&
             (is_declared_nps(leaf) || (v->count < SOME_VALUES && !words_have(leaf->about, "star*|5"))))
                 return score_choice_make(leaf, 0, 10, NULL);
-        if (values_count_between(v, 0, 1) == v->count && v->points[0] > 0 &&
-            (has_many || words_have(leaf->about, "thumbs")))
+        const bool is_binary = values_count_between(v, 0, 1) == v->count && v->points[0] > 0;
+        if (is_binary && (has_many || words_have(leaf->about, "thumbs")))
                 return score_choice_make(leaf, 0, 1, has_many ? "it has only the values 0 and 1" : NULL);
         if (v->points[0] > 0)
                 return has_many && !has_high ? score_choice_make(leaf, 1, 5, "0 may be a score or mean no answer")
@@ -483,7 +496,8 @@ static ScoreChoice short_scale_guess(const SampleLeaf *leaf, const ScoreValues *
                 score.is_top_unsure = true;
                 return score;
         }
-        if (kind == FIELD_CSAT || (v->count >= SOME_VALUES && v->points[5] > 0 && (has_many || kind != FIELD_NPS)))
+        const bool tops_out_at_5 = v->count >= SOME_VALUES && v->points[5] > 0;
+        if (kind == FIELD_CSAT || (tops_out_at_5 && (has_many || kind != FIELD_NPS)))
                 return score_choice_make(leaf, 1, 5, NULL);
         return kind == FIELD_CES || has_many ? score_choice_make(leaf, 1, 5, TOO_FEW)
                                              : score_choice_make(leaf, 0, 10, TOO_FEW);
@@ -497,8 +511,9 @@ static void no_answer_codes_remove(ScoreValues *v)
                 top++;
         const size_t codes = values_count_between(v, top + 1, 10);
         const bool is_wide_gap = top == 5 && v->points[7] == 0;
-        if (v->points[top + 1] > 0 || v->count < (is_wide_gap ? 2 * SOME_VALUES : MANY_VALUES) ||
-            codes * (v->points[10] > 0 ? 20 : 5) > v->count)
+        const size_t count_min = is_wide_gap ? 2 * SOME_VALUES : MANY_VALUES;
+        const size_t values_per_code_min = v->points[10] > 0 ? 20 : 5;
+        if (v->points[top + 1] > 0 || v->count < count_min || codes * values_per_code_min > v->count)
                 return;
         memset(v->points + top + 1, 0, (10 - top) * sizeof(size_t));
         v->count -= codes;
@@ -550,11 +565,15 @@ static size_t best_label_value(const SampleLeaf *leaf, const ScoreValues *v, Sta
         size_t highest = 10;
         while (highest > 0 && v->points[highest] == 0)
                 highest--;
-        const size_t top = stated.max > 0                                                   ? (size_t)stated.max
-                           : highest <= 4                                                   ? 5
-                           : highest >= 8 || (highest > 5 && score_kind(leaf) == FIELD_NPS) ? 10
-                           : highest == 6                                                   ? 7
-                                                                                            : 0;
+        size_t top = 0;
+        if (stated.max > 0)
+                top = (size_t)stated.max;
+        else if (highest <= 4)
+                top = 5;
+        else if (highest >= 8 || (highest > 5 && score_kind(leaf) == FIELD_NPS))
+                top = 10;
+        else if (highest == 6)
+                top = 7;
         return highest < top && top <= 10 ? top : 0;
 }
 
@@ -606,8 +625,9 @@ bool score_scale_set(ScoreChoice *score, Text scale)
                 return true;
         }
         if (!dash || !text_integer((Text){ scale.data, at }, &worst) ||
-            !text_integer(text_from_offset(scale, at + 1), &best) || worst == best || MIN_OF(worst, best) < -1000 ||
-            MAX_OF(worst, best) > 1000)
+            !text_integer(text_from_offset(scale, at + 1), &best))
+                return false;
+        if (worst == best || MIN_OF(worst, best) < -SCALE_END_MAX || MAX_OF(worst, best) > SCALE_END_MAX)
                 return false;
         if (detected.labels && (MIN_OF(worst, best) > detected.min || MAX_OF(worst, best) < detected.max))
                 return false;
@@ -637,9 +657,9 @@ double score_mirror(const ScoreChoice *score, double value)
 
 double score_value(const ScoreChoice *score, Text cell)
 {
+        const bool may_be_label = cell.len > 0 && cell.len < PLAIN_BYTES;
         for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
-                if (score->end_words[i].data && cell.len > 0 && cell.len < PLAIN_BYTES &&
-                    names_match(score->end_words[i], cell))
+                if (score->end_words[i].data && may_be_label && names_match(score->end_words[i], cell))
                         return (double)(i == 0 ? score->min : score->max);
         const int label = score->labels ? label_position(cell, score->labels) : 0;
         double value = label - score->labels_start_at_0;
