@@ -2,7 +2,7 @@
 
 #include "cases/owners.h"
 
-/* *ret is nobody if the item does not move with its case. */
+/* Finds who would take over the item's case. Sets *ret to an empty Party if the item would not move. */
 static int new_owner_find(Txn *tx, const WorkItem *work, Party *ret)
 {
         Subject s;

@@ -24,11 +24,12 @@ typedef struct AccountScan {
         const CaseQuery *query;
         Arena *arena;
         AccountList list;
-        Account account;     /* of the group at hand; without a key while it has only erased cases */
-        Ledger group;        /* its cases so far */
-        Ledger unlinked;     /* sorted; see store_unlinked_losses() */
-        AccountCase *cases;  /* kept only for a single account */
-        OwnerAccess *owners; /* by hash */
+        /* The account of the current revenue group. Its key is 0 while only erased cases have been seen. */
+        Account account;
+        Ledger group;        /* The cases of the current group so far. */
+        Ledger unlinked;     /* The losses from store_unlinked_losses(), sorted by group. */
+        AccountCase *cases;  /* The case list, collected only for account_details(). */
+        OwnerAccess *owners; /* A cache of access decisions, indexed by the owner's hash. */
         size_t capacity, case_capacity, rows, next_unlinked;
 } AccountScan;
 
@@ -42,7 +43,8 @@ static void owner_add(Account *account, Text owner, Arena *arena)
                 account->owners[account->owner_count++] = arena_text(arena, owner);
 }
 
-/* Among the cases that pass the filter, access depends only on the owner. */
+/* Returns the reader's access to this owner's cases, from the cache if possible. Among the cases that pass the
+ * filter, access depends only on the owner. */
 static OwnerAccess access_of(const AccountScan *scan, Text owner)
 {
         const Principal *p = &scan->query->principal;
@@ -66,7 +68,8 @@ static int unlinked_losses_take(AccountScan *scan)
                 RevenueCase loss = scan->unlinked.cases[scan->next_unlinked];
                 if (loss.group > group)
                         break;
-                loss.role = REVENUE_IN_PERIOD; /* it stands for the erased case, which is in no group of this list */
+                /* The loss replaces the erased case, which is in no group of this list. */
+                loss.role = REVENUE_IN_PERIOD;
                 loss.amount = scan->account.value.is_known ? loss.amount : NAN;
                 if (loss.group == group && (r = ledger_add(&scan->group, loss)) >= 0)
                         ledger_sort(&scan->group);
@@ -74,7 +77,7 @@ static int unlinked_losses_take(AccountScan *scan)
         return r;
 }
 
-/* Lists the account of the group at hand, if it has one. */
+/* Appends the current group's account to the list, if the group has one, and resets the state for the next group. */
 static int group_finish(AccountScan *scan)
 {
         const bool is_per_case = scan->query->config->reports.is_value_per_case;
@@ -123,7 +126,7 @@ static void case_count(AccountScan *scan, const AccountRow *row, const Fact *f)
         account->cases++;
 }
 
-/* Erased cases count only for the revenue. */
+/* Adds one scanned case to the current group. Erased cases count only towards the revenue. */
 static int case_add(const void *scanned, void *userdata)
 {
         const AccountRow *row = scanned;
@@ -148,7 +151,7 @@ static int accounts_scan(Store *store, AccountScan *scan)
 {
         CaseFilter filter = case_list_filter(scan->query, scan->arena);
         filter.visible.hides_drills = filter.visible.hides_silent = true;
-        if (filter.visible.owners.len >= FEW_OWNERS_BYTES) /* case_add() tests them faster than SQL does */
+        if (filter.visible.owners.len >= FEW_OWNERS_BYTES) /* case_add() filters many owners faster than SQL does. */
                 filter.visible.owners = TEXT_NONE;
         scan->owners = arena_array(scan->arena, OwnerAccess, OWNER_SLOTS);
         scan->unlinked.config = scan->query->config;
@@ -206,7 +209,7 @@ static int case_order(const void *a, const void *b)
         return (x->number < y->number) - (x->number > y->number);
 }
 
-/* Anonymous cases belong to nobody. */
+/* Groups the account's cases by customer into d->people. Anonymous cases are skipped. */
 static void people_find(AccountDetails *d, Arena *arena)
 {
         const size_t count = (size_t)d->account.cases, slot_count = 2 * count;

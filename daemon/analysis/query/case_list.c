@@ -31,7 +31,8 @@ static Text listed_owners(const CaseQuery *query, Case example, Arena *arena)
         return buffer_text(&b);
 }
 
-/* The conditions are not a second copy of the access rule: they follow from its decisions about example cases. */
+/* The filter is derived by asking access_decide() about example cases, so that the access rules are not duplicated
+ * here. */
 CaseFilter case_list_filter(const CaseQuery *query, Arena *arena)
 {
         const Principal *p = &query->principal;
@@ -43,7 +44,7 @@ CaseFilter case_list_filter(const CaseQuery *query, Arena *arena)
         filter.visible.owners = is_listed(query, &of_stranger) ? TEXT_NONE : listed_owners(query, of_stranger, arena);
         filter.visible.hides_drills = access_decide(p, operation, &drill) == ACCESS_NONE;
         filter.visible.hides_silent = access_decide(p, operation, &shadow) == ACCESS_NONE;
-        if (filter.is_by_value) { /* the order must not tell a value that the case page hides */
+        if (filter.is_by_value) { /* The sort order must not reveal a value that the case page hides. */
                 const CaseQuery in_full = { *p, query->config, .reads_fields = true };
                 filter.valued_owners =
                         is_listed(&in_full, &of_stranger) ? TEXT_NONE : listed_owners(&in_full, of_stranger, arena);
@@ -87,7 +88,7 @@ static int page_select(Store *store, const CaseQuery *query, CaseFilter filter, 
         Case *cases = NULL;
         int count = query->is_counted ? store_case_count(store, &filter, &total) : 0;
         filter.skip = skip_within(query, (size_t)total);
-        filter.limit += filter.limit > 0; /* one more tells whether there is a next page */
+        filter.limit += filter.limit > 0; /* One extra row shows whether there is a next page. */
         if (count >= 0 && total > 0)
                 count = filter.limit > 0 ? store_cases(store, &filter, arena, &cases)
                                          : store_case_numbers(store, &filter, scratch, &numbers);
@@ -105,7 +106,8 @@ int case_list(Store *store, const CaseQuery *query, Arena *arena, CaseResults *r
         const bool is_search = query->search.data || query->topic || query->lists_comments;
         CaseFilter filter = case_list_filter(query, arena);
         if (query->principal.has_counted_cases && !is_search && !query->reads_fields && filter.account == 0)
-                filter.visible.owners = TEXT_NONE; /* also those that have moved on, whose rows stay blank */
+                /* Include the counted cases that now have another owner. Their rows are shown blank. */
+                filter.visible.owners = TEXT_NONE;
         const int r = (is_search ? page_search : page_select)(store, query, filter, arena, ret);
         if (r < 0)
                 return r;

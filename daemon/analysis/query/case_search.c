@@ -1,5 +1,6 @@
-/* Two passes: the database selects candidates by the columns of the case, then their responses are read.
- * A search among most of the cases takes the opposite order, and reads only the cases whose responses match. */
+/* case_search.c - searches in two passes: the database selects candidate cases by their columns, and then their
+ * responses are read. If the filter selects most cases, the order is reversed, and only the cases whose responses
+ * match are read. */
 #include "case_search.h"
 
 #include <errno.h>
@@ -13,10 +14,15 @@
 #include "txn/credit.h"
 
 enum {
-        LOOKUPS_MAX = 200,       /* with more candidates one scan of all responses is cheaper */
-        MATCHES_MAX = 8000,      /* with more matches one scan of all candidates is cheaper */
-        SHORT_NUMBER_DIGITS = 3, /* such a number is part of too many ids and phone numbers to be looked for in them */
-        TOPIC_SAMPLE = 5000,     /* topics cost tens of microseconds per comment, and other readers wait meanwhile */
+        /* With more candidates, one scan of all responses is cheaper than a lookup for each. */
+        LOOKUPS_MAX = 200,
+        /* With more matches, one scan of all candidates is cheaper than passing their numbers to the database. */
+        MATCHES_MAX = 8000,
+        /* A number this short occurs in too many IDs and phone numbers to search those fields for it. */
+        SHORT_NUMBER_DIGITS = 3,
+        /* The approximate sample size for topics. They cost tens of microseconds per comment, while other readers
+         * wait. */
+        TOPIC_SAMPLE = 5000,
         ROWS_PER_YIELD = 128
 };
 
@@ -28,29 +34,30 @@ typedef struct HitList {
         size_t count, capacity;
 } HitList;
 
-/* The feed masks a comment with the names in all responses of its case, so a search must do the same. */
+/* The names in all responses of one case. The comment feed masks all of them in each comment, so a search must do
+ * the same. */
 typedef struct CaseNames {
         size_t responses;
-        Text *items; /* only for a case with several responses */
+        Text *items; /* The names are collected only for a case with several responses. */
         size_t count, capacity;
 } CaseNames;
 
 typedef struct SearchRun {
         const CaseQuery *query;
         TextSearch search;
-        uint64_t searched;              /* a bit for each field */
-        Arena *arena, *lists, *scratch; /* for the results, the hit lists, one row */
+        uint64_t searched;              /* The fields to search, as a bit mask. */
+        Arena *arena, *lists, *scratch; /* The arenas for the results, for the hit lists, and for one row. */
         HitList candidates, comments;
-        HitList matches;  /* of responses that are read first, each with the access that the match requires */
-        CaseNames *names; /* one for each candidate, if masked comments are searched */
+        HitList matches;  /* The matches of search_responses_first(), each with the access level that it requires. */
+        CaseNames *names; /* One entry for each candidate, allocated only if masked comments are searched. */
         EventRow *corrections;
         size_t correction_count;
         CaseResults results;
-        Case last; /* what was last decided about, and the result */
+        Case last; /* The case of the last access decision, whose result is last_level. */
         AccessLevel last_level;
-        bool has_masked;     /* a candidate without full access */
-        size_t rows, next;   /* next: see candidate_of() */
-        int64_t dated_cases; /* candidates from the period or the previous one */
+        bool has_masked;     /* At least one candidate lacks full access. */
+        size_t rows, next;   /* `rows` counts the visited rows. `next` is the index that candidate_of() tries first. */
+        int64_t dated_cases; /* The number of candidates from the period or the previous one. */
 } SearchRun;
 
 static void row_count(SearchRun *run)
@@ -93,7 +100,8 @@ static bool dates_each_response(const CaseQuery *query)
         return query->lists_comments || query->topic;
 }
 
-/* Neighbouring rows mostly have the same owner, which saves walking the roster for each. */
+/* Returns the reader's access level for a case. Neighbouring rows mostly have the same owner, so the last result is
+ * cached to avoid walking the roster. */
 static AccessLevel level_of(SearchRun *run, const CaseKey *key)
 {
         const CaseQuery *query = run->query;
@@ -130,7 +138,8 @@ static int case_visit(const void *row, void *userdata)
         return 0;
 }
 
-/* A report has selected the cases of its sample, so they are not read again. */
+/* Fills the candidates from a JSON array of case numbers. A report has already selected these cases, so they are not
+ * read again. */
 static int candidates_take(Text numbers, SearchRun *run)
 {
         CaseHit hit = { .level = ACCESS_FULL };
@@ -173,7 +182,8 @@ static bool has_comment(const SearchRun *run, const JsonValue *fields)
         return comment.len > 0 && !text_is(comment, WORDS_ERASED);
 }
 
-/* Responses mostly come in the order of their cases, so the next candidate is tried first. */
+/* Returns the candidate with this case number, or NULL. Responses mostly come in the order of their cases, so the
+ * next candidate is tried first. */
 static CaseHit *candidate_of(SearchRun *run, int64_t number)
 {
         const HitList *list = &run->candidates;
@@ -183,7 +193,7 @@ static CaseHit *candidate_of(SearchRun *run, int64_t number)
         return run->next < list->count && list->items[run->next].number == number ? &list->items[run->next++] : NULL;
 }
 
-/* NULL unless the case is a candidate whose comments are masked. */
+/* Returns the case's name list, or NULL unless the case is a candidate whose comments are masked. */
 static CaseNames *names_find(SearchRun *run, int64_t number)
 {
         const CaseHit *hit = candidate_of(run, number);
@@ -318,7 +328,7 @@ static int response_visit(const void *row, void *userdata)
                 comment.rank = -key->submitted_at.us;
                 hit_add(run, &run->comments, comment);
         }
-        return query->extent == EXTENT_FIRST ? -EEXIST : 0; /* only an error ends a scan */
+        return query->extent == EXTENT_FIRST ? -EEXIST : 0; /* Only an error can stop the scan early. */
 }
 
 static int candidates_scan(Store *store, SearchRun *run, WallTime since, int (*visit)(const void *, void *))
@@ -370,7 +380,7 @@ static int match_note(const void *row, void *userdata)
         return 0;
 }
 
-/* As a JSON array, with the case that the search names by number. */
+/* Returns the matched case numbers as a JSON array, including the number that the search text itself gives. */
 static Text matched_numbers(const SearchRun *run)
 {
         Buffer b = buffer_in(run->lists);

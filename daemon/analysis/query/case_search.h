@@ -3,5 +3,5 @@
 
 #include "query/case_list.h"
 
-/* All hits, in order. filter: from case_list_filter(). */
+/* Returns all hits, sorted and without paging. `filter` must come from case_list_filter(). */
 int case_search(Store *store, const CaseQuery *query, CaseFilter filter, Arena *arena, CaseResults *ret) MUST_CHECK;

@@ -11,9 +11,9 @@
 
 enum {
         PHONE_DIGITS_MIN = 6,
-        PHONE_ID_BYTES_MIN = 9, /* a manual case may have a phone number as its customer ID */
-        WORD_BYTES_MIN = 3,     /* shorter words of a name are initials and particles */
-        DETAILS_MAX = 32        /* of one subject; each is compared with every stored response */
+        PHONE_ID_BYTES_MIN = 9, /* A customer ID of this length may be a phone number, as in manual cases. */
+        WORD_BYTES_MIN = 3,     /* Shorter words of a name are initials and particles. */
+        DETAILS_MAX = 32        /* The most contact details per subject. Each is compared with every stored response. */
 };
 
 static const char *const match_kind_texts[MATCH_KIND_MAX] = {
@@ -51,7 +51,7 @@ static Text without_zeros(Text id)
         return id;
 }
 
-/* Spreadsheets drop leading zeros. */
+/* Compares the clue with an ID, ignoring case, spacing and the leading zeros that spreadsheets drop. */
 static bool has_id_spelling(const Clue *clue, Text id, Arena *scratch)
 {
         return id.len > 0 && text_equal(without_zeros(name_key(scratch, id)), without_zeros(clue->key));
@@ -103,12 +103,12 @@ struct SubjectSearch {
         Arena *arena, *scratch;
         RespondentVisitor visit;
         DataSubject subject;
-        Clue typed;    /* what the user entered, if anything */
-        bool is_known; /* it is a stored customer ID */
+        Clue typed;    /* The text that the user entered, if any. */
+        bool is_known; /* The entered text is a stored customer ID. */
         struct {
                 Clue clue;
                 MatchKind kind;
-                bool is_shared; /* with another customer */
+                bool is_shared; /* Another customer has this detail too. */
         } details[DETAILS_MAX];
         size_t detail_count;
 };
@@ -205,7 +205,8 @@ static void match_add(SubjectSearch *x, int64_t case_number, const Respondent *w
         m->cases[m->case_count++] = case_number;
 }
 
-/* An unknown ID such as 4711 is part of phone numbers, or is a response ID, only by coincidence. */
+/* Matches the entered text against a respondent. Ignores coincidences: an unknown ID such as 4711 may happen to be
+ * part of a phone number, or a response ID. */
 static MatchKind typed_match(const SubjectSearch *x, const Respondent *who)
 {
         const MatchKind kind = clue_match(&x->typed, who, x->scratch);
@@ -221,7 +222,8 @@ static void typed_visit(SubjectSearch *x, int64_t case_number, const Respondent 
         match_add(x, case_number, who, kind);
 }
 
-/* "Mrs Lang" or "Petra M. Lang" for Petra Lang. */
+/* Records a match if the name shares a word with the entered text, so that "Mrs Lang" or "Petra M. Lang" finds Petra
+ * Lang. */
 static void words_visit(SubjectSearch *x, int64_t case_number, const Respondent *who)
 {
         const TextSearch *typed = &x->typed.search, name = search_parse(who->name, x->scratch);
@@ -305,7 +307,8 @@ static int senders_match(SubjectSearch *x)
 
 /* ---- deciding ---------------------------------------------------------------------------------------------------- */
 
-/* False unless the address belongs to at most one customer ID, and to cases without one. */
+/* Makes the owner of the entered email address the subject, together with the cases without a customer ID that have
+ * the address. Returns false if nobody or several customer IDs have it, or the matches were truncated. */
 static bool subject_choose_by_address(SubjectSearch *x)
 {
         DataSubject *s = &x->subject;
@@ -348,7 +351,8 @@ static SubjectSearch *search_new(Session *session, Text typed, Arena *arena, Are
         return x;
 }
 
-/* Repeating the erasure of an address that was an ID must not go on to the next customer who has that address. */
+/* If `who` was erased before, a match by address counts as ambiguous. Otherwise, repeating the erasure of an ID that
+ * is an email address would erase the next customer who has that address. */
 int data_subject_find(Session *session, Text who, bool is_exact, Arena *arena, DataSubject *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);

@@ -9,8 +9,9 @@
 #include "store/meta.h"
 #include "store/outbox.h"
 
-/* For a link without an ID. key: the highest value at the upgrade, as migration 26 has stored it. A database that was never
- * upgraded has none; there the row must be older than any restore. */
+/* Validates a link that has no ID. `key` names the meta entry in which migration 26 stored the highest value at the
+ * upgrade; a higher value is stale. A database that was never upgraded has no such entry, and there the row must be
+ * older than any restore. */
 static int legacy_check(Store *store, const char *key, int64_t value, WallTime created_at)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
@@ -24,7 +25,7 @@ static int legacy_check(Store *store, const char *key, int64_t value, WallTime c
         return r < 0 ? r : wall_is_set(restore.at) ? -ESTALE : 0;
 }
 
-/* Of a list or digest. found: the result of loading it. */
+/* Checks that a list or digest is the one for which the link was issued. `found` is the return value of loading it. */
 static int identity_check(Store *store, const Link *link, const char *key, int found, WallTime due_at)
 {
         if (found < 0 && found != -ENOENT)

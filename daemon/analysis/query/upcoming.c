@@ -12,6 +12,7 @@ typedef struct Schedule {
         size_t count, capacity;
 } Schedule;
 
+/* Sets row->next_at to the send time. An entry of a grouped notification is sent with its list. */
 static int leaving_time_read(Txn *tx, Delivery *row)
 {
         Delivery list = *row;
@@ -62,7 +63,7 @@ static int queued_add(Schedule *all, Delivery *row)
 {
         Txn *tx = all->tx;
         const int r = leaving_time_read(tx, row);
-        /* These may never be sent, or are for no member of staff. */
+        /* Skip deliveries that may never be sent, and those that are not for staff. */
         if (r < 0 || daily_summary_section(row) == SUMMARY_SETTLED || row->changes.data ||
             is_for_customer(row->message) || row->message == MESSAGE_SYNC)
                 return r;
@@ -76,12 +77,14 @@ static int queued_add(Schedule *all, Delivery *row)
         return 0;
 }
 
+/* Adds the daily summary's lines about a missed deadline that are due before `until`, unless a step reports it to
+ * the same person first. */
 static int unreported_add(Schedule *all, WallTime until)
 {
         Txn *tx = all->tx;
         Delivery *lines;
         int count = summary_unreported_lines(tx, &all->subject, tx->now, tx->now, &lines);
-        if (count > 0) /* again, with that day's absences */
+        if (count > 0) /* Repeat with the absences of the day on which the lines are due. */
                 count = summary_unreported_lines(tx, &all->subject, tx->now, lines->due_at, &lines);
         for (int i = 0; i < count; i++) {
                 bool is_needed = wall_before(lines[i].due_at, until);

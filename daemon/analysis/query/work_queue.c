@@ -10,7 +10,8 @@ enum {
         HEAD_ITEMS = 100
 };
 
-/* A commitment, plan, appointment, request for help or questioned outcome in any case. */
+/* A pending follow-up of a case: a commitment, planned call, appointment, request for help, customer message or
+ * questioned outcome. `keeper` is its assignee, and `stand_in` the substitute of an absent assignee. */
 typedef struct Task {
         const Case *c;
         const FollowUp *follow_up;
@@ -27,13 +28,14 @@ typedef struct QueueBuild {
         Store *store;
         Staff staff;
         Arena *arena, *scratch;
-        int64_t limit; /* of cases for each owner */
+        int64_t limit; /* The maximum number of cases to load for each owner. */
         Task *tasks;
         size_t task_count, task_capacity;
         AbsentOwner *absent;
         size_t absent_count;
 } QueueBuild;
 
+/* Returns the person or group with this ID, or the fallback if they cannot be notified. */
 static Party party_or(const Staff *staff, Text id, Party fallback)
 {
         const Party party = roster_party(staff->roster, id, staff->now);
@@ -104,7 +106,8 @@ static void item_add(const QueueBuild *b, const Case *c, WorkItem item, WorkQueu
         item.case_number = c->number;
         item.severity = c->severity;
         const bool is_listed = queue->count > 0 && queue->items[queue->count - 1].case_number == c->number;
-        item.attempts = is_listed ? 0 : c->attempts; /* the workload adds them up */
+        /* The workload sums the attempts, so only a case's first item carries them. */
+        item.attempts = is_listed ? 0 : c->attempts;
         item.who = arena_text(b->arena, item.who.data ? item.who : c->owner);
         item.what = arena_text(b->arena, item.what);
         item.territory = arena_text(b->arena, c->territory);
@@ -113,7 +116,7 @@ static void item_add(const QueueBuild *b, const Case *c, WorkItem item, WorkQueu
         queue->counts[item.section]++;
 }
 
-/* Only its event tells a plan from an appointment. */
+/* Adds a planned call or appointment. It loads the follow-up's event, because only that distinguishes the two. */
 static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *f, WorkQueue *queue)
 {
         EventRow *event = NULL;
@@ -130,8 +133,9 @@ static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *
         return MIN_OF(count, 0);
 }
 
-/* After the last attempt that pauses escalation, the next one is due when it would count towards "unreachable".
- * A more severe response ends the wait, and so does a corrected number, which unsets apart_until. */
+/* Returns the time at which the next contact attempt is due, or WALL_NONE if there is no wait. After the last
+ * attempt that pauses escalation, the next is due when it would count towards "unreachable". A more severe response
+ * ends the wait, and so does a corrected phone number, which unsets apart_until. */
 static WallTime retry_at(const Case *c)
 {
         const bool waits = wall_is_set(c->apart_until) && !wall_before(c->last_attempt_at, c->submitted_at);
@@ -140,7 +144,8 @@ static WallTime retry_at(const Case *c)
         return wall_is_set(c->retry_at) ? c->retry_at : wall_later(c->apart_until, c->paused_until);
 }
 
-/* The outcome is not known before the last commitment is kept. */
+/* Returns the item for recording the outcome. It is postponed until the last commitment is due, because the outcome
+ * is not known before. */
 static WorkItem outcome_item(const Case *c, WallTime now)
 {
         const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
@@ -150,7 +155,8 @@ static WorkItem outcome_item(const Case *c, WallTime now)
                            .is_overdue = case_is_unresolved(c, now) };
 }
 
-/* The appointment was agreed before the customer complained again, so a call is due as well. */
+/* Returns true if the appointment is later than the open case's deadline. The customer has then complained again
+ * since it was agreed, so a call is due as well. */
 static bool is_after_new_deadline(const Case *c, const FollowUp *f)
 {
         return c->state == CASE_OPEN && f->is_appointment && wall_before(case_call_by(c), f->due_at);
@@ -180,12 +186,14 @@ static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
         return 0;
 }
 
-/* back_at: of an absent owner, whose stand-in gets the contacted cases that must be resolved before; unset: all cases. */
+/* Adds the owner's cases to the queue. For a substitute's queue, back_at is the time at which the owner returns, and
+ * only the contacted cases that must be resolved before then are added. If back_at is unset, all cases are added. */
 static int owner_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueue *queue)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
         int r = 0;
-        for (int are_critical = 0; are_critical <= 1 && r >= 0; are_critical++) { /* the limit must not hide these */
+        /* Critical cases are loaded separately, so that the limit cannot hide them. */
+        for (int are_critical = 0; are_critical <= 1 && r >= 0; are_critical++) {
                 Case *cases = NULL;
                 const int count = store_work_of_owner(b->store, owner, are_critical, b->limit, rows, &cases);
                 queue->is_partial |= count == b->limit;
@@ -223,7 +231,8 @@ static int task_add(const QueueBuild *b, const Task *t, const Person *person, Wo
         const FollowUp *f = t->follow_up;
         const bool is_owner = party_includes(t->owner, person->id);
         const bool is_keeper = party_includes(t->keeper, person->id) || party_includes(t->stand_in, person->id);
-        if (f->kind == FOLLOW_UP_CALL) /* its owner has it already, as the case, unless that was left out */
+        /* The owner already got this call with the case, unless the limit cut the case off. */
+        if (f->kind == FOLLOW_UP_CALL)
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
         if (f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
                 return is_keeper || (is_owner && f->kind == FOLLOW_UP_REPLY) ? request_add(b, t, queue) : 0;

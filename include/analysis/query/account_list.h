@@ -1,5 +1,5 @@
-/* account_list.h - accounts, summed up from the cases that one reader may open. Other cases leave no trace in a count, a
- * value or the order. Drills, shadow and control cases are left out for everybody.
+/* account_list.h - aggregates by account the cases that one reader may open. Other cases do not affect any count,
+ * value or ordering. Drills, shadow and control cases are left out for everybody.
  * Owns:    nothing; results are in the arena.
  * Errors:  those of the store.
  * Called:  on a reader connection, inside its transaction. */
@@ -14,13 +14,15 @@ enum {
 
 typedef struct Account {
         int64_t key;
-        int64_t first_case, latest_case; /* the latter has the newest response */
+        int64_t first_case, latest_case; /* latest_case is the case with the newest response. */
         int64_t cases, open, overdue;
-        Real value;        /* the latest, of those that the reader may see; with reports.value_per = "case", the open ones' sum */
+        /* The latest account value that the reader may see. With reports.value_per = "case", it is the sum over the
+         * open cases. */
+        Real value;
         ValueClass status;
-        double sums[VALUE_CLASS_MAX]; /* as in a report over all time, by class */
+        double sums[VALUE_CLASS_MAX]; /* The revenue kept, at risk and lost, as in a report over all time. */
         WallTime latest_at;
-        Text owners[ACCOUNT_OWNERS_MAX]; /* of open cases */
+        Text owners[ACCOUNT_OWNERS_MAX]; /* The owners of the open cases. */
         uint8_t owner_count;
         bool has_more_owners;
 } Account;
@@ -44,15 +46,16 @@ typedef struct AccountPerson {
 
 typedef struct AccountDetails {
         Account account;
-        AccountCase *cases; /* account.cases of them: the open ones first, then the newest */
-        AccountPerson *people; /* in the order of their first case in that list */
+        AccountCase *cases; /* An array of account.cases entries: open cases first, then newest first. */
+        AccountPerson *people; /* The account's customers, in the order in which they first appear in `cases`. */
         size_t person_count;
 } AccountDetails;
 
-/* Accounts with open cases first, then the others at risk, then the rest; each by value. Reads principal, config and
- * filter.now of the query. */
+/* Lists the accounts: those with open cases first, then others at risk, then the rest, each group by descending
+ * value. Uses only principal, config and filter.now of the query. */
 int account_list(Store *store, const CaseQuery *query, Arena *arena, AccountList *ret) MUST_CHECK;
-/* Also reads filter.account. -ENOENT: the reader may open none of its cases, or it has none. */
+/* Loads the account given by query->filter.account, with its cases and customers. Returns -ENOENT if it has no case
+ * that the reader may open. */
 int account_details(Store *store, const CaseQuery *query, Arena *arena, AccountDetails *ret) MUST_CHECK;
-/* As in the account's first case; WORDS_ERASED if retention has taken it. */
+/* Loads the account's name as spelled in its first case, or WORDS_ERASED if retention has removed it. */
 int account_name_load(Store *store, const Account *account, Arena *arena, Text *ret) MUST_CHECK;

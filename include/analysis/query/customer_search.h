@@ -7,19 +7,19 @@
 #include "text/search.h"
 #include "txn/session.h"
 
-/* What a response, or a correction of it, says about who wrote it. */
+/* The identifying fields of a response, or of a correction to its contact details. */
 typedef struct Respondent {
         Text customer, response, name, email, phone, account;
 } Respondent;
 
-/* The weakest first. */
+/* The ways in which a search text can match a respondent, from weakest to strongest. */
 typedef enum MatchKind {
         MATCH_NONE,
-        MATCH_PART, /* of a name, account or phone number */
-        MATCH_SENDER, /* the address has written to their case */
+        MATCH_PART, /* Part of a name, account or phone number matches. */
+        MATCH_SENDER, /* The email address has sent a message to the customer's case. */
         MATCH_NAME,
         MATCH_RESPONSE,
-        MATCH_SPELLING, /* the ID, apart from case, spacing and leading zeros */
+        MATCH_SPELLING, /* The customer ID matches apart from case, spacing and leading zeros. */
         MATCH_PHONE,
         MATCH_EMAIL,
         MATCH_ID,
@@ -28,7 +28,7 @@ typedef enum MatchKind {
 
 const char *match_kind_text(MatchKind kind);
 
-/* A text to look for, prepared once. */
+/* A search text with its normalised forms, which are computed once. */
 typedef struct Clue {
         Text text, key, address;
         TextSearch search;
@@ -38,7 +38,7 @@ Clue clue_new(Text text, Arena *arena);
 MatchKind clue_match(const Clue *clue, const Respondent *who, Arena *scratch);
 
 typedef struct CustomerMatch {
-        Text customer; /* absent: one case without a customer ID */
+        Text customer; /* The customer ID; absent if the match is a single case without one. */
         Text name;
         MatchKind kind;
         int64_t *cases;
@@ -49,25 +49,26 @@ enum {
         CUSTOMER_MATCHES_MAX = 200
 };
 
-/* Whom an export or an erasure is about. */
+/* The customer whose data is to be exported or erased. */
 typedef struct DataSubject {
-        bool is_name; /* nobody matches the text, and it has no digit or "@" as IDs usually do */
-        bool is_ambiguous; /* then only `others` is valid, and lists every match */
-        Text customer;     /* may be absent, or an ID under which nothing is stored */
-        int64_t *cases;    /* those that have no customer ID */
+        bool is_name; /* The text matches nobody and looks like a name: unlike most IDs, it has no digit or "@". */
+        bool is_ambiguous; /* The text does not identify one customer. Only `others` is valid, and lists every match. */
+        Text customer;     /* The customer ID. It may be absent, or have no stored data. */
+        int64_t *cases;    /* The subject's cases that have no customer ID. */
         size_t case_count;
-        Text *addresses; /* the email addresses that no other customer has */
+        Text *addresses; /* The subject's email addresses that no other customer has. */
         size_t address_count;
-        Text *details; /* their other addresses, names and phone numbers */
+        Text *details; /* The subject's remaining addresses, names and phone numbers. */
         size_t detail_count;
-        bool is_shared;        /* the responses have more than one name or address */
-        CustomerMatch *others; /* possibly the same person */
+        bool is_shared;        /* The subject's responses have more than one name or email address. */
+        CustomerMatch *others; /* Other customers who may be the same person. */
         size_t other_count;
-        bool has_more; /* than CUSTOMER_MATCHES_MAX */
+        bool has_more; /* There are more than CUSTOMER_MATCHES_MAX matches. */
 } DataSubject;
 
-/* An ID means itself. So does a text that matches nobody, or any text with is_exact. An email address means the one
- * customer who has it. Everything else is ambiguous. */
+/* Finds the customer that `who` identifies. It is taken as a customer ID if it is a stored one, if it matches
+ * nobody, or if is_exact is set. An email address identifies a customer if only one has it. Any other match sets
+ * is_ambiguous. */
 int data_subject_find(Session *session, Text who, bool is_exact, Arena *arena, DataSubject *ret) MUST_CHECK;
-/* The case's customer, or only the case if it has no customer ID. */
+/* Finds the data subject of a case: its customer, or only the case itself if it has no customer ID. */
 int data_subject_of_case(Session *session, const Case *c, Arena *arena, DataSubject *ret) MUST_CHECK;

@@ -6,72 +6,86 @@
 #include "message/wording_names.h"
 #include "txn/session.h"
 
+/* Loads a case with up to `max` notifications that it will cause if nobody acts. Returns -ENOENT if there is no such
+ * case. */
 int query_forecast(Session *session, int64_t case_number, WallTime now, size_t max, Arena *arena,
                   CaseOutlook *ret) MUST_CHECK;
 
-/* The same as one person is shown it, in their zone. -ENOENT: no such case, or nobody of that id. Texts in the arena. */
+/* A case and its forecast as shown to one person, in their time zone. */
 typedef struct CaseSight {
         CaseOutlook outlook;
-        const Person *reader;     /* the configuration's */
-        RecipientKind role;       /* why it concerns them today; RECIPIENT_INFORM: it does not */
-        bool has_to_answer;       /* see access_has_to_answer() */
-        Text values[WORDING_MAX]; /* what a message to them would say; of the customer's words only to who has to act */
-        Text comment;             /* all of it */
+        const Person *reader;     /* The person to whom the case is shown; owned by the configuration. */
+        RecipientKind role;       /* The reader's current role in the case; RECIPIENT_INFORM if they have none. */
+        bool has_to_answer;       /* The result of access_has_to_answer(). */
+        /* The template values of a notification to the reader. The customer's words are included only if the reader
+         * has a role. */
+        Text values[WORDING_MAX];
+        Text comment;             /* The full comment, if the reader has a role. */
 } CaseSight;
+/* Loads a case as `reader` sees it; texts are in the arena. Returns -ENOENT if the case or the reader does not
+ * exist. */
 int query_case(Session *session, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret) MUST_CHECK;
 /* Adds the customer's words, for a reader who may see them without having a role in the case. */
 int query_case_widen(Session *session, WallTime now, Arena *arena, CaseSight *s) MUST_CHECK;
-/* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
+/* Loads a promoter's response that is listed for a thank-you. In ret->outlook.c only contacted_at is valid, and
+ * holds the time of the thanks. Returns -ENOENT if there is no longer anybody to thank. */
 int query_promoter(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena,
                            CaseSight *ret) MUST_CHECK;
-/* A response on a review list. outlook.c is the case that it is in by now, or has the number 0. -ENOENT */
+/* Loads a response on a review list. ret->outlook.c is the case that now contains the response; its number is 0 if
+ * there is none. Returns -ENOENT if the response is not found. */
 int query_review(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret) MUST_CHECK;
 
-/* Who else is in touch, the nearest first: the customer before the account, a contact before a call that is to come.
- * Gives how many. Texts in the arena, or the configuration's. */
+/* Lists the other staff who are in touch with the case's customer or account, and returns their count. The customer
+ * comes before the account, and a past contact before a future call. Texts belong to the arena or the configuration. */
 int query_linked(Session *session, const Case *c, WallTime now, Arena *arena, Linked **ret) MUST_CHECK;
 
-/* The owner's working time, from the answer to the last rung and to the contact, or until now: spans, and between them
- * the moments that they add up to. By today's hours and holidays. -ENOENT. Texts in the arena. */
+/* One line of a case's working-time breakdown: either a time span, or a milestone that the spans before it add up
+ * to. */
 typedef struct ClockLine {
-        WorkSpan span;    /* of a moment both ends are the same */
-        Span sum;         /* since the answer */
-        const char *what; /* "answered", "rung", "told", "notice", "paused", "reached", "now"; NULL: it is a span */
-        Text after;       /* rung, notice: "4 working hours" */
+        WorkSpan span;    /* For a milestone, both ends are equal. */
+        Span sum;         /* The working time accumulated since the survey response. */
+        const char *what; /* The milestone: "answered", "rung", "told", "notice", "paused", "reached" or "now". NULL for a span. */
+        Text after;       /* For "rung" and "notice", the configured delay, such as "4 working hours". */
         const char *message;
 } ClockLine;
 typedef struct CaseClock {
         Party owner;
         ClockLine *lines;
         size_t count;
-        bool is_cut; /* there are more than `max` spans */
+        bool is_cut; /* The list was truncated after `max` spans. */
 } CaseClock;
+/* Breaks down the owner's working time from the survey response to the contact or, for an open case, to now or the
+ * last escalation step. Uses the current working hours and holidays. Texts are in the arena. Returns -ENOENT if
+ * there is no such case. */
 int query_working_time(Session *session, int64_t case_number, WallTime now, size_t max, Arena *arena, CaseClock *ret) MUST_CHECK;
 
-/* Who is there and who is away; good until the next turn or look. */
+/* Returns the roster and the absences at `now`. The result is valid until the session's next transaction or query. */
 Staff query_staff(Session *session, WallTime now);
 /* Notifications that failed on every channel, are still needed and were not dismissed. */
 typedef struct GivenUp {
         int64_t count;
-        int64_t erasures;         /* among them: sync deliveries of erased cases */
-        int64_t row, case_number; /* of the oldest */
+        int64_t erasures;         /* The number of those that are CRM syncs of erased cases. */
+        int64_t row, case_number; /* The delivery and the case of the oldest failure. */
         WallTime since;
-        char reply[FATE_DETAIL_BYTES]; /* the system's own words, if the oldest is a sync delivery */
-        MonoTime rests_until; /* the query gets a twentieth of the time at most */
+        char reply[FATE_DETAIL_BYTES]; /* The receiving system's error text, if the oldest failure is a CRM sync. */
+        MonoTime rests_until; /* The query is not repeated before this time, so that it takes at most 5% of the time. */
 } GivenUp;
+/* Counts the notifications that were given up. `last` is the previous result; it is returned again before
+ * last.rests_until, or on an error. */
 GivenUp query_given_up(Session *session, WallTime now, GivenUp last);
-/* What waits for a channel that does not work. */
+/* The messages that are queued for a failing channel. */
 typedef struct Waiting {
         Text channel;
-        Text host;         /* that does not work: then of all its channels; absent: of this one */
-        int64_t count;     /* messages */
-        bool is_more;      /* than that */
-        bool has_retries;  /* some of them have failed or were deferred */
-        WallTime since;    /* when the oldest of them was due */
-        int64_t fell_over; /* that went over their reader's next channel as well */
-        WallTime next_at;  /* when the first of the others loses patience; WALL_NEVER: there is none */
-        Text reader;       /* whose it is */
-        Text next_channel; /* over which it goes then; absent: there is none, and its ladder goes on early */
+        Text host;         /* Set if the whole host is failing; the entry then covers all of that host's channels. */
+        int64_t count;     /* The number of waiting messages. */
+        bool is_more;      /* More messages are waiting than were counted. */
+        bool has_retries;  /* Some of the messages have failed or were deferred. */
+        WallTime since;    /* The due time of the oldest message. */
+        int64_t fell_over; /* The number of messages that were also sent on their recipient's next channel. */
+        WallTime next_at;  /* The time at which the next message times out on this channel; WALL_NEVER if none will. */
+        Text reader;       /* The recipient of the message that times out at next_at. */
+        Text next_channel; /* The fallback channel for that message. If it is absent, there is none and the case escalates early. */
 } Waiting;
-/* Of max channels, those of one broken host together; texts in the arena. */
+/* Fills ret with up to `max` entries, one for each failing channel or host that has waiting messages. Texts are in
+ * the arena. */
 int query_waiting(Session *session, WallTime now, Arena *arena, Waiting *ret, size_t max, size_t *ret_count) MUST_CHECK;
