@@ -21,14 +21,14 @@ static int new_owner_find(Txn *tx, const WorkItem *work, Party *ret)
         return r;
 }
 
-static Party delegate_of(Txn *tx, Text id)
+static Party substitute_if_away(Txn *tx, Text id)
 {
         const Staff staff = txn_staff(tx);
         const Party party = roster_party(staff.roster, id, tx->now);
         return staff_is_away(&staff, party) ? staff_stand_in(&staff, party, TEXT_NONE, tx->arena).party : (Party){ 0 };
 }
 
-static int effect_find(Txn *tx, PreviewItem *item)
+static int absence_effect_find(Txn *tx, PreviewItem *item)
 {
         const WorkItem *work = &item->work;
         const int r = new_owner_find(tx, work, &item->to);
@@ -36,7 +36,7 @@ static int effect_find(Txn *tx, PreviewItem *item)
         if (r < 0 || party_is_somebody(item->to))
                 return r;
         if (work->event > 0)
-                item->to = delegate_of(tx, work->who);
+                item->to = substitute_if_away(tx, work->who);
         item->effect = party_is_somebody(item->to) ? ABSENCE_COVERS : ABSENCE_KEEPS;
         return 0;
 }
@@ -52,13 +52,13 @@ int absence_preview(Session *session, const Absence *a, WallTime now, Arena *are
         if (r < 0)
                 return r;
         Txn tx = txn_new(session, scratch, wall_later(now, a->from));
-        *ret = (AbsencePreview){ .delegate = delegate_of(&tx, person),
+        *ret = (AbsencePreview){ .delegate = substitute_if_away(&tx, person),
                                  .items = arena_array(arena, PreviewItem, queue->count),
                                  .count = queue->count - queue->counts[WORK_REFERRED] };
         for (size_t i = 0; i < ret->count && r >= 0; i++) {
                 arena_reset(scratch);
                 ret->items[i] = (PreviewItem){ .work = queue->items[i] };
-                r = effect_find(&tx, &ret->items[i]);
+                r = absence_effect_find(&tx, &ret->items[i]);
         }
         const int restored = session_reload(session, STALE_ABSENCES);
         return r < 0 ? r : restored;

@@ -45,7 +45,7 @@ static void owner_add(Account *account, Text owner, Arena *arena)
 
 /* Returns the reader's access to this owner's cases, from the cache if possible. Among the cases that pass the
  * filter, access depends only on the owner. */
-static OwnerAccess access_of(const AccountScan *scan, Text owner)
+static OwnerAccess owner_access_cached(const AccountScan *scan, Text owner)
 {
         const Principal *p = &scan->query->principal;
         OwnerAccess *cached = &scan->owners[text_hash(owner) % OWNER_SLOTS];
@@ -60,7 +60,7 @@ static OwnerAccess access_of(const AccountScan *scan, Text owner)
         return found;
 }
 
-static int unlinked_losses_take(AccountScan *scan)
+static int group_add_unlinked_losses(AccountScan *scan)
 {
         const int64_t group = scan->group.cases[0].group;
         int r = 0;
@@ -84,7 +84,7 @@ static int group_finish(AccountScan *scan)
         Account *account = &scan->account;
         Ledger *group = &scan->group;
         AccountList *list = &scan->list;
-        const int r = account->key != 0 ? unlinked_losses_take(scan) : 0;
+        const int r = account->key != 0 ? group_add_unlinked_losses(scan) : 0;
         if (r >= 0 && account->key != 0) {
                 const GroupRevenue revenue = group_revenue(group->cases, group->count, is_per_case);
                 account->status = revenue.status;
@@ -101,7 +101,7 @@ static int group_finish(AccountScan *scan)
         return r;
 }
 
-static void case_count(AccountScan *scan, const AccountRow *row, const Fact *f)
+static void account_add_case(AccountScan *scan, const AccountRow *row, const Fact *f)
 {
         Account *account = &scan->account;
         const bool is_open = row->state != CASE_CLOSED;
@@ -127,13 +127,13 @@ static void case_count(AccountScan *scan, const AccountRow *row, const Fact *f)
 }
 
 /* Adds one scanned case to the current group. Erased cases count only towards the revenue. */
-static int case_add(const void *scanned, void *userdata)
+static int case_row_visit(const void *scanned, void *userdata)
 {
         const AccountRow *row = scanned;
         AccountScan *scan = userdata;
         if (++scan->rows % ROWS_PER_YIELD == 0)
                 give_way();
-        const OwnerAccess access = access_of(scan, row->fact.owner);
+        const OwnerAccess access = owner_access_cached(scan, row->fact.owner);
         if (!access.sees_case)
                 return 0;
         const bool is_next = scan->group.count > 0 && scan->group.cases[0].group != row->fact.revenue_group;
@@ -143,7 +143,7 @@ static int case_add(const void *scanned, void *userdata)
         if (!access.sees_value)
                 f.value = f.amount = f.lost_amount = f.erasure_value = (Real){ 0 };
         if (f.account != 0)
-                case_count(scan, row, &f);
+                account_add_case(scan, row, &f);
         return r < 0 ? r : ledger_add(&scan->group, revenue_case_of(&f, REVENUE_IN_PERIOD));
 }
 
@@ -151,14 +151,15 @@ static int accounts_scan(Store *store, AccountScan *scan)
 {
         CaseFilter filter = case_list_filter(scan->query, scan->arena);
         filter.visible.hides_drills = filter.visible.hides_silent = true;
-        if (filter.visible.owners.len >= FEW_OWNERS_BYTES) /* case_add() filters many owners faster than SQL does. */
+        if (filter.visible.owners.len >=
+            FEW_OWNERS_BYTES) /* case_row_visit() filters many owners faster than SQL does. */
                 filter.visible.owners = TEXT_NONE;
         scan->owners = arena_array(scan->arena, OwnerAccess, OWNER_SLOTS);
         scan->unlinked.config = scan->query->config;
         int r = ledger_add_unlinked_losses(&scan->unlinked, store);
         ledger_sort(&scan->unlinked);
         if (r >= 0)
-                r = store_scan_account_cases(store, &filter, case_add, scan);
+                r = store_scan_account_cases(store, &filter, case_row_visit, scan);
         if (r >= 0)
                 r = group_finish(scan);
         ledger_done(&scan->group);
@@ -166,18 +167,18 @@ static int accounts_scan(Store *store, AccountScan *scan)
         return r;
 }
 
-static int risk_of(const Account *account)
+static int account_risk_rank(const Account *account)
 {
         return account->open > 0 ? 2 : account->status == VALUE_AT_RISK;
 }
 
-static int account_order(const void *a, const void *b)
+static int account_compare(const void *a, const void *b)
 {
         const Account *x = a, *y = b;
         const double first = x->value.is_known ? x->value.number : -INFINITY;
         const double second = y->value.is_known ? y->value.number : -INFINITY;
-        if (risk_of(x) != risk_of(y))
-                return risk_of(y) - risk_of(x);
+        if (account_risk_rank(x) != account_risk_rank(y))
+                return account_risk_rank(y) - account_risk_rank(x);
         if (first > second || first < second)
                 return first > second ? -1 : 1;
         if (x->open != y->open)
@@ -192,14 +193,14 @@ int account_list(Store *store, const CaseQuery *query, Arena *arena, AccountList
         if (r < 0)
                 return r;
         if (scan.list.count > 1)
-                qsort(scan.list.items, scan.list.count, sizeof(Account), account_order);
+                qsort(scan.list.items, scan.list.count, sizeof(Account), account_compare);
         *ret = scan.list;
         return 0;
 }
 
 /* ---- one account ------------------------------------------------------------------------------------------------ */
 
-static int case_order(const void *a, const void *b)
+static int account_case_compare(const void *a, const void *b)
 {
         const AccountCase *x = a, *y = b;
         if ((x->state == CASE_CLOSED) != (y->state == CASE_CLOSED))
@@ -210,7 +211,7 @@ static int case_order(const void *a, const void *b)
 }
 
 /* Groups the account's cases by customer into d->people. Anonymous cases are skipped. */
-static void people_find(AccountDetails *d, Arena *arena)
+static void cases_group_by_customer(AccountDetails *d, Arena *arena)
 {
         const size_t count = (size_t)d->account.cases, slot_count = 2 * count;
         struct {
@@ -241,8 +242,8 @@ int account_details(Store *store, const CaseQuery *query, Arena *arena, AccountD
         if (r < 0 || scan.list.count == 0)
                 return r < 0 ? r : -ENOENT;
         *ret = (AccountDetails){ scan.list.items[0], scan.cases };
-        qsort(ret->cases, (size_t)ret->account.cases, sizeof(AccountCase), case_order);
-        people_find(ret, arena);
+        qsort(ret->cases, (size_t)ret->account.cases, sizeof(AccountCase), account_case_compare);
+        cases_group_by_customer(ret, arena);
         return 0;
 }
 

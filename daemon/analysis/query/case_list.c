@@ -2,7 +2,7 @@
 
 #include "case_search.h"
 
-static bool is_listed(const CaseQuery *query, const Case *c)
+static bool case_is_visible(const CaseQuery *query, const Case *c)
 {
         const Principal *p = &query->principal;
         if ((query->scope == SCOPE_FILTER_MINE && !principal_owns(p, c->owner)) ||
@@ -15,7 +15,7 @@ static bool is_listed(const CaseQuery *query, const Case *c)
         return access_decide(p, OPERATION_READ_CASES, c) >= (query->topic ? ACCESS_FULL : ACCESS_PARTIAL);
 }
 
-static Text listed_owners(const CaseQuery *query, Case example, Arena *arena)
+static Text visible_owners_json(const CaseQuery *query, Case example, Arena *arena)
 {
         const Roster *roster = &query->config->roster;
         Buffer b = buffer_in(arena);
@@ -24,7 +24,7 @@ static Text listed_owners(const CaseQuery *query, Case example, Arena *arena)
         for (size_t i = 0; i < roster->person_count + roster->group_count; i++) {
                 example.owner =
                         i < roster->person_count ? roster->persons[i].id : roster->groups[i - roster->person_count].id;
-                if (is_listed(query, &example))
+                if (case_is_visible(query, &example))
                         json_put_text(&w, example.owner);
         }
         json_close(&w, ']');
@@ -41,13 +41,15 @@ CaseFilter case_list_filter(const CaseQuery *query, Arena *arena)
         const Case shadow = { .owner = p->person, .territory = p->territory, .mode = MODE_SHADOW };
         const Operation operation = query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES;
         CaseFilter filter = query->filter;
-        filter.visible.owners = is_listed(query, &of_stranger) ? TEXT_NONE : listed_owners(query, of_stranger, arena);
+        filter.visible.owners =
+                case_is_visible(query, &of_stranger) ? TEXT_NONE : visible_owners_json(query, of_stranger, arena);
         filter.visible.hides_drills = access_decide(p, operation, &drill) == ACCESS_NONE;
         filter.visible.hides_silent = access_decide(p, operation, &shadow) == ACCESS_NONE;
         if (filter.is_by_value) { /* The sort order must not reveal a value that the case page hides. */
                 const CaseQuery in_full = { *p, query->config, .reads_fields = true };
-                filter.valued_owners =
-                        is_listed(&in_full, &of_stranger) ? TEXT_NONE : listed_owners(&in_full, of_stranger, arena);
+                filter.valued_owners = case_is_visible(&in_full, &of_stranger)
+                                               ? TEXT_NONE
+                                               : visible_owners_json(&in_full, of_stranger, arena);
         }
         if (p->territory.data) {
                 filter.visible.territory[0] = p->territory;
@@ -56,7 +58,7 @@ CaseFilter case_list_filter(const CaseQuery *query, Arena *arena)
         return filter;
 }
 
-static size_t skip_within(const CaseQuery *query, size_t total)
+static size_t page_offset_clamp(const CaseQuery *query, size_t total)
 {
         const CaseFilter *f = &query->filter;
         if (!query->is_counted || f->skip < total || f->limit == 0)
@@ -64,13 +66,13 @@ static size_t skip_within(const CaseQuery *query, size_t total)
         return total > 0 ? (total - 1) / f->limit * f->limit : 0;
 }
 
-static int page_search(Store *store, const CaseQuery *query, CaseFilter filter, Arena *arena, CaseResults *ret)
+static int page_load_by_search(Store *store, const CaseQuery *query, CaseFilter filter, Arena *arena, CaseResults *ret)
 {
         int r = case_search(store, query, filter, arena, ret);
         if (r < 0)
                 return r;
         ret->total = ret->count;
-        ret->skipped = skip_within(query, ret->total);
+        ret->skipped = page_offset_clamp(query, ret->total);
         ret->hits += ret->skipped;
         ret->count -= ret->skipped;
         for (size_t i = 0; i < MIN_OF(ret->count, filter.limit) && r >= 0; i++) {
@@ -81,13 +83,13 @@ static int page_search(Store *store, const CaseQuery *query, CaseFilter filter, 
         return r;
 }
 
-static int page_select(Store *store, const CaseQuery *query, CaseFilter filter, Arena *arena, CaseResults *ret)
+static int page_load_by_sql(Store *store, const CaseQuery *query, CaseFilter filter, Arena *arena, CaseResults *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         int64_t total = INT64_MAX, *numbers = NULL;
         Case *cases = NULL;
         int count = query->is_counted ? store_case_count(store, &filter, &total) : 0;
-        filter.skip = skip_within(query, (size_t)total);
+        filter.skip = page_offset_clamp(query, (size_t)total);
         filter.limit += filter.limit > 0; /* One extra row shows whether there is a next page. */
         if (count >= 0 && total > 0)
                 count = filter.limit > 0 ? store_cases(store, &filter, arena, &cases)
@@ -108,7 +110,7 @@ int case_list(Store *store, const CaseQuery *query, Arena *arena, CaseResults *r
         if (query->principal.has_counted_cases && !is_search && !query->reads_fields && filter.account == 0)
                 /* Include the counted cases that now have another owner. Their rows are shown blank. */
                 filter.visible.owners = TEXT_NONE;
-        const int r = (is_search ? page_search : page_select)(store, query, filter, arena, ret);
+        const int r = (is_search ? page_load_by_search : page_load_by_sql)(store, query, filter, arena, ret);
         if (r < 0)
                 return r;
         ret->has_more = filter.limit > 0 && ret->count > filter.limit;

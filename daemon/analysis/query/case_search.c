@@ -55,12 +55,13 @@ typedef struct SearchRun {
         CaseResults results;
         Case last; /* The case of the last access decision, whose result is last_level. */
         AccessLevel last_level;
-        bool has_masked;     /* At least one candidate lacks full access. */
-        size_t rows, next;   /* `rows` counts the visited rows. `next` is the index that candidate_of() tries first. */
+        bool has_masked; /* At least one candidate lacks full access. */
+        size_t rows,
+                next; /* `rows` counts the visited rows. `next` is the index that candidate_lookup() tries first. */
         int64_t dated_cases; /* The number of candidates from the period or the previous one. */
 } SearchRun;
 
-static void row_count(SearchRun *run)
+static void yield_periodically(SearchRun *run)
 {
         if (++run->rows % ROWS_PER_YIELD == 0)
                 give_way();
@@ -88,21 +89,21 @@ static int hit_order_by_rank(const void *a, const void *b)
         return hit_order_by_number(a, b);
 }
 
-static bool is_within(WallTime t, WallTime from, WallTime until)
+static bool time_is_within(WallTime t, WallTime from, WallTime until)
 {
         return (!wall_is_set(from) || t.us >= from.us) && (!wall_is_set(until) || t.us < until.us);
 }
 
 /* ---- cases ------------------------------------------------------------------------------------------------------- */
 
-static bool dates_each_response(const CaseQuery *query)
+static bool period_applies_to_responses(const CaseQuery *query)
 {
         return query->lists_comments || query->topic;
 }
 
 /* Returns the reader's access level for a case. Neighbouring rows mostly have the same owner, so the last result is
  * cached to avoid walking the roster. */
-static AccessLevel level_of(SearchRun *run, const CaseKey *key)
+static AccessLevel case_access_level(SearchRun *run, const CaseKey *key)
 {
         const CaseQuery *query = run->query;
         if (!run->last.owner.data || key->mode != run->last.mode || !text_equal(key->owner, run->last.owner)) {
@@ -116,15 +117,15 @@ static AccessLevel level_of(SearchRun *run, const CaseKey *key)
         return run->last_level;
 }
 
-static int case_visit(const void *row, void *userdata)
+static int candidate_add(const void *row, void *userdata)
 {
         const CaseKey *key = row;
         SearchRun *run = userdata;
         const CaseQuery *query = run->query;
-        row_count(run);
-        run->dated_cases += is_within(key->asked_at, query->previous_from, query->filter.until);
+        yield_periodically(run);
+        run->dated_cases += time_is_within(key->asked_at, query->previous_from, query->filter.until);
         const bool is_named = key->number == run->search.number;
-        const AccessLevel level = level_of(run, key);
+        const AccessLevel level = case_access_level(run, key);
         const int64_t value_rank =
                 key->value.is_known && level == ACCESS_FULL ? (int64_t)(key->value.number * -1000) : INT64_MAX;
         hit_add(run, &run->candidates,
@@ -140,7 +141,7 @@ static int case_visit(const void *row, void *userdata)
 
 /* Fills the candidates from a JSON array of case numbers. A report has already selected these cases, so they are not
  * read again. */
-static int candidates_take(Text numbers, SearchRun *run)
+static int candidates_from_numbers(Text numbers, SearchRun *run)
 {
         CaseHit hit = { .level = ACCESS_FULL };
         Text rest = { numbers.data + 1, numbers.len - 2 }, number;
@@ -151,8 +152,8 @@ static int candidates_take(Text numbers, SearchRun *run)
 
 static int candidates_find(Store *store, const CaseFilter *filter, SearchRun *run)
 {
-        const int r = run->query->extent == EXTENT_SAMPLE ? candidates_take(filter->numbers, run)
-                                                          : store_scan_cases(store, filter, case_visit, run);
+        const int r = run->query->extent == EXTENT_SAMPLE ? candidates_from_numbers(filter->numbers, run)
+                                                          : store_scan_cases(store, filter, candidate_add, run);
         if (run->candidates.count > 1)
                 qsort(run->candidates.items, run->candidates.count, sizeof(CaseHit), hit_order_by_number);
         return r;
@@ -160,12 +161,12 @@ static int candidates_find(Store *store, const CaseFilter *filter, SearchRun *ru
 
 /* ---- responses --------------------------------------------------------------------------------------------------- */
 
-static Text field_of(const SearchRun *run, const JsonValue *fields, FieldId field)
+static Text response_field_text(const SearchRun *run, const JsonValue *fields, FieldId field)
 {
         return json_text(json_get(fields, run->query->config->fields.fields[field].name));
 }
 
-static Text corrected_text(const SearchRun *run, int64_t number, ContactDetail detail)
+static Text corrected_contact_detail(const SearchRun *run, int64_t number, ContactDetail detail)
 {
         const size_t first = FIRST_INDEX(run->correction_count, i, run->corrections[i].case_number >= number);
         size_t end = first;
@@ -178,48 +179,48 @@ static Text corrected_text(const SearchRun *run, int64_t number, ContactDetail d
 
 static bool has_comment(const SearchRun *run, const JsonValue *fields)
 {
-        const Text comment = field_of(run, fields, FIELD_COMMENT);
+        const Text comment = response_field_text(run, fields, FIELD_COMMENT);
         return comment.len > 0 && !text_is(comment, WORDS_ERASED);
 }
 
 /* Returns the candidate with this case number, or NULL. Responses mostly come in the order of their cases, so the
  * next candidate is tried first. */
-static CaseHit *candidate_of(SearchRun *run, int64_t number)
+static CaseHit *candidate_lookup(SearchRun *run, int64_t number)
 {
         const HitList *list = &run->candidates;
-        row_count(run);
+        yield_periodically(run);
         if (run->next == list->count || list->items[run->next].number != number)
                 run->next = FIRST_INDEX(list->count, i, list->items[i].number >= number);
         return run->next < list->count && list->items[run->next].number == number ? &list->items[run->next++] : NULL;
 }
 
 /* Returns the case's name list, or NULL unless the case is a candidate whose comments are masked. */
-static CaseNames *names_find(SearchRun *run, int64_t number)
+static CaseNames *masked_case_names(SearchRun *run, int64_t number)
 {
-        const CaseHit *hit = candidate_of(run, number);
+        const CaseHit *hit = candidate_lookup(run, number);
         return hit && hit->level != ACCESS_FULL ? &run->names[hit - run->candidates.items] : NULL;
 }
 
-static int response_tally(const void *row, void *userdata)
+static int masked_case_count_response(const void *row, void *userdata)
 {
         const ResponseFields *key = row;
-        CaseNames *names = names_find(userdata, key->case_number);
+        CaseNames *names = masked_case_names(userdata, key->case_number);
         if (names)
                 names->responses++;
         return 0;
 }
 
-static int names_collect(const void *row, void *userdata)
+static int masked_case_collect_names(const void *row, void *userdata)
 {
         const ResponseFields *key = row;
         SearchRun *run = userdata;
-        CaseNames *names = names_find(run, key->case_number);
+        CaseNames *names = masked_case_names(run, key->case_number);
         const JsonValue *fields;
         arena_reset(run->scratch);
         if (!names || names->responses < 2 || json_read_in(run->scratch, key->fields, &fields) != JSON_FAULT_NONE)
                 return 0;
         for (uint64_t rest = SUMMARY_FIELDS; rest != 0; rest &= rest - 1) {
-                const Text name = field_of(run, fields, (FieldId)__builtin_ctzll(rest));
+                const Text name = response_field_text(run, fields, (FieldId)__builtin_ctzll(rest));
                 if (name.len == 0 || text_is_among(name, names->items, names->count))
                         continue;
                 names->items = arena_grow(run->lists, names->items, names->count, &names->capacity, sizeof(Text));
@@ -231,7 +232,7 @@ static int names_collect(const void *row, void *userdata)
 static bool masked_comment_matches(const SearchRun *run, const CaseHit *hit, const JsonValue *fields)
 {
         const Config *config = run->query->config;
-        const Text comment = field_of(run, fields, FIELD_COMMENT);
+        const Text comment = response_field_text(run, fields, FIELD_COMMENT);
         if (!search_matches(&run->search, comment, run->scratch))
                 return false;
         Response r = { 0 };
@@ -240,11 +241,11 @@ static bool masked_comment_matches(const SearchRun *run, const CaseHit *hit, con
         const CaseNames *names = &run->names[hit - run->candidates.items];
         for (size_t i = 0; i < names->count; i++)
                 mask_add(&mask, names->items[i], run->scratch);
-        mask_add(&mask, corrected_text(run, hit->number, DETAIL_NAME), run->scratch);
+        mask_add(&mask, corrected_contact_detail(run, hit->number, DETAIL_NAME), run->scratch);
         return search_matches(&run->search, mask_apply(&mask, comment, run->scratch), run->scratch);
 }
 
-static bool text_matches(const SearchRun *run, const CaseHit *hit, const JsonValue *fields)
+static bool response_matches_search(const SearchRun *run, const CaseHit *hit, const JsonValue *fields)
 {
         const bool is_full = hit->level == ACCESS_FULL;
         if (run->query->lists_comments && !is_full)
@@ -252,21 +253,22 @@ static bool text_matches(const SearchRun *run, const CaseHit *hit, const JsonVal
         Buffer text = buffer_in(run->scratch);
         const uint64_t searched = run->searched & (is_full ? UINT64_MAX : SUMMARY_FIELDS);
         for (ContactDetail d = 0; d < DETAIL_MAX; d++) {
-                const Text corrected =
-                        searched & FIELD_BIT(detail_field(d)) ? corrected_text(run, hit->number, d) : TEXT_NONE;
+                const Text corrected = searched & FIELD_BIT(detail_field(d))
+                                               ? corrected_contact_detail(run, hit->number, d)
+                                               : TEXT_NONE;
                 if (corrected.data && d == DETAIL_PHONE && search_matches_phone(&run->search, corrected, run->scratch))
                         return true;
                 if (corrected.data)
                         buffer_put(&text, arena_join(run->scratch, corrected, TEXT("\n")));
         }
         for (uint64_t rest = searched; rest != 0; rest &= rest - 1) {
-                buffer_put(&text, field_of(run, fields, (FieldId)__builtin_ctzll(rest)));
+                buffer_put(&text, response_field_text(run, fields, (FieldId)__builtin_ctzll(rest)));
                 buffer_put_char(&text, '\n');
         }
         return hit->number == run->search.number || search_matches(&run->search, buffer_text(&text), run->scratch) ||
-               text_equal(field_of(run, fields, FIELD_CUSTOMER), run->query->search) ||
+               text_equal(response_field_text(run, fields, FIELD_CUSTOMER), run->query->search) ||
                (is_full && run->search.digits.data &&
-                search_matches_phone(&run->search, field_of(run, fields, FIELD_PHONE), run->scratch));
+                search_matches_phone(&run->search, response_field_text(run, fields, FIELD_PHONE), run->scratch));
 }
 
 static uint64_t searched_fields(const Config *config, const TextSearch *search)
@@ -282,7 +284,7 @@ static uint64_t searched_fields(const Config *config, const TextSearch *search)
 }
 
 /* Counts a comment for its topics, and returns whether the response passes the topic filter. */
-static bool topics_match(SearchRun *run, int64_t response, const JsonValue *fields, bool is_current)
+static bool topics_tally_and_match(SearchRun *run, int64_t response, const JsonValue *fields, bool is_current)
 {
         const CaseQuery *query = run->query;
         const Config *config = query->config;
@@ -306,20 +308,21 @@ static int response_visit(const void *row, void *userdata)
         SearchRun *run = userdata;
         const CaseQuery *query = run->query;
         const JsonValue *fields;
-        CaseHit *hit = candidate_of(run, key->case_number);
-        const bool is_current =
-                !dates_each_response(query) || is_within(key->submitted_at, query->filter.from, query->filter.until);
+        CaseHit *hit = candidate_lookup(run, key->case_number);
+        const bool is_current = !period_applies_to_responses(query) ||
+                                time_is_within(key->submitted_at, query->filter.from, query->filter.until);
         const bool is_previous = wall_is_set(query->previous_until) &&
-                                 is_within(key->submitted_at, query->previous_from, query->previous_until);
+                                 time_is_within(key->submitted_at, query->previous_from, query->previous_until);
         if (!hit || !(is_current || is_previous))
                 return 0;
         arena_reset(run->scratch);
         if (json_read_in(run->scratch, key->fields, &fields) != JSON_FAULT_NONE ||
             (query->lists_comments && !has_comment(run, fields)) ||
-            (query->search.data && !text_matches(run, hit, fields)))
+            (query->search.data && !response_matches_search(run, hit, fields)))
                 return 0;
         run->results.comments += is_current;
-        if ((dates_each_response(query) && !topics_match(run, key->number, fields, is_current)) || !is_current)
+        if ((period_applies_to_responses(query) && !topics_tally_and_match(run, key->number, fields, is_current)) ||
+            !is_current)
                 return 0;
         hit->is_match = true;
         if (query->lists_comments) {
@@ -331,7 +334,7 @@ static int response_visit(const void *row, void *userdata)
         return query->extent == EXTENT_FIRST ? -EEXIST : 0; /* Only an error can stop the scan early. */
 }
 
-static int candidates_scan(Store *store, SearchRun *run, WallTime since, int (*visit)(const void *, void *))
+static int candidate_responses_scan(Store *store, SearchRun *run, WallTime since, int (*visit)(const void *, void *))
 {
         const HitList *candidates = &run->candidates;
         if (run->query->extent == EXTENT_SAMPLE && run->results.sample_step > 1)
@@ -344,44 +347,45 @@ static int candidates_scan(Store *store, SearchRun *run, WallTime since, int (*v
         return r;
 }
 
-static int responses_scan(Store *store, SearchRun *run)
+static int candidates_match_responses(Store *store, SearchRun *run)
 {
         const CaseQuery *query = run->query;
         const HitList *candidates = &run->candidates;
-        const WallTime since = !dates_each_response(query)         ? WALL_NONE
+        const WallTime since = !period_applies_to_responses(query) ? WALL_NONE
                                : wall_is_set(query->previous_from) ? query->previous_from
                                                                    : query->filter.from;
         run->results.sample_step = query->search.data ? 1 : 1 + run->dated_cases / TOPIC_SAMPLE;
         if (query->lists_comments && query->search.data && run->has_masked) {
                 run->names = arena_array(run->lists, CaseNames, candidates->count);
-                int r = candidates_scan(store, run, WALL_NONE, response_tally);
+                int r = candidate_responses_scan(store, run, WALL_NONE, masked_case_count_response);
                 if (r >= 0)
-                        r = candidates_scan(store, run, WALL_NONE, names_collect);
+                        r = candidate_responses_scan(store, run, WALL_NONE, masked_case_collect_names);
                 if (r < 0)
                         return r;
         }
-        const int r = candidates_scan(store, run, since, response_visit);
+        const int r = candidate_responses_scan(store, run, since, response_visit);
         return r == -EEXIST ? 0 : r;
 }
 
 /* ---- responses first --------------------------------------------------------------------------------------------- */
 
-static int match_note(const void *row, void *userdata)
+static int response_record_if_match(const void *row, void *userdata)
 {
         const ResponseFields *key = row;
         SearchRun *run = userdata;
         const CaseHit full = { key->case_number, .level = ACCESS_FULL },
                       partial = { key->case_number, .level = ACCESS_PARTIAL };
         const JsonValue *fields;
-        row_count(run);
+        yield_periodically(run);
         arena_reset(run->scratch);
-        if (json_read_in(run->scratch, key->fields, &fields) == JSON_FAULT_NONE && text_matches(run, &full, fields))
-                hit_add(run, &run->matches, text_matches(run, &partial, fields) ? partial : full);
+        if (json_read_in(run->scratch, key->fields, &fields) == JSON_FAULT_NONE &&
+            response_matches_search(run, &full, fields))
+                hit_add(run, &run->matches, response_matches_search(run, &partial, fields) ? partial : full);
         return 0;
 }
 
 /* Returns the matched case numbers as a JSON array, including the number that the search text itself gives. */
-static Text matched_numbers(const SearchRun *run)
+static Text matched_case_numbers_json(const SearchRun *run)
 {
         Buffer b = buffer_in(run->lists);
         JsonWriter w = json_writer(&b);
@@ -395,14 +399,14 @@ static Text matched_numbers(const SearchRun *run)
 
 static int search_responses_first(Store *store, CaseFilter filter, SearchRun *run)
 {
-        int r = store_scan_responses(store, 0, WALL_NONE, match_note, run);
+        int r = store_scan_responses(store, 0, WALL_NONE, response_record_if_match, run);
         if (r < 0)
                 return r;
-        filter.numbers = run->matches.count <= MATCHES_MAX ? matched_numbers(run) : TEXT_NONE;
+        filter.numbers = run->matches.count <= MATCHES_MAX ? matched_case_numbers_json(run) : TEXT_NONE;
         r = candidates_find(store, &filter, run);
         for (size_t i = 0; i < run->matches.count; i++) {
                 const CaseHit *match = &run->matches.items[i];
-                CaseHit *hit = candidate_of(run, match->number);
+                CaseHit *hit = candidate_lookup(run, match->number);
                 if (hit && (hit->level == ACCESS_FULL || match->level != ACCESS_FULL))
                         hit->is_match = true;
         }
@@ -420,12 +424,14 @@ static int search_run(Store *store, const CaseFilter *filter, SearchRun *run)
                 return r;
         run->correction_count = (size_t)r;
         run->searched = has_words ? searched_fields(query->config, &run->search) : 0;
-        r = has_words && !dates_each_response(query) && !filter->numbers.data ? store_selects_most(store, filter) : 0;
+        r = has_words && !period_applies_to_responses(query) && !filter->numbers.data
+                    ? store_selects_most(store, filter)
+                    : 0;
         if (r != 0)
                 return r < 0 ? r : search_responses_first(store, *filter, run);
         r = candidates_find(store, filter, run);
-        return r >= 0 && run->candidates.count > 0 && (has_words || dates_each_response(query))
-                       ? responses_scan(store, run)
+        return r >= 0 && run->candidates.count > 0 && (has_words || period_applies_to_responses(query))
+                       ? candidates_match_responses(store, run)
                        : r;
 }
 
@@ -453,7 +459,7 @@ int case_search(Store *store, const CaseQuery *query, CaseFilter filter, Arena *
                           .scratch = scratch,
                           .last.territory = query->principal.territory };
         run.results.topics = arena_array(arena, TopicTally, config->reports.taxonomy->topic_count);
-        if (dates_each_response(query))
+        if (period_applies_to_responses(query))
                 filter.from = filter.until = WALL_NONE;
         if (query->search.data && run.search.word_count == 0)
                 filter.number = run.search.number;

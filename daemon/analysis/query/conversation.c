@@ -10,7 +10,7 @@ static const char *const conversation_kind_texts[CONVERSATION_KIND_MAX] = { "rec
                                                                             "unsubscribed" };
 DEFINE_TEXT(ConversationKind, conversation_kind)
 
-static void received_add(const Case *c, Conversation *all)
+static void received_entries_add(const Case *c, Conversation *all)
 {
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         for (int i = 0; i < all->history.event_count; i++) {
@@ -31,7 +31,7 @@ static void received_add(const Case *c, Conversation *all)
                                 (ConversationEntry){ CONVERSATION_UNSUBSCRIBED, all->history.log[i].at };
 }
 
-static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversation *all)
+static void sent_entry_add(const Txn *tx, const Case *c, const Delivery *row, Conversation *all)
 {
         const CustomerLogRow *entry = customer_history_entry(&all->history, row);
         const CaseEvent *written = row->message == MESSAGE_CUSTOMER_MESSAGE
@@ -60,7 +60,7 @@ static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversa
                                                                   .problem = problem };
 }
 
-static int entry_order(const void *a, const void *b)
+static int entry_compare(const void *a, const void *b)
 {
         const ConversationEntry *x = a, *y = b;
         if (x->at.us != y->at.us)
@@ -80,11 +80,11 @@ int conversation_load(const Txn *tx, const Subject *s, Conversation *ret)
         all.refusal = message_refusal(tx, &s->c, all.address_state);
         all.entries = arena_array(tx->arena, ConversationEntry,
                                   (size_t)h->event_count + (size_t)h->row_count + (size_t)h->log_count);
-        received_add(&s->c, &all);
+        received_entries_add(&s->c, &all);
         for (int i = 0; i < h->row_count; i++)
                 if (is_for_customer(h->rows[i].message))
-                        sent_add(tx, &s->c, &h->rows[i], &all);
-        qsort(all.entries, all.count, sizeof(*all.entries), entry_order);
+                        sent_entry_add(tx, &s->c, &h->rows[i], &all);
+        qsort(all.entries, all.count, sizeof(*all.entries), entry_compare);
         *ret = all;
         return 0;
 }

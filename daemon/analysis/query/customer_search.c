@@ -39,12 +39,12 @@ Clue clue_new(Text text, Arena *arena)
         return (Clue){ text, name_key(arena, text), address_key(text, arena), search_parse(text, arena) };
 }
 
-static bool has_key(const Clue *clue, Text text, Arena *scratch)
+static bool clue_equals_name(const Clue *clue, Text text, Arena *scratch)
 {
         return text.len > 0 && text_equal(name_key(scratch, text), clue->key);
 }
 
-static Text without_zeros(Text id)
+static Text without_leading_zeros(Text id)
 {
         while (id.len > 1 && id.data[0] == '0')
                 id = text_from_offset(id, 1);
@@ -52,43 +52,44 @@ static Text without_zeros(Text id)
 }
 
 /* Compares the clue with an ID, ignoring case, spacing and the leading zeros that spreadsheets drop. */
-static bool has_id_spelling(const Clue *clue, Text id, Arena *scratch)
+static bool clue_equals_id_loosely(const Clue *clue, Text id, Arena *scratch)
 {
-        return id.len > 0 && text_equal(without_zeros(name_key(scratch, id)), without_zeros(clue->key));
+        return id.len > 0 && text_equal(without_leading_zeros(name_key(scratch, id)), without_leading_zeros(clue->key));
 }
 
-static bool has_address(const Clue *clue, Text text, Arena *scratch)
+static bool clue_equals_address(const Clue *clue, Text text, Arena *scratch)
 {
         return clue->address.data && text_equal(address_key(text, scratch), clue->address);
 }
 
-static bool has_phone_part(const Clue *clue, Text phone, Arena *scratch)
+static bool clue_matches_phone_partly(const Clue *clue, Text phone, Arena *scratch)
 {
         return clue->search.digits.len >= PHONE_DIGITS_MIN && search_matches_phone(&clue->search, phone, scratch);
 }
 
-static bool has_phone(const Clue *clue, Text phone, Arena *scratch)
+static bool clue_equals_phone(const Clue *clue, Text phone, Arena *scratch)
 {
-        return has_phone_part(clue, phone, scratch) && detail_equal(DETAIL_PHONE, phone, clue->text, scratch);
+        return clue_matches_phone_partly(clue, phone, scratch) &&
+               detail_equal(DETAIL_PHONE, phone, clue->text, scratch);
 }
 
 MatchKind clue_match(const Clue *clue, const Respondent *who, Arena *scratch)
 {
         if (who->customer.len > 0 && customer_equal(who->customer, clue->text))
                 return MATCH_ID;
-        if (has_address(clue, who->email, scratch) || has_address(clue, who->customer, scratch))
+        if (clue_equals_address(clue, who->email, scratch) || clue_equals_address(clue, who->customer, scratch))
                 return MATCH_EMAIL;
-        if (has_phone(clue, who->phone, scratch) ||
-            (who->customer.len >= PHONE_ID_BYTES_MIN && has_phone(clue, who->customer, scratch)))
+        if (clue_equals_phone(clue, who->phone, scratch) ||
+            (who->customer.len >= PHONE_ID_BYTES_MIN && clue_equals_phone(clue, who->customer, scratch)))
                 return MATCH_PHONE;
-        if (has_id_spelling(clue, who->customer, scratch))
+        if (clue_equals_id_loosely(clue, who->customer, scratch))
                 return MATCH_SPELLING;
-        if (has_key(clue, who->name, scratch))
+        if (clue_equals_name(clue, who->name, scratch))
                 return MATCH_NAME;
         if (who->response.len > 0 && text_equal(who->response, clue->text))
                 return MATCH_RESPONSE;
         const bool is_part =
-                has_phone_part(clue, who->phone, scratch) ||
+                clue_matches_phone_partly(clue, who->phone, scratch) ||
                 search_matches(&clue->search, arena_join(scratch, who->name, TEXT("\n"), who->account), scratch);
         return is_part ? MATCH_PART : MATCH_NONE;
 }
@@ -162,7 +163,7 @@ static int respondents_visit(SubjectSearch *x, RespondentVisitor visit)
 
 /* ---- collecting -------------------------------------------------------------------------------------------------- */
 
-static bool is_among(int64_t number, const int64_t *numbers, size_t count)
+static bool number_is_among(int64_t number, const int64_t *numbers, size_t count)
 {
         for (size_t i = 0; i < count; i++)
                 if (numbers[i] == number)
@@ -170,14 +171,16 @@ static bool is_among(int64_t number, const int64_t *numbers, size_t count)
         return false;
 }
 
-static bool is_same(Text customer, const int64_t *cases, size_t count, int64_t case_number, const Respondent *who)
+static bool respondent_is_customer(Text customer, const int64_t *cases, size_t count, int64_t case_number,
+                                   const Respondent *who)
 {
-        return who->customer.len > 0 ? customer_equal(who->customer, customer) : is_among(case_number, cases, count);
+        return who->customer.len > 0 ? customer_equal(who->customer, customer)
+                                     : number_is_among(case_number, cases, count);
 }
 
-static bool is_subject(const SubjectSearch *x, int64_t case_number, const Respondent *who)
+static bool respondent_is_subject(const SubjectSearch *x, int64_t case_number, const Respondent *who)
 {
-        return is_same(x->subject.customer, x->subject.cases, x->subject.case_count, case_number, who);
+        return respondent_is_customer(x->subject.customer, x->subject.cases, x->subject.case_count, case_number, who);
 }
 
 static void match_add(SubjectSearch *x, int64_t case_number, const Respondent *who, MatchKind kind)
@@ -186,7 +189,7 @@ static void match_add(SubjectSearch *x, int64_t case_number, const Respondent *w
         CustomerMatch *m = s->others, *end = m + s->other_count;
         if (kind == MATCH_NONE || (who->customer.len == 0 && case_number == 0))
                 return;
-        while (m < end && !is_same(m->customer, m->cases, m->case_count, case_number, who))
+        while (m < end && !respondent_is_customer(m->customer, m->cases, m->case_count, case_number, who))
                 m++;
         if (m == s->others + CUSTOMER_MATCHES_MAX) {
                 s->has_more = true;
@@ -199,7 +202,7 @@ static void match_add(SubjectSearch *x, int64_t case_number, const Respondent *w
         if (kind > m->kind && who->name.len > 0)
                 m->name = arena_text(x->arena, who->name);
         m->kind = MAX_OF(m->kind, kind);
-        if (case_number == 0 || is_among(case_number, m->cases, m->case_count))
+        if (case_number == 0 || number_is_among(case_number, m->cases, m->case_count))
                 return;
         m->cases = arena_grow(x->arena, m->cases, m->case_count, &m->case_capacity, sizeof(int64_t));
         m->cases[m->case_count++] = case_number;
@@ -207,7 +210,7 @@ static void match_add(SubjectSearch *x, int64_t case_number, const Respondent *w
 
 /* Matches the entered text against a respondent. Ignores coincidences: an unknown ID such as 4711 may happen to be
  * part of a phone number, or a response ID. */
-static MatchKind typed_match(const SubjectSearch *x, const Respondent *who)
+static MatchKind search_text_match(const SubjectSearch *x, const Respondent *who)
 {
         const MatchKind kind = clue_match(&x->typed, who, x->scratch);
         if (kind == MATCH_PART && strpbrk(x->typed.key.data, "0123456789"))
@@ -215,16 +218,16 @@ static MatchKind typed_match(const SubjectSearch *x, const Respondent *who)
         return kind == MATCH_RESPONSE && x->typed.search.number != 0 ? MATCH_NONE : kind;
 }
 
-static void typed_visit(SubjectSearch *x, int64_t case_number, const Respondent *who)
+static void search_text_matches_collect(SubjectSearch *x, int64_t case_number, const Respondent *who)
 {
-        const MatchKind kind = typed_match(x, who);
+        const MatchKind kind = search_text_match(x, who);
         x->is_known |= kind == MATCH_ID;
         match_add(x, case_number, who, kind);
 }
 
 /* Records a match if the name shares a word with the entered text, so that "Mrs Lang" or "Petra M. Lang" finds Petra
  * Lang. */
-static void words_visit(SubjectSearch *x, int64_t case_number, const Respondent *who)
+static void name_word_matches_collect(SubjectSearch *x, int64_t case_number, const Respondent *who)
 {
         const TextSearch *typed = &x->typed.search, name = search_parse(who->name, x->scratch);
         for (size_t i = 0; i < typed->word_count; i++)
@@ -249,18 +252,18 @@ static void detail_add(SubjectSearch *x, MatchKind kind, Text text)
         x->details[x->detail_count++].kind = kind;
 }
 
-static void details_visit(SubjectSearch *x, int64_t case_number, const Respondent *who)
+static void subject_details_collect(SubjectSearch *x, int64_t case_number, const Respondent *who)
 {
-        if (!is_subject(x, case_number, who))
+        if (!respondent_is_subject(x, case_number, who))
                 return;
         detail_add(x, MATCH_EMAIL, who->email);
         detail_add(x, MATCH_PHONE, who->phone);
         detail_add(x, MATCH_NAME, who->name);
 }
 
-static void others_visit(SubjectSearch *x, int64_t case_number, const Respondent *who)
+static void similar_customers_collect(SubjectSearch *x, int64_t case_number, const Respondent *who)
 {
-        if (is_subject(x, case_number, who))
+        if (respondent_is_subject(x, case_number, who))
                 return;
         MatchKind best = clue_match(&x->typed, who, x->scratch);
         if (best < MATCH_SPELLING)
@@ -277,13 +280,13 @@ static void others_visit(SubjectSearch *x, int64_t case_number, const Respondent
 
 static bool is_sought_address(const SubjectSearch *x, Text address)
 {
-        bool is_sought = has_address(&x->typed, address, x->scratch);
+        bool is_sought = clue_equals_address(&x->typed, address, x->scratch);
         for (size_t i = 0; i < x->detail_count; i++)
-                is_sought |= has_address(&x->details[i].clue, address, x->scratch);
+                is_sought |= clue_equals_address(&x->details[i].clue, address, x->scratch);
         return is_sought;
 }
 
-static int senders_match(SubjectSearch *x)
+static int message_senders_match(SubjectSearch *x)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
         EventRow *rows;
@@ -299,7 +302,7 @@ static int senders_match(SubjectSearch *x)
                 if (r < 0)
                         return r;
                 const Respondent who = { .customer = c.customer };
-                if (!is_subject(x, c.number, &who))
+                if (!respondent_is_subject(x, c.number, &who))
                         match_add(x, c.number, &who, MATCH_SENDER);
         }
         return MIN_OF(count, 0);
@@ -325,12 +328,12 @@ static bool subject_choose_by_address(SubjectSearch *x)
         return !s->has_more && (ids == 1 || (ids == 0 && s->case_count > 0));
 }
 
-static int others_find(SubjectSearch *x)
+static int similar_customers_find(SubjectSearch *x)
 {
         DataSubject *s = &x->subject;
         s->other_count = 0;
         s->has_more = false;
-        const int r = respondents_visit(x, others_visit);
+        const int r = respondents_visit(x, similar_customers_collect);
         s->addresses = arena_array(x->arena, Text, x->detail_count);
         s->details = arena_array(x->arena, Text, x->detail_count);
         for (size_t i = 0; i < x->detail_count; i++) {
@@ -340,7 +343,7 @@ static int others_find(SubjectSearch *x)
                 else
                         s->details[s->detail_count++] = clue->text;
         }
-        return r < 0 ? r : senders_match(x);
+        return r < 0 ? r : message_senders_match(x);
 }
 
 static SubjectSearch *search_new(Session *session, Text typed, Arena *arena, Arena *scratch)
@@ -361,11 +364,11 @@ int data_subject_find(Session *session, Text who, bool is_exact, Arena *arena, D
         WallTime erased_at = WALL_NONE;
         int r = erasure_requested_at(session, who, arena, &erased_at);
         if (r >= 0 && !is_exact)
-                r = respondents_visit(x, typed_visit);
+                r = respondents_visit(x, search_text_matches_collect);
         if (r >= 0 && !is_exact && s->other_count == 0 && x->typed.address.data)
-                r = senders_match(x);
+                r = message_senders_match(x);
         if (r >= 0 && !is_exact && s->other_count == 0 && x->typed.search.word_count > 1)
-                r = respondents_visit(x, words_visit);
+                r = respondents_visit(x, name_word_matches_collect);
         const bool is_id = x->is_known || s->other_count == 0;
         s->is_name = !is_exact && s->other_count == 0 && !strpbrk(x->typed.key.data, "0123456789@");
         if (is_id)
@@ -373,10 +376,10 @@ int data_subject_find(Session *session, Text who, bool is_exact, Arena *arena, D
         else
                 s->is_ambiguous = wall_is_set(erased_at) || !subject_choose_by_address(x);
         if (r >= 0 && !s->is_ambiguous)
-                r = respondents_visit(x, details_visit);
+                r = respondents_visit(x, subject_details_collect);
         s->is_ambiguous |= !is_id && s->is_shared;
         if (r >= 0 && !s->is_ambiguous)
-                r = others_find(x);
+                r = similar_customers_find(x);
         if (r >= 0)
                 *ret = *s;
         return r;
@@ -390,9 +393,9 @@ int data_subject_of_case(Session *session, const Case *c, Arena *arena, DataSubj
         SubjectSearch *x = search_new(session, TEXT(""), arena, scratch);
         x->subject.cases = arena_new_of(arena, int64_t);
         x->subject.cases[x->subject.case_count++] = c->number;
-        int r = respondents_visit(x, details_visit);
+        int r = respondents_visit(x, subject_details_collect);
         if (r >= 0)
-                r = others_find(x);
+                r = similar_customers_find(x);
         if (r >= 0)
                 *ret = x->subject;
         return r;

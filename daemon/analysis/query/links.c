@@ -12,7 +12,7 @@
 /* Validates a link that has no ID. `key` names the meta entry in which migration 26 stored the highest value at the
  * upgrade; a higher value is stale. A database that was never upgraded has no such entry, and there the row must be
  * older than any restore. */
-static int legacy_check(Store *store, const char *key, int64_t value, WallTime created_at)
+static int legacy_link_check(Store *store, const char *key, int64_t value, WallTime created_at)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
         Text stored = TEXT_NONE;
@@ -26,12 +26,12 @@ static int legacy_check(Store *store, const char *key, int64_t value, WallTime c
 }
 
 /* Checks that a list or digest is the one for which the link was issued. `found` is the return value of loading it. */
-static int identity_check(Store *store, const Link *link, const char *key, int found, WallTime due_at)
+static int link_target_check(Store *store, const Link *link, const char *key, int found, WallTime due_at)
 {
         if (found < 0 && found != -ENOENT)
                 return found;
         if (!id_is_set(link->id))
-                return legacy_check(store, key, link->sequence, due_at);
+                return legacy_link_check(store, key, link->sequence, due_at);
         return memcmp(link->id.bytes, link_id(due_at, link_holder(link)).bytes, sizeof(link->id.bytes)) == 0 ? 0
                                                                                                              : -ESTALE;
 }
@@ -41,7 +41,7 @@ int link_resolve_case(Store *store, Link *link, Arena *arena UNUSED)
         if (!id_is_set(link->id)) {
                 WallTime opened_at;
                 const int r = store_event_time(store, link->case_number, 1, &opened_at);
-                return r < 0 ? r : legacy_check(store, "legacy_cases", link->case_number, opened_at);
+                return r < 0 ? r : legacy_link_check(store, "legacy_cases", link->case_number, opened_at);
         }
         const int r = store_case_number(store, link->id, &link->case_number);
         return r == -ENOENT ? -ESTALE : r;
@@ -51,14 +51,14 @@ int link_resolve_list(Store *store, Link *link, Arena *arena)
 {
         Delivery list = { 0 };
         const int r = store_delivery_load(store, link->sequence, arena, &list);
-        return identity_check(store, link, "legacy_lists", r, list.due_at);
+        return link_target_check(store, link, "legacy_lists", r, list.due_at);
 }
 
 int link_resolve_digest(Store *store, Link *link, Arena *arena)
 {
         Digest digest = { 0 };
         const int r = store_digest_load(store, link->sequence, arena, &digest);
-        return identity_check(store, link, "legacy_digests", r, digest.due_at);
+        return link_target_check(store, link, "legacy_digests", r, digest.due_at);
 }
 
 int link_check_event(Store *store, const Link *link, int64_t event)
@@ -69,7 +69,7 @@ int link_check_event(Store *store, const Link *link, int64_t event)
         if (r < 0 || !wall_is_set(at))
                 return r < 0 ? r : -ESTALE;
         if (!id_is_set(link->id))
-                return legacy_check(store, "legacy_events", at.us, at);
+                return legacy_link_check(store, "legacy_events", at.us, at);
         r = store_last_restore(store, at, &restore);
         return r < 0 ? r : wall_before(link->issued_at, restore.at) ? -ESTALE : 0;
 }

@@ -13,7 +13,7 @@ typedef struct Schedule {
 } Schedule;
 
 /* Sets row->next_at to the send time. An entry of a grouped notification is sent with its list. */
-static int leaving_time_read(Txn *tx, Delivery *row)
+static int send_time_load(Txn *tx, Delivery *row)
 {
         Delivery list = *row;
         const int r = row->list > 0 ? store_delivery_load(tx->store, row->list, tx->arena, &list) : 0;
@@ -26,7 +26,7 @@ int upcoming_explain(Txn *tx, Delivery *row)
         Subject s = { 0 };
         if (row->state != DELIVERY_PENDING)
                 return 0;
-        int r = leaving_time_read(tx, row);
+        int r = send_time_load(tx, row);
         if (r >= 0 && row->case_number > 0)
                 r = subject_load(tx, row->case_number, false, &s);
         if (r < 0)
@@ -37,7 +37,7 @@ int upcoming_explain(Txn *tx, Delivery *row)
         return 0;
 }
 
-static void schedule_add(Schedule *all, Step step, bool is_queued)
+static void schedule_insert_sorted(Schedule *all, Step step, bool is_queued)
 {
         all->items = arena_grow(all->tx->arena, all->items, all->count, &all->capacity, sizeof(UpcomingStep));
         UpcomingStep *place = &all->items[all->count++];
@@ -46,7 +46,7 @@ static void schedule_add(Schedule *all, Step step, bool is_queued)
         *place = (UpcomingStep){ step, is_queued };
 }
 
-static void delivery_add(Schedule *all, const Delivery *d, WallTime at, bool is_queued)
+static void schedule_add_delivery(Schedule *all, const Delivery *d, WallTime at, bool is_queued)
 {
         const Step step = { delivery_is_of_step(d) ? (uint8_t)d->rung : RUNG_NONE,
                             d->occurrence,
@@ -56,13 +56,13 @@ static void delivery_add(Schedule *all, const Delivery *d, WallTime at, bool is_
                             at,
                             .is_in_summary =
                                     outbox_list_kind(all->tx, &all->subject, &all->subject.c, d) == LIST_OF_SUMMARY };
-        schedule_add(all, step, is_queued);
+        schedule_insert_sorted(all, step, is_queued);
 }
 
-static int queued_add(Schedule *all, Delivery *row)
+static int schedule_add_queued_delivery(Schedule *all, Delivery *row)
 {
         Txn *tx = all->tx;
-        const int r = leaving_time_read(tx, row);
+        const int r = send_time_load(tx, row);
         /* Skip deliveries that may never be sent, and those that are not for staff. */
         if (r < 0 || daily_summary_section(row) == SUMMARY_SETTLED || row->changes.data ||
             is_for_customer(row->message) || row->message == MESSAGE_SYNC)
@@ -70,16 +70,17 @@ static int queued_add(Schedule *all, Delivery *row)
         const WallTime at = wall_later(row->next_at, tx->now);
         const Addressing decision = recipient_decide(tx, &all->subject, row, at);
         if (decision.handling == HANDLING_SEND)
-                delivery_add(all, row, at, true);
+                schedule_add_delivery(all, row, at, true);
         for (size_t i = 0; i < decision.copy_count; i++)
-                delivery_add(all, &decision.copies[i],
-                             wall_later(at, outbox_sending_time(tx, &all->subject, &decision.copies[i])), true);
+                schedule_add_delivery(all, &decision.copies[i],
+                                      wall_later(at, outbox_sending_time(tx, &all->subject, &decision.copies[i])),
+                                      true);
         return 0;
 }
 
 /* Adds the daily summary's lines about a missed deadline that are due before `until`, unless a step reports it to
  * the same person first. */
-static int unreported_add(Schedule *all, WallTime until)
+static int schedule_add_missed_deadline_lines(Schedule *all, WallTime until)
 {
         Txn *tx = all->tx;
         Delivery *lines;
@@ -92,7 +93,7 @@ static int unreported_add(Schedule *all, WallTime until)
                         is_needed &= !text_equal(all->items[j].step.recipient, lines[i].recipient) ||
                                      wall_before(all->items[j].step.due_at, case_call_by(&all->subject.c));
                 if (is_needed)
-                        delivery_add(all, &lines[i], lines[i].due_at, false);
+                        schedule_add_delivery(all, &lines[i], lines[i].due_at, false);
         }
         return MIN_OF(count, 0);
 }
@@ -106,11 +107,11 @@ int upcoming_steps(Txn *tx, const CaseOutlook *outlook, UpcomingStep **ret)
         if (r < 0)
                 return r;
         for (size_t i = 0; i < outlook->said.count; i++)
-                schedule_add(&all, outlook->said.items[i], false);
+                schedule_insert_sorted(&all, outlook->said.items[i], false);
         for (int i = 0; i < count && r >= 0; i++)
-                r = queued_add(&all, &rows[i]);
+                r = schedule_add_queued_delivery(&all, &rows[i]);
         if (r >= 0)
-                r = unreported_add(&all, outlook->hands_over_at);
+                r = schedule_add_missed_deadline_lines(&all, outlook->hands_over_at);
         subject_done(&all.subject);
         *ret = all.items;
         return r < 0 ? r : (int)all.count;

@@ -36,7 +36,7 @@ typedef struct QueueBuild {
 } QueueBuild;
 
 /* Returns the person or group with this ID, or the fallback if they cannot be notified. */
-static Party party_or(const Staff *staff, Text id, Party fallback)
+static Party party_or_fallback(const Staff *staff, Text id, Party fallback)
 {
         const Party party = roster_party(staff->roster, id, staff->now);
         return roster_can_tell(staff->roster, party, staff->now) ? party : fallback;
@@ -56,7 +56,7 @@ int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent 
         return MIN_OF(count, 0);
 }
 
-static bool is_task(const Case *c, const FollowUp *f)
+static bool follow_up_is_task(const Case *c, const FollowUp *f)
 {
         return f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY ||
                work_is_pending_call(c, f) || (f->kind == FOLLOW_UP_OUTCOME && c->state == CASE_CLOSED);
@@ -69,15 +69,16 @@ static int tasks_load(QueueBuild *b)
         for (int i = 0; i < count; i++)
                 for (size_t j = 0; j < cases[i].follow_ups.count; j++) {
                         Task t = { .c = &cases[i], .follow_up = &cases[i].follow_ups.items[j] };
-                        if (!is_task(t.c, t.follow_up))
+                        if (!follow_up_is_task(t.c, t.follow_up))
                                 continue;
-                        t.owner = party_or(&b->staff, t.c->owner, b->staff.catch_all);
-                        t.keeper = party_or(&b->staff, t.follow_up->who,
-                                            t.follow_up->kind == FOLLOW_UP_HELP
-                                                    ? party_or(&b->staff,
-                                                               roster_manager(b->staff.roster, t.owner, b->staff.now),
-                                                               b->staff.catch_all)
-                                                    : t.owner);
+                        t.owner = party_or_fallback(&b->staff, t.c->owner, b->staff.catch_all);
+                        t.keeper = party_or_fallback(
+                                &b->staff, t.follow_up->who,
+                                t.follow_up->kind == FOLLOW_UP_HELP
+                                        ? party_or_fallback(&b->staff,
+                                                            roster_manager(b->staff.roster, t.owner, b->staff.now),
+                                                            b->staff.catch_all)
+                                        : t.owner);
                         if (staff_is_away(&b->staff, t.keeper))
                                 t.stand_in = staff_stand_in(&b->staff, t.keeper, TEXT_NONE, b->scratch).party;
                         b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));
@@ -136,7 +137,7 @@ static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *
 /* Returns the time at which the next contact attempt is due, or WALL_NONE if there is no wait. After the last
  * attempt that pauses escalation, the next is due when it would count towards "unreachable". A more severe response
  * ends the wait, and so does a corrected phone number, which unsets apart_until. */
-static WallTime retry_at(const Case *c)
+static WallTime next_attempt_time(const Case *c)
 {
         const bool waits = wall_is_set(c->apart_until) && !wall_before(c->last_attempt_at, c->submitted_at);
         if (!waits)
@@ -146,7 +147,7 @@ static WallTime retry_at(const Case *c)
 
 /* Returns the item for recording the outcome. It is postponed until the last commitment is due, because the outcome
  * is not known before. */
-static WorkItem outcome_item(const Case *c, WallTime now)
+static WorkItem outcome_item_make(const Case *c, WallTime now)
 {
         const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
         return (WorkItem){ .kind = WORK_RESULT,
@@ -157,12 +158,12 @@ static WorkItem outcome_item(const Case *c, WallTime now)
 
 /* Returns true if the appointment is later than the open case's deadline. The customer has then complained again
  * since it was agreed, so a call is due as well. */
-static bool is_after_new_deadline(const Case *c, const FollowUp *f)
+static bool appointment_is_after_deadline(const Case *c, const FollowUp *f)
 {
         return c->state == CASE_OPEN && f->is_appointment && wall_before(case_call_by(c), f->due_at);
 }
 
-static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
+static int case_items_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
 {
         bool is_scheduled = false;
         for (size_t i = 0; i < c->follow_ups.count; i++) {
@@ -172,23 +173,23 @@ static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
                 const int r = planned_call_add(b, c, f, queue);
                 if (r < 0)
                         return r;
-                is_scheduled |= !is_after_new_deadline(c, f);
+                is_scheduled |= !appointment_is_after_deadline(c, f);
         }
         if (is_scheduled)
                 return 0;
-        const WallTime start = wall_later(retry_at(c), c->silence != 0 ? c->silenced_until : WALL_NONE);
+        const WallTime start = wall_later(next_attempt_time(c), c->silence != 0 ? c->silenced_until : WALL_NONE);
         const bool is_later = wall_before(b->staff.now, start);
         const WorkItem call = { .kind = c->mode == MODE_UNIT ? WORK_REVIEW : WORK_CALL,
                                 .section = is_later ? WORK_LATER : WORK_NOW,
                                 .due = is_later ? start : case_call_by(c),
                                 .is_overdue = case_is_overdue(c, b->staff.now) };
-        item_add(b, c, c->state == CASE_OPEN ? call : outcome_item(c, b->staff.now), queue);
+        item_add(b, c, c->state == CASE_OPEN ? call : outcome_item_make(c, b->staff.now), queue);
         return 0;
 }
 
 /* Adds the owner's cases to the queue. For a substitute's queue, back_at is the time at which the owner returns, and
  * only the contacted cases that must be resolved before then are added. If back_at is unset, all cases are added. */
-static int owner_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueue *queue)
+static int owner_cases_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueue *queue)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
         int r = 0;
@@ -200,14 +201,14 @@ static int owner_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueu
                 r = MIN_OF(count, 0);
                 for (int i = 0; i < count && r >= 0; i++)
                         if (!wall_is_set(back_at))
-                                r = case_add(b, &cases[i], queue);
+                                r = case_items_add(b, &cases[i], queue);
                         else if (case_is_unresolved(&cases[i], back_at))
-                                item_add(b, &cases[i], outcome_item(&cases[i], b->staff.now), queue);
+                                item_add(b, &cases[i], outcome_item_make(&cases[i], b->staff.now), queue);
         }
         return r;
 }
 
-static int request_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
+static int help_or_reply_item_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
 {
         EventRow *row = NULL;
         const FollowUp *f = t->follow_up;
@@ -226,7 +227,7 @@ static int request_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
         return MIN_OF(count, 0);
 }
 
-static int task_add(const QueueBuild *b, const Task *t, const Person *person, WorkQueue *queue)
+static int task_item_add(const QueueBuild *b, const Task *t, const Person *person, WorkQueue *queue)
 {
         const FollowUp *f = t->follow_up;
         const bool is_owner = party_includes(t->owner, person->id);
@@ -235,7 +236,7 @@ static int task_add(const QueueBuild *b, const Task *t, const Person *person, Wo
         if (f->kind == FOLLOW_UP_CALL)
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
         if (f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
-                return is_keeper || (is_owner && f->kind == FOLLOW_UP_REPLY) ? request_add(b, t, queue) : 0;
+                return is_keeper || (is_owner && f->kind == FOLLOW_UP_REPLY) ? help_or_reply_item_add(b, t, queue) : 0;
         if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
                 item_add(b, t->c,
                          (WorkItem){
@@ -257,23 +258,23 @@ static int task_add(const QueueBuild *b, const Task *t, const Person *person, Wo
         return 0;
 }
 
-static int64_t time_rank(const WorkItem *item)
+static int64_t item_due_minute(const WorkItem *item)
 {
         return wall_is_set(item->due) ? item->due.us / SPAN_MINUTE.us : INT64_MAX;
 }
 
-static bool is_customer_waiting(const WorkItem *item)
+static bool item_is_due_appointment(const WorkItem *item)
 {
         return item->kind == WORK_APPOINTMENT && item->section == WORK_NOW;
 }
 
-static int item_order(const void *a, const void *b)
+static int item_compare(const void *a, const void *b)
 {
         const WorkItem *x = a, *y = b;
         const int64_t keys[][2] = { { x->section, y->section },
-                                    { is_customer_waiting(y), is_customer_waiting(x) },
+                                    { item_is_due_appointment(y), item_is_due_appointment(x) },
                                     { y->severity == SEVERITY_CRITICAL, x->severity == SEVERITY_CRITICAL },
-                                    { time_rank(x), time_rank(y) },
+                                    { item_due_minute(x), item_due_minute(y) },
                                     { y->severity, x->severity },
                                     { x->due.us, y->due.us },
                                     { x->case_number, y->case_number },
@@ -288,17 +289,17 @@ static int item_order(const void *a, const void *b)
 static int queue_build(const QueueBuild *b, const Person *person, WorkQueue *queue)
 {
         const Roster *roster = b->staff.roster;
-        int r = owner_add(b, person->id, WALL_NONE, queue);
+        int r = owner_cases_add(b, person->id, WALL_NONE, queue);
         for (size_t i = 0; i < roster->group_count && r >= 0; i++)
                 if (group_has(&roster->groups[i], person->id))
-                        r = owner_add(b, roster->groups[i].id, WALL_NONE, queue);
+                        r = owner_cases_add(b, roster->groups[i].id, WALL_NONE, queue);
         for (size_t i = 0; i < b->absent_count && r >= 0; i++)
                 if (party_includes(b->absent[i].stand_in, person->id))
-                        r = owner_add(b, b->absent[i].id, b->absent[i].back_at, queue);
+                        r = owner_cases_add(b, b->absent[i].id, b->absent[i].back_at, queue);
         for (size_t i = 0; i < b->task_count && r >= 0; i++)
-                r = task_add(b, &b->tasks[i], person, queue);
+                r = task_item_add(b, &b->tasks[i], person, queue);
         if (queue->count > 1)
-                qsort(queue->items, queue->count, sizeof(WorkItem), item_order);
+                qsort(queue->items, queue->count, sizeof(WorkItem), item_compare);
         return r;
 }
 
