@@ -47,8 +47,9 @@ int absence_preview(Session *session, const Absence *a, WallTime now, Arena *are
         Text person = a->person;
         WorkQueue *queue = NULL;
         int r = work_queues(session, (TextList){ &person, 1 }, now, arena, &queue);
-        if (r >= 0)
-                r = session_assume_absence(session, a);
+        if (r < 0)
+                return r;
+        r = session_assume_absence(session, a);
         if (r < 0)
                 return r;
         Txn tx = txn_new(session, scratch, wall_later(now, a->from));

@@ -64,15 +64,19 @@ static int group_add_unlinked_losses(AccountScan *scan)
 {
         const int64_t group = scan->group.cases[0].group;
         int r = 0;
-        for (; scan->next_unlinked < scan->unlinked.count && r >= 0; scan->next_unlinked++) {
+        for (; scan->next_unlinked < scan->unlinked.count; scan->next_unlinked++) {
                 RevenueCase loss = scan->unlinked.cases[scan->next_unlinked];
                 if (loss.group > group)
                         break;
                 /* The loss replaces the erased case, which is in no group of this list. */
                 loss.role = REVENUE_IN_PERIOD;
                 loss.amount = scan->account.value.is_known ? loss.amount : NAN;
-                if (loss.group == group && (r = ledger_add(&scan->group, loss)) >= 0)
-                        ledger_sort(&scan->group);
+                if (loss.group != group)
+                        continue;
+                r = ledger_add(&scan->group, loss);
+                if (r < 0)
+                        return r;
+                ledger_sort(&scan->group);
         }
         return r;
 }
@@ -151,8 +155,8 @@ static int accounts_scan(Store *store, AccountScan *scan)
 {
         CaseFilter filter = case_list_filter(scan->query, scan->arena);
         filter.visible.hides_drills = filter.visible.hides_silent = true;
-        if (filter.visible.owners.len >=
-            FEW_OWNERS_BYTES) /* case_row_visit() filters many owners faster than SQL does. */
+        /* case_row_visit() filters many owners faster than SQL does. */
+        if (filter.visible.owners.len >= FEW_OWNERS_BYTES)
                 filter.visible.owners = TEXT_NONE;
         scan->owners = arena_array(scan->arena, OwnerAccess, OWNER_SLOTS);
         scan->unlinked.config = scan->query->config;
@@ -239,8 +243,10 @@ int account_details(Store *store, const CaseQuery *query, Arena *arena, AccountD
 {
         AccountScan scan = { query, arena };
         const int r = query->filter.account != 0 ? accounts_scan(store, &scan) : 0;
-        if (r < 0 || scan.list.count == 0)
-                return r < 0 ? r : -ENOENT;
+        if (r < 0)
+                return r;
+        if (scan.list.count == 0)
+                return -ENOENT;
         *ret = (AccountDetails){ scan.list.items[0], scan.cases };
         qsort(ret->cases, (size_t)ret->account.cases, sizeof(AccountCase), account_case_compare);
         cases_group_by_customer(ret, arena);

@@ -75,10 +75,12 @@ static int page_load_by_search(Store *store, const CaseQuery *query, CaseFilter 
         ret->skipped = page_offset_clamp(query, ret->total);
         ret->hits += ret->skipped;
         ret->count -= ret->skipped;
-        for (size_t i = 0; i < MIN_OF(ret->count, filter.limit) && r >= 0; i++) {
+        for (size_t i = 0; i < MIN_OF(ret->count, filter.limit); i++) {
                 Case *c = arena_new_of(arena, Case);
                 r = store_case_load(store, ret->hits[i].number, arena, c);
                 ret->hits[i].c = c;
+                if (r < 0)
+                        return r;
         }
         return r;
 }

@@ -55,9 +55,9 @@ typedef struct SearchRun {
         CaseResults results;
         Case last; /* The case of the last access decision, whose result is last_level. */
         AccessLevel last_level;
-        bool has_masked; /* At least one candidate lacks full access. */
-        size_t rows,
-                next; /* `rows` counts the visited rows. `next` is the index that candidate_lookup() tries first. */
+        bool has_masked;     /* At least one candidate lacks full access. */
+        size_t rows;         /* The number of rows visited so far. */
+        size_t next;         /* The index that candidate_lookup() tries first. */
         int64_t dated_cases; /* The number of candidates from the period or the previous one. */
 } SearchRun;
 
@@ -128,12 +128,14 @@ static int candidate_add(const void *row, void *userdata)
         const AccessLevel level = case_access_level(run, key);
         const int64_t value_rank =
                 key->value.is_known && level == ACCESS_FULL ? (int64_t)(key->value.number * -1000) : INT64_MAX;
+        int64_t rank = -key->number;
+        if (query->filter.is_by_value)
+                rank = value_rank;
+        else if (query->filter.is_urgent_first)
+                rank = is_named ? INT64_MIN : key->urgency;
         hit_add(run, &run->candidates,
                 (CaseHit){ .number = key->number,
-                           .rank = query->filter.is_by_value        ? value_rank
-                                   : !query->filter.is_urgent_first ? -key->number
-                                   : is_named                       ? INT64_MIN
-                                                                    : key->urgency,
+                           .rank = rank,
                            .level = (uint8_t)level,
                            .is_match = !query->topic && is_named });
         return 0;
@@ -265,10 +267,12 @@ static bool response_matches_search(const SearchRun *run, const CaseHit *hit, co
                 buffer_put(&text, response_field_text(run, fields, (FieldId)__builtin_ctzll(rest)));
                 buffer_put_char(&text, '\n');
         }
-        return hit->number == run->search.number || search_matches(&run->search, buffer_text(&text), run->scratch) ||
-               text_equal(response_field_text(run, fields, FIELD_CUSTOMER), run->query->search) ||
-               (is_full && run->search.digits.data &&
-                search_matches_phone(&run->search, response_field_text(run, fields, FIELD_PHONE), run->scratch));
+        if (hit->number == run->search.number || search_matches(&run->search, buffer_text(&text), run->scratch))
+                return true;
+        if (text_equal(response_field_text(run, fields, FIELD_CUSTOMER), run->query->search))
+                return true;
+        return is_full && run->search.digits.data &&
+               search_matches_phone(&run->search, response_field_text(run, fields, FIELD_PHONE), run->scratch);
 }
 
 static uint64_t searched_fields(const Config *config, const TextSearch *search)
@@ -316,9 +320,11 @@ static int response_visit(const void *row, void *userdata)
         if (!hit || !(is_current || is_previous))
                 return 0;
         arena_reset(run->scratch);
-        if (json_read_in(run->scratch, key->fields, &fields) != JSON_FAULT_NONE ||
-            (query->lists_comments && !has_comment(run, fields)) ||
-            (query->search.data && !response_matches_search(run, hit, fields)))
+        if (json_read_in(run->scratch, key->fields, &fields) != JSON_FAULT_NONE)
+                return 0;
+        if (query->lists_comments && !has_comment(run, fields))
+                return 0;
+        if (query->search.data && !response_matches_search(run, hit, fields))
                 return 0;
         run->results.comments += is_current;
         if ((period_applies_to_responses(query) && !topics_tally_and_match(run, key->number, fields, is_current)) ||
@@ -342,8 +348,11 @@ static int candidate_responses_scan(Store *store, SearchRun *run, WallTime since
         if (candidates->count > LOOKUPS_MAX)
                 return store_scan_responses(store, 0, since, visit, run);
         int r = 0;
-        for (size_t i = 0; i < candidates->count && r >= 0; i++)
+        for (size_t i = 0; i < candidates->count; i++) {
                 r = store_scan_responses(store, candidates->items[i].number, since, visit, run);
+                if (r < 0)
+                        return r;
+        }
         return r;
 }
 
@@ -351,15 +360,16 @@ static int candidates_match_responses(Store *store, SearchRun *run)
 {
         const CaseQuery *query = run->query;
         const HitList *candidates = &run->candidates;
-        const WallTime since = !period_applies_to_responses(query) ? WALL_NONE
-                               : wall_is_set(query->previous_from) ? query->previous_from
-                                                                   : query->filter.from;
+        WallTime since = WALL_NONE;
+        if (period_applies_to_responses(query))
+                since = wall_is_set(query->previous_from) ? query->previous_from : query->filter.from;
         run->results.sample_step = query->search.data ? 1 : 1 + run->dated_cases / TOPIC_SAMPLE;
         if (query->lists_comments && query->search.data && run->has_masked) {
                 run->names = arena_array(run->lists, CaseNames, candidates->count);
                 int r = candidate_responses_scan(store, run, WALL_NONE, masked_case_count_response);
-                if (r >= 0)
-                        r = candidate_responses_scan(store, run, WALL_NONE, masked_case_collect_names);
+                if (r < 0)
+                        return r;
+                r = candidate_responses_scan(store, run, WALL_NONE, masked_case_collect_names);
                 if (r < 0)
                         return r;
         }
@@ -424,15 +434,18 @@ static int search_run(Store *store, const CaseFilter *filter, SearchRun *run)
                 return r;
         run->correction_count = (size_t)r;
         run->searched = has_words ? searched_fields(query->config, &run->search) : 0;
-        r = has_words && !period_applies_to_responses(query) && !filter->numbers.data
-                    ? store_selects_most(store, filter)
-                    : 0;
-        if (r != 0)
-                return r < 0 ? r : search_responses_first(store, *filter, run);
+        if (has_words && !period_applies_to_responses(query) && !filter->numbers.data) {
+                r = store_selects_most(store, filter);
+                if (r < 0)
+                        return r;
+                if (r > 0)
+                        return search_responses_first(store, *filter, run);
+        }
         r = candidates_find(store, filter, run);
-        return r >= 0 && run->candidates.count > 0 && (has_words || period_applies_to_responses(query))
-                       ? candidates_match_responses(store, run)
-                       : r;
+        if (r < 0)
+                return r;
+        const bool needs_responses = has_words || period_applies_to_responses(query);
+        return needs_responses && run->candidates.count > 0 ? candidates_match_responses(store, run) : r;
 }
 
 static void hits_collect(const HitList *list, Arena *arena, CaseResults *results)

@@ -31,21 +31,32 @@ static void received_entries_add(const Case *c, Conversation *all)
                                 (ConversationEntry){ CONVERSATION_UNSUBSCRIBED, all->history.log[i].at };
 }
 
+/* Returns true if the message became obsolete before it was sent. `problem` is the delivery's detail without the prefix
+ * CUSTOMER_UNSENT, and is_unsent says whether it had that prefix. */
+static bool message_was_overtaken(const Txn *tx, const Case *c, const Delivery *row, Text problem, bool is_unsent)
+{
+        if (row->state == DELIVERY_PENDING)
+                return customer_message_is_obsolete(tx, c, row);
+        if (row->state != DELIVERY_DROPPED || row->obstacle != OBSTACLE_NONE)
+                return false;
+        if (text_ends(problem, TEXT(CUSTOMER_UNSURE)))
+                return false;
+        return !is_unsent || text_is(problem, CUSTOMER_OBSOLETE);
+}
+
 static void sent_entry_add(const Txn *tx, const Case *c, const Delivery *row, Conversation *all)
 {
         const CustomerLogRow *entry = customer_history_entry(&all->history, row);
         const CaseEvent *written = row->message == MESSAGE_CUSTOMER_MESSAGE
                                            ? customer_history_event(&all->history, delivery_written_event(row))
                                            : NULL;
-        Text problem = row->state >= DELIVERY_FAILED ? row->detail : TEXT_NONE;
-        if (row->state == DELIVERY_PENDING && all->address_state > ADDRESS_AT_LIMIT)
+        const bool is_undelivered = row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED;
+        const bool is_address_usable = all->address_state == ADDRESS_WORKING || all->address_state == ADDRESS_AT_LIMIT;
+        Text problem = is_undelivered ? row->detail : TEXT_NONE;
+        if (row->state == DELIVERY_PENDING && !is_address_usable)
                 problem = text_from(address_state_problem(all->address_state));
         const bool is_unsent = text_scan(&problem, CUSTOMER_UNSENT);
-        const bool is_overtaken = row->state == DELIVERY_PENDING
-                                          ? customer_message_is_obsolete(tx, c, row)
-                                          : row->state == DELIVERY_DROPPED && row->obstacle == OBSTACLE_NONE &&
-                                                    !text_ends(problem, TEXT(CUSTOMER_UNSURE)) &&
-                                                    (!is_unsent || text_is(problem, CUSTOMER_OBSOLETE));
+        const bool is_overtaken = message_was_overtaken(tx, c, row, problem, is_unsent);
         if (written)
                 all->entries[all->count++] = (ConversationEntry){
                         CONVERSATION_WRITTEN, written->at, delivery_written_event(row), written, row,
@@ -73,8 +84,9 @@ int conversation_load(const Txn *tx, const Subject *s, Conversation *ret)
         Conversation all = { .address = customer_address(tx->config, s->response, tx->arena) };
         const CustomerHistory *h = &all.history;
         int r = customer_history_load(tx, s->c.number, &all.history);
-        if (r >= 0)
-                r = customer_address_state(tx, s, &all.address_state);
+        if (r < 0)
+                return r;
+        r = customer_address_state(tx, s, &all.address_state);
         if (r < 0)
                 return r;
         all.refusal = message_refusal(tx, &s->c, all.address_state);

@@ -156,8 +156,9 @@ static int respondents_visit(SubjectSearch *x, RespondentVisitor visit)
         Store *store = session_store(x->session);
         x->visit = visit;
         int r = store_scan_responses(store, 0, WALL_NONE, response_visit, x);
-        if (r >= 0)
-                r = store_scan_listed(store, response_visit, x);
+        if (r < 0)
+                return r;
+        r = store_scan_listed(store, response_visit, x);
         return r < 0 ? r : corrections_visit(x);
 }
 
@@ -363,25 +364,41 @@ int data_subject_find(Session *session, Text who, bool is_exact, Arena *arena, D
         DataSubject *s = &x->subject;
         WallTime erased_at = WALL_NONE;
         int r = erasure_requested_at(session, who, arena, &erased_at);
-        if (r >= 0 && !is_exact)
+        if (r < 0)
+                return r;
+        if (!is_exact) {
                 r = respondents_visit(x, search_text_matches_collect);
-        if (r >= 0 && !is_exact && s->other_count == 0 && x->typed.address.data)
+                if (r < 0)
+                        return r;
+        }
+        if (!is_exact && s->other_count == 0 && x->typed.address.data) {
                 r = message_senders_match(x);
-        if (r >= 0 && !is_exact && s->other_count == 0 && x->typed.search.word_count > 1)
+                if (r < 0)
+                        return r;
+        }
+        if (!is_exact && s->other_count == 0 && x->typed.search.word_count > 1) {
                 r = respondents_visit(x, name_word_matches_collect);
+                if (r < 0)
+                        return r;
+        }
         const bool is_id = x->is_known || s->other_count == 0;
         s->is_name = !is_exact && s->other_count == 0 && !strpbrk(x->typed.key.data, "0123456789@");
         if (is_id)
                 s->customer = who;
         else
                 s->is_ambiguous = wall_is_set(erased_at) || !subject_choose_by_address(x);
-        if (r >= 0 && !s->is_ambiguous)
+        if (!s->is_ambiguous) {
                 r = respondents_visit(x, subject_details_collect);
+                if (r < 0)
+                        return r;
+        }
         s->is_ambiguous |= !is_id && s->is_shared;
-        if (r >= 0 && !s->is_ambiguous)
+        if (!s->is_ambiguous) {
                 r = similar_customers_find(x);
-        if (r >= 0)
-                *ret = *s;
+                if (r < 0)
+                        return r;
+        }
+        *ret = *s;
         return r;
 }
 
@@ -394,9 +411,11 @@ int data_subject_of_case(Session *session, const Case *c, Arena *arena, DataSubj
         x->subject.cases = arena_new_of(arena, int64_t);
         x->subject.cases[x->subject.case_count++] = c->number;
         int r = respondents_visit(x, subject_details_collect);
-        if (r >= 0)
-                r = similar_customers_find(x);
-        if (r >= 0)
-                *ret = x->subject;
+        if (r < 0)
+                return r;
+        r = similar_customers_find(x);
+        if (r < 0)
+                return r;
+        *ret = x->subject;
         return r;
 }

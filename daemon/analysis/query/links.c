@@ -19,10 +19,14 @@ static int legacy_link_check(Store *store, const char *key, int64_t value, WallT
         int64_t highest;
         Discontinuity restore;
         int r = store_meta_get(store, key, arena, &stored);
-        if (r < 0 || text_integer(stored, &highest))
-                return r < 0 ? r : value <= highest ? 0 : -ESTALE;
+        if (r < 0)
+                return r;
+        if (text_integer(stored, &highest))
+                return value <= highest ? 0 : -ESTALE;
         r = store_last_restore(store, wall_is_set(created_at) ? created_at : WALL_NEVER, &restore);
-        return r < 0 ? r : wall_is_set(restore.at) ? -ESTALE : 0;
+        if (r < 0)
+                return r;
+        return wall_is_set(restore.at) ? -ESTALE : 0;
 }
 
 /* Checks that a list or digest is the one for which the link was issued. `found` is the return value of loading it. */
@@ -66,12 +70,16 @@ int link_check_event(Store *store, const Link *link, int64_t event)
         WallTime at;
         Discontinuity restore;
         int r = store_event_time(store, link->case_number, event, &at);
-        if (r < 0 || !wall_is_set(at))
-                return r < 0 ? r : -ESTALE;
+        if (r < 0)
+                return r;
+        if (!wall_is_set(at))
+                return -ESTALE;
         if (!id_is_set(link->id))
                 return legacy_link_check(store, "legacy_events", at.us, at);
         r = store_last_restore(store, at, &restore);
-        return r < 0 ? r : wall_before(link->issued_at, restore.at) ? -ESTALE : 0;
+        if (r < 0)
+                return r;
+        return wall_before(link->issued_at, restore.at) ? -ESTALE : 0;
 }
 
 int link_reply_candidates(Store *store, Text address, Arena *arena, Link **ret)

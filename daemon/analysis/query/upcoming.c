@@ -27,10 +27,13 @@ int upcoming_explain(Txn *tx, Delivery *row)
         if (row->state != DELIVERY_PENDING)
                 return 0;
         int r = send_time_load(tx, row);
-        if (r >= 0 && row->case_number > 0)
-                r = subject_load(tx, row->case_number, false, &s);
         if (r < 0)
                 return r;
+        if (row->case_number > 0) {
+                r = subject_load(tx, row->case_number, false, &s);
+                if (r < 0)
+                        return r;
+        }
         const Text reason = recipient_decide(tx, &s, row, wall_later(row->next_at, tx->now)).reason;
         row->detail = reason.data ? reason : row->detail;
         subject_done(&s);
@@ -63,9 +66,10 @@ static int schedule_add_queued_delivery(Schedule *all, Delivery *row)
 {
         Txn *tx = all->tx;
         const int r = send_time_load(tx, row);
-        /* Skip deliveries that may never be sent, and those that are not for staff. */
-        if (r < 0 || daily_summary_section(row) == SUMMARY_SETTLED || row->changes.data ||
-            is_for_customer(row->message) || row->message == MESSAGE_SYNC)
+        if (r < 0)
+                return r;
+        const bool may_never_be_sent = daily_summary_section(row) == SUMMARY_SETTLED || row->changes.data;
+        if (may_never_be_sent || is_for_customer(row->message) || row->message == MESSAGE_SYNC)
                 return r;
         const WallTime at = wall_later(row->next_at, tx->now);
         const Addressing decision = recipient_decide(tx, &all->subject, row, at);
@@ -103,7 +107,9 @@ int upcoming_steps(Txn *tx, const CaseOutlook *outlook, UpcomingStep **ret)
         Schedule all = { tx };
         Delivery *rows;
         const int count = store_deliveries_pending(tx->store, outlook->c.number, tx->arena, &rows);
-        int r = count < 0 ? count : subject_load(tx, outlook->c.number, true, &all.subject);
+        if (count < 0)
+                return count;
+        int r = subject_load(tx, outlook->c.number, true, &all.subject);
         if (r < 0)
                 return r;
         for (size_t i = 0; i < outlook->said.count; i++)

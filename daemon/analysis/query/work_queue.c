@@ -58,8 +58,11 @@ int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent 
 
 static bool follow_up_is_task(const Case *c, const FollowUp *f)
 {
-        return f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY ||
-               work_is_pending_call(c, f) || (f->kind == FOLLOW_UP_OUTCOME && c->state == CASE_CLOSED);
+        if (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
+                return true;
+        if (f->kind == FOLLOW_UP_OUTCOME)
+                return c->state == CASE_CLOSED;
+        return work_is_pending_call(c, f);
 }
 
 static int tasks_load(QueueBuild *b)
@@ -72,13 +75,12 @@ static int tasks_load(QueueBuild *b)
                         if (!follow_up_is_task(t.c, t.follow_up))
                                 continue;
                         t.owner = party_or_fallback(&b->staff, t.c->owner, b->staff.catch_all);
-                        t.keeper = party_or_fallback(
-                                &b->staff, t.follow_up->who,
-                                t.follow_up->kind == FOLLOW_UP_HELP
-                                        ? party_or_fallback(&b->staff,
-                                                            roster_manager(b->staff.roster, t.owner, b->staff.now),
-                                                            b->staff.catch_all)
-                                        : t.owner);
+                        Party fallback = t.owner;
+                        if (t.follow_up->kind == FOLLOW_UP_HELP) {
+                                const Text manager = roster_manager(b->staff.roster, t.owner, b->staff.now);
+                                fallback = party_or_fallback(&b->staff, manager, b->staff.catch_all);
+                        }
+                        t.keeper = party_or_fallback(&b->staff, t.follow_up->who, fallback);
                         if (staff_is_away(&b->staff, t.keeper))
                                 t.stand_in = staff_stand_in(&b->staff, t.keeper, TEXT_NONE, b->scratch).party;
                         b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));
@@ -122,8 +124,9 @@ static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *
 {
         EventRow *event = NULL;
         const int count = store_events_after(b->store, c->number, f->number - 1, 1, b->scratch, &event);
+        const bool is_plan = count > 0 && event->event.kind == EVENT_PLAN;
         const WorkItem item = {
-                .kind = count > 0 && event->event.kind == EVENT_PLAN ? WORK_CALL : WORK_APPOINTMENT,
+                .kind = is_plan ? WORK_CALL : WORK_APPOINTMENT,
                 .section = wall_before(b->staff.now, f->due_at) ? WORK_LATER : WORK_NOW,
                 .due = f->due_at,
                 .is_overdue = case_is_overdue(c, b->staff.now) || case_is_unresolved(c, b->staff.now),
@@ -192,20 +195,24 @@ static int case_items_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
 static int owner_cases_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueue *queue)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
-        int r = 0;
         /* Critical cases are loaded separately, so that the limit cannot hide them. */
-        for (int are_critical = 0; are_critical <= 1 && r >= 0; are_critical++) {
+        for (int are_critical = 0; are_critical <= 1; are_critical++) {
                 Case *cases = NULL;
                 const int count = store_work_of_owner(b->store, owner, are_critical, b->limit, rows, &cases);
+                if (count < 0)
+                        return count;
                 queue->is_partial |= count == b->limit;
-                r = MIN_OF(count, 0);
-                for (int i = 0; i < count && r >= 0; i++)
-                        if (!wall_is_set(back_at))
-                                r = case_items_add(b, &cases[i], queue);
-                        else if (case_is_unresolved(&cases[i], back_at))
+                for (int i = 0; i < count; i++) {
+                        if (!wall_is_set(back_at)) {
+                                const int r = case_items_add(b, &cases[i], queue);
+                                if (r < 0)
+                                        return r;
+                        } else if (case_is_unresolved(&cases[i], back_at)) {
                                 item_add(b, &cases[i], outcome_item_make(&cases[i], b->staff.now), queue);
+                        }
+                }
         }
-        return r;
+        return 0;
 }
 
 static int help_or_reply_item_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
@@ -235,8 +242,10 @@ static int task_item_add(const QueueBuild *b, const Task *t, const Person *perso
         /* The owner already got this call with the case, unless the limit cut the case off. */
         if (f->kind == FOLLOW_UP_CALL)
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
-        if (f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
-                return is_keeper || (is_owner && f->kind == FOLLOW_UP_REPLY) ? help_or_reply_item_add(b, t, queue) : 0;
+        if (f->kind == FOLLOW_UP_HELP)
+                return is_keeper ? help_or_reply_item_add(b, t, queue) : 0;
+        if (f->kind == FOLLOW_UP_REPLY)
+                return is_keeper || is_owner ? help_or_reply_item_add(b, t, queue) : 0;
         if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
                 item_add(b, t->c,
                          (WorkItem){
@@ -290,17 +299,30 @@ static int queue_build(const QueueBuild *b, const Person *person, WorkQueue *que
 {
         const Roster *roster = b->staff.roster;
         int r = owner_cases_add(b, person->id, WALL_NONE, queue);
-        for (size_t i = 0; i < roster->group_count && r >= 0; i++)
-                if (group_has(&roster->groups[i], person->id))
-                        r = owner_cases_add(b, roster->groups[i].id, WALL_NONE, queue);
-        for (size_t i = 0; i < b->absent_count && r >= 0; i++)
-                if (party_includes(b->absent[i].stand_in, person->id))
-                        r = owner_cases_add(b, b->absent[i].id, b->absent[i].back_at, queue);
-        for (size_t i = 0; i < b->task_count && r >= 0; i++)
+        if (r < 0)
+                return r;
+        for (size_t i = 0; i < roster->group_count; i++) {
+                if (!group_has(&roster->groups[i], person->id))
+                        continue;
+                r = owner_cases_add(b, roster->groups[i].id, WALL_NONE, queue);
+                if (r < 0)
+                        return r;
+        }
+        for (size_t i = 0; i < b->absent_count; i++) {
+                if (!party_includes(b->absent[i].stand_in, person->id))
+                        continue;
+                r = owner_cases_add(b, b->absent[i].id, b->absent[i].back_at, queue);
+                if (r < 0)
+                        return r;
+        }
+        for (size_t i = 0; i < b->task_count; i++) {
                 r = task_item_add(b, &b->tasks[i], person, queue);
+                if (r < 0)
+                        return r;
+        }
         if (queue->count > 1)
                 qsort(queue->items, queue->count, sizeof(WorkItem), item_compare);
-        return r;
+        return 0;
 }
 
 static int queues_build(Session *session, TextList people, WallTime now, int64_t limit, Arena *arena, WorkQueue **ret)
@@ -313,15 +335,20 @@ static int queues_build(Session *session, TextList people, WallTime now, int64_t
                          .limit = limit };
         WorkQueue *queues = arena_array(arena, WorkQueue, people.count);
         int r = tasks_load(&b);
+        if (r < 0)
+                return r;
         absent_owners_find(&b);
-        for (size_t i = 0; i < people.count && r >= 0; i++) {
+        for (size_t i = 0; i < people.count; i++) {
                 const Person *person = roster_person(b.staff.roster, people.texts[i], now);
                 queues[i] = (WorkQueue){ 0 };
-                r = person ? queue_build(&b, person, &queues[i]) : 0;
+                if (!person)
+                        continue;
+                r = queue_build(&b, person, &queues[i]);
+                if (r < 0)
+                        return r;
         }
-        if (r >= 0)
-                *ret = queues;
-        return r;
+        *ret = queues;
+        return 0;
 }
 
 int work_queues(Session *session, TextList people, WallTime now, Arena *arena, WorkQueue **ret)
