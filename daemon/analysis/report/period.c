@@ -2,7 +2,7 @@
 
 #include "stats/figures.h"
 
-/* month: since January of the year 0. */
+/* Returns the first day of a month. Months are counted from January of the year 0. */
 static int64_t month_begins(int month)
 {
         return civil_days(month / 12, month % 12 + 1, 1);

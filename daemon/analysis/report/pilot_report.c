@@ -52,7 +52,8 @@ static Text count_text(const PilotSheet *s, int64_t count)
         return amount_text(s, QUANTITY_COUNT, (double)count);
 }
 
-/* Shares differ by points. high NAN: only one number. */
+/* Formats the range of a difference, or only `low` if `high` is NAN. Differences of shares are given in percentage
+ * points. */
 static Text difference_text(const PilotSheet *s, Quantity quantity, double low, double high)
 {
         const bool is_share = quantity == QUANTITY_SHARE;
@@ -170,7 +171,8 @@ static void effect_write(const PilotSheet *s, Gauge g)
         json_close(s->w, '}');
 }
 
-/* Of the last figure that can be compared, which is the nearest to money: not of the one that looks best. */
+/* Plots the last figure that can be compared, which is the one closest to revenue. It deliberately does not pick the
+ * figure that looks best. */
 static void effect_plot(const PilotSheet *s)
 {
         int g = GAUGE_MAX - 1;
@@ -192,14 +194,15 @@ static void effect_plot(const PilotSheet *s)
                    &s->notation);
 }
 
-/* An estimate to the last coin would look like a count. */
+/* Estimates are rounded so that they do not look like exact amounts. */
 static double two_digits(double amount)
 {
         const double step = pow(10, floor(log10(fmax(fabs(amount), 10))) - 1);
         return round(amount / step) * step;
 }
 
-/* What whoever reads "too early" asks next. */
+/* If it is too early for retention results, returns a sentence that says when they will be available; otherwise
+ * TEXT_NONE. */
 static Text outlook_text(const PilotSheet *s)
 {
         const Pilot *p = &s->pilot;

@@ -26,14 +26,16 @@ static bool fact_is_readable(const Fact *f, const void *reader)
 
 bool reach_restrict(const Principal *reader, FigureQuery *query)
 {
-        if (!figures_name_accounts(query) || fact_is_readable(&(Fact){ .owner = TEXT("") }, reader)) /* a stranger's */
+        /* A reader who may fully read a stranger's case may read every case. */
+        if (!figures_name_accounts(query) || fact_is_readable(&(Fact){ .owner = TEXT("") }, reader))
                 return false;
         query->is_visible = fact_is_readable;
         query->viewer = reader;
         return true;
 }
 
-/* A list by response field has only the cases whose response the reader sees. */
+/* Returns whether the reader may list this case and its comments. A list that is filtered by a response field needs
+ * full access. */
 static Reach fact_reach(const ReachScan *scan, const Fact *f)
 {
         if (scan->reads_fields && owner_access(scan->reader, OPERATION_READ_CASES, f->owner) != ACCESS_FULL)
@@ -42,7 +44,8 @@ static Reach fact_reach(const ReachScan *scan, const Fact *f)
                         reach_includes(scan->reader, OPERATION_READ_COMMENTS, f) };
 }
 
-/* Selects nothing: it only looks at the cases in the query's scope. */
+/* Clears the flags in scan->found if the reader cannot list this case. It is used as a query filter to visit every
+ * case in scope, and always returns false. */
 static bool fact_inspect(const Fact *f, const void *userdata)
 {
         const ReachScan *scan = userdata;
@@ -59,7 +62,8 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
         CLEANUP(arena_freep) Arena *scratch = arena_new(256);
         const ReachScan scan = { reader, query->field.data != NULL, ret };
         const bool has_feedback = access_decide(reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE;
-        *ret = fact_reach(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") }); /* of a stranger, and so of anybody */
+        /* Test a stranger's case first: access to it implies access to anybody's. */
+        *ret = fact_reach(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") });
         if (!principal_has_team(reader) || (ret->has_cases && ret->has_comments == has_feedback))
                 return 0;
         *ret = (Reach){ true, has_feedback };
@@ -70,7 +74,7 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
         Text none;
         inspection.includes = fact_inspect;
         inspection.userdata = &scan;
-        /* These three walk through the cases, their deadlines, and what is open now. */
+        /* These subsets cover the period's cases, its missed deadlines, and the cases that are open now. */
         static const Subset WALKS[] = { SUBSET_CASES, SUBSET_MISSED, SUBSET_WAITING };
         int r = 0;
         for (size_t i = 0; i < COUNT_OF(WALKS) && r >= 0 && (ret->has_cases || ret->has_comments); i++)

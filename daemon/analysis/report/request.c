@@ -13,7 +13,7 @@ Text report_scope_query(Text grouping, Text name, Arena *arena)
         return name.data ? arena_join(arena, TEXT("&only="), grouping, TEXT("%3D"), sink_url(arena, name)) : TEXT_NONE;
 }
 
-/* "period=month", or "from=...&until=..." */
+/* Returns the URL query for the period: "period=month", or "from=...&until=...". */
 static Text days_query(const ReportRequest *request)
 {
         Arena *arena = request->arena;

@@ -28,7 +28,8 @@ static int table_load(ScoreReport *p)
         return scores_sum(request->store, request->config, &query, request->arena, &p->table);
 }
 
-/* Means are shown on the scale of the selected source, or else of the first source that has the score. */
+/* Returns the scale on which means are shown: that of the selected source, or else of the first source that has the
+ * score. */
 static FieldRange scale_of(const ScoreReport *p, ScoreKind kind)
 {
         const Config *config = p->request->config;
@@ -54,7 +55,7 @@ static Estimate mean_of(const ScoreReport *p, const ScoreCounts *counts, ScoreKi
         return if_enough(p, score_mean(&counts->of[kind], scale.min, scale.max));
 }
 
-/* Sums of fractions differ in their last digits with the order in which batches were stored. */
+/* Rounding hides the last digits of floating-point sums, which vary with the order in which batches were stored. */
 static double rounded(double value)
 {
         return round(value * 1e6) / 1e6;
@@ -140,7 +141,8 @@ static void group_write(const ScoreReport *p, const ScoreGroup *group)
         json_close(w, '}');
 }
 
-/* Has a point for every step of the period up to today, also for those without responses. */
+/* Writes the plot of a score over time. It has a point for every step of the period up to today, including steps
+ * without responses. */
 static void trend_write(const ScoreReport *p, ScoreKind kind)
 {
         const ReportRequest *request = p->request;
@@ -215,7 +217,8 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
                      J_TEXT("previous_until", report_day_text(arena, request->period.from - 1)), J_TEXT("by", by),
                      J_TEXT("only", selection->name), J_TEXT("only_by", selection->name.data ? scope : TEXT_NONE),
                      J_TEXT("same_scope", report_scope_query(scope, selection->name, arena)));
-        if (selection->scope != SCORES_BY_DAY && selection->scope != SCORES_BY_QUARTER) /* cases have no such groups */
+        /* The case list cannot filter by day or quarter. */
+        if (selection->scope != SCORES_BY_DAY && selection->scope != SCORES_BY_QUARTER)
                 report_links_write(request, scope, selection->name);
         cards_write(&p);
         json_field_open(w, "total", '{');

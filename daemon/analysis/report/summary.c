@@ -23,8 +23,8 @@ typedef struct Reporting {
         const Config *config;
         FigureQuery query;
         FigureTable table, before;
-        bool is_restricted; /* the figures by account, to the cases that the reader sees in full */
-        Text added;         /* pilot_return_words() */
+        bool is_restricted; /* The figures by account cover only the cases that the reader sees in full. */
+        Text added;         /* The caveat from pilot_return_words(). */
 } Reporting;
 
 static bool field_is_personal(const Config *config, FieldId field)
@@ -71,8 +71,8 @@ Text summary_scope_query(const FigureQuery *query, Arena *arena)
         return report_scope_query(grouping_name(query, query->scope), query->name, arena);
 }
 
-/* A rare value of a personal field, such as an order number, would identify a customer to a reader who may not see cases.
- * Returns how many cases were left out. */
+/* Removes the groups with few cases when grouping by a personal field, and returns how many cases they had. A rare
+ * value, such as an order number, would identify a customer to a reader who may not see cases. */
 static int64_t rare_values_drop(const Reporting *p, FigureGroups *groups)
 {
         FieldId field;
@@ -229,7 +229,8 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
         definitions_write(w, &p->table.all, &p->before.all, &p->request->notation);
 }
 
-/* A reader's totals are the same whatever the grouping. Only what names accounts is restricted to the cases they see. */
+/* Computes the period's figures. Only the figures that name accounts are restricted to the cases that the reader
+ * sees, so the totals are the same for every grouping. */
 static int table_make(Reporting *p)
 {
         const ReportRequest *request = p->request;

@@ -1,4 +1,5 @@
-/* reach.h - whether a reader can list everything that some figures count. Only then are the figures links.
+/* reach.h - decides whether a reader may list all the cases or comments behind a report's figures. The figures link
+ * to those lists only if so.
  * Errors:  those of the store.
  * Called:  on a reader connection. */
 #pragma once
@@ -6,25 +7,31 @@
 #include "query/case_list.h"
 #include "stats/figures.h"
 
-#define FIGURE_OF_COMMENTS "comments" /* a list's figure: the comments of a period, also those that joined an older case */
+/* The value of a list's `figure` filter that selects all comments of a period, including those that joined an older
+ * case. */
+#define FIGURE_OF_COMMENTS "comments"
 
+/* The lists that the reader may see completely: the counted cases, and their comments. */
 typedef struct Reach {
         bool has_cases, has_comments;
 } Reach;
 
-/* The reader may open the case, or could when its rep had it. Then a list shows it, masked if it has moved on. */
+/* Returns true if the reader has access to the cases of this case's current owner, or of the rep for whom it is
+ * counted. A list then shows the case, masked if it now has another owner. */
 bool reach_includes(const Principal *reader, Operation operation, const Fact *f);
-/* A query that names accounts covers only the cases that the reader sees in full. Returns whether that may leave some out. */
+/* If the query's results would name accounts, limits it to the cases that the reader sees in full. Returns true if
+ * that may leave some out. */
 bool reach_restrict(const Principal *reader, FigureQuery *query);
+/* Determines whether the reader may list all cases, and all comments, that the query counts. */
 int reach_find(Store *store, const Principal *reader, const FigureQuery *query, Reach *ret) MUST_CHECK;
 
-/* 1 if the query has any case, else 0. */
+/* Returns 1 if the query matches any case, and otherwise 0. */
 int reach_has_any(Store *store, const Config *config, const FigureQuery *query) MUST_CHECK;
 
-/* These two see the comments of the query's cases as the feedback page does. numbers: the query's FigureTable.numbers; if
- * absent, the cases are read again. */
-/* 1 if a case with this cause has a comment, else 0. */
+/* The next two functions read the comments of the query's cases as the feedback page does. `numbers` is the query's
+ * FigureTable.numbers; if it is absent, the cases are selected again. */
+/* Returns 1 if a case with this cause has a comment, and otherwise 0. */
 int reach_has_comment(Store *store, const Config *config, const FigureQuery *query, Text numbers, Text cause) MUST_CHECK;
-/* Only `topics` and `sample_step` of the results are valid. */
+/* Counts the topics of the comments. Only ret->topics and ret->sample_step are valid. */
 int reach_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
                  CaseResults *ret) MUST_CHECK;

@@ -1,4 +1,5 @@
-/* summary.h - the case report: the figures of a period beside those of the one before, by group, by cause and over time.
+/* summary.h - builds the case report: the statistics of a period compared with the previous period, broken down by
+ * group, by cause and over time.
  * Errors:  those of figures_make(). */
 #pragma once
 
@@ -8,21 +9,26 @@
 typedef struct Summary {
         FigureQuery query;
         FigureTable table;
-        FigureGroups causes; /* the named ones, costliest first */
-        const Figures *no_cause; /* NULL: there is no such case */
+        FigureGroups causes; /* The groups of cases that have a cause, costliest first. */
+        const Figures *no_cause; /* The figures of the cases without a cause; NULL if there are none. */
 } Summary;
 
-/* Writes members of an open object. `request`, not `selection`, gives the period and the managers. */
+/* Computes the report and writes it as members of a JSON object that the caller has opened. The period and the
+ * managers come from `request`, not from `selection`. */
 int summary_write(const ReportRequest *request, const FigureQuery *selection, Summary *ret) MUST_CHECK;
-bool summary_grouping_parse(const Config *config, Text name, Grouping *ret); /* BY_FIELD for a field with a caption */
+/* Parses the name of a grouping. The name of a field for which summary_field_label() has a caption gives BY_FIELD. */
+bool summary_grouping_parse(const Config *config, Text name, Grouping *ret);
 
-/* The caption of a field that reports can group by: one that a source labels, or keeps when the customer is erased.
- * Absent for all others, and for those that identify the customer. */
+/* Returns the caption of a field that reports can group by: one that a source labels, or keeps when the customer is
+ * erased. Returns TEXT_NONE for all other fields, including those that identify the customer. */
 Text summary_field_label(const Config *config, FieldId field);
 
-int64_t summary_missed(const Figures *figures); /* deadlines; 0 if there are too few to say */
-/* A sentence on how much a ranking of causes rests on. Absent: every case has a cause, or none has. */
+/* Returns the number of missed deadlines, or 0 if there are too few cases to report it. */
+int64_t summary_missed(const Figures *figures);
+/* Returns a sentence that says for how many of the cases the cause is known, or TEXT_NONE if all or none have a
+ * cause. */
 Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notation *notation, Arena *arena);
-Text summary_scope_query(const FigureQuery *query, Arena *arena); /* see report_scope_query() */
-/* Whether the first cause is the costliest. It is not if a cause with too few cases to show its cost has cost more. */
+Text summary_scope_query(const FigureQuery *query, Arena *arena); /* Returns report_scope_query() for the query's scope. */
+/* Returns true if the first cause really is the costliest. It is not if a cause with too few cases to show its cost
+ * has cost more. */
 bool summary_ranks_by_cost(FigureGroups causes);

@@ -13,12 +13,13 @@ typedef struct TopicCount {
 } TopicCount;
 
 typedef struct TopicRanking {
-        TopicCount *items; /* every topic, the most frequent first */
+        TopicCount *items; /* All configured topics, the most frequent first. */
         size_t count;
-        int64_t comments, unmatched; /* in the period; of these, in no topic */
+        int64_t comments, unmatched; /* The number of comments in the period, and how many of them match no topic. */
 } TopicRanking;
 
-typedef bool (*TopicFilter)(const Fact *response, const void *userdata); /* see store_fact_responses() */
+/* Returns true if a response should be counted. Its argument is a row of store_fact_responses(). */
+typedef bool (*TopicFilter)(const Fact *response, const void *userdata);
 
 int topics_rank(const ReportRequest *request, TopicFilter includes, const void *userdata, TopicRanking *ret) MUST_CHECK;
-int topics_write(const ReportRequest *request) MUST_CHECK; /* the answer of `topics` */
+int topics_write(const ReportRequest *request) MUST_CHECK; /* Writes the JSON result of the `topics` command. */
