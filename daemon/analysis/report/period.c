@@ -3,7 +3,7 @@
 #include "stats/figures.h"
 
 /* Returns the first day of a month. Months are counted from January of the year 0. */
-static int64_t month_begins(int month)
+static int64_t month_first_day(int month)
 {
         return civil_days(month / 12, month % 12 + 1, 1);
 }
@@ -14,7 +14,7 @@ ReportPeriod report_period_of(int64_t from, int64_t until, int64_t today)
                 return (ReportPeriod){ .until = until };
         const Civil a = civil_from_days(from), b = civil_from_days(until);
         const int month = MAX_OF(2 * (a.year * 12 + a.month) - (b.year * 12 + b.month) - 1, 1970 * 12);
-        const int64_t first = a.day == 1 && b.day == 1 ? month_begins(month) : 2 * from - until;
+        const int64_t first = a.day == 1 && b.day == 1 ? month_first_day(month) : 2 * from - until;
         const int64_t end = today + 1 < until ? MIN_OF(first + today + 1 - from, from) : from;
         return (ReportPeriod){ from, until, MAX_OF(first, INT64_C(1)), MAX_OF(end, INT64_C(1)) };
 }
@@ -29,12 +29,12 @@ bool report_period_named(Text name, int64_t today, ReportPeriod *ret)
         } periods[] = {
                 { "30-days", today + 1 - RECENT_DAYS, today + 1 },
                 { "week", today - c.weekday, today - c.weekday + 7 },
-                { "month", month_begins(month), month_begins(month + 1) },
-                { "last-month", month_begins(month - 1), month_begins(month) },
-                { "quarter", month_begins(quarter), month_begins(quarter + 3) },
-                { "last-quarter", month_begins(quarter - 3), month_begins(quarter) },
-                { "year", month_begins(january), month_begins(january + 12) },
-                { "last-year", month_begins(january - 12), month_begins(january) },
+                { "month", month_first_day(month), month_first_day(month + 1) },
+                { "last-month", month_first_day(month - 1), month_first_day(month) },
+                { "quarter", month_first_day(quarter), month_first_day(quarter + 3) },
+                { "last-quarter", month_first_day(quarter - 3), month_first_day(quarter) },
+                { "year", month_first_day(january), month_first_day(january + 12) },
+                { "last-year", month_first_day(january - 12), month_first_day(january) },
                 { "all", 0, today + 1 },
         };
         for (size_t i = 0; i < COUNT_OF(periods); i++)

@@ -89,7 +89,7 @@ static void amount_write(const PilotSheet *s, const char *key, Quantity quantity
         json_close(s->w, '}');
 }
 
-static void gauge_write(const PilotSheet *s, Gauge g)
+static void gauge_description_write(const PilotSheet *s, Gauge g)
 {
         const Text days = count_text(s, s->config->reports.second_score.us / SPAN_DAY.us);
         json_members(s->w, J_WORD("key", GAUGES[g].key), J_TEXT("title", WORDS(s, GAUGES[g].title)),
@@ -97,7 +97,7 @@ static void gauge_write(const PilotSheet *s, Gauge g)
 }
 
 /* clang-format off */
-static void head_write(const PilotSheet *s)
+static void header_and_cautions_write(const PilotSheet *s)
 {
         json_members(s->w, J_WORD("language", language_tag(s->notation.language)),
                      J_TEXT("currency", s->notation.currency), J_BOOL("has_links", s->has_links),
@@ -119,7 +119,7 @@ static void head_write(const PilotSheet *s)
         json_close(s->w, ']');
 }
 
-static void method_write(const PilotSheet *s)
+static void method_notes_write(const PilotSheet *s)
 {
         const PilotPlan *plan = &s->config->pilot;
         const PilotReturn *r = &s->pilot.roi;
@@ -157,7 +157,7 @@ static void effect_write(const PilotSheet *s, Gauge g)
         const PilotEffect *e = &s->pilot.effects[g];
         const Quantity quantity = GAUGES[g].quantity;
         json_open(s->w, '{');
-        gauge_write(s, g);
+        gauge_description_write(s, g);
         json_members(s->w, J_WORD("finding", FINDINGS[e->finding].key),
                      J_TEXT("words", finding_text(s, FINDINGS[e->finding].words, quantity, e->difference)));
         estimate_write(s, "difference", quantity, e->difference, true);
@@ -195,7 +195,7 @@ static void effect_plot(const PilotSheet *s)
 }
 
 /* Estimates are rounded so that they do not look like exact amounts. */
-static double two_digits(double amount)
+static double round_to_2_significant_digits(double amount)
 {
         const double step = pow(10, floor(log10(fmax(fabs(amount), 10))) - 1);
         return round(amount / step) * step;
@@ -203,7 +203,7 @@ static double two_digits(double amount)
 
 /* If it is too early for retention results, returns a sentence that says when they will be available; otherwise
  * TEXT_NONE. */
-static Text outlook_text(const PilotSheet *s)
+static Text retention_available_date_text(const PilotSheet *s)
 {
         const Pilot *p = &s->pilot;
         const Text day = tally_day_text(s->arena, p->live_day + s->config->reports.second_score.us / SPAN_DAY.us);
@@ -213,7 +213,7 @@ static Text outlook_text(const PilotSheet *s)
                    { "day", localize_date(day, true, s->notation.language, s->arena) });
 }
 
-static Text return_text(const PilotSheet *s)
+static Text roi_finding_text(const PilotSheet *s)
 {
         const PilotReturn *r = &s->pilot.roi;
         return finding_text(s,
@@ -221,7 +221,8 @@ static Text return_text(const PilotSheet *s)
                             : r->finding == FINDING_WORSE ? PHRASE("a loss of %range%")
                                                           : FINDINGS[r->finding].words,
                             QUANTITY_MONEY,
-                            (Estimate){ .low = two_digits(r->net.low), .high = two_digits(r->net.high) });
+                            (Estimate){ .low = round_to_2_significant_digits(r->net.low),
+                                        .high = round_to_2_significant_digits(r->net.high) });
 }
 
 int pilot_return_words(Store *store, const Config *config, const FigureQuery *query, const Notation *notation,
@@ -239,21 +240,21 @@ int pilot_return_words(Store *store, const Config *config, const FigureQuery *qu
                 *ret = SAY(&s,
                            PHRASE("Much of the revenue kept might have been kept anyway. Net result of the calls in "
                                   "the pilot: %finding%."),
-                           { "finding", return_text(&s) });
+                           { "finding", roi_finding_text(&s) });
         return r;
 }
 
-static void return_write(const PilotSheet *s)
+static void roi_write(const PilotSheet *s)
 {
         const PilotReturn *r = &s->pilot.roi;
         const double stayed = s->pilot.effects[GAUGE_KEPT].difference.value * (double)r->customers;
         json_field_open(s->w, "roi", '{');
-        json_members(s->w, J_WORD("finding", FINDINGS[r->finding].key), J_TEXT("words", return_text(s)));
+        json_members(s->w, J_WORD("finding", FINDINGS[r->finding].key), J_TEXT("words", roi_finding_text(s)));
         amount_write(s, "kept", QUANTITY_MONEY, r->customers, r->kept);
         amount_write(s, "anyway", QUANTITY_MONEY, r->customers, r->anyway);
         amount_write(s, "rest", QUANTITY_MONEY, r->customers, r->kept - r->anyway);
         amount_write(s, "stayed", QUANTITY_COUNT, r->customers,
-                     r->finding == FINDING_BETTER ? two_digits(stayed) : NAN);
+                     r->finding == FINDING_BETTER ? round_to_2_significant_digits(stayed) : NAN);
         amount_write(s, "won", QUANTITY_MONEY, r->buyers, r->won);
         estimate_write(s, "gain", QUANTITY_MONEY, r->gain, false);
         amount_write(s, "cost", QUANTITY_MONEY, r->customers, r->cost);
@@ -267,7 +268,7 @@ void pilot_report_write(const PilotSheet *s)
 {
         bool has_shadow = false;
         json_open(s->w, '{');
-        head_write(s);
+        header_and_cautions_write(s);
         json_field_open(s->w, "units", '[');
         for (size_t i = 0; i < s->pilot.unit_count; i++) {
                 const PilotUnit *u = &s->pilot.units[i];
@@ -277,34 +278,34 @@ void pilot_report_write(const PilotSheet *s)
                             J_TEXT("since", u->arm == ARM_LIVE ? tally_day_text(s->arena, u->live_day) : TEXT_NONE));
         }
         json_close(s->w, ']');
-        json_members(s->w, J_BOOL("has_shadow", has_shadow), J_TEXT("outlook", outlook_text(s)));
+        json_members(s->w, J_BOOL("has_shadow", has_shadow), J_TEXT("outlook", retention_available_date_text(s)));
         json_field_integer(s->w, "unit_count", (int64_t)s->pilot.unit_count);
         json_field_open(s->w, "figures", '[');
         for (Gauge g = 0; g < GAUGE_MAX; g++)
                 effect_write(s, g);
         json_close(s->w, ']');
         effect_plot(s);
-        return_write(s);
-        method_write(s);
+        roi_write(s);
+        method_notes_write(s);
         json_close(s->w, '}');
 }
 
 /* ---- baseline --------------------------------------------------------------------------------------------------- */
 
-static void level_write(const PilotSheet *s, const char *key, Gauge g, Moments m, bool is_shown)
+static void baseline_estimate_write(const PilotSheet *s, const char *key, Gauge g, Moments m, bool is_shown)
 {
         const Quantity quantity = GAUGES[g].quantity;
         const Estimate e = quantity == QUANTITY_SHARE ? estimate_share((int64_t)m.sum, m.n) : estimate_mean(m);
         estimate_write(s, key, quantity, is_shown ? e : (Estimate){ m.n, NAN, NAN, NAN }, false);
 }
 
-static void whole_write(const PilotSheet *s, Gauge g)
+static void baseline_gauge_write(const PilotSheet *s, Gauge g)
 {
         const Moments all = s->pilot.before[g];
         json_open(s->w, '{');
-        gauge_write(s, g);
+        gauge_description_write(s, g);
         json_field_bool(s->w, "is_recorded", s->pilot.is_recorded[g]);
-        level_write(s, "all", g, all, all.n > 0);
+        baseline_estimate_write(s, "all", g, all, all.n > 0);
         estimate_write(s, "can_see", GAUGES[g].quantity, (Estimate){ all.n, pilot_can_see(g, all), NAN, NAN }, true);
         json_close(s->w, '}');
 }
@@ -313,10 +314,10 @@ void pilot_baseline_write(const PilotSheet *s)
 {
         const Pilot *p = &s->pilot;
         json_open(s->w, '{');
-        head_write(s);
+        header_and_cautions_write(s);
         json_field_open(s->w, "figures", '[');
         for (Gauge g = 0; g < GAUGE_MAX; g++)
-                whole_write(s, g);
+                baseline_gauge_write(s, g);
         json_close(s->w, ']');
         json_field_open(s->w, "units", '[');
         for (size_t i = 0; i < p->unit_count; i++) {
@@ -324,7 +325,7 @@ void pilot_baseline_write(const PilotSheet *s)
                 json_members(s->w, J_TEXT("name", p->units[i].name),
                              J_INTEGER("customers", p->units[i].customers_before));
                 for (Gauge g = 0; g < GAUGE_MAX; g++)
-                        level_write(s, GAUGES[g].key, g, p->units[i].sides[g][0], p->units[i].is_shown[g]);
+                        baseline_estimate_write(s, GAUGES[g].key, g, p->units[i].sides[g][0], p->units[i].is_shown[g]);
                 json_close(s->w, '}');
         }
         json_close(s->w, ']');

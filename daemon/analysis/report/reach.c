@@ -18,7 +18,7 @@ bool reach_includes(const Principal *reader, Operation operation, const Fact *f)
 }
 
 /* Partial access does not include a case's value or cause. */
-static bool fact_is_readable(const Fact *f, const void *reader)
+static bool fact_is_fully_readable(const Fact *f, const void *reader)
 {
         return access_decide(reader, OPERATION_READ_CASES, &(Case){ .owner = f->owner, .territory = f->territory }) ==
                ACCESS_FULL;
@@ -27,16 +27,16 @@ static bool fact_is_readable(const Fact *f, const void *reader)
 bool reach_restrict(const Principal *reader, FigureQuery *query)
 {
         /* A reader who may fully read a stranger's case may read every case. */
-        if (!figures_name_accounts(query) || fact_is_readable(&(Fact){ .owner = TEXT("") }, reader))
+        if (!figures_name_accounts(query) || fact_is_fully_readable(&(Fact){ .owner = TEXT("") }, reader))
                 return false;
-        query->is_visible = fact_is_readable;
+        query->is_visible = fact_is_fully_readable;
         query->viewer = reader;
         return true;
 }
 
 /* Returns whether the reader may list this case and its comments. A list that is filtered by a response field needs
  * full access. */
-static Reach fact_reach(const ReachScan *scan, const Fact *f)
+static Reach reach_for_case(const ReachScan *scan, const Fact *f)
 {
         if (scan->reads_fields && owner_access(scan->reader, OPERATION_READ_CASES, f->owner) != ACCESS_FULL)
                 return (Reach){ 0 };
@@ -46,11 +46,11 @@ static Reach fact_reach(const ReachScan *scan, const Fact *f)
 
 /* Clears the flags in scan->found if the reader cannot list this case. It is used as a query filter to visit every
  * case in scope, and always returns false. */
-static bool fact_inspect(const Fact *f, const void *userdata)
+static bool reach_narrow_by_case(const Fact *f, const void *userdata)
 {
         const ReachScan *scan = userdata;
         if (fact_was_promised(f) && (scan->found->has_cases || scan->found->has_comments)) {
-                const Reach one = fact_reach(scan, f);
+                const Reach one = reach_for_case(scan, f);
                 scan->found->has_cases &= one.has_cases;
                 scan->found->has_comments &= one.has_comments;
         }
@@ -63,7 +63,7 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
         const ReachScan scan = { reader, query->field.data != NULL, ret };
         const bool has_feedback = access_decide(reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE;
         /* Test a stranger's case first: access to it implies access to anybody's. */
-        *ret = fact_reach(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") });
+        *ret = reach_for_case(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") });
         if (!principal_has_team(reader) || (ret->has_cases && ret->has_comments == has_feedback))
                 return 0;
         *ret = (Reach){ true, has_feedback };
@@ -72,7 +72,7 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
                 return 0;
         FigureQuery inspection = *query;
         Text none;
-        inspection.includes = fact_inspect;
+        inspection.includes = reach_narrow_by_case;
         inspection.userdata = &scan;
         /* These subsets cover the period's cases, its missed deadlines, and the cases that are open now. */
         static const Subset WALKS[] = { SUBSET_CASES, SUBSET_MISSED, SUBSET_WAITING };

@@ -14,7 +14,7 @@ Text report_scope_query(Text grouping, Text name, Arena *arena)
 }
 
 /* Returns the URL query for the period: "period=month", or "from=...&until=...". */
-static Text days_query(const ReportRequest *request)
+static Text period_url_query(const ReportRequest *request)
 {
         Arena *arena = request->arena;
         return request->period_name.data
@@ -36,7 +36,7 @@ void report_head_write(const ReportRequest *request)
                      J_INTEGER("at_least", request->config->reports.at_least),
                      J_TEXT("currency", request->notation.currency),
                      J_TEXT("same_days",
-                            name.data || request->has_chosen_days ? days_query(request) : TEXT("period=digest")));
+                            name.data || request->has_chosen_days ? period_url_query(request) : TEXT("period=digest")));
 }
 
 void report_links_write(const ReportRequest *request, Text grouping, Text name)
@@ -48,7 +48,7 @@ void report_links_write(const ReportRequest *request, Text grouping, Text name)
                                    ? TEXT("")
                                    : arena_join(arena, is_filter ? TEXT("") : TEXT("group="), grouping,
                                                 is_filter ? TEXT("=") : TEXT("%3D"), sink_url(arena, name), TEXT("&"));
-        json_members(request->json, J_TEXT("list", arena_join(arena, days_query(request), TEXT("&"), scope)),
+        json_members(request->json, J_TEXT("list", arena_join(arena, period_url_query(request), TEXT("&"), scope)),
                      J_TEXT("list_scope", scope), J_BOOL("has_links", request->reach.has_cases),
                      J_BOOL("has_comment_links", request->reach.has_comments));
 }

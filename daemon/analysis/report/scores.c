@@ -30,7 +30,7 @@ static int table_load(ScoreReport *p)
 
 /* Returns the scale on which means are shown: that of the selected source, or else of the first source that has the
  * score. */
-static FieldRange scale_of(const ScoreReport *p, ScoreKind kind)
+static FieldRange display_scale_find(const ScoreReport *p, ScoreKind kind)
 {
         const Config *config = p->request->config;
         FieldRange scale = { false, 1, kind == SCORE_CES ? 7 : 5 };
@@ -44,29 +44,30 @@ static FieldRange scale_of(const ScoreReport *p, ScoreKind kind)
         return scale;
 }
 
-static Estimate if_enough(const ScoreReport *p, Estimate e)
+static Estimate estimate_hide_if_too_few(const ScoreReport *p, Estimate e)
 {
         return e.n >= p->request->config->reports.at_least ? e : (Estimate){ e.n, NAN, NAN, NAN };
 }
 
-static Estimate mean_of(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
+static Estimate mean_estimate(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
 {
-        const FieldRange scale = scale_of(p, kind);
-        return if_enough(p, score_mean(&counts->of[kind], scale.min, scale.max));
+        const FieldRange scale = display_scale_find(p, kind);
+        return estimate_hide_if_too_few(p, score_mean(&counts->of[kind], scale.min, scale.max));
 }
 
 /* Rounding hides the last digits of floating-point sums, which vary with the order in which batches were stored. */
-static double rounded(double value)
+static double round_to_6_decimals(double value)
 {
         return round(value * 1e6) / 1e6;
 }
 
-static Estimate estimate_of(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
+static Estimate score_estimate_compute(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
 {
         const ScoreHistogram *h = &counts->of[kind];
-        const Estimate e = kind == SCORE_CES ? mean_of(p, counts, kind)
-                                             : if_enough(p, kind == SCORE_NPS ? score_nps(h) : score_satisfied(h));
-        return (Estimate){ e.n, rounded(e.value), rounded(e.low), rounded(e.high) };
+        const Estimate e = kind == SCORE_CES
+                                   ? mean_estimate(p, counts, kind)
+                                   : estimate_hide_if_too_few(p, kind == SCORE_NPS ? score_nps(h) : score_satisfied(h));
+        return (Estimate){ e.n, round_to_6_decimals(e.value), round_to_6_decimals(e.low), round_to_6_decimals(e.high) };
 }
 
 static Text value_text(const ScoreReport *p, Quantity quantity, double value)
@@ -74,7 +75,7 @@ static Text value_text(const ScoreReport *p, Quantity quantity, double value)
         return quantity_text(quantity, value, &p->request->notation, p->request->arena);
 }
 
-static const char *key_of(const ScoreReport *p, const char *stem, const char *suffix)
+static const char *json_key_join(const ScoreReport *p, const char *stem, const char *suffix)
 {
         return arena_textf(p->request->arena, "%s%s", stem, suffix).data;
 }
@@ -83,18 +84,18 @@ static void score_write(const ScoreReport *p, const ScoreCounts *counts, ScoreKi
 {
         JsonWriter *w = p->request->json;
         const Notation *notation = &p->request->notation;
-        const Estimate e = estimate_of(p, counts, kind);
+        const Estimate e = score_estimate_compute(p, counts, kind);
         const char *key = KINDS[kind].key;
         const char *missing = phrase(notation->language, e.n == 0                    ? PHRASE("no data")
                                                          : notation->is_for_programs ? PHRASE("too few to say")
                                                                                      : PHRASE("not enough data"));
         json_field_number(w, key, e.value);
-        json_field_integer(w, key_of(p, key, "_responses"), e.n);
-        json_field_number(w, key_of(p, key, "_low"), e.low);
-        json_field_number(w, key_of(p, key, "_high"), e.high);
-        json_field_text(w, key_of(p, key, "_text"),
+        json_field_integer(w, json_key_join(p, key, "_responses"), e.n);
+        json_field_number(w, json_key_join(p, key, "_low"), e.low);
+        json_field_number(w, json_key_join(p, key, "_high"), e.high);
+        json_field_text(w, json_key_join(p, key, "_text"),
                         isnan(e.value) ? text_from(missing) : value_text(p, KINDS[kind].quantity, e.value));
-        json_field_text(w, key_of(p, key, "_range"),
+        json_field_text(w, json_key_join(p, key, "_range"),
                         quantity_range(KINDS[kind].quantity, e.low, e.high, notation, p->request->arena));
 }
 
@@ -109,19 +110,19 @@ static void counts_write(const ScoreReport *p, const ScoreCounts *counts)
                 { "detractor", 0, SCORE_PASSIVE },
         };
         JsonWriter *w = p->request->json;
-        const Estimate nps = estimate_of(p, counts, SCORE_NPS);
+        const Estimate nps = score_estimate_compute(p, counts, SCORE_NPS);
         json_field_integer(w, "responses", counts->responses);
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
                 score_write(p, counts, kind);
-        json_field_number(w, "csat_mean", rounded(mean_of(p, counts, SCORE_CSAT).value));
+        json_field_number(w, "csat_mean", round_to_6_decimals(mean_estimate(p, counts, SCORE_CSAT).value));
         for (size_t i = 0; i < COUNT_OF(CLASSES); i++) {
                 const double count = isnan(nps.value) ? NAN
                                                       : (double)score_count(&counts->of[SCORE_NPS], CLASSES[i].from,
                                                                             CLASSES[i].until);
                 const double share = count / (double)MAX_OF(nps.n, INT64_C(1));
-                json_field_number(w, key_of(p, CLASSES[i].key, "s"), count);
-                json_field_number(w, key_of(p, CLASSES[i].key, "_share"), rounded(share));
-                json_field_text(w, key_of(p, CLASSES[i].key, "_text"), value_text(p, QUANTITY_SHARE, share));
+                json_field_number(w, json_key_join(p, CLASSES[i].key, "s"), count);
+                json_field_number(w, json_key_join(p, CLASSES[i].key, "_share"), round_to_6_decimals(share));
+                json_field_text(w, json_key_join(p, CLASSES[i].key, "_text"), value_text(p, QUANTITY_SHARE, share));
         }
 }
 
@@ -130,10 +131,10 @@ static void group_write(const ScoreReport *p, const ScoreGroup *group)
         JsonWriter *w = p->request->json;
         counts_write(p, &group->current);
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
-                const double change = rounded(estimate_of(p, &group->current, kind).value -
-                                              estimate_of(p, &group->previous, kind).value);
-                json_field_number(w, key_of(p, KINDS[kind].key, "_change"), change);
-                json_field_text(w, key_of(p, KINDS[kind].key, "_change_text"),
+                const double change = round_to_6_decimals(score_estimate_compute(p, &group->current, kind).value -
+                                                          score_estimate_compute(p, &group->previous, kind).value);
+                json_field_number(w, json_key_join(p, KINDS[kind].key, "_change"), change);
+                json_field_text(w, json_key_join(p, KINDS[kind].key, "_change_text"),
                                 value_text(p, KINDS[kind].change, change));
         }
         json_field_open(w, "previous", '{');
@@ -163,7 +164,7 @@ static void trend_write(const ScoreReport *p, ScoreKind kind)
                 for (; day < until && text_equal(label, score_time_name(step, day, request->arena)); day++)
                         if (next < end && next->day == day)
                                 score_counts_join(&counts, &next++->counts);
-                const Estimate e = estimate_of(p, &counts, kind);
+                const Estimate e = score_estimate_compute(p, &counts, kind);
                 points = arena_grow(request->arena, points, plot.count, &capacity, sizeof(PlotPoint));
                 points[plot.count++] = (PlotPoint){ label, e.value, e.low, e.high, e.n };
         }
@@ -178,8 +179,8 @@ static void cards_write(const ScoreReport *p)
         json_field_integer(w, "responses", total->current.responses);
         json_field_open(w, "scores", '[');
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
-                const Estimate now = estimate_of(p, &total->current, kind),
-                               then = estimate_of(p, &total->previous, kind);
+                const Estimate now = score_estimate_compute(p, &total->current, kind),
+                               then = score_estimate_compute(p, &total->previous, kind);
                 const Quantity quantity = KINDS[kind].quantity;
                 if (!isnan(now.value))
                         json_object(w, J_WORD("title", KINDS[kind].title), J_INTEGER("n", now.n),
@@ -237,18 +238,18 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
         json_close(w, ']');
         json_field_open(w, "trends", '[');
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
-                if (estimate_of(&p, &p.table.total.current, kind).n > 0)
+                if (score_estimate_compute(&p, &p.table.total.current, kind).n > 0)
                         trend_write(&p, kind);
         json_close(w, ']');
         json_close(w, '}');
         return 0;
 }
 
-static Text line_text(const ScoreReport *p, const ScoreCounts *counts)
+static Text score_line_format(const ScoreReport *p, const ScoreCounts *counts)
 {
         Buffer b = buffer_in(p->request->arena);
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
-                const Text value = value_text(p, KINDS[kind].quantity, estimate_of(p, counts, kind).value);
+                const Text value = value_text(p, KINDS[kind].quantity, score_estimate_compute(p, counts, kind).value);
                 if (value.data)
                         buffer_putf(&b, "%s%s " TEXT_F, b.len > 0 ? ", " : "", KINDS[kind].title, TEXT_ARG(value));
         }
@@ -261,7 +262,7 @@ int scores_line(const ReportRequest *request, const ScoreSelection *selection, S
         const ScoreGroup *total = &p.table.total;
         const int r = table_load(&p);
         if (r >= 0)
-                *ret = (ScoreLine){ line_text(&p, &total->current), line_text(&p, &total->previous),
+                *ret = (ScoreLine){ score_line_format(&p, &total->current), score_line_format(&p, &total->previous),
                                     total->current.responses };
         return r;
 }

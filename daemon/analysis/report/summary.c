@@ -90,7 +90,7 @@ static int64_t rare_values_drop(const Reporting *p, FigureGroups *groups)
         return dropped;
 }
 
-static void fields_write(const Reporting *p)
+static void groupable_fields_write(const Reporting *p)
 {
         JsonWriter *w = p->request->json;
         json_field_open(w, "fields", '[');
@@ -102,14 +102,14 @@ static void fields_write(const Reporting *p)
         json_close(w, ']');
 }
 
-static void object_write(const Reporting *p, const char *key, const Figures *f)
+static void figures_object_write(const Reporting *p, const char *key, const Figures *f)
 {
         json_field_open(p->request->json, key, '{');
         figures_write(p->request->json, f, &p->request->notation);
         json_close(p->request->json, '}');
 }
 
-static void list_write(const Reporting *p, const char *key, FigureGroups groups, Grouping by)
+static void figure_groups_write(const Reporting *p, const char *key, FigureGroups groups, Grouping by)
 {
         JsonWriter *w = p->request->json;
         json_field_open(w, key, '[');
@@ -185,7 +185,7 @@ Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notat
                            { "share", quantity_text(QUANTITY_SHARE, share, notation, arena) });
 }
 
-static void answer_write(const Reporting *p, FigureGroups causes, const Figures *no_cause)
+static void summary_members_write(const Reporting *p, FigureGroups causes, const Figures *no_cause)
 {
         JsonWriter *w = p->request->json;
         const FigureQuery *query = &p->query;
@@ -209,13 +209,13 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
                 json_field_integer(w, "more_accounts", (int64_t)(groups.count - ACCOUNTS_SHOWN_MAX));
                 groups.count = ACCOUNTS_SHOWN_MAX;
         }
-        fields_write(p);
-        object_write(p, "all", &p->table.all);
+        groupable_fields_write(p);
+        figures_object_write(p, "all", &p->table.all);
         figures_funnel_write(w, &p->table, p->config->reports.at_least, &p->request->notation);
-        list_write(p, "groups", groups, query->by[OF_GROUPS]);
-        list_write(p, "causes", causes, BY_CAUSE);
+        figure_groups_write(p, "groups", groups, query->by[OF_GROUPS]);
+        figure_groups_write(p, "causes", causes, BY_CAUSE);
         if (no_cause)
-                object_write(p, "no_cause", no_cause);
+                figures_object_write(p, "no_cause", no_cause);
         json_field_text(w, "cause_coverage",
                         summary_cause_coverage(&p->table.all, p->table.by[OF_CAUSES], &p->request->notation,
                                                p->request->arena));
@@ -231,7 +231,7 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
 
 /* Computes the period's figures. Only the figures that name accounts are restricted to the cases that the reader
  * sees, so the totals are the same for every grouping. */
-static int table_make(Reporting *p)
+static int figure_table_compute(Reporting *p)
 {
         const ReportRequest *request = p->request;
         int r = figures_make(request->store, p->config, &p->query, request->arena, &p->table);
@@ -267,7 +267,7 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 .by = { selection->by[0], BY_CAUSE, period->until - period->from > 93 ? BY_MONTH : BY_WEEK },
         };
         p.is_restricted = selection->is_visible != NULL;
-        int r = table_make(&p);
+        int r = figure_table_compute(&p);
         if (r >= 0 && period->from > 0) {
                 FigureQuery before = figures_before(p.query, zone_day_begins(zone, period->previous_from),
                                                     zone_day_begins(zone, period->previous_until));
@@ -283,6 +283,6 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
         const Figures *rest =
                 causes.count > 0 && !causes.items[causes.count - 1].name.data ? &causes.items[--causes.count] : NULL;
         *ret = (Summary){ p.query, p.table, causes, rest && rest->cases > 0 ? rest : NULL };
-        answer_write(&p, causes, ret->no_cause);
+        summary_members_write(&p, causes, ret->no_cause);
         return 0;
 }

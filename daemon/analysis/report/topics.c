@@ -12,7 +12,7 @@ typedef struct TopicScan {
         TopicRanking ranking;
 } TopicScan;
 
-static int response_count(const Fact *f, void *userdata)
+static int comment_tally_topics(const Fact *f, void *userdata)
 {
         TopicScan *scan = userdata;
         const bool is_previous = wall_before(f->asked_at, scan->from);
@@ -40,7 +40,7 @@ static int response_count(const Fact *f, void *userdata)
         return 0;
 }
 
-static int count_order(const void *a, const void *b)
+static int topic_count_compare(const void *a, const void *b)
 {
         const TopicCount *x = a, *y = b;
         if (x->count != y->count)
@@ -67,15 +67,15 @@ int topics_rank(const ReportRequest *request, TopicFilter includes, const void *
         for (size_t i = 0; i < taxonomy->topic_count; i++)
                 scan.ranking.items[i].topic = &taxonomy->topics[i];
         const int r = store_fact_responses(request->store, report_day_begins(zone, period->previous_from),
-                                           zone_day_begins(zone, period->until), response_count, &scan);
+                                           zone_day_begins(zone, period->until), comment_tally_topics, &scan);
         if (r < 0)
                 return r;
-        qsort(scan.ranking.items, scan.ranking.count, sizeof(TopicCount), count_order);
+        qsort(scan.ranking.items, scan.ranking.count, sizeof(TopicCount), topic_count_compare);
         *ret = scan.ranking;
         return 0;
 }
 
-static bool is_visible(const Fact *f, const void *userdata)
+static bool response_is_in_readers_teams(const Fact *f, const void *userdata)
 {
         const ReportRequest *request = userdata;
         return !request->under.count ||
@@ -86,7 +86,7 @@ int topics_write(const ReportRequest *request)
 {
         JsonWriter *w = request->json;
         TopicRanking ranking;
-        const int r = topics_rank(request, is_visible, request, &ranking);
+        const int r = topics_rank(request, response_is_in_readers_teams, request, &ranking);
         if (r < 0)
                 return r;
         json_open(w, '{');
