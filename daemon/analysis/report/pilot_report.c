@@ -216,11 +216,12 @@ static Text retention_available_date_text(const PilotSheet *s)
 static Text roi_finding_text(const PilotSheet *s)
 {
         const PilotReturn *r = &s->pilot.roi;
-        return finding_text(s,
-                            r->finding == FINDING_BETTER  ? PHRASE("a gain of %range%")
-                            : r->finding == FINDING_WORSE ? PHRASE("a loss of %range%")
-                                                          : FINDINGS[r->finding].words,
-                            QUANTITY_MONEY,
+        const char *words = FINDINGS[r->finding].words;
+        if (r->finding == FINDING_BETTER)
+                words = PHRASE("a gain of %range%");
+        else if (r->finding == FINDING_WORSE)
+                words = PHRASE("a loss of %range%");
+        return finding_text(s, words, QUANTITY_MONEY,
                             (Estimate){ .low = round_to_2_significant_digits(r->net.low),
                                         .high = round_to_2_significant_digits(r->net.high) });
 }
@@ -236,7 +237,10 @@ int pilot_return_words(Store *store, const Config *config, const FigureQuery *qu
                 return 0;
         const int64_t until = zone_day(zone, wall_earlier(wall_sub(query->until, SPAN_SECOND), query->now)) + 1;
         int r = pilot_make(store, s.config, 0, until, query->now, arena, &s.pilot);
-        if (r >= 0 && s.pilot.roi.finding >= FINDING_TOO_EARLY && s.pilot.live_day < s.pilot.until)
+        if (r < 0)
+                return r;
+        const bool is_comparable = s.pilot.roi.finding >= FINDING_TOO_EARLY;
+        if (is_comparable && s.pilot.live_day < s.pilot.until)
                 *ret = SAY(&s,
                            PHRASE("Much of the revenue kept might have been kept anyway. Net result of the calls in "
                                   "the pilot: %finding%."),

@@ -77,8 +77,11 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
         /* These subsets cover the period's cases, its missed deadlines, and the cases that are open now. */
         static const Subset WALKS[] = { SUBSET_CASES, SUBSET_MISSED, SUBSET_WAITING };
         int r = 0;
-        for (size_t i = 0; i < COUNT_OF(WALKS) && r >= 0 && (ret->has_cases || ret->has_comments); i++)
+        for (size_t i = 0; i < COUNT_OF(WALKS) && (ret->has_cases || ret->has_comments); i++) {
                 r = figures_cases(store, reader->config, &inspection, WALKS[i], scratch, &none);
+                if (r < 0)
+                        return r;
+        }
         return r;
 }
 

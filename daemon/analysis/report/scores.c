@@ -86,9 +86,8 @@ static void score_write(const ScoreReport *p, const ScoreCounts *counts, ScoreKi
         const Notation *notation = &p->request->notation;
         const Estimate e = score_estimate_compute(p, counts, kind);
         const char *key = KINDS[kind].key;
-        const char *missing = phrase(notation->language, e.n == 0                    ? PHRASE("no data")
-                                                         : notation->is_for_programs ? PHRASE("too few to say")
-                                                                                     : PHRASE("not enough data"));
+        const char *reason = notation->is_for_programs ? PHRASE("too few to say") : PHRASE("not enough data");
+        const char *missing = phrase(notation->language, e.n == 0 ? PHRASE("no data") : reason);
         json_field_number(w, key, e.value);
         json_field_integer(w, json_key_join(p, key, "_responses"), e.n);
         json_field_number(w, json_key_join(p, key, "_low"), e.low);

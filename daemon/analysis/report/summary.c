@@ -15,7 +15,8 @@ enum {
 };
 enum {
         CAUSES_PLOTTED_MAX = 6,
-        ACCOUNTS_SHOWN_MAX = 200
+        ACCOUNTS_SHOWN_MAX = 200,
+        WEEKLY_DAYS_MAX = 93 /* A longer period is plotted by month. */
 };
 
 typedef struct Reporting {
@@ -116,16 +117,18 @@ static void figure_groups_write(const Reporting *p, const char *key, FigureGroup
         for (size_t i = 0; i < groups.count; i++) {
                 const Text name = groups.items[i].name;
                 const Person *person = by == BY_REP ? roster_person_last(&p->config->roster, name, p->query.now) : NULL;
-                const Text label = person ? person->name
-                                   : by == BY_CAUSE && name.data
-                                           ? cause_label(p->config, name, p->request->notation.language)
-                                           : TEXT_NONE;
+                Text label = TEXT_NONE;
+                if (person)
+                        label = person->name;
+                else if (by == BY_CAUSE && name.data)
+                        label = cause_label(p->config, name, p->request->notation.language);
+                const char *label_key = NULL;
+                if (by == BY_CAUSE)
+                        label_key = "label";
+                else if (by == BY_REP)
+                        label_key = "person";
                 json_open(w, '{');
-                figures_write_labelled(w, &groups.items[i],
-                                       by == BY_CAUSE ? "label"
-                                       : by == BY_REP ? "person"
-                                                      : NULL,
-                                       label, &p->request->notation);
+                figures_write_labelled(w, &groups.items[i], label_key, label, &p->request->notation);
                 if (by == BY_REP && !person && roster_named(&p->config->roster, name))
                         json_field_text(w, "label", person_label(&p->config->roster, name, p->request->arena));
                 json_close(w, '}');
@@ -264,21 +267,27 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 .with_numbers = selection->with_numbers,
                 .is_visible = selection->is_visible,
                 .viewer = selection->viewer,
-                .by = { selection->by[0], BY_CAUSE, period->until - period->from > 93 ? BY_MONTH : BY_WEEK },
+                .by = { selection->by[0], BY_CAUSE,
+                        period->until - period->from > WEEKLY_DAYS_MAX ? BY_MONTH : BY_WEEK },
         };
         p.is_restricted = selection->is_visible != NULL;
         int r = figure_table_compute(&p);
-        if (r >= 0 && period->from > 0) {
+        if (r < 0)
+                return r;
+        if (period->from > 0) {
                 FigureQuery before = figures_before(p.query, zone_day_begins(zone, period->previous_from),
                                                     zone_day_begins(zone, period->previous_until));
                 before.by[0] = BY_NOTHING;
                 r = figures_make(request->store, p.config, &before, request->arena, &p.before);
+                if (r < 0)
+                        return r;
         }
-        if (r >= 0 && p.table.all.of[FIGURE_KEPT].is_enough && !p.query.is_visible)
+        if (p.table.all.of[FIGURE_KEPT].is_enough && !p.query.is_visible) {
                 r = pilot_return_words(request->store, p.config, &p.query, &request->notation, request->arena,
                                        &p.added);
-        if (r < 0)
-                return r;
+                if (r < 0)
+                        return r;
+        }
         FigureGroups causes = p.table.by[OF_CAUSES];
         const Figures *rest =
                 causes.count > 0 && !causes.items[causes.count - 1].name.data ? &causes.items[--causes.count] : NULL;
