@@ -9,8 +9,8 @@ typedef struct WordList {
         size_t count, capacity;
 } WordList;
 
-/* The length of the space or punctuation at the start of the text: ASCII, U+0080 to U+00BF, U+2000 to U+203F, or
- * a currency sign from U+2080 to U+20BF. */
+/* Returns the length in bytes of the separator at the start of the text, or 0. Separators are ASCII spaces and
+ * punctuation other than "*", U+0080 to U+00BF, U+2000 to U+203F, and U+2080 to U+20BF (currency signs). */
 static size_t separator_length(Text text)
 {
         const unsigned char first = (unsigned char)text.data[0];
@@ -35,7 +35,8 @@ static WordList words_split(Text text, Arena *arena)
         return words;
 }
 
-/* How well the quote's word `at` fits a word of the former text: -1 if not, else its number of equal neighbours. */
+/* Scores how well the quote's word at index `at` fits into a former text. Returns -1 if it does not, and otherwise
+ * the number of its neighbours (0 to 2) that are equal too. */
 static int word_fit(const WordList *quote, size_t at, const WordList *fragment)
 {
         int best = -1;
@@ -51,7 +52,8 @@ static int word_fit(const WordList *quote, size_t at, const WordList *fragment)
         return best;
 }
 
-/* Titles used to begin with the customer, so a quote may have the words of one in another order. */
+/* Returns true if the quote's words occur in a title line, in any order. Titles used to begin with the customer, so
+ * their order has changed. */
 static bool is_in_a_title(Text quote, Text said, Arena *arena)
 {
         Text start = quote;
@@ -70,7 +72,7 @@ static bool is_in_a_title(Text quote, Text said, Arena *arena)
         return false;
 }
 
-/* "48 000 EUR" has become "€48,000": drops each currency code whose symbol the message has. */
+/* Drops each currency code whose symbol is in the message, because "48 000 EUR" is now written "€48,000". */
 static WordList without_currencies(WordList words, Text said)
 {
         const size_t count = words.count;
@@ -83,7 +85,8 @@ static WordList without_currencies(WordList words, Text said)
         return words;
 }
 
-/* Whether the quote differs only in punctuation, or in words that the patterns of times and amounts have gained. */
+/* Returns true if the quote differs from the message only in punctuation, or in words that were added to the formats
+ * of times and amounts. */
 static bool is_reformatted(const WordList *quote, const WordList *said)
 {
         static const char *const ADDED[] = { "at",  "on", "um", "am", "à",      "le", "a",

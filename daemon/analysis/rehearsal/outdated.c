@@ -1,4 +1,5 @@
-/* outdated.c - the deliberate changes of behaviour since the first release with scenario tests, and what each explains. */
+/* outdated.c - lists the deliberate changes of behaviour since the first release with scenario tests, and matches
+ * failed checks to them. */
 #include "rehearsal/outdated.h"
 
 #include <fnmatch.h>
@@ -21,22 +22,23 @@
 
 enum {
         FORECAST_STEPS = 32,
-        RESOLUTION_LIMIT_DAYS = 30, /* the default of resolution.at_most, which older configurations do not set */
+        RESOLUTION_LIMIT_DAYS = 30, /* The default of resolution.at_most, which older configurations do not set. */
 };
 
-/* What a change does to the messages, or other things, that its subject names. */
+/* The effects that a change has on the messages, fields or refusals that its `subject` names. */
 enum {
-        ADDED = 1 << 0,        /* they may come unexpected */
-        DROPPED = 1 << 1,      /* they may be missing */
-        RETIMED = 1 << 2,      /* they reach the same recipient at another time */
-        LISTED = 1 << 3,       /* they come at the same time, as entries of a list */
-        REPLACED = 1 << 4,     /* the same recipient gets the successor instead */
-        REWORDED = 1 << 5,     /* they may say anything */
-        FIELD = 1 << 6,        /* the subject names fields of the case, which may have another value */
-        ALLOWED = 1 << 7,      /* the subject is the reason for which an action was refused, and no longer is */
-        DIVERGES = 1 << 8,     /* after a warning of this change, only a case's owner, rule and customer are certain */
-        CASELESS = 1 << 9,     /* the messages belong to no case */
-        READDRESSED = 1 << 10, /* somebody else gets the same message, by the start of their next working hours */
+        ADDED = 1 << 0,    /* The messages may arrive although they are not expected. */
+        DROPPED = 1 << 1,  /* The messages may be missing. */
+        RETIMED = 1 << 2,  /* The messages reach the same recipient at another time. */
+        LISTED = 1 << 3,   /* The messages come at the same time, but as entries of a list. */
+        REPLACED = 1 << 4, /* The same recipient gets the message named by `successor` instead. */
+        REWORDED = 1 << 5, /* The messages may have any text. */
+        FIELD = 1 << 6,    /* `subject` names case fields, which may have another value. */
+        ALLOWED = 1 << 7,  /* `subject` is a former reason for refusing an action that is now allowed. */
+        /* After a warning for this change, only a case's owner, rule and customer are still checked strictly. */
+        DIVERGES = 1 << 8,
+        CASELESS = 1 << 9,     /* The messages belong to no case. */
+        READDRESSED = 1 << 10, /* Somebody else gets the same message, by the start of their next working hours. */
         MOVED = ADDED | RETIMED,
 };
 
@@ -44,18 +46,19 @@ enum {
 typedef struct Situation {
         World *w;
         const ToldEntry *entry;
-        Text recipient;         /* of a message that is missing, as the scenario names them; else absent */
-        const EventRow *events; /* the newest first */
+        Text recipient;         /* The recipient of a missing message, as the scenario names them; otherwise absent. */
+        const EventRow *events; /* The case's events, newest first. */
         int count;
 } Situation;
 
 struct BehaviourChange {
-        const char *after; /* the last release with the former behaviour */
+        const char *after; /* The last release with the former behaviour. */
         unsigned effects;
-        const char *subject;                 /* "a|b", each a pattern for fnmatch() */
-        bool (*applies)(const Situation *s); /* NULL: always, also without a case */
+        const char *subject; /* The affected names, as "a|b"; each is a pattern for fnmatch(). */
+        /* The condition for the change. If NULL, it always applies, even without a case. */
+        bool (*applies)(const Situation *s);
         const char *text;
-        const char *successor; /* for REPLACED; like subject */
+        const char *successor; /* For REPLACED, the names of the replacing messages, in the same form as `subject`. */
 };
 
 static bool name_matches(Text name, const char *patterns, Arena *arena)
@@ -156,7 +159,8 @@ static bool has_task(const Situation *s)
         return events_count(s, EVENT_COMMIT) + events_count(s, EVENT_REFER) + events_count(s, EVENT_APPOINTMENT) > 0;
 }
 
-/* Not the message that announces a new task. */
+/* Returns true if the case had a task before its latest event, or has one and the message goes to a delegate. This
+ * excludes the message that announces a new task. */
 static bool has_earlier_task(const Situation *s)
 {
         const Situation earlier = { .events = s->events + 1, .count = s->count - 1 };
@@ -172,7 +176,8 @@ static bool is_for_former_owner(const Situation *s)
 static bool has_task_beyond_limit(const Situation *s)
 {
         const WallTime limit = wall_add(s->events[s->count - 1].event.at, span_times(SPAN_DAY, RESOLUTION_LIMIT_DAYS));
-        for (int i = 0; i < s->count; i++) /* an appointment is followed by up to a weekend of notice */
+        /* The three days allow for the notice period after an appointment, which may span a weekend. */
+        for (int i = 0; i < s->count; i++)
                 if (wall_before(limit, wall_add(s->events[i].event.due_at, span_times(SPAN_DAY, 3))))
                         return true;
         return false;
@@ -214,7 +219,7 @@ static bool has_customer_no(const Situation *s)
         return events_count(s, EVENT_REJECT) > 0;
 }
 
-/* It has joined another case, or the customer had never been contacted. */
+/* Returns true if the customer's "no" joined another case, or came although the customer had never been contacted. */
 static bool has_diverted_no(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
@@ -241,7 +246,8 @@ static bool has_customer_message(const Situation *s)
         return has_customer_no(s);
 }
 
-/* A scenario that expects the alert of the new policy knows of the change, unless a contact came first: that alert is old. */
+/* Returns true if the case changed its policy and the scenario does not know that. A scenario that expects the new
+ * policy's alert knows it, unless the case was contacted or closed: earlier releases sent that alert too. */
 static bool has_unexpected_policy(const Situation *s)
 {
         const EventRow *row = s->events;
@@ -290,7 +296,7 @@ static bool is_redacted(const Situation *s)
         return s->entry->is_redacted;
 }
 
-/* Who acts for an owner's manager that has left; absent: nobody. */
+/* Returns the person who replaces an owner's manager who has left, or TEXT_NONE. */
 static Text replacing_manager(const Situation *s)
 {
         const Roster *roster = &s->w->stage.config->roster;
@@ -306,7 +312,8 @@ static Text replacing_manager(const Situation *s)
         return TEXT_NONE;
 }
 
-/* They get the message as the manager, or have inherited the case. It never replaces a message to the owner. */
+/* Returns true if the replacing manager gets the message as manager, or has inherited the case. A missing message to
+ * the owner is never explained this way. */
 static bool concerns_replacing_manager(const Situation *s)
 {
         const Text manager = replacing_manager(s);
@@ -373,7 +380,8 @@ static bool has_reply_as_contact(const Situation *s)
         return false;
 }
 
-/* It was answered without a mark, or the customer's own yes has settled it. */
+/* Returns true if staff answered the customer's reply to the closing question without marking it as yes or no, or if
+ * the customer's own "yes" settled it. */
 static bool has_closing_reply(const Situation *s)
 {
         for (const EventRow *row = s->events; row < s->events + s->count; row++)
@@ -558,7 +566,7 @@ static bool applies_to(World *w, const BehaviourChange *change, const ToldEntry 
                change->applies(&(Situation){ w, entry, recipient, events, count });
 }
 
-/* Now. case_number -1: to any case. */
+/* Returns true if the change applies to the case in its current state. A case_number of -1 means any case. */
 static bool applies_to_case(World *w, const BehaviourChange *change, int64_t case_number, Text recipient)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -575,7 +583,7 @@ static Text message_name(Message message)
         return text_from(message_text(message));
 }
 
-/* Whether this entry of a message is what the change makes of the wanted one. */
+/* Returns true if this entry of a message is what the change turns the expected message into. */
 static bool is_substitute(World *w, const BehaviourChange *change, const Wanted *wanted, const Told *t,
                           const ToldEntry *entry)
 {
@@ -608,7 +616,8 @@ static bool is_substitute(World *w, const BehaviourChange *change, const Wanted 
                applies_to(w, change, entry, is_readdressed ? wanted->recipient : TEXT_NONE);
 }
 
-/* A successor may still be expected under its own name. */
+/* Finds a message that the change sent in place of the expected one, and marks it as expected. A successor message
+ * stays unmarked, because the scenario may still expect it under its own name. */
 static bool substitute_take(World *w, const BehaviourChange *change, const Wanted *wanted, bool is_expected)
 {
         for (Told *t = w->told; t < w->told + w->told_count; t++)
@@ -684,7 +693,8 @@ static const BehaviourChange *message_change(World *w, const Told *t, unsigned e
         return w->divergence;
 }
 
-/* Of two messages that differ only in their case, an expectation may have taken the added one. */
+/* If two messages differ only in their case, an expectation may have matched the added one, so the message's twins
+ * are tested too. */
 const BehaviourChange *outdated_extra(World *w, const Told *t)
 {
         const BehaviourChange *change = NULL;
@@ -752,7 +762,7 @@ static bool has_items(Text whole, Text items, Text prefix, Arena *arena)
         return true;
 }
 
-/* All that was expected must still be there, and no other call. */
+/* The change explains the difference if all expected items are still there, and no call was added. */
 const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
 {
         const Text before = queue_items(wanted, w->arena), now = queue_items(is, w->arena);
@@ -786,7 +796,8 @@ const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
         if (is_older(w, &OVERDUE) && !contains(said, quote) && contains(without_overdue_marks(w, said, arena), quote))
                 return &OVERDUE;
         for (size_t i = 0; i < w->record_count; i++)
-                if (contains(w->records[i].value, quote)) /* the customer's words are not ours */
+                /* A quote from a customer's response is not built-in wording. */
+                if (contains(w->records[i].value, quote))
                         return w->divergence;
         return is_older(w, &WORDING) && said.data && wording_is_former(quote, said, arena) ? &WORDING : w->divergence;
 }
@@ -805,7 +816,8 @@ Text outdated_short_words(World *w, const Delivery *d)
         if (has_both)
                 response.values[FIELD_EMAIL] = (Value){ VALUE_UNKNOWN };
         Case uncontacted;
-        if (d->message == MESSAGE_HELP_NEEDED && about.c) { /* it spoke of the deadline also after a contact */
+        /* The old text mentioned the deadline even after a contact. */
+        if (d->message == MESSAGE_HELP_NEEDED && about.c) {
                 uncontacted = *about.c;
                 uncontacted.contacted_at = WALL_NONE;
                 about.c = &uncontacted;
@@ -826,7 +838,7 @@ Text outdated_flat_words(World *w, const Delivery *d)
                 return TEXT_NONE;
         Delivery delivery = *d;
         About about = *d->about;
-        Config config = *about.config; /* the rules of a copy do not apply to the response */
+        Config config = *about.config; /* The response does not match the rules of a copied Config. */
         config.zone = &ZONE_UTC;
         about.config = &config;
         delivery.about = &about;
