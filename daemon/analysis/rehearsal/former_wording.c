@@ -37,7 +37,7 @@ static WordList words_split(Text text, Arena *arena)
 
 /* Scores how well the quote's word at index `at` fits into a former text. Returns -1 if it does not, and otherwise
  * the number of its neighbours (0 to 2) that are equal too. */
-static int word_fit(const WordList *quote, size_t at, const WordList *fragment)
+static int word_fit_score(const WordList *quote, size_t at, const WordList *fragment)
 {
         int best = -1;
         for (size_t i = 1; i + 1 < fragment->count; i++) {
@@ -54,7 +54,7 @@ static int word_fit(const WordList *quote, size_t at, const WordList *fragment)
 
 /* Returns true if the quote's words occur in a title line, in any order. Titles used to begin with the customer, so
  * their order has changed. */
-static bool is_in_a_title(Text quote, Text said, Arena *arena)
+static bool quote_words_are_in_title(Text quote, Text said, Arena *arena)
 {
         Text start = quote;
         (void)text_split(&quote, ')', &start);
@@ -73,7 +73,7 @@ static bool is_in_a_title(Text quote, Text said, Arena *arena)
 }
 
 /* Drops each currency code whose symbol is in the message, because "48 000 EUR" is now written "€48,000". */
-static WordList without_currencies(WordList words, Text said)
+static WordList currency_codes_drop(WordList words, Text said)
 {
         const size_t count = words.count;
         words.count = 0;
@@ -87,7 +87,7 @@ static WordList without_currencies(WordList words, Text said)
 
 /* Returns true if the quote differs from the message only in punctuation, or in words that were added to the formats
  * of times and amounts. */
-static bool is_reformatted(const WordList *quote, const WordList *said)
+static bool quote_differs_only_in_format(const WordList *quote, const WordList *said)
 {
         static const char *const ADDED[] = { "at",  "on", "um", "am", "à",      "le", "a",
                                              "las", "el", "às", "R",  "الساعة", "يوم" };
@@ -106,14 +106,15 @@ static bool is_reformatted(const WordList *quote, const WordList *said)
 
 bool wording_is_former(Text quote, Text said, Arena *arena)
 {
-        const WordList wanted = without_currencies(words_split(quote, arena), said), present = words_split(said, arena);
+        const WordList wanted = currency_codes_drop(words_split(quote, arena), said),
+                       present = words_split(said, arena);
         int *fits = arena_array(arena, int, wanted.count + 1);
         for (size_t i = 0; i < wanted.count; i++)
                 fits[i] = -1;
         for (size_t line = 0; line < COUNT_OF(FORMER_WORDING); line++) {
                 const WordList fragment = words_split(text_from(FORMER_WORDING[line]), arena);
                 for (size_t i = 0; i < wanted.count; i++) {
-                        const int fit = word_fit(&wanted, i, &fragment);
+                        const int fit = word_fit_score(&wanted, i, &fragment);
                         fits[i] = MAX_OF(fits[i], fit);
                 }
         }
@@ -128,6 +129,6 @@ bool wording_is_former(Text quote, Text said, Arena *arena)
                         return false;
                 has_former |= is_present && has_number ? fits[i] > 0 : fits[i] >= 0;
         }
-        return has_former || is_reformatted(&wanted, &present) ||
-               is_in_a_title(text_fold(arena, quote), text_fold(arena, said), arena);
+        return has_former || quote_differs_only_in_format(&wanted, &present) ||
+               quote_words_are_in_title(text_fold(arena, quote), text_fold(arena, said), arena);
 }

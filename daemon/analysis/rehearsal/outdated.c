@@ -139,7 +139,7 @@ static bool is_moved_review(const Situation *s)
         return s->entry->is_moved_review;
 }
 
-static bool has_new_source(const Situation *s)
+static bool has_silent_young_source(const Situation *s)
 {
         const Config *config = s->w->stage.config;
         TallyList days;
@@ -173,7 +173,7 @@ static bool is_for_former_owner(const Situation *s)
                events_name_owner(s->events + 1, s->count - 1, s->recipient);
 }
 
-static bool has_task_beyond_limit(const Situation *s)
+static bool has_task_beyond_resolution_limit(const Situation *s)
 {
         const WallTime limit = wall_add(s->events[s->count - 1].event.at, span_times(SPAN_DAY, RESOLUTION_LIMIT_DAYS));
         /* The three days allow for the notice period after an appointment, which may span a weekend. */
@@ -188,7 +188,7 @@ static bool is_declined_after_closing(const Situation *s)
         return events_count(s, EVENT_DECLINE) > 0 && events_count(s, EVENT_CLOSE) > 0;
 }
 
-static bool sets_outcome(const Situation *s)
+static bool last_event_sets_outcome(const Situation *s)
 {
         const CaseEvent *e = &s->events[0].event;
         return e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND;
@@ -214,21 +214,21 @@ static bool has_kept_appointment(const Situation *s)
         return false;
 }
 
-static bool has_customer_no(const Situation *s)
+static bool has_customer_rejection(const Situation *s)
 {
         return events_count(s, EVENT_REJECT) > 0;
 }
 
 /* Returns true if the customer's "no" joined another case, or came although the customer had never been contacted. */
-static bool has_diverted_no(const Situation *s)
+static bool has_joined_or_uncontacted_rejection(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
                 if (s->events[i].event.is_joined_no)
                         return true;
-        return has_customer_no(s) && events_count(s, EVENT_CONTACT) == 0;
+        return has_customer_rejection(s) && events_count(s, EVENT_CONTACT) == 0;
 }
 
-static bool has_yes_with_words(const Situation *s)
+static bool has_confirmation_with_comment(const Situation *s)
 {
         for (int i = 0; i < s->count; i++) {
                 const CaseEvent *e = &s->events[i].event;
@@ -243,12 +243,12 @@ static bool has_customer_message(const Situation *s)
         for (int i = 0; i < s->count; i++)
                 if (s->events[i].event.wants_answer)
                         return true;
-        return has_customer_no(s);
+        return has_customer_rejection(s);
 }
 
 /* Returns true if the case changed its policy and the scenario does not know that. A scenario that expects the new
  * policy's alert knows it, unless the case was contacted or closed: earlier releases sent that alert too. */
-static bool has_unexpected_policy(const Situation *s)
+static bool has_unexpected_policy_change(const Situation *s)
 {
         const EventRow *row = s->events;
         while (row < s->events + s->count && !row->event.changes_policy)
@@ -271,7 +271,7 @@ static bool is_live_beyond_max_age(const Situation *s)
         return source && first->mode == MODE_LIVE && wall_since(first->at, first->submitted_at).us > source->max_age.us;
 }
 
-static bool waits_behind_new_message(const Situation *s)
+static bool is_rate_limited_by_new_message(const Situation *s)
 {
         World *w = s->w;
         for (const Told *t = w->told; quiet_is_on(&w->stage.config->quiet) && t < w->told + w->told_count; t++)
@@ -331,7 +331,7 @@ static bool hides_customer_message(const Situation *s)
         return s->entry->is_redacted && has_customer_message(s);
 }
 
-static bool has_loss(const Situation *s)
+static bool has_earlier_loss(const Situation *s)
 {
         for (int i = 1; i < s->count; i++)
                 if (s->events[i].event.outcome == OUTCOME_LOST)
@@ -341,7 +341,7 @@ static bool has_loss(const Situation *s)
 
 static bool has_reopened_loss(const Situation *s)
 {
-        return has_loss(s) && events_count(s, EVENT_CLOSE) > 1;
+        return has_earlier_loss(s) && events_count(s, EVENT_CLOSE) > 1;
 }
 
 static bool has_loss_with_amount(const Situation *s)
@@ -382,7 +382,7 @@ static bool has_reply_as_contact(const Situation *s)
 
 /* Returns true if staff answered the customer's reply to the closing question without marking it as yes or no, or if
  * the customer's own "yes" settled it. */
-static bool has_closing_reply(const Situation *s)
+static bool has_settled_closing_reply(const Situation *s)
 {
         for (const EventRow *row = s->events; row < s->events + s->count; row++)
                 if (row->event.leaves_unmarked ||
@@ -411,7 +411,7 @@ static bool is_readdressed(const Txn *tx, const Delivery *row)
                 name_matches(row->detail, "*no longer responsible*|not sent: *it goes to*|* is back: *", tx->arena));
 }
 
-static bool has_new_recipient(const Situation *s)
+static bool has_readdressed_delivery(const Situation *s)
 {
         return has_delivery(s, is_readdressed);
 }
@@ -427,20 +427,20 @@ static bool has_private_message(const Situation *s)
         return has_delivery(s, avoids_team_channel);
 }
 
-static bool is_private_copy_of_no(const Situation *s)
+static bool is_private_copy_of_rejection(const Situation *s)
 {
         return s->events[0].event.kind == EVENT_REJECT && has_private_message(s);
 }
 
-static bool is_outcome_for_team(const Txn *tx, const Delivery *row)
+static bool is_outcome_check_on_team_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
         return row->message == MESSAGE_OUTCOME_CHECK && channel && channel->is_team;
 }
 
-static bool has_outcome_for_team(const Situation *s)
+static bool has_outcome_check_on_team_channel(const Situation *s)
 {
-        return has_delivery(s, is_outcome_for_team);
+        return has_delivery(s, is_outcome_check_on_team_channel);
 }
 
 static bool escalates_to_webhook(const Txn *tx, const Delivery *row)
@@ -450,7 +450,7 @@ static bool escalates_to_webhook(const Txn *tx, const Delivery *row)
                row->why != RECIPIENT_OWNER && txn_recipient(tx, row);
 }
 
-static bool has_webhook_manager(const Situation *s)
+static bool has_escalation_to_webhook(const Situation *s)
 {
         return has_delivery(s, escalates_to_webhook);
 }
@@ -467,7 +467,7 @@ static bool has_webhook_manager(const Situation *s)
 /* One row for each change that may fail a scenario which used to pass. Keep the situation as narrow as you can. */
 /* clang-format off */
 static const BehaviourChange CHANGES[] = {
-        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|joined|changed|" ESCALATION "|" SCHEDULE, has_unexpected_policy, "a severe response moves its case to the stricter policy" },
+        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|joined|changed|" ESCALATION "|" SCHEDULE, has_unexpected_policy_change, "a severe response moves its case to the stricter policy" },
         { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|owner", skips_former_owner, "a case does not return to somebody who gave it away" },
         { "0.2.0", ALLOWED | DIVERGES, "the customer would wait too long: an appointment is within 3 days", has_task, "appointments may be 30 days ahead by default" },
         { "0.2.0", MOVED, "commitment-due", has_task, "managers get one list of overdue commitments a day" },
@@ -481,24 +481,24 @@ static const BehaviourChange CHANGES[] = {
         { "0.3.0", ADDED, "help-needed|help-told|window-missed|contacted", is_reassigned, "escalation follows a new owner and their manager" },
         { "0.3.0", REPLACED | ADDED, "commitment-settled", is_declined_after_closing, "declining a commitment after closing questions the outcome", "outcome-questioned" },
         { "0.4.0", MOVED, ESCALATION, is_handed_back, "handing a case back gives no new least_notice" },
-        { "0.4.0", MOVED | FIELD, "resolution-due|unresolved|resolve_by", has_task_beyond_limit, "extensions of the resolution deadline end at resolution.at_most" },
+        { "0.4.0", MOVED | FIELD, "resolution-due|unresolved|resolve_by", has_task_beyond_resolution_limit, "extensions of the resolution deadline end at resolution.at_most" },
         { "0.4.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|resolve_by", is_reopened, "reopening a contacted case keeps its resolution deadline" },
-        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|" SCHEDULE, has_diverted_no, "a customer's no joins their open case, or resumes a deadline that no contact has met" },
+        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|" SCHEDULE, has_joined_or_uncontacted_rejection, "a customer's no joins their open case, or resumes a deadline that no contact has met" },
         { "0.4.0", ADDED, "help-needed", is_appointment_after_reopening, "the manager hears of an appointment after the resolution deadline" },
-        { "0.4.0", DROPPED, "reminder|help-told", has_customer_no, "a customer's no notifies like an alert, so escalation may be further on" },
-        { "0.4.0", REPLACED, "closed", has_customer_no, "closing against the customer's no questions the outcome", "outcome-questioned" },
-        { "0.4.0", REPLACED, "closed", sets_outcome, "the manager is asked to check a doubtful outcome", "outcome-questioned" },
-        { "0.4.0", ADDED, "outcome-questioned", sets_outcome, "the manager is asked to check a doubtful outcome" },
+        { "0.4.0", DROPPED, "reminder|help-told", has_customer_rejection, "a customer's no notifies like an alert, so escalation may be further on" },
+        { "0.4.0", REPLACED, "closed", has_customer_rejection, "closing against the customer's no questions the outcome", "outcome-questioned" },
+        { "0.4.0", REPLACED, "closed", last_event_sets_outcome, "the manager is asked to check a doubtful outcome", "outcome-questioned" },
+        { "0.4.0", ADDED, "outcome-questioned", last_event_sets_outcome, "the manager is asked to check a doubtful outcome" },
         { "0.4.0", MOVED, "note|reopened|" ESCALATION, has_customer_message, "what a customer writes is open work, and notifies like an alert" },
         { "0.4.0", ALLOWED, "the customer has written too often", has_customer_message, "a customer may write more often" },
         { "0.4.0", ALLOWED | DIVERGES, "the case is closed", has_customer_message, "a customer who awaits an answer can be contacted in a closed case" },
-        { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_no, "a customer can say no before the case is closed" },
+        { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_rejection, "a customer can say no before the case is closed" },
         { "0.4.0", DROPPED, "customer-*", lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
         { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", is_live_beyond_max_age, "a response does not grow too old while it waits for the daemon" },
         { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
-        { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, waits_behind_new_message, "the limits of quiet also count newer kinds of message" },
+        { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, is_rate_limited_by_new_message, "the limits of quiet also count newer kinds of message" },
         { "0.5.0", REWORDED, "signal|operator", NULL, "signals and messages to operators have clearer wording" },
-        { "0.5.0", MOVED | DROPPED | REWORDED | FIELD, "note|unanswered", has_yes_with_words, "a customer's yes needs no answer" },
+        { "0.5.0", MOVED | DROPPED | REWORDED | FIELD, "note|unanswered", has_confirmation_with_comment, "a customer's yes needs no answer" },
         { "0.5.0", MOVED, "commitment-due", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED, "unresolved", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED | DROPPED, "unanswered", has_customer_message, OVERDUE_RULE },
@@ -511,23 +511,23 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
         { "0.6.0", ADDED | LISTED | REWORDED, LINES "|review|too-old", is_in_new_summary, "the daily summary has one line for each overdue case, and reports a held escalation" },
         { "0.6.0", ADDED | READDRESSED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|lost|outcome-questioned|owner", concerns_replacing_manager, "a manager who has left is replaced by their own manager" },
-        { "0.6.0", ADDED, "outcome-check", has_loss, "the manager hears of later actions in a lost case" },
-        { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_new_recipient, "a message goes to whoever has the role when it leaves" },
+        { "0.6.0", ADDED, "outcome-check", has_earlier_loss, "the manager hears of later actions in a lost case" },
+        { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_readdressed_delivery, "a message goes to whoever has the role when it leaves" },
         { "0.6.0", ADDED | DROPPED, NOTES, has_private_message, "notes prefer a private channel" },
         { "0.6.0", REWORDED, NOTES "|lost|outcome-*|reopened|handed-over|commitment-due", is_redacted, "a message quotes only what its readers may see" },
-        { "0.6.0", ADDED | DROPPED, "contacted|closed|list", has_webhook_manager, "a manager's webhook learns at once that an escalation is over" },
-        { "0.6.0", MOVED | CASELESS, "signal", has_new_source, "a source's silence is noticed after four days of history, not two weeks" },
-        { "0.6.0", ADDED | LISTED | REWORDED, "outcome-check", has_outcome_for_team, "a manager with only a team channel gets the outcomes to check" },
-        { "0.6.0", ALLOWED | DIVERGES, "there is no message from the customer to mark", has_customer_no, "a no can be recorded without a message" },
+        { "0.6.0", ADDED | DROPPED, "contacted|closed|list", has_escalation_to_webhook, "a manager's webhook learns at once that an escalation is over" },
+        { "0.6.0", MOVED | CASELESS, "signal", has_silent_young_source, "a source's silence is noticed after four days of history, not two weeks" },
+        { "0.6.0", ADDED | LISTED | REWORDED, "outcome-check", has_outcome_check_on_team_channel, "a manager with only a team channel gets the outcomes to check" },
+        { "0.6.0", ALLOWED | DIVERGES, "there is no message from the customer to mark", has_customer_rejection, "a no can be recorded without a message" },
         { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", is_lost_now, "a loss needs no contact" },
         { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "unreachable counts the attempts since the last contact" },
         { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_reply_as_contact, "a customer's reply to a rep's message is a contact" },
-        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", has_closing_reply, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
+        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", has_settled_closing_reply, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
         { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager hears when a recovery ends a loss that the customer has reopened" },
         { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
         { "0.7.0", REWORDED, "*", hides_customer_message, "a team channel reads a customer's message only for lack of a private channel" },
-        { "0.7.0", ADDED, "note", is_private_copy_of_no, "the words of a customer's no go to the private channel" },
+        { "0.7.0", ADDED, "note", is_private_copy_of_rejection, "the words of a customer's no go to the private channel" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
@@ -540,20 +540,21 @@ static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-
 
 /* ---- finding the change ----------------------------------------------------------------------------------------- */
 
-static bool is_older(const World *w, const BehaviourChange *change)
+static bool scenario_predates_change(const World *w, const BehaviourChange *change)
 {
         if (!w->outdated || !w->release)
                 return w->outdated != NULL;
         return strcmp(w->release, CLOSEDLOOP_VERSION) != 0 && strverscmp(w->release, change->after) <= 0;
 }
 
-static bool is_about(World *w, const BehaviourChange *change, unsigned effects, Text name)
+static bool change_affects_name(World *w, const BehaviourChange *change, unsigned effects, Text name)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        return is_older(w, change) && change->effects & effects && name_matches(name, change->subject, arena);
+        return scenario_predates_change(w, change) && change->effects & effects &&
+               name_matches(name, change->subject, arena);
 }
 
-static bool applies_to(World *w, const BehaviourChange *change, const ToldEntry *entry, Text recipient)
+static bool change_applies_to_entry(World *w, const BehaviourChange *change, const ToldEntry *entry, Text recipient)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         EventRow *events = NULL;
@@ -567,13 +568,14 @@ static bool applies_to(World *w, const BehaviourChange *change, const ToldEntry 
 }
 
 /* Returns true if the change applies to the case in its current state. A case_number of -1 means any case. */
-static bool applies_to_case(World *w, const BehaviourChange *change, int64_t case_number, Text recipient)
+static bool change_applies_to_case(World *w, const BehaviourChange *change, int64_t case_number, Text recipient)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const CaseList list = cases_read(w, arena);
         for (const Case *c = list.cases; c < list.cases + list.count; c++)
                 if ((case_number < 0 || c->number == case_number) &&
-                    applies_to(w, change, &(ToldEntry){ .case_number = c->number, .sequence = c->sequence }, recipient))
+                    change_applies_to_entry(
+                            w, change, &(ToldEntry){ .case_number = c->number, .sequence = c->sequence }, recipient))
                         return true;
         return !change->applies;
 }
@@ -584,12 +586,12 @@ static Text message_name(Message message)
 }
 
 /* Returns true if this entry of a message is what the change turns the expected message into. */
-static bool is_substitute(World *w, const BehaviourChange *change, const Wanted *wanted, const Told *t,
-                          const ToldEntry *entry)
+static bool entry_replaces_wanted(World *w, const BehaviourChange *change, const Wanted *wanted, const Told *t,
+                                  const ToldEntry *entry)
 {
         const Text name = message_name(entry->message);
         const bool wants_list = text_is(wanted->message, "list");
-        const bool is_same = wants_list ? is_about(w, change, RETIMED | LISTED | READDRESSED, name)
+        const bool is_same = wants_list ? change_affects_name(w, change, RETIMED | LISTED | READDRESSED, name)
                                         : text_equal(name, wanted->message);
         const bool keeps_time = change->effects & LISTED && !wants_list;
         if (change->effects & REPLACED ? wants_list || !name_matches(name, change->successor, w->arena) : !is_same)
@@ -613,16 +615,16 @@ static bool is_substitute(World *w, const BehaviourChange *change, const Wanted 
                                .time = keeps_time ? wanted->time : NULL,
                                .time_count = wanted->time_count };
         return told_is(w, &single, &loose) &&
-               applies_to(w, change, entry, is_readdressed ? wanted->recipient : TEXT_NONE);
+               change_applies_to_entry(w, change, entry, is_readdressed ? wanted->recipient : TEXT_NONE);
 }
 
 /* Finds a message that the change sent in place of the expected one, and marks it as expected. A successor message
  * stays unmarked, because the scenario may still expect it under its own name. */
-static bool substitute_take(World *w, const BehaviourChange *change, const Wanted *wanted, bool is_expected)
+static bool replacement_mark_expected(World *w, const BehaviourChange *change, const Wanted *wanted, bool is_expected)
 {
         for (Told *t = w->told; t < w->told + w->told_count; t++)
                 for (ToldEntry *entry = t->entries; entry < t->entries + t->entry_count; entry++)
-                        if (t->is_expected == is_expected && is_substitute(w, change, wanted, t, entry)) {
+                        if (t->is_expected == is_expected && entry_replaces_wanted(w, change, wanted, t, entry)) {
                                 w->words = t->words;
                                 t->is_expected |= !(change->effects & REPLACED) || t->message == MESSAGE_LIST;
                                 entry->is_expected = true;
@@ -637,7 +639,7 @@ static bool is_due_at_next_opening(const World *w, const Step *step)
         return reader && !wall_before(hours_next_open(&reader->hours, reader->zone, w->stage.now), step->due_at);
 }
 
-static bool is_still_to_come(World *w, const BehaviourChange *change, const Wanted *wanted)
+static bool replacement_is_forecast(World *w, const BehaviourChange *change, const Wanted *wanted)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const CaseList list = cases_read(w, arena);
@@ -647,26 +649,28 @@ static bool is_still_to_come(World *w, const BehaviourChange *change, const Want
                         continue;
                 for (const Step *s = outlook.said.items; s < outlook.said.items + outlook.said.count; s++)
                         if ((change->effects & RETIMED || is_due_at_next_opening(w, s)) &&
-                            is_substitute(w, change, wanted,
-                                          &(Told){ .recipient = s->recipient, .channel = wanted->channel },
-                                          &(ToldEntry){ c->number, c->sequence, s->message, s->why }))
+                            entry_replaces_wanted(w, change, wanted,
+                                                  &(Told){ .recipient = s->recipient, .channel = wanted->channel },
+                                                  &(ToldEntry){ c->number, c->sequence, s->message, s->why }))
                                 return true;
         }
         return false;
 }
 
-static bool explains_missing(World *w, const BehaviourChange *change, const Wanted *wanted)
+static bool change_explains_missing(World *w, const BehaviourChange *change, const Wanted *wanted)
 {
         const unsigned substituting = RETIMED | LISTED | REPLACED | READDRESSED;
-        if (is_about(w, change, substituting, wanted->message) ||
-            (is_older(w, change) && change->effects & substituting && text_is(wanted->message, "list"))) {
-                if (substitute_take(w, change, wanted, false) || substitute_take(w, change, wanted, true))
+        if (change_affects_name(w, change, substituting, wanted->message) ||
+            (scenario_predates_change(w, change) && change->effects & substituting &&
+             text_is(wanted->message, "list"))) {
+                if (replacement_mark_expected(w, change, wanted, false) ||
+                    replacement_mark_expected(w, change, wanted, true))
                         return true;
-                if (change->effects & (RETIMED | READDRESSED) && is_still_to_come(w, change, wanted))
+                if (change->effects & (RETIMED | READDRESSED) && replacement_is_forecast(w, change, wanted))
                         return true;
         }
-        return is_about(w, change, DROPPED, wanted->message) &&
-               applies_to_case(w, change, wanted->case_number, wanted->recipient);
+        return change_affects_name(w, change, DROPPED, wanted->message) &&
+               change_applies_to_case(w, change, wanted->case_number, wanted->recipient);
 }
 
 const BehaviourChange *outdated_missing(World *w, const Wanted *wanted)
@@ -678,17 +682,17 @@ const BehaviourChange *outdated_missing(World *w, const Wanted *wanted)
         w->words = TEXT("");
         w->substitution = w->divergence;
         for (size_t i = 0; i < COUNT_OF(CHANGES) && !w->substitution; i++)
-                if (explains_missing(w, &CHANGES[i], wanted))
+                if (change_explains_missing(w, &CHANGES[i], wanted))
                         w->substitution = &CHANGES[i];
         return w->substitution;
 }
 
-static const BehaviourChange *message_change(World *w, const Told *t, unsigned effect)
+static const BehaviourChange *change_find_for_message(World *w, const Told *t, unsigned effect)
 {
         for (const BehaviourChange *change = CHANGES; change < CHANGES + COUNT_OF(CHANGES); change++)
                 for (const ToldEntry *entry = t->entries; entry < t->entries + t->entry_count; entry++)
-                        if (is_about(w, change, effect, message_name(entry->message)) &&
-                            applies_to(w, change, entry, TEXT_NONE))
+                        if (change_affects_name(w, change, effect, message_name(entry->message)) &&
+                            change_applies_to_entry(w, change, entry, TEXT_NONE))
                                 return change;
         return w->divergence;
 }
@@ -701,28 +705,29 @@ const BehaviourChange *outdated_extra(World *w, const Told *t)
         for (const Told *twin = w->told; twin < w->told + w->told_count && !change; twin++)
                 if (llabs(twin->at.us - t->at.us) <= w->stage.config->quiet.together.us &&
                     twin->message == t->message && text_equal(twin->recipient, t->recipient))
-                        change = message_change(w, twin, ADDED);
+                        change = change_find_for_message(w, twin, ADDED);
         return change;
 }
 
 const BehaviourChange *outdated_content(World *w)
 {
-        return w->substitution ?: message_change(w, &w->told[w->last_expected], REWORDED);
+        return w->substitution ?: change_find_for_message(w, &w->told[w->last_expected], REWORDED);
 }
 
 const BehaviourChange *outdated_field(World *w, int64_t case_number, Text field)
 {
         static const char *const CERTAIN[] = { "owner", "rule", "customer" };
         for (const BehaviourChange *change = CHANGES; change < CHANGES + COUNT_OF(CHANGES); change++)
-                if (is_about(w, change, FIELD, field) && applies_to_case(w, change, case_number, TEXT_NONE))
+                if (change_affects_name(w, change, FIELD, field) &&
+                    change_applies_to_case(w, change, case_number, TEXT_NONE))
                         return change;
         return text_is_one_of(field, CERTAIN) ? NULL : w->divergence;
 }
 
 const BehaviourChange *outdated_numbering(World *w)
 {
-        return w->has_started && w->stage.session && is_older(w, &JOINING) &&
-                               applies_to_case(w, &JOINING, -1, TEXT_NONE)
+        return w->has_started && w->stage.session && scenario_predates_change(w, &JOINING) &&
+                               change_applies_to_case(w, &JOINING, -1, TEXT_NONE)
                        ? &JOINING
                        : NULL;
 }
@@ -735,14 +740,15 @@ static bool contains(Text whole, Text part)
 const BehaviourChange *outdated_refusal(World *w, Text wanted)
 {
         for (const BehaviourChange *change = CHANGES; change < CHANGES + COUNT_OF(CHANGES); change++)
-                if (is_older(w, change) && change->effects & ALLOWED && contains(text_from(change->subject), wanted) &&
-                    applies_to_case(w, change, w->acted_on, TEXT_NONE))
+                if (scenario_predates_change(w, change) && change->effects & ALLOWED &&
+                    contains(text_from(change->subject), wanted) &&
+                    change_applies_to_case(w, change, w->acted_on, TEXT_NONE))
                         return change;
         return w->divergence;
 }
 
 /* "now: call 2, commitment 1; later: call 3" becomes "|call 2|commitment 1|call 3|". */
-static Text queue_items(Text queue, Arena *arena)
+static Text queue_text_flatten(Text queue, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         buffer_put_char(&b, '|');
@@ -753,7 +759,7 @@ static Text queue_items(Text queue, Arena *arena)
         return buffer_text(&b);
 }
 
-static bool has_items(Text whole, Text items, Text prefix, Arena *arena)
+static bool has_all_items_with_prefix(Text whole, Text items, Text prefix, Arena *arena)
 {
         for (Text item; items.len > 0 && text_split(&items, '|', &item);)
                 if (item.len > 0 && text_starts(item, prefix) &&
@@ -765,16 +771,18 @@ static bool has_items(Text whole, Text items, Text prefix, Arena *arena)
 /* The change explains the difference if all expected items are still there, and no call was added. */
 const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
 {
-        const Text before = queue_items(wanted, w->arena), now = queue_items(is, w->arena);
-        const bool is_same_work =
-                has_items(now, before, TEXT(""), w->arena) && has_items(before, now, TEXT("call"), w->arena);
-        if (is_older(w, &APPOINTMENT) && contains(now, TEXT("|appointment ")) &&
-            has_items(now, before, TEXT("call"), w->arena) && applies_to_case(w, &APPOINTMENT, -1, TEXT_NONE))
+        const Text before = queue_text_flatten(wanted, w->arena), now = queue_text_flatten(is, w->arena);
+        const bool is_same_work = has_all_items_with_prefix(now, before, TEXT(""), w->arena) &&
+                                  has_all_items_with_prefix(before, now, TEXT("call"), w->arena);
+        if (scenario_predates_change(w, &APPOINTMENT) && contains(now, TEXT("|appointment ")) &&
+            has_all_items_with_prefix(now, before, TEXT("call"), w->arena) &&
+            change_applies_to_case(w, &APPOINTMENT, -1, TEXT_NONE))
                 return &APPOINTMENT;
-        if (is_older(w, &QUEUE) && is_same_work)
+        if (scenario_predates_change(w, &QUEUE) && is_same_work)
                 return &QUEUE;
-        return has_items(now, before, TEXT("reply"), w->arena) ? w->divergence
-                                                               : outdated_field(w, -1, TEXT("unanswered"));
+        return has_all_items_with_prefix(now, before, TEXT("reply"), w->arena)
+                       ? w->divergence
+                       : outdated_field(w, -1, TEXT("unanswered"));
 }
 
 static Text without_overdue_marks(World *w, Text said, Arena *arena)
@@ -793,18 +801,21 @@ static Text without_overdue_marks(World *w, Text said, Arena *arena)
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        if (is_older(w, &OVERDUE) && !contains(said, quote) && contains(without_overdue_marks(w, said, arena), quote))
+        if (scenario_predates_change(w, &OVERDUE) && !contains(said, quote) &&
+            contains(without_overdue_marks(w, said, arena), quote))
                 return &OVERDUE;
         for (size_t i = 0; i < w->record_count; i++)
                 /* A quote from a customer's response is not built-in wording. */
                 if (contains(w->records[i].value, quote))
                         return w->divergence;
-        return is_older(w, &WORDING) && said.data && wording_is_former(quote, said, arena) ? &WORDING : w->divergence;
+        return scenario_predates_change(w, &WORDING) && said.data && wording_is_former(quote, said, arena)
+                       ? &WORDING
+                       : w->divergence;
 }
 
 Text outdated_short_words(World *w, const Delivery *d)
 {
-        if (!is_older(w, &LAYOUT) || !d->about->response)
+        if (!scenario_predates_change(w, &LAYOUT) || !d->about->response)
                 return TEXT_NONE;
         Delivery delivery = *d;
         About about = *d->about;
@@ -834,7 +845,7 @@ Text outdated_short_words(World *w, const Delivery *d)
 
 Text outdated_flat_words(World *w, const Delivery *d)
 {
-        if (!is_older(w, &PRESENTATION))
+        if (!scenario_predates_change(w, &PRESENTATION))
                 return TEXT_NONE;
         Delivery delivery = *d;
         About about = *d->about;
