@@ -16,7 +16,9 @@ static size_t separator_length(Text text)
         const unsigned char first = (unsigned char)text.data[0];
         if (first < 0x80)
                 return text_is_word((Text){ text.data, 1 }, "*") ? 0 : 1;
-        return first == 0xc2 ? 2 : text_starts(text, TEXT("\xe2\x80")) || text_starts(text, TEXT("\xe2\x82")) ? 3 : 0;
+        if (first == 0xc2)
+                return 2;
+        return text_starts(text, TEXT("\xe2\x80")) || text_starts(text, TEXT("\xe2\x82")) ? 3 : 0;
 }
 
 static WordList words_split(Text text, Arena *arena)
@@ -44,9 +46,9 @@ static int word_fit_score(const WordList *quote, size_t at, const WordList *frag
                 const bool is_first = at == 0, is_last = at + 1 == quote->count;
                 const bool has_left = !is_first && text_equal(quote->items[at - 1], fragment->items[i - 1]);
                 const bool has_right = !is_last && text_equal(quote->items[at + 1], fragment->items[i + 1]);
-                if (text_equal(quote->items[at], fragment->items[i]) &&
-                    (has_left || is_first || text_is(fragment->items[i - 1], "*")) &&
-                    (has_right || is_last || text_is(fragment->items[i + 1], "*")))
+                const bool left_fits = has_left || is_first || text_is(fragment->items[i - 1], "*");
+                const bool right_fits = has_right || is_last || text_is(fragment->items[i + 1], "*");
+                if (text_equal(quote->items[at], fragment->items[i]) && left_fits && right_fits)
                         best = MAX_OF(best, has_left + has_right);
         }
         return best;

@@ -405,10 +405,10 @@ static bool has_delivery(const Situation *s, bool (*matches)(const Txn *tx, cons
 
 static bool is_readdressed(const Txn *tx, const Delivery *row)
 {
-        return (row->instead_of.data &&
-                recipient_message_cover(tx, row, row->instead_of, tx->now) == COVER_UNREACHABLE) ||
-               (row->detail.data &&
-                name_matches(row->detail, "*no longer responsible*|not sent: *it goes to*|* is back: *", tx->arena));
+        if (row->instead_of.data && recipient_message_cover(tx, row, row->instead_of, tx->now) == COVER_UNREACHABLE)
+                return true;
+        return row->detail.data &&
+               name_matches(row->detail, "*no longer responsible*|not sent: *it goes to*|* is back: *", tx->arena);
 }
 
 static bool has_readdressed_delivery(const Situation *s)
@@ -446,8 +446,9 @@ static bool has_outcome_check_on_team_channel(const Situation *s)
 static bool escalates_to_webhook(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
-        return tx->config->quiet.has_daily_summary && channel && channel->driver->is_system &&
-               row->why != RECIPIENT_OWNER && txn_recipient(tx, row);
+        const bool is_webhook = channel && channel->driver->is_system;
+        return tx->config->quiet.has_daily_summary && is_webhook && row->why != RECIPIENT_OWNER &&
+               txn_recipient(tx, row);
 }
 
 static bool has_escalation_to_webhook(const Situation *s)
@@ -726,10 +727,9 @@ const BehaviourChange *outdated_field(World *w, int64_t case_number, Text field)
 
 const BehaviourChange *outdated_numbering(World *w)
 {
-        return w->has_started && w->stage.session && scenario_predates_change(w, &JOINING) &&
-                               change_applies_to_case(w, &JOINING, -1, TEXT_NONE)
-                       ? &JOINING
-                       : NULL;
+        if (!w->has_started || !w->stage.session || !scenario_predates_change(w, &JOINING))
+                return NULL;
+        return change_applies_to_case(w, &JOINING, -1, TEXT_NONE) ? &JOINING : NULL;
 }
 
 static bool contains(Text whole, Text part)
