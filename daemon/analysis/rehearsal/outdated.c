@@ -446,9 +446,9 @@ static bool has_outcome_check_on_team_channel(const Situation *s)
 static bool escalates_to_webhook(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
-        const bool is_webhook = channel && channel->driver->is_system;
-        return tx->config->quiet.has_daily_summary && is_webhook && row->why != RECIPIENT_OWNER &&
-               txn_recipient(tx, row);
+        if (!tx->config->quiet.has_daily_summary || !channel)
+                return false;
+        return channel->driver->is_system && row->why != RECIPIENT_OWNER && txn_recipient(tx, row);
 }
 
 static bool has_escalation_to_webhook(const Situation *s)
