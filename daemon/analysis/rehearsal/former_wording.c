@@ -1,6 +1,6 @@
-/* former_wording.c - recognises a quotation of text that has been reworded since an earlier release. */
+#include "former_wording.h"
+
 #include "former_wording_tbl.h"
-#include "rehearsal/outdated.h"
 #include "text/fold.h"
 #include "text/localize.h"
 

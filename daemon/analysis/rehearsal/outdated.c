@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cases/actions.h"
+#include "former_wording.h"
 #include "math/rhythm.h"
 #include "message/layout.h"
 #include "outbox/customer.h"

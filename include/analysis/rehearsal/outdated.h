@@ -7,8 +7,9 @@
 #include "rehearsal/world.h"
 
 /* The functions that return a BehaviourChange give NULL if no change explains the difference, and always in strict
- * mode.
- * Explains an expected message that did not come. If another message came in its place, marks that one as expected. */
+ * mode. */
+
+/* Explains an expected message that did not come. If another message came in its place, marks that one as expected. */
 const BehaviourChange *outdated_missing(World *w, const Wanted *wanted);
 /* Explains a message that was not expected. */
 const BehaviourChange *outdated_extra(World *w, const Told *t);
@@ -38,7 +39,3 @@ const BehaviourChange *outdated_layout(World *w, Text quote, bool is_wanted);
 /* Reports a failed check. If change is not NULL, it records a warning and returns. Otherwise it fails the scenario
  * with the formatted message, followed by the details. */
 void mismatch(World *w, const BehaviourChange *change, Text details, const char *format, ...) PRINTF_LIKE(4, 5);
-
-/* Returns true if the quote differs from the text `said` only by wording that an earlier release used. Defined in
- * former_wording.c. */
-bool wording_is_former(Text quote, Text said, Arena *arena);

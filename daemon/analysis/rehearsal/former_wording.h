@@ -1,0 +1,7 @@
+/* former_wording.h - recognises a quotation of text that has been reworded since an earlier release. */
+#pragma once
+
+#include "base/arena.h"
+
+/* Returns true if the quote differs from the text `said` only by wording that an earlier release used. */
+bool wording_is_former(Text quote, Text said, Arena *arena);
