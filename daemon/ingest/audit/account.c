@@ -15,14 +15,16 @@
 
 enum {
         LARGE_CASE_RESPONSES = 10,
-        DELIVERIES_MAX = 1000, /* the newest of a case */
-        LOGS_MAX = 8,          /* logs that have used one offset without the daemon noticing */
+        DELIVERIES_MAX = 1000, /* only this many of a case's newest deliveries are examined */
+        /* The most incarnations (logs) of a recreated topic that are searched for one offset. The daemon may not
+         * have noticed them. */
+        LOGS_MAX = 8,
 };
 
 /* ---- the period ------------------------------------------------------------------------------------------------- */
 
-/* See intake/start_time.c. A database that replaces a lost one is no new installation: the responses that could still alert
- * were not meant to be left out. */
+/* Sets a->source_start, before which responses were skipped on purpose; see intake/start_time.c. If the database
+ * replaces a lost one, the start moves back to include the responses that could still alert. */
 static int source_start_find(Audit *a, Store *store)
 {
         if (a->source->start == START_TIME)
@@ -42,6 +44,7 @@ static int source_start_find(Audit *a, Store *store)
         return r;
 }
 
+/* Sets a->since for an audit without an explicit start: the last day, plus whatever earlier audits left open. */
 static int default_since_find(Audit *a, Store *store)
 {
         OpenFindings open = { 0 };
@@ -56,7 +59,8 @@ static int default_since_find(Audit *a, Store *store)
         return r;
 }
 
-/* A gap is reported until it is dismissed, even if it is older than the audited period. */
+/* Sets a->expired_unread to the number of offsets that Kafka deleted unread. Such a gap is reported until it is
+ * dismissed, even if it is older than the audited period. */
 static int expired_count(Audit *a, Store *store)
 {
         const ProblemRow key = problem_row(NOTICE_GAP, "source", a->source->name, TEXT_NONE);
@@ -144,14 +148,15 @@ void audit_batch_clear(AuditBatch *batch)
         *batch = (AuditBatch){ .arena = batch->arena };
 }
 
-/* ---- has a person heard of it? ---------------------------------------------------------------------------------- */
+/* ---- whether a person was notified ------------------------------------------------------------------------------ */
 
 static bool is_person(Text recipient)
 {
         return !text_starts(recipient, TEXT("channel:"));
 }
 
-/* A later step is no comfort if it goes to somebody whom every channel has already failed to reach. */
+/* Returns whether the case has a waiting step for a person, not counting people to whom a delivery has already
+ * failed. */
 static bool has_promising_step(const Case *c, const Delivery *deliveries, int count)
 {
         for (const Step *s = c->steps.items; s < c->steps.items + c->steps.count; s++) {
@@ -214,7 +219,7 @@ static int case_check(Txn *tx, const ResponseRow *row, AuditItem *item)
 
 /* ---- finding the stored response -------------------------------------------------------------------------------- */
 
-/* A response without an id is named after its place. */
+/* Returns whether the record supplied the response's ID. Otherwise the ID is derived from its Kafka position. */
 static bool has_own_id(const Response *r, Arena *scratch)
 {
         return !text_equal(r->id, place_text(&r->place, scratch));
@@ -233,7 +238,7 @@ static bool is_of_another_customer(const ResponseRow *row, Response *r, Arena *a
         const JsonValue *fields = NULL;
         (void)json_read_in(arena, row->fields, &fields);
         const Text stored = json_text(json_get(fields, TEXT("customer")));
-        /* A later page may bring a phone number and leave out the customer. */
+        /* A later page of a partial response may add a phone number and leave out the customer. */
         const bool names_one = source_has_updates(r->source) ? response_has(r, FIELD_CUSTOMER)
                                                              : response_text(r, FIELD_CUSTOMER).data != NULL;
         return stored.data && names_one && !response_is_known_as(r, stored);
@@ -244,8 +249,9 @@ static bool is_same_time(const ResponseRow *row, const Response *r)
         return r->place.is_undated || row->place.record_time.us == r->place.record_time.us;
 }
 
-/* By id, also under the source's former name. Failing that by offset, since the id may have been mapped differently. If
- * the offset holds another record, the topic is a new log, and the response is given its number. -ENOENT */
+/* Loads the stored row of a response, or returns -ENOENT. It searches by ID, also under a former name of the source,
+ * and then by offset, since the ID may have been mapped differently. If the offset holds another record, the topic
+ * was recreated: r->place.log is incremented and the search is repeated. */
 static int response_find(Txn *tx, Response *r, ResponseRow *ret)
 {
         for (int tries = 0; tries < LOGS_MAX; tries++) {
@@ -271,8 +277,9 @@ static int response_find(Txn *tx, Response *r, ResponseRow *ret)
 
 /* ---- copies ----------------------------------------------------------------------------------------------------- */
 
-/* In a score, the comment or the day. is_strict: also if only one of them has the field, which otherwise may be a later
- * page, or have been erased. */
+/* Returns whether r differs from the stored row in a score or the comment, or was submitted over a day later. A
+ * field that only one of them has counts only if is_strict, because it may come from a later page or have been
+ * erased. */
 static bool has_other_content(Txn *tx, const ResponseRow *row, Response *r, bool is_strict)
 {
         Response stored;
@@ -290,7 +297,7 @@ static bool has_other_content(Txn *tx, const ResponseRow *row, Response *r, bool
                wall_since(r->submitted, wall_later(row->submitted_at, row->changed_at)).us > SPAN_DAY.us;
 }
 
-/* 1: the customer's case has the same response under the id of an earlier mapping. */
+/* Returns 1 if the customer's case has the same response under an ID from an earlier mapping, 0 if not, or an error. */
 static int is_stored_otherwise(const Audit *a, Txn *tx, Response *r)
 {
         const Text customer = response_text(r, FIELD_CUSTOMER);
@@ -307,7 +314,8 @@ static int is_stored_otherwise(const Audit *a, Txn *tx, Response *r)
         return count == -ENOENT ? 0 : MIN_OF(count, 0);
 }
 
-/* A later record with a stored id and other content is a new response if the case was over by then. */
+/* Checks a later record that repeats a stored ID with different content. If the case had been contacted or closed by
+ * then, the record is a new response, and is marked as missing. */
 static int reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
 {
         Response *r = item->answer.response;
@@ -346,7 +354,7 @@ static bool is_before_start(const Audit *a, const OffsetRow *offsets, const Plac
                (at->is_undated || wall_before(at->record_time, a->source_start));
 }
 
-/* Why the daemon has not read the record; MISSING_NOT_PROCESSED if its offsets say that it has. */
+/* Returns why the daemon has not read the record, or MISSING_NOT_PROCESSED if the stored offsets say that it has. */
 static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const RecordTrace *trace, const Place *at)
 {
         if (trace->gaps > 0)
@@ -358,6 +366,7 @@ static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const
         return is_passed_over(offsets, at) ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
 }
 
+/* Sets the outcome and the reason of a flagged response that is not in the database. */
 static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
 {
         Response *r = item->answer.response;
@@ -395,8 +404,9 @@ static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
         return MIN_OF(is_copy, 0);
 }
 
-/* The row stands for the newest record of a response that has several. A copy in another topic or log, such as a mirror,
- * is the stored response, not a duplicate. */
+/* Sets the outcome of a response that has a stored row. If the response has several records, the row holds the
+ * position of the newest. A copy in another topic or log, such as a mirror, counts as the stored response, not as a
+ * duplicate. */
 static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
 {
         Response *r = item->answer.response;
@@ -418,7 +428,7 @@ static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const
                 const int error = store_record_trace(tx->store, &item->place, tx->arena, &trace);
                 item->reason = unread_reason(a, offsets, &trace, at);
                 if (error < 0 || item->reason != MISSING_NOT_PROCESSED)
-                        return error; /* it would be flagged again */
+                        return error; /* once read, the record would flag the withdrawn response again */
         }
         if (row->is_withdrawn || (is_same_log && !is_same_place)) {
                 item->outcome = has_updates ? AUDIT_UPDATED : AUDIT_DUPLICATE;
@@ -446,6 +456,8 @@ static int response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
 
 /* ---- a batch ---------------------------------------------------------------------------------------------------- */
 
+/* Loads the stored offsets of the batch's partition into *ret, which stays unchanged if there are none. Sets
+ * batch->read_to. */
 static int offsets_find(const Audit *a, Store *store, AuditBatch *batch, Arena *arena, OffsetRow *ret)
 {
         OffsetRow *rows = NULL;
@@ -461,8 +473,9 @@ static int offsets_find(const Audit *a, Store *store, AuditBatch *batch, Arena *
         return MIN_OF(count, 0);
 }
 
-/* A finding is removed only when its record is seen to be accounted for. Unread records clear by themselves and have their
- * own alarms, and history was left out on purpose, so neither becomes one. */
+/* Sets item->change by comparing the outcome with the stored findings. A finding is removed only when its record is
+ * accounted for. No finding is added for an unread record, which resolves itself and has its own alarms, or for a
+ * record from before the source's start, which was skipped on purpose. */
 static void finding_compare(AuditItem *item, const FindingRow *findings, int count)
 {
         const FindingRow *known = NULL;
@@ -482,7 +495,7 @@ static void finding_compare(AuditItem *item, const FindingRow *findings, int cou
                 item->place.record_time = known->place.record_time;
 }
 
-/* From the shares. */
+/* Returns whether the item is left out of the statistics in shares.c, as dismissed, a drill or historical. */
 static bool is_exempt(const Audit *a, const OffsetRow *offsets, const AuditItem *item)
 {
         const Place *at = &item->place;
@@ -565,7 +578,8 @@ void audit_count(Audit *a, const AuditBatch *batch)
                 shares_count(a, batch, a->first_offset);
 }
 
-/* The records that follow a missing one may complete or withdraw it. The engine ignores those that it has seen. */
+/* Records that follow a missing response may complete or withdraw it, so they are replayed too. The engine ignores
+ * records that it has already seen. */
 bool audit_needs_replay(const Audit *a, const AuditItem *item)
 {
         if (!item->answer.memory)

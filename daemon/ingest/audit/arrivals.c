@@ -1,5 +1,6 @@
-/* arrivals.c - when records arrived, from the end offsets of the partitions. A record's timestamp cannot tell, because its
- * producer may set any. This gives the offsets at which a period began, and the records of each day. */
+/* arrivals.c - tracks when records arrived by sampling the partitions' end offsets. A record's timestamp is
+ * unreliable, because the producer can set it freely. The samples (marks) give the offsets at which a period began,
+ * and the number of records per day. */
 #include "checks.h"
 #include "math/rhythm.h"
 
@@ -35,7 +36,8 @@ int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t coun
         return store_end(store, r);
 }
 
-/* A period that begins before the first marks covers at least the responses that it stored. */
+/* If the period begins before the first marks, the lowest offsets of the responses stored during the period are
+ * added, so that the audit covers at least those responses. */
 int arrivals_find(Audit *a, Store *store)
 {
         OffsetMark *stored = NULL;

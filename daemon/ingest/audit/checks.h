@@ -1,46 +1,53 @@
-/* checks.h - what the files of the audit share. */
+/* checks.h - declares the internal functions that the audit's source files call in each other. */
 #pragma once
 
 #include "audit/audit.h"
 #include "outbox/problem_log.h"
 
-/* account.c: the outcome of a stored response of this case, were it the first. *ret_reason: of AUDIT_MISSING. */
+/* account.c: finds the audit outcome of a response that was stored in case c at recorded_at, treating it as the
+ * case's first response. *ret_reason applies only if the outcome is AUDIT_MISSING. */
 int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason) MUST_CHECK;
 
-#define LOOK_BACK span_times(SPAN_DAY, 14) /* after a change of settings, and for too few suspects */
+/* How far back an audit reads after the settings change, or while there are too few responses for a conclusion. */
+#define LOOK_BACK span_times(SPAN_DAY, 14)
 
+/* Sets *earliest to `at` if *earliest is unset or later. */
 static inline void earliest_keep(WallTime *earliest, WallTime at)
 {
         *earliest = wall_is_set(*earliest) ? wall_earlier(*earliest, at) : at;
 }
 
-/* False for a source of cancellations or confirmations. */
+/* Returns false for a source of cancellations or confirmations, whose records have no scores. */
 static inline bool audit_expects_scores(const Audit *a)
 {
         return !a->source->is_of_churn && a->source != a->config->reports.confirm.source;
 }
 
-/* A key in the meta table. */
+/* Returns the key "PREFIX TOPIC", under which the meta table holds a value for the audited topic. */
 static inline const char *topic_key(const Audit *a, const char *prefix, Arena *arena)
 {
         return arena_textf(arena, "%s " TEXT_F, prefix, TEXT_ARG(a->source->topic)).data;
 }
 
-/* history.c */
+/* history.c: loads the former configurations that were in force during the audited period into a->periods. */
 int rule_history_load(Audit *a, Store *store) MUST_CHECK;
-/* The configurations under which a record may have been read: all since it was written. */
+/* How former configurations would have treated a response. A flag is set if it holds for any configuration that was
+ * in force since the record was written, because the daemon may have read the record under any of them. */
 typedef struct PastVerdict {
         bool was_unflagged, was_anonymous, was_mapped_differently;
-        bool was_last_unflagged; /* by rules that were replaced after the last complete audit */
+        bool was_last_unflagged; /* like was_unflagged, but only for rules replaced after the last complete audit */
 } PastVerdict;
 PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch);
 
 
-/* findings.c */
-Text replay_advice(const Audit *a); /* for the responses that only later rules flag */
+/* findings.c
+ * Returns the advice to run `closedloopctl replay` for the responses that only later rules flag. */
+Text replay_advice(const Audit *a);
 
-/* opinion.c: sets is_dissatisfied, sign, kind and cause of items that have their outcome. */
+/* opinion.c */
 void opinion_open(Audit *a);
+/* Sets is_dissatisfied, sign, kind and cause of each item, and may update is_exempt. The outcomes must be set
+ * already. */
 int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch) MUST_CHECK;
 
 /* new_paths.c */
@@ -48,35 +55,42 @@ enum {
         POSITIONS_SHOWN = 5
 };
 typedef struct NewPaths {
-        Place examples[POSITIONS_SHOWN]; /* records with an unreported path */
+        Place examples[POSITIONS_SHOWN]; /* positions of records that have a path not reported before */
         size_t count;
         WallTime oldest;
-        Text ids; /* of these paths and the reported ones, as they are stored */
+        Text ids; /* the IDs of the new and the previously reported paths, in their stored form */
 } NewPaths;
 void new_paths_open(Audit *a);
-void new_paths_collect(const Audit *a, const AuditBatch *batch, Arena *scratch); /* after opinion_give(); may be repeated */
-int new_paths_find(Audit *a, Txn *tx, NewPaths *ret) MUST_CHECK;                 /* once, after the last batch */
+/* Collects the JSON paths of the batch's records. Call it after the second opinion; repeating it for a batch is
+ * harmless. */
+void new_paths_collect(const Audit *a, const AuditBatch *batch, Arena *scratch);
+/* Finds the new paths, and stores those of scored records for later audits. Call it once, after the last batch. */
+int new_paths_find(Audit *a, Txn *tx, NewPaths *ret) MUST_CHECK;
 int new_paths_mark_reported(const Audit *a, Txn *tx, const NewPaths *found) MUST_CHECK;
 
-/* record_notice.c: at most daily. Paths are compared only if the audit has read its whole period. */
+/* record_notice.c: queues a notice to the operators about new dead letters and new paths, at most once a day. New
+ * paths are included only if is_whole, which means that the audit has read its whole period. */
 int record_notice_send(Audit *a, Txn *tx, bool is_whole) MUST_CHECK;
 
 /* shares.c */
 typedef struct SharesVerdict {
-        int32_t warnings; /* a bit for each AuditSign */
+        int32_t warnings; /* a bit for each AuditSign that is a warning */
         Buffer warning;
-        ProblemRow hints[SIGN_MAX]; /* without a detail: the sign is no hint */
-        bool is_conclusive; /* otherwise there are suspects, and too few responses to judge them */
+        ProblemRow hints[SIGN_MAX]; /* the hint for each sign; its detail is absent if the sign needs no hint */
+        bool is_conclusive; /* false if there are too few responses to assess a suspected rise or suspect records */
         bool has_unproven_rise;
 } SharesVerdict;
 int shares_open(Audit *a, Store *store) MUST_CHECK;
+/* Adds the batch to the counts of each sign. first_offset is the first audited offset of the batch's partition. */
 void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset);
+/* Compares the counts with thresholds and with the source's baseline, and returns the warnings and hints in *ret. */
 int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret) MUST_CHECK;
-/* is_normal: the period may become part of the source's past. */
+/* Saves the row of each sign. If is_normal, the period's counts may be added to the source's baseline. */
 int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal) MUST_CHECK;
 
-/* arrivals.c */
+/* arrivals.c: sets a->arrivals to the offsets at which the audited period began. */
 int arrivals_find(Audit *a, Store *store) MUST_CHECK;
 
-/* volume.c. Gives the hint its detail, unless the volume is as usual or that was dismissed. */
+/* volume.c: sets hint->detail if the source has stopped or its volume has halved, unless that was dismissed. If the
+ * source has stopped and is_whole, it also notifies the operators. */
 int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, ProblemRow *hint) MUST_CHECK;

@@ -7,7 +7,7 @@
 #define FIRST_NOTIFICATION_WITHIN span_times(SPAN_DAY, 7)
 
 enum {
-        OVERDUE_MINUTES = 2 /* longer than the largest backlog takes */
+        OVERDUE_MINUTES = 2 /* a step is overdue after this time, which exceeds what the largest backlog takes */
 };
 
 static int too_far_find(Session *session, WallTime now, CaseNumbers *ret)
@@ -71,9 +71,9 @@ Text consistency_text(const Inconsistencies *found, Arena *arena)
         return buffer_text(&b);
 }
 
-/* ---- cases of which nobody hears -------------------------------------------------------------------------------- */
+/* ---- cases without a notification ------------------------------------------------------------------------------- */
 
-/* Its value is "NUMBER MICROSECONDS". */
+/* Returns the meta key of the source's dismissal. The stored value is "NUMBER MICROSECONDS"; see UnnotifiedCases. */
 static const char *dismissal_key(Text source, Arena *arena)
 {
         return arena_join(arena, TEXT("unnotified_dismissed "), source).data;

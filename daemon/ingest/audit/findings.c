@@ -1,5 +1,5 @@
-/* findings.c - what an audit writes: findings and warnings, which last until they are resolved or dismissed, and alerts
- * for cases that reached nobody. */
+/* findings.c - stores an audit's findings and warnings, which last until they are resolved or dismissed. In repair
+ * mode, it queues new alerts for cases that reached nobody. */
 #include "audit/consistency.h"
 #include "case/delivery_key.h"
 #include "checks.h"
@@ -14,9 +14,11 @@
 
 /* The next audit starts this much before the last one, for records with a slightly earlier timestamp. */
 #define OVERLAP SPAN_HOUR
-#define WARNING_KEPT span_times(SPAN_DAY, 30) /* audits go back so far for the records of an open warning */
+/* Audits read back at most this far to recheck the records behind an open warning. */
+#define WARNING_KEPT span_times(SPAN_DAY, 30)
 
-/* A new alert tries all of the recipient's channels again. It replaces what has failed, so that a retry does not repeat it. */
+/* Queues a new alert, which tries all of the recipient's channels again. The recipient's failed deliveries are
+ * dropped, so that retrying them cannot duplicate the alert. */
 static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
 {
         const bool is_alert = step->message == MESSAGE_ALERT;
@@ -40,7 +42,8 @@ static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
                                  .due_at = step->due_at });
 }
 
-/* Checked again inside the transaction, so that two repairs at once alert once. */
+/* Queues the case's alert again if it still has reached nobody. That is rechecked inside the transaction, so that
+ * two concurrent repairs alert only once. */
 static int case_alert_again(Txn *tx, int64_t case_number)
 {
         Subject s;
@@ -73,7 +76,8 @@ static int item_store(const Audit *a, Txn *tx, const AuditItem *item)
 
 int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallTime now)
 {
-        int r = a->repairs ? outbox_enable_channel(session, TEXT_NONE, TEXT_NONE) : 0; /* as a reload does */
+        /* A repair first re-enables the disabled channels, as a reload does. */
+        int r = a->repairs ? outbox_enable_channel(session, TEXT_NONE, TEXT_NONE) : 0;
         if (r < 0)
                 return r;
         Txn tx = txn_new(session, session_scratch(session), now);
@@ -123,14 +127,17 @@ static int rule_change_notify(const Audit *a, Txn *tx)
                                 TEXT_ARG(buffer_text(&b)), TEXT_ARG(a->source->name), TEXT_ARG(replay_advice(a))));
 }
 
-/* A short audit can raise a warning but not clear one. *ret_reach: how far the next audit goes back for these records. */
+/* Evaluates the statistics, updates the warnings in *state, and stores the hints. An audit of only part of the
+ * period (!is_whole) saves warnings only if it raises a new one. *ret_reach may be set to how far back the next
+ * audit must read to see these records again. */
 static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Span *ret_reach)
 {
         SharesVerdict v;
         if (state->dismissed_at.us != a->state.dismissed_at.us)
-                return 0; /* it has counted records that were dismissed meanwhile */
+                return 0; /* this audit's counts include records that were dismissed meanwhile */
         int r = shares_judge(a, tx->store, state, &v);
-        /* A small source needs longer to prove a rise. Ending the period would make the rise part of its past. */
+        /* A small source needs a longer period to prove a rise. Ending the period early would add the rise to the
+         * baseline. */
         const Span period_max = v.has_unproven_rise ? WARNING_KEPT : LOOK_BACK;
         const bool is_inconclusive = !v.is_conclusive && wall_since(a->began_at, a->since).us < period_max.us;
         const bool is_normal = v.warnings == 0 && !is_inconclusive;
@@ -166,7 +173,7 @@ static int result_store(Audit *a, Txn *tx, Text error)
         if (r >= 0)
                 r = store_findings_advance(tx->store, a->source->name, FINDING_REPORTED);
         a->has_new_findings = r > 0;
-        if (r > 0) { /* here, so that the operators also hear of a loss that is repaired at once */
+        if (r > 0) { /* Open the problem now, so that operators also hear of a loss that is repaired at once. */
                 const ProblemRow row = problem_row(NOTICE_AUDIT_MISSING, "source", a->source->name,
                                                    audit_missing_text(&open, tx->arena));
                 r = problem_begin(tx, &row);
@@ -226,7 +233,8 @@ static bool is_dismissible(const ProblemRow *row, Text source)
                          type->notice == NOTICE_DELIVERIES_GIVEN_UP));
 }
 
-/* Those of a source; without one, those of deliveries. Returns how many. */
+/* Dismisses the problems of a source, or the delivery problems if `source` is absent. Returns how many there were.
+ * Sets *ret_has_volume to true if one of them was about low volume. */
 static int problems_dismiss(Txn *tx, Text source, bool *ret_has_volume)
 {
         ProblemRow *rows = NULL;
@@ -241,7 +249,8 @@ static int problems_dismiss(Txn *tx, Text source, bool *ret_has_volume)
         return r < 0 ? r : dismissed;
 }
 
-/* Findings and warnings become problems only seconds later, so the larger count is the true one. */
+/* Dismisses everything that is open for one source, and returns how many items that was. Findings and warnings
+ * become problems only seconds later, so the larger of the two counts is returned. */
 static int source_dismiss(Txn *tx, AuditRow *state)
 {
         const bool is_removed = audit_source_is_removed(state, tx->config);
@@ -268,7 +277,8 @@ bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch)
         return accepted.data && strstr(accepted.data, arena_join(scratch, TEXT("\n"), channel, TEXT("\n")).data);
 }
 
-/* Some receivers do answer with a page. */
+/* Dismisses the warning for each channel that has received an HTML page, which is normal for some receivers. Returns
+ * the number of these channels. */
 static int html_dismiss(Session *session, Arena *arena)
 {
         Text accepted = TEXT_NONE;
@@ -293,7 +303,8 @@ static int deliveries_dismiss(Txn *tx)
         if (r >= 0)
                 r = sync_failures_dismiss(tx);
         if (r >= 0)
-                r = problem_forget(tx, &given_up); /* also if it is not recorded yet: see query_given_up() */
+                /* This problem is dismissed even if it is not recorded yet; see query_given_up(). */
+                r = problem_forget(tx, &given_up);
         return r < 0 ? r : MAX_OF(problems, pages);
 }
 
@@ -309,7 +320,7 @@ int audit_dismiss(Session *session, Text source, WallTime now)
         if (r >= 0 && !source.data)
                 dismissed += r = deliveries_dismiss(&tx);
         r = cluster_end(&tx, r);
-        if (r >= 0 && !source.data) /* or an address would stay disabled unseen */
+        if (r >= 0 && !source.data) /* otherwise an address would stay disabled with no problem to show it */
                 r = outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
         return r < 0 ? r : dismissed;
 }

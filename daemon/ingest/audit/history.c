@@ -1,5 +1,5 @@
-/* history.c - remembers which rules were in force when. Satisfied responses are not stored, so only the rules of its own
- * time can tell a response that was rightly passed over from one that was lost. */
+/* history.c - records which rules were in force when. Satisfied responses are not stored, so only the rules that
+ * applied at the time can distinguish a response that was rightly skipped from one that was lost. */
 #include "checks.h"
 #include "cluster/cluster.h"
 #include "format/decode.h"
@@ -12,10 +12,10 @@ enum {
 struct RulePeriod {
         WallTime until;
         RuleSet rules;
-        const JsonValue *source; /* the audited source's settings; NULL: none had its name or its topic */
+        const JsonValue *source; /* the audited source's settings then; NULL if no source had its name or topic */
 };
 
-/* What else decides which records are responses. */
+/* Hashes the source's `ignore` and `split` settings, which decide which records are responses. */
 static int64_t selection_hash(const Source *source)
 {
         const Path *split = source->format ? source->format->split : NULL;
@@ -36,7 +36,8 @@ static bool is_about_mapping(NoticeId id)
                id == NOTICE_NUMBER_AMBIGUOUS;
 }
 
-/* What the checks of a source have found is void when it is removed, and for its mapping also when that changes. */
+/* Closes the problems of removed sources, and the mapping problems of changed_source, which may be absent. Problems
+ * about missing responses, unnotified cases and the removal itself stay open. */
 static int source_problems_close(Txn *tx, Text changed_source)
 {
         ProblemRow *rows = NULL;
@@ -55,7 +56,8 @@ static int source_problems_close(Txn *tx, Text changed_source)
         return MIN_OF(r, 0);
 }
 
-/* After a change, the next audit looks back, and what was accepted under the old settings is not any more. */
+/* Stores the source's topic and a hash of its settings. If the settings have changed, the next audit reads back
+ * further, and the shares that were dismissed under the old settings are no longer accepted. */
 static int source_record(Txn *tx, const Source *source)
 {
         const Config *config = tx->config;
@@ -65,7 +67,7 @@ static int source_record(Txn *tx, const Source *source)
                 (uint64_t)selection_hash(source) + source->anonymous + shadow_routes_hash(&config->routes);
         const uint64_t settings = fit_settings(source, &config->fields, &config->rules) + selection;
         const uint64_t former =
-                fit_mapping(source, &config->rules) + selection; /* as releases before 0.7.0 stored them */
+                fit_mapping(source, &config->rules) + selection; /* the hash as releases before 0.7.0 stored it */
         AuditRow row;
         int r = store_audit_add(store, source->name, config->loaded_at);
         if (r >= 0)
@@ -151,7 +153,7 @@ static void period_read(const Audit *a, Text settings, RulePeriod *period)
                 if (expr_compile(a->arena, json_text(json_get(walk.value, TEXT("when"))), &a->config->fields,
                                  (unsigned)flags, &when, &fault) < 0 ||
                     (uint64_t)models != expr_model_checksum(when))
-                        continue; /* its field or its model is gone, so what it said is not known */
+                        continue; /* the rule's field or model is gone, so its verdict cannot be reproduced */
                 rules[period->rules.count++] = (Rule){
                         .when = when,
                         .then = json_is_true(json_get(walk.value, TEXT("calls"))) ? THEN_CALL : THEN_NOTE,
@@ -162,7 +164,8 @@ static void period_read(const Audit *a, Text settings, RulePeriod *period)
 
 static bool is_mapped_differently(const Audit *a, const RulePeriod *p)
 {
-        int64_t mapping = 0, selection = selection_hash(a->source); /* older releases did not record that */
+        /* Older releases did not record "selection", so it defaults to the current value. */
+        int64_t mapping = 0, selection = selection_hash(a->source);
         (void)json_integer(json_get(p->source, TEXT("mapping")), &mapping);
         (void)json_integer(json_get(p->source, TEXT("selection")), &selection);
         return p->source && (mapping != fit_field_mapping(a->source) || selection != selection_hash(a->source));

@@ -12,7 +12,7 @@
 enum {
         PATH_ID_BITS = 20, /* among 200 known paths, one new path in 5,000 is overlooked */
         CANDIDATES_MAX = 4096,
-        LIST_BYTES_MAX = 64 * 1024, /* of a stored list of path IDs; the oldest are dropped */
+        LIST_BYTES_MAX = 64 * 1024, /* the size limit of a stored list of path IDs; the oldest are dropped */
 };
 
 typedef struct PathSet {
@@ -21,7 +21,7 @@ typedef struct PathSet {
 
 typedef struct PathCandidate {
         uint32_t id;
-        Place place; /* of the first unclassified record that has the path */
+        Place place; /* the position of the first unclassified record that has the path */
 } PathCandidate;
 
 struct AuditPaths {
@@ -32,7 +32,7 @@ struct AuditPaths {
 };
 
 typedef struct ArraySelector {
-        uint64_t array; /* the hash of its path */
+        uint64_t array; /* the hash of the array's path */
         const Segment *search;
 } ArraySelector;
 
@@ -123,14 +123,15 @@ static void value_walk(const PathWalk *w, const JsonValue *value, uint64_t hash)
                 p->candidates =
                         arena_grow(w->audit->arena, p->candidates, p->count, &p->capacity, sizeof(PathCandidate));
                 p->candidates[p->count] = (PathCandidate){ path_id(hash), *w->unclassified };
-                p->candidates[p->count++].place.topic = TEXT_NONE; /* a reload may free it */
+                p->candidates[p->count++].place.topic = TEXT_NONE; /* a reload may free the topic's name */
         }
         for (JsonWalk child = json_walk(value); json_next(&child);)
                 value_walk(w, child.value,
                            child.is_object ? path_extend(hash, child.key) : item_path(w, hash, child.value));
 }
 
-/* A rule may classify a record of an unknown form by its comment alone, which must not make that form known for good. */
+/* Returns whether a mapped score path has a value. Only the paths of such records are remembered, because a rule may
+ * classify a record of an unknown survey form by its comment alone. */
 static bool has_score(const Source *source, const JsonValue *root)
 {
         for (const FieldPlace *p = source->places; p < source->places + source->place_count; p++)
@@ -143,7 +144,7 @@ static bool has_score(const Source *source, const JsonValue *root)
 static void item_walk(PathWalk *w, const AuditItem *item)
 {
         const bool is_classified = item->unchecked == AUDIT_SATISFIED || item->unchecked == AUDIT_MISSING;
-        /* Today's mapping need not fit older records. */
+        /* Records from before the last change of the mapping are not suspect: the current mapping need not fit them. */
         const bool is_suspect = item->outcome == AUDIT_UNCLASSIFIED && !item->is_exempt &&
                                 !wall_before(item->place.record_time, w->audit->mapped_since);
         const JsonValue *root;

@@ -1,6 +1,7 @@
-/* opinion.c - the second opinion: does a response that reached nobody look dissatisfied, whatever the rules say? It does if
- * its score is in the lower part of the scale, or if it threatens to leave. Where the mapping finds no score or perhaps the
- * wrong one, the detection of `init` looks for it. That is slow, so it only sees samples, and its paths serve the rest. */
+/* opinion.c - gives a second opinion, independent of the rules, on whether an unflagged response looks dissatisfied.
+ * It does if its score is in the lower part of the scale, or if the customer threatens to leave. Where the mapping
+ * finds no score, or perhaps the wrong one, the score detection of `init` searches the record. Detection is slow, so
+ * it runs on samples, and the paths that it finds (guesses) are applied to the other records. */
 #include <errno.h>
 
 #include "checks.h"
@@ -14,10 +15,11 @@ enum {
         GUESSES_MAX = 16,
         SAMPLE_UNSCORED = 32,
         SAMPLE_SCORED = 8,
-        SAMPLED_AT_FIRST = 256, /* responses of each kind; later one in SAMPLED_EVERY */
+        /* Detection samples this many scored and this many unscored responses, and then one in SAMPLED_EVERY. */
+        SAMPLED_AT_FIRST = 256,
         SAMPLED_EVERY = 100,
         SEARCHED_AT_FIRST = 1000,
-        TEXTS_MAX = 8, /* that are searched for a threat if the comment is not where it should be */
+        TEXTS_MAX = 8, /* the most texts of a record that are searched for a threat if the comment is not found */
         TEXT_BYTES_MIN = 12,
         PATH_SHOWN_BYTES = 80,
 };
@@ -31,8 +33,9 @@ typedef enum Mood {
 
 typedef struct KnownGuess {
         ScoreGuess guess;
-        bool is_for_scored; /* it contradicts a mapped score */
-        bool is_ordinary;   /* responses with a mapped score have it too, so it does not stand in for one */
+        bool is_for_scored; /* the guess applies to responses that have a mapped score, which it may contradict */
+        /* responses with a mapped score have this path too, so it is no substitute for that score */
+        bool is_ordinary;
         int64_t values, above_10;
         double first;
         bool varies;
@@ -41,22 +44,22 @@ typedef struct KnownGuess {
 struct AuditOpinion {
         Arena *arena;
         const ThreatFinder *threats; /* NULL until it is needed */
-        uint64_t harmless[256];      /* hashes of texts */
+        uint64_t harmless[256];      /* a cache of the hashes of texts that contain no threat */
         KnownGuess guesses[GUESSES_MAX];
         size_t guess_count;
         int64_t seen, sampled[2], searched;
 };
 
-/* One response of the batch. */
+/* The parsed JSON of one response, and the mood that its mapped scores show. */
 typedef struct Look {
-        const JsonValue *root; /* NULL: it needs or allows no opinion */
+        const JsonValue *root; /* NULL if the response needs no second opinion, or is not a JSON object */
         Mood mapped;
         bool is_off_scale;
 } Look;
 
 /* ---- scores ----------------------------------------------------------------------------------------------------- */
 
-/* As score_threshold(): up to 6 of 10, or 2 of 5. */
+/* Rates a score on its scale. As in score_threshold(), it is low up to 6 of 10, or 2 of 5. */
 static Mood mood_of(double score, double min, double max)
 {
         const double position = (score - min) / (max - min);
@@ -83,7 +86,8 @@ static uint64_t fields_of_shadows(const RouteTable *table)
         return fields;
 }
 
-/* On some scales 1 is the best: the rules then flag the other end. */
+/* Returns whether the scale seems reversed, with 1 as the best score: the rules flag its maximum, but not the given
+ * score. */
 static bool is_inverted(const Audit *a, Response *r, const FieldPlace *place)
 {
         Verdict as_given, at_max;
@@ -97,7 +101,8 @@ static bool is_inverted(const Audit *a, Response *r, const FieldPlace *place)
         return at_max.kind == VERDICT_CALL && as_given.kind != VERDICT_CALL;
 }
 
-/* The scores that call rules read, and the NPS; failing those, the CSAT. */
+/* Sets the mood to the worst that the mapped scores in the bit mask `fields` show. If none has a value, it tries the
+ * CSAT. */
 static void mapped_look(const Audit *a, Response *r, uint64_t fields, Look *look)
 {
         for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++) {
@@ -139,7 +144,8 @@ static KnownGuess *guess_find(AuditOpinion *o, const Look *look, double *ret_sco
         return NULL;
 }
 
-/* A sample may not have shown the whole scale. */
+/* Updates the guess's statistics with a score, and widens its scale to 0..10 if the sample did not show the whole
+ * scale. */
 static void guess_learn(KnownGuess *k, double score)
 {
         k->first = k->values++ == 0 ? score : k->first;
@@ -149,7 +155,8 @@ static void guess_learn(KnownGuess *k, double score)
                 k->guess = (ScoreGuess){ k->guess.path, .max = 10 };
 }
 
-/* A single value beyond the mapped scale is a code for "no answer". */
+/* Rates a score on the guessed scale. A value beyond the mapped scale that never varies is taken as a code for "no
+ * answer". */
 static Mood guess_mood(const KnownGuess *k, const Look *look, double score)
 {
         if (look->is_off_scale && !k->varies)
@@ -170,6 +177,7 @@ static bool is_mapped_score(const Source *source, const Path *path, const JsonVa
         return false;
 }
 
+/* Sets is_ordinary on the guesses whose path also occurs, beside the mapped score, in this response. */
 static void guesses_compare(const Audit *a, const Look *look)
 {
         AuditOpinion *o = a->opinion;
@@ -191,7 +199,8 @@ static void guess_keep(const Audit *a, const ScoreGuess *guess, bool is_for_scor
                 o->guesses[o->guess_count++] = known;
 }
 
-/* A mapped score is only doubted if it is not among the likeliest, and another is named as an NPS or CSAT. */
+/* Runs score detection on a sample of the batch's scored or unscored responses, and keeps the guesses. A mapped
+ * score is doubted only if detection does not find it, and finds another field that is named like an NPS or CSAT. */
 static void sample_detect(const Audit *a, const AuditBatch *batch, const Look *looks, bool is_scored, Arena *arena)
 {
         AuditOpinion *o = a->opinion;
@@ -220,7 +229,8 @@ static void sample_detect(const Audit *a, const AuditBatch *batch, const Look *l
 
 /* ---- threats ---------------------------------------------------------------------------------------------------- */
 
-/* Records often repeat their questions, so the result for a text is remembered. */
+/* Returns whether the text threatens to leave. Harmless texts are cached, because records often repeat the survey's
+ * questions. */
 static bool is_threat(AuditOpinion *o, Text text, Arena *scratch)
 {
         const uint64_t hash = text_hash(text);
@@ -244,7 +254,8 @@ static bool has_threat_in(AuditOpinion *o, const JsonValue *value, int *left, Ar
         return false;
 }
 
-/* A search costs as much as fifty responses, so a long audit searches only some, and prefers those without a score. */
+/* Returns whether the response threatens to leave. A search costs as much as processing fifty responses, so a long
+ * audit searches only some responses, and prefers those without a score. */
 static bool has_threat(const Audit *a, Response *r, Mood mood)
 {
         const AuditOpinion *o = a->opinion;
@@ -266,7 +277,7 @@ static Text unknown_text(Response *r, FieldId field)
                           response_explain_unknown(r, field, r->arena));
 }
 
-/* The first field that the rules lack: a score if none was read. */
+/* Describes the first field that the call rules need and the response lacks. Scores come first if none was read. */
 static Text lack_text(const Audit *a, Response *r, const Look *look)
 {
         const uint64_t needed = fields_of_calls(&a->config->rules);
@@ -286,7 +297,8 @@ static Text guess_text(const KnownGuess *k, Text cause, Arena *arena)
                            k->above_10 * 4 > k->values ? " from 0 to 100" : "");
 }
 
-/* Under another mapping or other rules, or in a later version, it was flagged; or somebody has decided to leave it. */
+/* Returns 1 if the response is stored after all, or its dead letter was dismissed; otherwise 0 or an error. It may
+ * have been flagged under another mapping, under other rules, or in a later version. */
 static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, const Response *r)
 {
         ResponseRow row;
@@ -301,7 +313,8 @@ static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, cons
         return error < 0 ? error : trace.dismissed_letters > 0;
 }
 
-/* By the values of the decisive fields; without any, by which fields it has. */
+/* Returns AuditItem.kind: a hash of the values of the fields in the bit mask `decisive`, or of which fields are
+ * present if the mask is 0. The comment is left out. */
 static uint16_t kind_of(Response *r, uint64_t decisive)
 {
         uint64_t hash = 0;
@@ -362,7 +375,8 @@ static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look 
         return MIN_OF(is_known, 0);
 }
 
-/* Age counts at the time of writing, so that an outage of the daemon is not blamed on the mapping. */
+/* Returns the sign that a flagged response shows, or SIGN_MAX, and may set item->cause. The response's age is
+ * measured when its record was written, so that an outage of the daemon is not blamed on the mapping. */
 static AuditSign flagged_sign(const Audit *a, AuditItem *item, Arena *arena)
 {
         Response *r = item->answer.response;

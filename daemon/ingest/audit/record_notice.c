@@ -7,10 +7,11 @@
 #include "outbox/outbox.h"
 #include "store/dead_letters.h"
 
-/* Less than a day, so that the same scheduled audit of the next day qualifies. */
+/* The least time between two notices. It is less than a day, so that the next day's scheduled audit can send one. */
 #define NOTICE_EVERY span_times(SPAN_HOUR, 23)
 
-/* Also marks them as reported. The first notice after an upgrade leaves out the dead letters of earlier audits. */
+/* Loads the open dead letters that were not yet reported, and marks them as reported. The first notice after an
+ * upgrade leaves out the dead letters of earlier audits. */
 static int letters_take(const Audit *a, Txn *tx, OpenDeadLetters *ret)
 {
         const char *key = topic_key(a, "reported dead letters", tx->arena);

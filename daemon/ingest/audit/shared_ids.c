@@ -6,12 +6,13 @@
 #include "values/placeholder.h"
 
 enum {
-        PEOPLE_MIN = 6, /* a real account has a few contacts */
+        PEOPLE_MIN = 6, /* fewer people are plausible as the contacts of one real account */
         CASES_MAX = 32,
-        RESPONSES_MAX = 64 /* the newest of a case */
+        RESPONSES_MAX = 64 /* only this many of a case's newest responses are examined */
 };
 
-/* The name comes first, because the address may be the shared ID, and one person may have several. */
+/* Returns a key that identifies the respondent: the name, email or phone number, or TEXT_NONE. The name is
+ * preferred, because the address may be the shared ID, and one person may have several addresses. */
 static Text person_key(const ResponseRow *row, Arena *arena)
 {
         static const char *const names[] = { "name", "email", "phone" };

@@ -1,16 +1,19 @@
-/* shares.c - notices when too many records end in a way that reaches nobody, whatever the cause.
+/* shares.c - detects when too large a share of the records has an outcome that reaches nobody (an AuditSign),
+ * whatever the cause.
  *
- * Each partition's records are counted in SLOTS equal parts, in offset order, so that a fault which began late or did not
- * last is not diluted by the rest of the period. Every run of slots is compared with the source's past: the stored counts
- * of earlier audits, and the slots before the run. Fixed thresholds apply to the whole period.
+ * Each partition's records are counted in SLOTS equal parts, in offset order, so that a fault which began late or
+ * did not last is not diluted by the rest of the period. Every run of consecutive slots is compared with the
+ * source's baseline (its "past"): the stored counts of earlier audits, and the slots before the run. Fixed
+ * thresholds apply to the whole period.
  *
- * What stands out is a warning, and so a problem, if dissatisfied customers are behind it in a way that is new to the source.
- * Otherwise it is a hint. */
+ * An unusual share becomes a warning, and so a problem, if it involves dissatisfied customers in a way that is new
+ * to the source. Otherwise it becomes a hint. */
 #include "checks.h"
 #include "math/estimate.h"
 
 #define LEARN_EVERY span_times(SPAN_HOUR, 20)
-#define ACCEPTED_FOR span_times(SPAN_DAY, 8) /* after it was last seen: a weekly wave stays dismissed */
+/* A dismissal lasts this long after the dismissed share was last seen, so that a weekly wave stays dismissed. */
+#define ACCEPTED_FOR span_times(SPAN_DAY, 8)
 
 enum {
         SLOTS = 64,
@@ -18,16 +21,19 @@ enum {
         CAUSES_SHOWN = 2,
         EXAMPLES = 3,
         KINDS = 64,
-        PAST_MIN = 100,    /* fewer are no past */
-        PAST_ENOUGH = 500, /* from here on, older days fade */
-        CONCLUSIVE = 50,   /* dissatisfied customers */
+        PAST_MIN = 100,    /* the fewest records that make a usable baseline */
+        PAST_ENOUGH = 500, /* in a baseline with more records than this, older days lose weight */
+        CONCLUSIVE = 50,   /* the fewest dissatisfied responses that make an audit with suspect records conclusive */
         OFTEN = 10,
-        NOBODY_DAYS = 3, /* longer than a weekend */
+        NOBODY_DAYS = 3, /* days in which no dissatisfied customer reaches anybody; longer than a weekend */
         PER_MILLE = 1000,
 };
-static const double RISE = 0.07;   /* so that a tenth is still found in a noisy sample */
-static const double SURPRISE = 12; /* chance does this about once in a million comparisons */
-static const double SUSPICION = 3; /* too little to report, too much to become the source's past */
+/* The least rise of a share that is reported. It is below 0.1, so that a rise of a tenth is found in a noisy sample. */
+static const double RISE = 0.07;
+/* The estimate_surprise() that proves a rise. Chance exceeds it about once in a million comparisons. */
+static const double SURPRISE = 12;
+/* A surprise above this is too small to report, but keeps the period out of the baseline. */
+static const double SUSPICION = 3;
 
 typedef enum ShareBase {
         OF_RECORDS,
@@ -37,15 +43,15 @@ typedef enum ShareBase {
 } ShareBase;
 
 typedef struct Threshold {
-        int64_t count; /* 0: none */
+        int64_t count; /* the least count; 0 disables the threshold */
         double share;
 } Threshold;
 
 static const struct {
         const char *finding, *advice;
-        int64_t rise_count; /* the fewest that can be a rise above the past; 0: it is not compared */
-        Threshold warn;     /* without a past */
-        Threshold hint;     /* likewise, where it may be intended */
+        int64_t rise_count; /* the least count that can be a rise above the baseline; 0 disables the comparison */
+        Threshold warn;     /* the fixed threshold for a warning, which needs no baseline */
+        Threshold hint;     /* the fixed threshold for a hint, for signs that may be intended */
         ShareBase base;
 } SIGNS[SIGN_MAX] = {
         /* clang-format off */
@@ -63,7 +69,7 @@ static const struct {
                         "correct the source's fields or the producer, reload, then run closedloopctl audit --repair",
                         5, { 5, 0.08 }, .base = OF_DISSATISFIED },
         [SIGN_RULE_CHANGED] = { "dissatisfied customers were not flagged by the rules that applied then",
-                                NULL, /* replay_advice() */
+                                NULL, /* replay_advice() supplies the advice */
                                 0, { 5, 0.08 }, .base = OF_DISSATISFIED },
         [SIGN_UNCLASSIFIED] = { "records could not be classified", "check the source's fields",
                                 10, { 10, 0.09 }, .base = OF_RECORDS },
@@ -106,9 +112,9 @@ typedef struct Evidence {
         Place examples[EXAMPLES];
         int64_t count, kinds[KINDS];
         WallTime oldest, newest;
-        int64_t remaining; /* of the records that raised its warning */
+        int64_t remaining; /* how many records in the period of the existing warning still show the sign */
         ShareRow row;
-        Ratio found; /* what is reported */
+        Ratio found; /* the reported share: that of the rise, or else of the whole period */
         double usual;
         bool is_rise;
         bool may_rise; /* the latest records suggest a rise, but do not prove it yet */
@@ -117,9 +123,11 @@ typedef struct Evidence {
 struct AuditShares {
         int64_t bases[BASE_MAX][SLOTS];
         Evidence of[SIGN_MAX];
-        WallTime oldest, newest_reached;          /* of all records; of the dissatisfied without a sign */
-        uint8_t live_kinds[(UINT16_MAX + 1) / 8]; /* a bit for each kind of those */
-        int64_t formerly_live;                    /* shadow cases of such kinds */
+        /* The time of the oldest record, and that of the newest dissatisfied response without a sign. */
+        WallTime oldest, newest_reached;
+        /* A bit for each AuditItem.kind that was seen among the dissatisfied responses without a sign. */
+        uint8_t live_kinds[(UINT16_MAX + 1) / 8];
+        int64_t formerly_live; /* the number of shadow responses whose kind was in live_kinds */
 };
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -160,7 +168,7 @@ static void item_count(Audit *a, const AuditItem *item, size_t slot)
                 evidence_add(a, item->sign, item, slot);
         }
         if (wall_before(item->place.record_time, a->mapped_since))
-                return; /* today's mapping need not fit it */
+                return; /* the current mapping need not fit an older record */
         s->bases[OF_RECORDS][slot]++;
         if (!is_flagged && item->unchecked != AUDIT_SATISFIED) {
                 evidence_add(a,
@@ -203,7 +211,7 @@ void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset)
                         (size_t)MIN_OF((item->place.offset - first_offset) * SLOTS / length, (int64_t)SLOTS - 1);
                 if (!item->is_exempt)
                         item_count(a, item, slot);
-                else if (item->is_resent) /* copies of satisfied responses are not recognised, and count too */
+                else if (item->is_resent) /* count it, because copies of satisfied responses also count, unrecognised */
                         a->shares->bases[OF_CLASSIFIED][slot] +=
                                 !wall_before(item->place.record_time, a->configured_since);
         }
@@ -229,7 +237,8 @@ static Ratio slots_ratio(const AuditShares *s, AuditSign sign, size_t from, size
         return sum;
 }
 
-/* A few records that show no score may be many of the dissatisfied. */
+/* Returns by how much the share must exceed `usual` to count as a rise. Shares of all records need less, because a
+ * few records without a score may be a large part of the dissatisfied responses. */
 static double rise_needed(AuditSign sign, double usual)
 {
         if (sign == SIGN_FEW_FLAGGED)
@@ -241,14 +250,16 @@ static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio r
 {
         const ShareRow *row = &s->of[sign].row;
         Ratio past = { row->count, row->base };
-        if (sign == SIGN_LOST) /* never normal, so it is also found if it has ended */
+        /* A loss is never normal. Comparing with all other slots also finds a loss that has ended. */
+        if (sign == SIGN_LOST)
                 past = ratio_join(past, (Ratio){ whole.count - run.count, whole.base - run.base });
         else
                 past = ratio_join(past, before);
         return row->accepted > fraction(past) * PER_MILLE ? (Ratio){ row->accepted, PER_MILLE } : past;
 }
 
-/* 0: it is no rise. */
+/* Returns how surprising the run's share is, given the baseline, or 0 if the run is too small or too low to be a
+ * rise. */
 static double rise_surprise(AuditSign sign, Ratio past, Ratio run)
 {
         if (SIGNS[sign].rise_count == 0 || run.count < SIGNS[sign].rise_count ||
@@ -263,7 +274,8 @@ static double surprise_needed(Ratio past, Ratio run)
         return past.count == 0 && run.count >= OFTEN ? SURPRISE / 2 : SURPRISE;
 }
 
-/* Finds the most surprising run of slots, and renews a dismissal that still applies. A few in a row are not a run. */
+/* Finds the most surprising run of slots, and renews a dismissal that still applies. Runs of only a few records are
+ * skipped. */
 static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
 {
         Evidence *e = &s->of[sign];
@@ -276,7 +288,9 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
                 for (size_t to = from; to < SLOTS; to++) {
                         run = ratio_join(run, slots_ratio(s, sign, to, to + 1));
                         const bool is_part =
-                                run.base < whole.base && SIGNS[sign].base == OF_CLASSIFIED; /* as of a sorted batch */
+                                /* Shares of the classified responses are compared only as a whole, because part of a
+                                 * sorted batch would stand out. */
+                                run.base < whole.base && SIGNS[sign].base == OF_CLASSIFIED;
                         if (run.count == 0 || is_part || (run.base < base_min && run.count * 2 < base_min))
                                 continue;
                         if (fraction(run) * PER_MILLE * 2 >= e->row.accepted)
@@ -294,7 +308,8 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
         }
 }
 
-/* A small sample must exceed the threshold by more, and so must a sign that is common in this source. */
+/* Returns whether the whole period's share exceeds threshold t, unless the sign was dismissed. A small sample must
+ * exceed it by more, and so must a sign that is common in this source. */
 static bool is_beyond(const Evidence *e, AuditSign sign, Ratio whole, Threshold t)
 {
         const bool has_past = e->row.base >= PAST_MIN && SIGNS[sign].rise_count > 0;
@@ -347,7 +362,8 @@ static int64_t kinds_seen(const Evidence *e)
         return (int64_t)kinds;
 }
 
-/* Another survey, a campaign or a weekend changes the mix of records that the source has always had. */
+/* Returns whether the records with the sign are mostly of kinds that are usual or were dismissed. Another survey, a
+ * campaign or a weekend merely changes the mix of such records. */
 static bool is_familiar(const Evidence *e)
 {
         const bool is_usual = e->usual >= RISE / 2;
@@ -358,7 +374,9 @@ static bool is_familiar(const Evidence *e)
         return (is_usual && e->row.base < PAST_MIN) || (unfamiliar < OFTEN && (is_usual || unfamiliar * 2 < e->count));
 }
 
-/* For days no dissatisfied customer has reached anybody, and there are more such records than when the main survey rests. */
+/* Returns whether the records with the sign have replaced the normal ones: no dissatisfied customer has reached
+ * anybody for days, and these records arrive at 1.5 times their usual rate or more, which a pause of the main survey
+ * would not cause. */
 static bool has_displaced_all(const Audit *a, const Evidence *e)
 {
         const WallTime since = wall_later(a->shares->newest_reached, a->shares->oldest);
@@ -368,7 +386,8 @@ static bool has_displaced_all(const Audit *a, const Evidence *e)
                e->count * e->row.hours * 2 >= e->row.count * period_hours(a) * 3;
 }
 
-/* They come as fast as all dissatisfied responses usually do, and the others have kept coming: a campaign. */
+/* Returns whether the records with the sign look like an extra campaign: they alone arrive as fast as all
+ * dissatisfied responses usually do, while the other responses have kept at least half of that rate. */
 static bool is_additional(const Audit *a, const Evidence *e, Ratio whole)
 {
         const int64_t hours = MAX_OF(wall_since(e->newest, e->oldest).us / SPAN_HOUR.us, INT64_C(24));
@@ -376,27 +395,32 @@ static bool is_additional(const Audit *a, const Evidence *e, Ratio whole)
                (whole.base - whole.count) * e->row.hours * 2 >= e->row.base * period_hours(a);
 }
 
+/* Returns whether an unusual share means that dissatisfied customers are being missed, and so deserves a warning. */
 static bool loses_customers(const Audit *a, AuditSign sign, Ratio whole)
 {
         const AuditShares *s = a->shares;
         const Evidence *e = &s->of[sign];
-        if (sign == SIGN_SHADOW) /* within a territory: a campaign in one that is in shadow mode does not count */
+        /* Only kinds that were also live count, so a campaign in a shadow territory raises no warning. */
+        if (sign == SIGN_SHADOW)
                 return s->formerly_live >= SIGNS[sign].rise_count || has_displaced_all(a, e);
-        if (sign == SIGN_UNCLASSIFIED && source_grows_for(a->source).us > 0) /* later parts need no score */
+        /* later parts of a partial response need no score */
+        if (sign == SIGN_UNCLASSIFIED && source_grows_for(a->source).us > 0)
                 return s->of[SIGN_LOST].count > 0 || fraction(whole) >= 0.9;
-        if (sign == SIGN_UNCLASSIFIED) /* some look dissatisfied, or they are more than customers would skip */
+        /* Warn if some look dissatisfied, or if more lack a score than skipped questions explain. */
+        if (sign == SIGN_UNCLASSIFIED)
                 return s->of[SIGN_LOST].count > 0 || fraction(whole) >= MAX_OF(e->usual * 3, 1.0 / 3) ||
                        has_displaced_all(a, e);
         if (sign == SIGN_IGNORED && is_additional(a, e, whole))
                 return has_displaced_all(a, e);
-        if (sign == SIGN_TOO_OLD) /* the catch-all gets a list of an import */
+        if (sign == SIGN_TOO_OLD) /* an import of old responses is already listed for the catch-all owner */
                 return (fraction(whole) >= 0.9 && !is_familiar(e)) || has_displaced_all(a, e);
         if (sign == SIGN_ANONYMOUS || sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED)
                 return !is_familiar(e) || has_displaced_all(a, e);
         return SIGNS[sign].base == OF_DISSATISFIED || sign == SIGN_UNREADABLE;
 }
 
-/* A warning ends when its records are read again and fewer have the sign, not when they expire or are outnumbered. */
+/* Returns whether an earlier warning still holds. A warning ends only when its records are read again and fewer show
+ * the sign, not when they expire or newer records outnumber them. */
 static bool is_unrepaired(const AuditShares *s, const Evidence *e)
 {
         return e->row.raised_count > 0 &&
@@ -414,8 +438,9 @@ static void warning_raise(Audit *a, AuditSign sign, Ratio whole, SharesVerdict *
                                                 : 0);
         row->raised_until = e->newest;
         row->raised_kinds =
-                sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED ? kinds_seen(e) : 0; /* these name a survey or a rule */
-        /* Dismissing a loss covers its records, not the next ones. */
+                /* for these signs, a kind identifies a survey or a rule */
+                sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED ? kinds_seen(e) : 0;
+        /* Dismissing a loss accepts only its own records, so no share is stored for a dismissal to accept. */
         if (sign == SIGN_LOST || sign == SIGN_RULE_CHANGED ||
             (SIGNS[sign].base == OF_RECORDS && a->shares->of[SIGN_LOST].count > 0))
                 row->found = 0;
@@ -432,7 +457,8 @@ static void warning_keep(const ShareRow *row, SharesVerdict *v)
                     wall_format(row->raised_until, until).data, (long long)row->raised_count, SIGNS[row->sign].finding);
 }
 
-/* The topic has always had other records; or old responses ended an hour before the last normal one, and were an import. */
+/* Returns whether the sign has a harmless explanation. Too old responses were an import if they ended at least an
+ * hour before the last normal response. Ignored records are harmless if the topic has always had them. */
 static bool is_explained(const AuditShares *s, AuditSign sign)
 {
         if (sign == SIGN_TOO_OLD)
@@ -440,7 +466,8 @@ static bool is_explained(const AuditShares *s, AuditSign sign)
         return sign == SIGN_NO_RESPONSE && s->of[sign].usual >= RISE / 2;
 }
 
-/* Its level is a number of records, because a share also grows when another survey rests. */
+/* Returns the sign's hint, without its detail. The hint's level is in records per week, because a share also grows
+ * when another survey pauses. */
 static ProblemRow hint_make(const Audit *a, AuditSign sign)
 {
         const ShareBase base = SIGNS[sign].base;
@@ -477,7 +504,8 @@ static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
         } else {
                 Buffer b = buffer_in(a->arena);
                 e->row.raised_count = 0;
-                if (is_hint && (base == OF_DISSATISFIED || v->warnings == 0)) /* else a warning says it better */
+                /* A warning about another sign makes a hint about all records redundant. */
+                if (is_hint && (base == OF_DISSATISFIED || v->warnings == 0))
                         evidence_put(&b, a, sign, whole);
                 v->hints[sign].detail = b.len > 0 ? buffer_text(&b) : TEXT_NONE;
                 e->row.found = b.len > 0 ? e->row.found : 0;
@@ -492,12 +520,12 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
         *ret = (SharesVerdict){ .warning = buffer_in(a->arena) };
         for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
                 ShareRow *row = &s->of[sign].row;
-                if (state->dismissed & 1 << sign) { /* by release 0.3.0 */
+                if (state->dismissed & 1 << sign) { /* convert a dismissal that release 0.3.0 stored */
                         row->accepted = PER_MILLE;
                         row->accepted_at = a->began_at;
                         state->dismissed &= ~(1 << sign);
                 }
-                if (row->raised_count > 0 && !(state->warnings & 1 << sign)) { /* it was dismissed */
+                if (row->raised_count > 0 && !(state->warnings & 1 << sign)) { /* the warning was dismissed */
                         row->accepted_kinds |= row->raised_kinds;
                         row->raised_count = 0;
                 }
@@ -510,7 +538,8 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
         return r;
 }
 
-/* Twice the usual share is flagged. As part of the past, it would make the return to normal stand out. */
+/* Returns whether at least twice the usual share of responses was flagged. Such a day is kept out of the baseline,
+ * where it would make the return to normal look unusual. */
 static bool is_bad_day(AuditSign sign, const ShareRow *row, Ratio whole)
 {
         return sign == SIGN_FEW_FLAGGED && row->base >= PAST_MIN &&
@@ -529,7 +558,8 @@ int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal)
                 row->kinds |= is_normal ? kinds_seen(&a->shares->of[sign]) : 0;
                 if (learns && !is_bad_day(sign, row, whole)) {
                         const int64_t tenths = row->base > PAST_ENOUGH && whole.base > 0 ? 9 : 10;
-                        if (row->hours == 0 && whole.base > 0) /* an earlier release has not counted them */
+                        /* estimate the hours, which earlier releases did not store */
+                        if (row->hours == 0 && whole.base > 0)
                                 row->hours = period_hours(a) * row->base / whole.base;
                         row->hours = row->hours * tenths / 10 + period_hours(a);
                         row->count = row->count * tenths / 10 + whole.count;

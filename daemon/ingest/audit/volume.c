@@ -1,5 +1,6 @@
-/* volume.c - reports a source that has stopped, or has lost half of its volume. Silence is the test of the signals job, on the
- * same daily counts. It may mean that every customer is lost, so its notification does not wait for the summary of hints. */
+/* volume.c - reports a source that has stopped, or has lost half of its volume. Silence is detected with the same
+ * test and daily counts as in the signals job. It may mean that every customer is missed, so its notification does
+ * not wait for the weekly summary of hints. */
 #include "checks.h"
 #include "math/rhythm.h"
 #include "outbox/outbox.h"
@@ -8,13 +9,14 @@
 enum {
         REPEAT_DAYS = 7,
         DISMISSED_REPEAT_DAYS = 30,
-        WEEKS_MIN = 4, /* that the last ones are compared with */
+        WEEKS_MIN = 4, /* the fewest earlier weeks that the recent weeks are compared with */
         WEEKS_MAX = 26,
-        WEEK_RECORDS = 40, /* in each of them, at least */
+        WEEK_RECORDS = 40, /* the fewest records that each earlier week must have */
 };
 
-/* The last weeks are each below half of every earlier one, so the end of a campaign is no decline. Today counts towards
- * the last week, so that a late batch ends it. Weeks with days off, and earlier ones without records, are left out. */
+/* Describes a decline in volume, or returns TEXT_NONE. Each recent week must be below half of every earlier week, so
+ * the end of a campaign is no decline. Today counts towards the last week, so that a late batch ends the decline.
+ * Weeks with days off, and earlier weeks without records, are left out. */
 static Text decline_text(const Config *config, TallyList days, int64_t today, Arena *arena)
 {
         int64_t weeks[WEEKS_MAX] = { 0 }, usual[WEEKS_MAX], count = 0, most = 0;
@@ -38,8 +40,8 @@ static Text decline_text(const Config *config, TallyList days, int64_t today, Ar
         return TEXT_NONE;
 }
 
-/* The days with responses. For the time before they were counted, arrivals stand in, or else the day since which the source
- * is watched. */
+/* Loads the daily response counts, newest first. The arrival counts fill in the time before responses were counted.
+ * If both are empty, the list holds only the day on which monitoring of the source began. */
 static int history_load(const Audit *a, Store *store, TallyList arrivals, TallyList *ret)
 {
         /* Offsets taken from stored responses have no time, and are all that there is just after an upgrade. */
@@ -62,7 +64,8 @@ static int history_load(const Audit *a, Store *store, TallyList arrivals, TallyL
         return 0;
 }
 
-/* The counts miss a backlog, and date a weekly export by its records' timestamps. Neither is silence. */
+/* Returns whether the source has stopped. The daily counts omit an unread backlog, and date a weekly export by its
+ * records' timestamps, so the audit's newest response and the arrivals must confirm the silence. */
 static bool is_silent(const Audit *a, const Rhythm *rhythm, TallyList arrivals, int64_t today)
 {
         const bool has_backlog =
@@ -104,7 +107,7 @@ int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, Proble
         const int64_t today = zone_day(a->config->zone, a->began_at);
         Tally *rows = NULL;
         TallyList history;
-        /* Cancellations and confirmations have no rhythm of their own, and open no cases. */
+        /* Cancellations and confirmations have no regular volume, and open no cases. */
         if (!audit_expects_scores(a))
                 return 0;
         int r = store_source_days(tx->store, a->source->name, a->arena, &rows);

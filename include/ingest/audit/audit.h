@@ -13,31 +13,31 @@
 #include "classify/classifier.h"
 #include "store/audit.h"
 
-/* In the order of the report. */
+/* What can become of an audited response, in the order in which the report lists the outcomes. */
 #define AUDIT_OUTCOMES(X) \
         X(SATISFIED, "satisfied") \
-        X(UNCLASSIFIED, "unclassified") /* it has no score that the rules use */ \
+        X(UNCLASSIFIED, "unclassified") /* the response has no score that the rules use */ \
         X(UNREADABLE, "unreadable") \
-        X(IGNORED, "ignored") /* tombstones, drills, and what its source leaves out */ \
+        X(IGNORED, "ignored") /* tombstones, drills, and records that the source ignores */ \
         X(BEFORE_START, "before_start") \
-        X(RULE_CHANGED, "rule_changed") /* only later rules flag it */ \
+        X(RULE_CHANGED, "rule_changed") /* only rules that were introduced later flag the response */ \
         X(ERASED, "erased") \
         X(ANONYMOUS, "anonymous") \
         X(DUPLICATE, "duplicate") \
-        X(UPDATED, "updated") /* a later record replaced or withdrew it */ \
+        X(UPDATED, "updated") /* a later record replaced or withdrew the response */ \
         X(TOO_OLD, "too_old") \
         X(SHADOW, "shadow") \
         X(CONTROL, "control") \
         X(JOINED, "joined") \
         X(HELD, "held") /* settling, queued, silenced, or waiting for working hours */ \
-        X(CLOSED, "closed") /* its case ended before anybody had to be notified */ \
+        X(CLOSED, "closed") /* the case ended before anybody had to be notified */ \
         X(NOTIFIED, "notified") \
         X(DISMISSED, "dismissed") \
         X(MISSING, "missing")
 #define AUDIT_OUTCOME_ID(id, name) AUDIT_##id,
 typedef enum AuditOutcome { AUDIT_OUTCOMES(AUDIT_OUTCOME_ID) AUDIT_OUTCOME_MAX } AuditOutcome;
 
-/* Why a response is missing. Stored. */
+/* Why a flagged response is missing. The numbers are stored in the database. */
 typedef enum AuditReason {
         MISSING_NOT_PROCESSED,
         MISSING_SKIPPED,
@@ -52,7 +52,8 @@ typedef enum AuditReason {
         MISSING_REASON_MAX,
 } AuditReason;
 
-/* Ways for a record to end that are suspect if they are frequent; see shares.c. Stored. */
+/* A sign is an outcome of a record that suggests a fault if it is frequent; see shares.c. The numbers are stored in
+ * the database. */
 typedef enum AuditSign {
         SIGN_TOO_OLD,
         SIGN_ANONYMOUS,
@@ -72,15 +73,15 @@ typedef enum AuditSign {
         SIGN_CLOSED,
         SIGN_FEW_FLAGGED,
         SIGN_MAX,
-        SIGN_VOLUME = 30, /* no share: see arrivals.c */
+        SIGN_VOLUME = 30, /* low volume; only a bit in AuditRow.dismissed, set for the check in volume.c */
 } AuditSign;
 
-/* Where a score seems to be, found without the mapping. */
+/* A JSON path that seems to hold a score, detected without the source's mapping. */
 typedef struct ScoreGuess {
         Path path;
         int64_t min, max;
-        const char *labels; /* static, as in ScoreChoice; NULL: it is a number */
-        bool is_overall;    /* it is named as an NPS or CSAT */
+        const char *labels; /* the scale's labels, a static string as in ScoreChoice; NULL for a numeric score */
+        bool is_overall;    /* the field's name suggests an NPS or CSAT score */
 } ScoreGuess;
 
 typedef struct ScoreGuesses {
@@ -88,28 +89,31 @@ typedef struct ScoreGuesses {
         size_t count;
 } ScoreGuesses;
 
-/* Supplied by the caller, because the detection belongs to a higher layer. */
+/* Detects scores in a sample of JSON responses. The caller supplies it, because detection belongs to a higher layer. */
 typedef ScoreGuesses (*ScoreDetector)(const Text *responses, size_t count, Arena *arena);
 
 typedef struct AuditItem {
         Place place;
-        KeptResponse answer; /* no memory: the outcome is known without the database */
+        KeptResponse answer; /* the classified response; answer.memory is NULL if no database lookup is needed */
+        /* `unchecked` is the outcome before the database lookup, in which every flagged response is AUDIT_MISSING. */
         AuditOutcome outcome, unchecked;
         AuditReason reason;
         int64_t case_number;
         bool is_in_large_case;
-        bool has_other_content; /* than the stored response of its id */
-        bool is_newly_flagged;  /* by rules that are newer than the last complete audit */
+        bool has_other_content; /* the content differs from the stored response with the same ID */
+        bool is_newly_flagged;  /* flagged only by rules that are newer than the last complete audit */
 
-        /* for the shares */
+        /* Input for the statistics in shares.c. */
         Text json;
-        Text fault; /* why it is unreadable */
+        Text fault; /* why the record is unreadable */
         bool is_drill;
-        bool is_exempt; /* history, a copy, a part of a response, or dismissed */
-        bool is_resent; /* exempt only as a duplicate */
+        bool is_exempt; /* left out of the statistics: historical, a copy, a partial response, or dismissed */
+        bool is_resent; /* the item is exempt only because it is a duplicate */
         bool is_dissatisfied;
-        AuditSign sign; /* of a dissatisfied one; SIGN_MAX: none */
-        uint16_t kind;  /* a hash of what gave it the sign, such as its survey; without one, of what a shadow route would read */
+        AuditSign sign; /* the sign that a dissatisfied response shows, or SIGN_MAX for none */
+        /* A hash that groups similar responses. It covers the fields that caused the sign, such as the survey's
+         * name, or without a sign the fields that shadow routes read. */
+        uint16_t kind;
         Text cause;
 
         enum { FINDING_KEEP, FINDING_ADD, FINDING_REMOVE } change;
@@ -119,18 +123,21 @@ typedef struct AuditBatch {
         Arena *arena;
         AuditItem *items;
         size_t count, capacity;
-        int64_t end_offset; /* in: behind the last record of the partition that the audit will read */
+        int64_t end_offset; /* input: the offset after the last record that the audit will read in this partition */
         int64_t read_to;   /* the sum of the topic's stored offsets: shows whether the daemon makes progress */
-        bool has_unread;   /* the daemon has not reached some of its flagged responses */
+        bool has_unread;   /* the daemon has not yet read some of the batch's flagged responses */
         bool needs_writer; /* audit_store() has something to do */
 } AuditBatch;
 
 /* Which records are audited. */
 typedef struct AuditScope {
-        /* Given: responses before the source's start count as missing. Unset: the last day, and what earlier audits left open. */
+        /* The start of the period. If it is set, responses from before the source's start count as missing. If it is
+         * unset, the period is the last day plus whatever earlier audits left open. */
         WallTime since;
-        WallTime at_least_since; /* extends that default */
-        bool is_nightly;         /* limits it to the time since the source was configured, when its rule history begins */
+        WallTime at_least_since; /* if set, the default period reaches back at least to this time */
+        /* The default period begins no earlier than when the source was configured, which is when its rule history
+         * begins. */
+        bool is_nightly;
 } AuditScope;
 
 typedef struct RulePeriod RulePeriod;
@@ -139,20 +146,21 @@ typedef struct AuditPaths AuditPaths;
 typedef struct AuditShares AuditShares;
 
 typedef struct Audit {
-        /* in */
+        /* Set by the caller. */
         Arena *arena;
         const Config *config;
         const Source *source;
         ScoreDetector detect_scores;
         AuditScope scope;
-        bool repairs; /* audit_store() queues alerts again, and records no findings */
+        bool repairs; /* repair mode: audit_store() queues alerts again, and records no findings */
 
-        /* audit_open() */
+        /* Set by audit_open(). */
         WallTime since, began_at, source_start;
         AuditRow state;
         RulePeriod *periods;
         size_t period_count;
-        WallTime configured_since, mapped_since; /* the last change within the period: of any setting, of the mapping */
+        /* The times of the last change within the period to any setting, and to the source's mapping. */
+        WallTime configured_since, mapped_since;
         int64_t expired_unread;
         OffsetMark *arrivals; /* the period includes the records from these offsets on, whatever their timestamps */
         size_t arrival_count;
@@ -161,54 +169,68 @@ typedef struct Audit {
         AuditOpinion *opinion;
         AuditPaths *paths;
 
-        /* audit_count() */
+        /* Set by audit_count(). */
         int64_t outcomes[AUDIT_OUTCOME_MAX];
         WallTime oldest_undecided, newest_response;
         AuditShares *shares;
-        AuditOffset *offsets; /* of the partitions so far */
+        AuditOffset *offsets; /* the audit's progress in each partition read so far */
         size_t offset_count, offset_capacity;
-        int64_t first_offset; /* of the last of them */
+        int64_t first_offset; /* the first audited offset of the current partition */
         struct {
-                int64_t newly; /* flagged */
+                int64_t newly; /* the number of these responses that have is_newly_flagged */
                 WallTime oldest;
         } rule_changed;
 
-        /* audit_finish() */
+        /* Set by audit_finish(). */
         Text warning;
-        Text mention, hints[NOTICE_MAX]; /* the details of all hints; those of each kind */
-        Text unnotified; /* see audit/consistency.h; from audit_open() */
-        int64_t open_findings; /* also of records that it did not see */
+        Text mention, hints[NOTICE_MAX]; /* the text of all hints joined, and the same text split by notice */
+        /* Describes the open cases with no notification in their first week (audit/consistency.h). Set by
+         * audit_open(). */
+        Text unnotified;
+        int64_t open_findings; /* the source's open findings, including those about records that this audit did not read */
         bool has_new_findings, has_new_warning;
 } Audit;
 
-/* account.c */
+/* account.c
+ * Determines the audited period and loads the source's audit state. */
 int audit_open(Audit *a, Session *session, WallTime now) MUST_CHECK;
-/* Call it after replacing config and source, which must keep its topic, between two batches. */
+/* Reloads the rule history. Call it between two batches, after replacing a->config and a->source. The source must
+ * keep its topic. */
 int audit_reconfigure(Audit *a, Session *session) MUST_CHECK;
-/* Classifies one response. Of a drill or an undecodable record, only the place and the outcome are given. */
+/* Classifies one response and adds it to the batch. */
 void audit_add(const Audit *a, AuditBatch *batch, Classifier *classifier, const Place *place, Text json, WallTime now);
+/* Adds an item whose outcome is known without classifying it, such as a drill or an undecodable record. */
 AuditItem *audit_add_known(AuditBatch *batch, const Place *place, AuditOutcome outcome);
-int audit_check(const Audit *a, AuditBatch *batch, Session *session) MUST_CHECK; /* may be repeated */
+/* Looks up the batch's responses in the database and sets their outcomes. It may be called again for the same batch. */
+int audit_check(const Audit *a, AuditBatch *batch, Session *session) MUST_CHECK;
+/* Adds a checked batch to the audit's totals. */
 void audit_count(Audit *a, const AuditBatch *batch);
 void audit_batch_clear(AuditBatch *batch);
-/* Must the response go through the engine to repair it, or one that it belongs with? */
+/* Returns whether a repair must pass the response to the engine again, because it is missing or may update a missing
+ * one. */
 bool audit_needs_replay(const Audit *a, const AuditItem *item);
 
-/* findings.c */
+/* findings.c
+ * Adds and removes the batch's findings in one transaction. In repair mode, it queues the lost alerts again instead. */
 int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallTime now) MUST_CHECK;
-/* Records the result and its hints. error: why it is incomplete; absent: it is not. */
+/* Stores the audit's result, warnings and hints. `error` says why the audit is incomplete, and is absent if it is
+ * complete. */
 int audit_finish(Audit *a, Text error, Session *session, WallTime now) MUST_CHECK;
-/* Accepts the findings, problems and hints of a source as they are; without a source, also those of deliveries.
- * Returns how many there were. */
+/* Dismisses the findings, problems and hints of a source. If `source` is absent, it dismisses those of all sources
+ * and the delivery problems. Returns how many were dismissed. */
 int audit_dismiss(Session *session, Text source, WallTime now) MUST_CHECK;
-/* The channels whose HTML answers were dismissed: each name between line feeds. */
+/* The meta key that lists the channels whose warning about HTML responses was dismissed. Each name is between line
+ * feeds. */
 #define HTML_ACCEPTED_KEY "html_accepted"
 bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch);
-bool audit_source_is_removed(const AuditRow *row, const Config *config); /* nothing reads its topic any more */
-Text audit_missing_text(const OpenFindings *open, Arena *arena); /* "3 flagged responses since ..." */
+/* Returns whether the row's source was removed and no other source reads its topic, unless that was dismissed. */
+bool audit_source_is_removed(const AuditRow *row, const Config *config);
+Text audit_missing_text(const OpenFindings *open, Arena *arena); /* Returns a text such as "3 flagged responses since ...". */
 
-/* arrivals.c: the writer calls this about hourly, with the marks of a topic next to each other. */
+/* arrivals.c: stores the partitions' end offsets and the daily record counts. The writer calls this about hourly.
+ * The marks of one topic must be adjacent. */
 int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t count) MUST_CHECK;
 
-/* history.c: the writer calls this whenever a configuration takes effect. */
+/* history.c: adds the current configuration to the rule history. The writer calls this whenever a configuration
+ * takes effect. */
 int audit_record_config(Session *session, WallTime now) MUST_CHECK;
