@@ -45,7 +45,7 @@ static int source_start_find(Audit *a, Store *store)
 }
 
 /* Sets a->since for an audit without an explicit start: the last day, plus whatever earlier audits left open. */
-static int default_since_find(Audit *a, Store *store)
+static int default_period_start_find(Audit *a, Store *store)
 {
         OpenFindings open = { 0 };
         const int r = store_findings_open(store, a->source->name, a->arena, &open);
@@ -61,7 +61,7 @@ static int default_since_find(Audit *a, Store *store)
 
 /* Sets a->expired_unread to the number of offsets that Kafka deleted unread. Such a gap is reported until it is
  * dismissed, even if it is older than the audited period. */
-static int expired_count(Audit *a, Store *store)
+static int expired_unread_count(Audit *a, Store *store)
 {
         const ProblemRow key = problem_row(NOTICE_GAP, "source", a->source->name, TEXT_NONE);
         ProblemRow gap;
@@ -84,20 +84,20 @@ int audit_open(Audit *a, Session *session, WallTime now)
         if (r >= 0 || r == -ENOENT)
                 r = source_start_find(a, store);
         if (r >= 0 && !wall_is_set(a->since))
-                r = default_since_find(a, store);
+                r = default_period_start_find(a, store);
         if (r >= 0)
-                r = expired_count(a, store);
+                r = expired_unread_count(a, store);
         if (r >= 0)
-                r = arrivals_find(a, store);
+                r = arrival_offsets_load(a, store);
         if (r >= 0)
                 r = a->dismissed_count = store_audit_offsets(store, a->source->topic, a->arena, &a->dismissed);
         if (r >= 0)
                 r = unnotified_find(store, a->source->name, now, &unnotified);
         a->unnotified = unnotified_text(&unnotified, a->arena);
-        opinion_open(a);
-        new_paths_open(a);
+        second_opinion_init(a);
+        new_paths_init(a);
         if (r >= 0)
-                r = shares_open(a, store);
+                r = shares_init(a, store);
         return r < 0 ? r : rule_history_load(a, store);
 }
 
@@ -108,7 +108,7 @@ int audit_reconfigure(Audit *a, Session *session)
 
 /* ---- batches ---------------------------------------------------------------------------------------------------- */
 
-AuditItem *audit_add_known(AuditBatch *batch, const Place *place, AuditOutcome outcome)
+AuditItem *audit_add_with_outcome(AuditBatch *batch, const Place *place, AuditOutcome outcome)
 {
         batch->items = arena_grow(batch->arena, batch->items, batch->count, &batch->capacity, sizeof(AuditItem));
         batch->items[batch->count] = (AuditItem){ .place = *place, .unchecked = outcome };
@@ -131,7 +131,7 @@ void audit_add(const Audit *a, AuditBatch *batch, Classifier *classifier, const 
         const char *reason;
         const SurveyRecord survey_record = { a->config, a->source, place, json, now };
         const RecordClass judged = classifier_process(classifier, &survey_record, &answer, &reason);
-        AuditItem *item = audit_add_known(batch, place, OUTCOMES[judged]);
+        AuditItem *item = audit_add_with_outcome(batch, place, OUTCOMES[judged]);
         item->fault = judged == RECORD_UNREADABLE ? text_from(reason) : TEXT_NONE;
         item->json = a->repairs ? TEXT_NONE : arena_text(batch->arena, json);
         if (answer.memory && (judged == RECORD_FLAGGED || source_has_updates(a->source)))
@@ -150,17 +150,17 @@ void audit_batch_clear(AuditBatch *batch)
 
 /* ---- whether a person was notified ------------------------------------------------------------------------------ */
 
-static bool is_person(Text recipient)
+static bool recipient_is_person(Text recipient)
 {
         return !text_starts(recipient, TEXT("channel:"));
 }
 
 /* Returns whether the case has a waiting step for a person, not counting people to whom a delivery has already
  * failed. */
-static bool has_promising_step(const Case *c, const Delivery *deliveries, int count)
+static bool has_step_for_reachable_person(const Case *c, const Delivery *deliveries, int count)
 {
         for (const Step *s = c->steps.items; s < c->steps.items + c->steps.count; s++) {
-                bool is_promising = is_person(s->recipient);
+                bool is_promising = recipient_is_person(s->recipient);
                 for (int i = 0; i < count && is_promising; i++)
                         is_promising = deliveries[i].state != DELIVERY_FAILED ||
                                        !text_equal(deliveries[i].recipient, s->recipient);
@@ -177,7 +177,7 @@ int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome
         const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         bool is_known = wall_is_set(c->told_at) || c->attempts > 0, is_queued = false, has_failed = false;
         for (const Delivery *d = rows; count > 0 && d < rows + count; d++) {
-                if (!is_person(d->recipient) || is_for_customer(d->message))
+                if (!recipient_is_person(d->recipient) || is_for_customer(d->message))
                         continue;
                 /* An alert from before the case was reopened says nothing about this response. */
                 is_known |= d->state == DELIVERY_ACCEPTED &&
@@ -185,7 +185,7 @@ int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome
                 is_queued |= d->state == DELIVERY_PENDING;
                 has_failed |= d->state == DELIVERY_FAILED;
         }
-        const bool is_coming = is_queued || has_promising_step(c, rows, count);
+        const bool is_coming = is_queued || has_step_for_reachable_person(c, rows, count);
         const bool is_lost = c->state == CASE_OPEN && !is_known && !is_coming;
         *ret_reason = has_failed ? MISSING_UNDELIVERED : MISSING_NO_PERSON;
         if (case_mode_tells_nobody(c->mode))
@@ -200,7 +200,7 @@ int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome
         return MIN_OF(count, 0);
 }
 
-static int case_check(Txn *tx, const ResponseRow *row, AuditItem *item)
+static int item_outcome_set_from_case(Txn *tx, const ResponseRow *row, AuditItem *item)
 {
         Case c;
         int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
@@ -244,7 +244,7 @@ static bool is_of_another_customer(const ResponseRow *row, Response *r, Arena *a
         return stored.data && names_one && !response_is_known_as(r, stored);
 }
 
-static bool is_same_time(const ResponseRow *row, const Response *r)
+static bool has_same_record_time(const ResponseRow *row, const Response *r)
 {
         return r->place.is_undated || row->place.record_time.us == r->place.record_time.us;
 }
@@ -252,7 +252,7 @@ static bool is_same_time(const ResponseRow *row, const Response *r)
 /* Loads the stored row of a response, or returns -ENOENT. It searches by ID, also under a former name of the source,
  * and then by offset, since the ID may have been mapped differently. If the offset holds another record, the topic
  * was recreated: r->place.log is incremented and the search is repeated. */
-static int response_find(Txn *tx, Response *r, ResponseRow *ret)
+static int stored_response_find(Txn *tx, Response *r, ResponseRow *ret)
 {
         for (int tries = 0; tries < LOGS_MAX; tries++) {
                 ResponseRow *rows = NULL;
@@ -268,7 +268,7 @@ static int response_find(Txn *tx, Response *r, ResponseRow *ret)
                 if (best || count < 0)
                         return MIN_OF(count, 0);
                 const int error = store_response_at(tx->store, &r->place, tx->arena, ret);
-                if (error < 0 || (is_same_time(ret, r) && !is_of_another_customer(ret, r, tx->arena)))
+                if (error < 0 || (has_same_record_time(ret, r) && !is_of_another_customer(ret, r, tx->arena)))
                         return error;
                 response_set_log(r, r->place.log + 1, tx->arena);
         }
@@ -298,7 +298,7 @@ static bool has_other_content(Txn *tx, const ResponseRow *row, Response *r, bool
 }
 
 /* Returns 1 if the customer's case has the same response under an ID from an earlier mapping, 0 if not, or an error. */
-static int is_stored_otherwise(const Audit *a, Txn *tx, Response *r)
+static int is_stored_under_other_id(const Audit *a, Txn *tx, Response *r)
 {
         const Text customer = response_text(r, FIELD_CUSTOMER);
         ResponseRow *rows = NULL;
@@ -316,7 +316,7 @@ static int is_stored_otherwise(const Audit *a, Txn *tx, Response *r)
 
 /* Checks a later record that repeats a stored ID with different content. If the case had been contacted or closed by
  * then, the record is a new response, and is marked as missing. */
-static int reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
+static int id_reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
 {
         Response *r = item->answer.response;
         const Place *stored = &row->place, *at = &r->place;
@@ -343,14 +343,14 @@ static int reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const 
 
 /* ---- one response ----------------------------------------------------------------------------------------------- */
 
-static bool is_passed_over(const OffsetRow *offsets, const Place *at)
+static bool offset_was_skipped(const OffsetRow *offsets, const Place *at)
 {
         return at->offset < offsets->run_from && !offset_was_counted(offsets, at->offset);
 }
 
 static bool is_before_start(const Audit *a, const OffsetRow *offsets, const Place *at)
 {
-        return (is_passed_over(offsets, at) || !offsets->topic.data) && wall_is_set(a->source_start) &&
+        return (offset_was_skipped(offsets, at) || !offsets->topic.data) && wall_is_set(a->source_start) &&
                (at->is_undated || wall_before(at->record_time, a->source_start));
 }
 
@@ -363,11 +363,11 @@ static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const
                 return MISSING_BEFORE_START;
         if (at->offset >= offsets->next_offset)
                 return MISSING_UNREAD;
-        return is_passed_over(offsets, at) ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
+        return offset_was_skipped(offsets, at) ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
 }
 
 /* Sets the outcome and the reason of a flagged response that is not in the database. */
-static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
+static int unstored_response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
 {
         Response *r = item->answer.response;
         RecordTrace trace = { 0 };
@@ -381,8 +381,8 @@ static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
                 return error;
         item->reason = unread_reason(a, offsets, &trace, &item->place);
         const bool was_read = item->reason == MISSING_NOT_PROCESSED;
-        const PastVerdict past = was_read ? rule_history_judge(a, r, tx->arena) : (PastVerdict){ 0 };
-        const int is_copy = past.was_mapped_differently ? is_stored_otherwise(a, tx, r) : 0;
+        const PastVerdict past = was_read ? rule_history_classify(a, r, tx->arena) : (PastVerdict){ 0 };
+        const int is_copy = past.was_mapped_differently ? is_stored_under_other_id(a, tx, r) : 0;
         item->is_newly_flagged = past.was_last_unflagged;
         if (is_copy > 0)
                 item->outcome = AUDIT_DUPLICATE;
@@ -407,7 +407,8 @@ static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
 /* Sets the outcome of a response that has a stored row. If the response has several records, the row holds the
  * position of the newest. A copy in another topic or log, such as a mirror, counts as the stored response, not as a
  * duplicate. */
-static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
+static int stored_response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row,
+                                 AuditItem *item)
 {
         Response *r = item->answer.response;
         const Place *stored = &row->place, *at = &r->place;
@@ -417,7 +418,8 @@ static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const
         const bool is_flagged = item->answer.rule != NULL, has_updates = source_has_updates(a->source);
         if (!is_flagged && (!is_same_place || row->is_withdrawn))
                 return 0;
-        if (is_flagged && !(is_same_place && is_same_time(row, r)) && is_of_another_customer(row, r, tx->arena)) {
+        if (is_flagged && !(is_same_place && has_same_record_time(row, r)) &&
+            is_of_another_customer(row, r, tx->arena)) {
                 item->reason = MISSING_ID_CONFLICT;
                 item->has_other_content = true;
                 return 0;
@@ -432,13 +434,13 @@ static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const
         }
         if (row->is_withdrawn || (is_same_log && !is_same_place)) {
                 item->outcome = has_updates ? AUDIT_UPDATED : AUDIT_DUPLICATE;
-                return is_same_log ? reuse_check(a, tx, offsets, row, item) : 0;
+                return is_same_log ? id_reuse_check(a, tx, offsets, row, item) : 0;
         }
         item->outcome = AUDIT_HELD;
-        return row->case_number == 0 ? 0 : case_check(tx, row, item);
+        return row->case_number == 0 ? 0 : item_outcome_set_from_case(tx, row, item);
 }
 
-static int response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
+static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
 {
         Response *r = item->answer.response;
         ResponseRow row;
@@ -448,17 +450,17 @@ static int response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
                 item->outcome = AUDIT_ERASED;
         if (error != 0)
                 return MIN_OF(error, 0);
-        error = response_find(tx, r, &row);
+        error = stored_response_find(tx, r, &row);
         if (error == -ENOENT)
-                return item->answer.rule ? unstored_check(a, tx, offsets, item) : 0;
-        return error < 0 ? error : stored_check(a, tx, offsets, &row, item);
+                return item->answer.rule ? unstored_response_check(a, tx, offsets, item) : 0;
+        return error < 0 ? error : stored_response_check(a, tx, offsets, &row, item);
 }
 
 /* ---- a batch ---------------------------------------------------------------------------------------------------- */
 
 /* Loads the stored offsets of the batch's partition into *ret, which stays unchanged if there are none. Sets
  * batch->read_to. */
-static int offsets_find(const Audit *a, Store *store, AuditBatch *batch, Arena *arena, OffsetRow *ret)
+static int partition_offsets_load(const Audit *a, Store *store, AuditBatch *batch, Arena *arena, OffsetRow *ret)
 {
         OffsetRow *rows = NULL;
         const int count = store_offsets(store, arena, &rows);
@@ -476,7 +478,7 @@ static int offsets_find(const Audit *a, Store *store, AuditBatch *batch, Arena *
 /* Sets item->change by comparing the outcome with the stored findings. A finding is removed only when its record is
  * accounted for. No finding is added for an unread record, which resolves itself and has its own alarms, or for a
  * record from before the source's start, which was skipped on purpose. */
-static void finding_compare(AuditItem *item, const FindingRow *findings, int count)
+static void finding_change_decide(AuditItem *item, const FindingRow *findings, int count)
 {
         const FindingRow *known = NULL;
         for (int i = 0; i < count && !known; i++)
@@ -496,7 +498,7 @@ static void finding_compare(AuditItem *item, const FindingRow *findings, int cou
 }
 
 /* Returns whether the item is left out of the statistics in shares.c, as dismissed, a drill or historical. */
-static bool is_exempt(const Audit *a, const OffsetRow *offsets, const AuditItem *item)
+static bool is_exempt_from_shares(const Audit *a, const OffsetRow *offsets, const AuditItem *item)
 {
         const Place *at = &item->place;
         const bool is_old = item->answer.is_too_old ||
@@ -518,7 +520,7 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
         must(batch->count > 0);
         int r = session_reload(session, STALE_FORGETTING);
         if (r >= 0)
-                r = offsets_find(a, tx.store, batch, arena, &offsets);
+                r = partition_offsets_load(a, tx.store, batch, arena, &offsets);
         if (r >= 0)
                 r = store_findings(tx.store, a->source->name, &batch->items[0].place,
                                    &batch->items[batch->count - 1].place, arena, &findings);
@@ -532,11 +534,11 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
                 item->case_number = 0;
                 item->has_other_content = false;
                 if (item->answer.memory)
-                        r = response_check(a, &tx, &offsets, item);
-                finding_compare(item, findings, finding_count);
+                        r = response_outcome_find(a, &tx, &offsets, item);
+                finding_change_decide(item, findings, finding_count);
                 const bool is_copy = (item->outcome == AUDIT_UPDATED || item->outcome == AUDIT_DUPLICATE) &&
                                      !item->has_other_content;
-                item->is_exempt = is_exempt(a, &offsets, item);
+                item->is_exempt = is_exempt_from_shares(a, &offsets, item);
                 item->is_resent = is_copy && !item->is_exempt && item->outcome == AUDIT_DUPLICATE;
                 item->is_exempt |= is_copy;
                 const bool is_missing = item->outcome == AUDIT_MISSING;
@@ -546,7 +548,7 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
         }
         if (r < 0 || a->repairs)
                 return MIN_OF(r, 0);
-        r = opinion_give(a, &tx, batch);
+        r = second_opinion_assess_batch(a, &tx, batch);
         arena_rewind(arena, start);
         new_paths_collect(a, batch, arena);
         return r;
@@ -568,9 +570,9 @@ void audit_count(Audit *a, const AuditBatch *batch)
                 if (item->unchecked != AUDIT_IGNORED && item->unchecked != AUDIT_UNREADABLE && !item->is_drill)
                         a->newest_response = wall_later(a->newest_response, item->place.record_time);
                 if (item->outcome == AUDIT_HELD || (item->outcome == AUDIT_MISSING && item->reason == MISSING_UNREAD))
-                        earliest_keep(&a->oldest_undecided, item->place.record_time);
+                        earliest_time_update(&a->oldest_undecided, item->place.record_time);
                 if (item->outcome == AUDIT_RULE_CHANGED) {
-                        earliest_keep(&a->rule_changed.oldest, item->place.record_time);
+                        earliest_time_update(&a->rule_changed.oldest, item->place.record_time);
                         a->rule_changed.newly += item->is_newly_flagged;
                 }
         }

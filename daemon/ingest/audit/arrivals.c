@@ -6,7 +6,7 @@
 
 #define MARKS_KEPT span_times(SPAN_DAY, 35)
 
-static int mark_store(Store *store, const Config *config, const OffsetMark *mark, int64_t last_offset)
+static int offset_mark_record(Store *store, const Config *config, const OffsetMark *mark, int64_t last_offset)
 {
         const Source *source = config_source_of(config, mark->topic);
         const int64_t today = zone_day(config->zone, mark->at);
@@ -31,14 +31,14 @@ int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t coun
                 for (int j = 0; j < last_count; j++)
                         last_offset = last[j].partition == marks[i].partition ? last[j].next_offset : last_offset;
                 if (r >= 0)
-                        r = mark_store(store, session_config(session), &marks[i], last_offset);
+                        r = offset_mark_record(store, session_config(session), &marks[i], last_offset);
         }
         return store_end(store, r);
 }
 
 /* If the period begins before the first marks, the lowest offsets of the responses stored during the period are
  * added, so that the audit covers at least those responses. */
-int arrivals_find(Audit *a, Store *store)
+int arrival_offsets_load(Audit *a, Store *store)
 {
         OffsetMark *stored = NULL;
         const int count = store_offset_marks(store, a->source->topic, a->since, a->arena, &a->arrivals);

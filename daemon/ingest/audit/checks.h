@@ -12,7 +12,7 @@ int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome
 #define LOOK_BACK span_times(SPAN_DAY, 14)
 
 /* Sets *earliest to `at` if *earliest is unset or later. */
-static inline void earliest_keep(WallTime *earliest, WallTime at)
+static inline void earliest_time_update(WallTime *earliest, WallTime at)
 {
         *earliest = wall_is_set(*earliest) ? wall_earlier(*earliest, at) : at;
 }
@@ -24,7 +24,7 @@ static inline bool audit_expects_scores(const Audit *a)
 }
 
 /* Returns the key "PREFIX TOPIC", under which the meta table holds a value for the audited topic. */
-static inline const char *topic_key(const Audit *a, const char *prefix, Arena *arena)
+static inline const char *topic_meta_key(const Audit *a, const char *prefix, Arena *arena)
 {
         return arena_textf(arena, "%s " TEXT_F, prefix, TEXT_ARG(a->source->topic)).data;
 }
@@ -37,7 +37,7 @@ typedef struct PastVerdict {
         bool was_unflagged, was_anonymous, was_mapped_differently;
         bool was_last_unflagged; /* like was_unflagged, but only for rules replaced after the last complete audit */
 } PastVerdict;
-PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch);
+PastVerdict rule_history_classify(const Audit *a, Response *r, Arena *scratch);
 
 
 /* findings.c
@@ -45,10 +45,10 @@ PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch);
 Text replay_advice(const Audit *a);
 
 /* opinion.c */
-void opinion_open(Audit *a);
+void second_opinion_init(Audit *a);
 /* Sets is_dissatisfied, sign, kind and cause of each item, and may update is_exempt. The outcomes must be set
  * already. */
-int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch) MUST_CHECK;
+int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch) MUST_CHECK;
 
 /* new_paths.c */
 enum {
@@ -60,7 +60,7 @@ typedef struct NewPaths {
         WallTime oldest;
         Text ids; /* the IDs of the new and the previously reported paths, in their stored form */
 } NewPaths;
-void new_paths_open(Audit *a);
+void new_paths_init(Audit *a);
 /* Collects the JSON paths of the batch's records. Call it after the second opinion; repeating it for a batch is
  * harmless. */
 void new_paths_collect(const Audit *a, const AuditBatch *batch, Arena *scratch);
@@ -70,7 +70,7 @@ int new_paths_mark_reported(const Audit *a, Txn *tx, const NewPaths *found) MUST
 
 /* record_notice.c: queues a notice to the operators about new dead letters and new paths, at most once a day. New
  * paths are included only if is_whole, which means that the audit has read its whole period. */
-int record_notice_send(Audit *a, Txn *tx, bool is_whole) MUST_CHECK;
+int suspect_records_notify(Audit *a, Txn *tx, bool is_whole) MUST_CHECK;
 
 /* shares.c */
 typedef struct SharesVerdict {
@@ -80,16 +80,16 @@ typedef struct SharesVerdict {
         bool is_conclusive; /* false if there are too few responses to assess a suspected rise or suspect records */
         bool has_unproven_rise;
 } SharesVerdict;
-int shares_open(Audit *a, Store *store) MUST_CHECK;
+int shares_init(Audit *a, Store *store) MUST_CHECK;
 /* Adds the batch to the counts of each sign. first_offset is the first audited offset of the batch's partition. */
 void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset);
 /* Compares the counts with thresholds and with the source's baseline, and returns the warnings and hints in *ret. */
-int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret) MUST_CHECK;
+int shares_evaluate(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret) MUST_CHECK;
 /* Saves the row of each sign. If is_normal, the period's counts may be added to the source's baseline. */
 int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal) MUST_CHECK;
 
 /* arrivals.c: sets a->arrivals to the offsets at which the audited period began. */
-int arrivals_find(Audit *a, Store *store) MUST_CHECK;
+int arrival_offsets_load(Audit *a, Store *store) MUST_CHECK;
 
 /* volume.c: sets hint->detail if the source has stopped or its volume has halved, unless that was dismissed. If the
  * source has stopped and is_whole, it also notifies the operators. */

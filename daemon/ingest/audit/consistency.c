@@ -10,7 +10,7 @@ enum {
         OVERDUE_MINUTES = 2 /* a step is overdue after this time, which exceeds what the largest backlog takes */
 };
 
-static int too_far_find(Session *session, WallTime now, CaseNumbers *ret)
+static int stranded_cases_find(Session *session, WallTime now, CaseNumbers *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Txn tx = txn_new(session, arena, now);
@@ -31,7 +31,7 @@ Consistency consistency_check(Session *session, WallTime now, Consistency last)
         if (mono_before(began, last.next_at) ||
             store_inconsistencies(session_store(session), overdue, routes->routes[routes->count - 1].owner,
                                   &next.found) < 0 ||
-            too_far_find(session, now, &next.found.too_far) < 0 ||
+            stranded_cases_find(session, now, &next.found.too_far) < 0 ||
             shared_ids_find(session_store(session), &next.shared_ids) < 0)
                 return last;
         next.next_at = mono_add(began, span_times(mono_since(clock_mono(), began), 100));
@@ -48,7 +48,7 @@ static void finding_put(Buffer *b, int64_t count, const char *noun, const char *
         buffer_putf(b, " %s", problem);
 }
 
-static void numbers_put(Buffer *b, const CaseNumbers *found)
+static void case_numbers_put(Buffer *b, const CaseNumbers *found)
 {
         int64_t shown = 0;
         for (; shown < CASE_NUMBERS_MAX && found->numbers[shown] > 0; shown++)
@@ -63,10 +63,10 @@ Text consistency_text(const Inconsistencies *found, Arena *arena)
         finding_put(&b, found->cases_without_step, "open case", "with no next step");
         finding_put(&b, found->steps_overdue, "case", "with an overdue step");
         if (found->cases_without_step + found->steps_overdue > 0)
-                numbers_put(&b, &found->cases);
+                case_numbers_put(&b, &found->cases);
         finding_put(&b, found->too_far.count, "case",
                     "with a next step that is missing or later than the policy allows");
-        numbers_put(&b, &found->too_far);
+        case_numbers_put(&b, &found->too_far);
         finding_put(&b, found->deliveries_without_attempt, "pending notification", "with no next attempt");
         return buffer_text(&b);
 }
@@ -95,7 +95,7 @@ Text unnotified_text(const CaseNumbers *found, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         finding_put(&b, found->count, "open case", "with no notification in the first week");
-        numbers_put(&b, found);
+        case_numbers_put(&b, found);
         return found->count > 0 ? buffer_text(&b) : TEXT_NONE;
 }
 

@@ -63,7 +63,7 @@ static int case_alert_again(Txn *tx, int64_t case_number)
         return r;
 }
 
-static int item_store(const Audit *a, Txn *tx, const AuditItem *item)
+static int item_store_or_repair(const Audit *a, Txn *tx, const AuditItem *item)
 {
         const FindingRow row = { .source = a->source->name, .place = item->place, .reason = (int32_t)item->reason };
         if (a->repairs)
@@ -83,7 +83,7 @@ int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallT
         Txn tx = txn_new(session, session_scratch(session), now);
         r = cluster_begin(&tx);
         for (size_t i = 0; i < batch->count && r >= 0; i++)
-                r = item_store(a, &tx, &batch->items[i]);
+                r = item_store_or_repair(a, &tx, &batch->items[i]);
         return cluster_end(&tx, r);
 }
 
@@ -135,7 +135,7 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
         SharesVerdict v;
         if (state->dismissed_at.us != a->state.dismissed_at.us)
                 return 0; /* this audit's counts include records that were dismissed meanwhile */
-        int r = shares_judge(a, tx->store, state, &v);
+        int r = shares_evaluate(a, tx->store, state, &v);
         /* A small source needs a longer period to prove a rise. Ending the period early would add the rise to the
          * baseline. */
         const Span period_max = v.has_unproven_rise ? WARNING_KEPT : LOOK_BACK;
@@ -184,7 +184,7 @@ static int result_store(Audit *a, Txn *tx, Text error)
         Span reach = SPAN_ZERO;
         r = error.data ? 0 : warnings_update(a, tx, &state, is_whole, &reach);
         if (r >= 0)
-                r = record_notice_send(a, tx, is_whole);
+                r = suspect_records_notify(a, tx, is_whole);
         if (r < 0)
                 return r;
         a->open_findings = open.count;
@@ -251,7 +251,7 @@ static int problems_dismiss(Txn *tx, Text source, bool *ret_has_volume)
 
 /* Dismisses everything that is open for one source, and returns how many items that was. Findings and warnings
  * become problems only seconds later, so the larger of the two counts is returned. */
-static int source_dismiss(Txn *tx, AuditRow *state)
+static int source_findings_dismiss(Txn *tx, AuditRow *state)
 {
         const bool is_removed = audit_source_is_removed(state, tx->config);
         bool has_volume = false;
@@ -279,7 +279,7 @@ bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch)
 
 /* Dismisses the warning for each channel that has received an HTML page, which is normal for some receivers. Returns
  * the number of these channels. */
-static int html_dismiss(Session *session, Arena *arena)
+static int html_warnings_dismiss(Session *session, Arena *arena)
 {
         Text accepted = TEXT_NONE;
         ChannelView view;
@@ -294,11 +294,11 @@ static int html_dismiss(Session *session, Arena *arena)
         return r < 0 ? r : count;
 }
 
-static int deliveries_dismiss(Txn *tx)
+static int delivery_problems_dismiss(Txn *tx)
 {
         const ProblemRow given_up = problem_row(NOTICE_DELIVERIES_GIVEN_UP, NULL, TEXT_NONE, TEXT_NONE);
         const int problems = problems_dismiss(tx, TEXT_NONE, &(bool){ false });
-        const int pages = problems < 0 ? problems : html_dismiss(tx->session, tx->arena);
+        const int pages = problems < 0 ? problems : html_warnings_dismiss(tx->session, tx->arena);
         int r = pages < 0 ? pages : customer_faults_dismiss(tx->store, tx->arena);
         if (r >= 0)
                 r = sync_failures_dismiss(tx);
@@ -316,9 +316,9 @@ int audit_dismiss(Session *session, Text source, WallTime now)
         const int count = r = r < 0 ? r : store_audits(tx.store, tx.arena, &rows);
         for (int i = 0; i < count && r >= 0; i++)
                 if (!source.data || text_equal(source, rows[i].source))
-                        dismissed += r = source_dismiss(&tx, &rows[i]);
+                        dismissed += r = source_findings_dismiss(&tx, &rows[i]);
         if (r >= 0 && !source.data)
-                dismissed += r = deliveries_dismiss(&tx);
+                dismissed += r = delivery_problems_dismiss(&tx);
         r = cluster_end(&tx, r);
         if (r >= 0 && !source.data) /* otherwise an address would stay disabled with no problem to show it */
                 r = outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);

@@ -38,7 +38,7 @@ static bool is_about_mapping(NoticeId id)
 
 /* Closes the problems of removed sources, and the mapping problems of changed_source, which may be absent. Problems
  * about missing responses, unnotified cases and the removal itself stay open. */
-static int source_problems_close(Txn *tx, Text changed_source)
+static int obsolete_source_problems_close(Txn *tx, Text changed_source)
 {
         ProblemRow *rows = NULL;
         int r = store_problems(tx->store, tx->arena, &rows);
@@ -58,7 +58,7 @@ static int source_problems_close(Txn *tx, Text changed_source)
 
 /* Stores the source's topic and a hash of its settings. If the settings have changed, the next audit reads back
  * further, and the shares that were dismissed under the old settings are no longer accepted. */
-static int source_record(Txn *tx, const Source *source)
+static int source_settings_record(Txn *tx, const Source *source)
 {
         const Config *config = tx->config;
         const WallTime now = tx->now;
@@ -79,7 +79,7 @@ static int source_record(Txn *tx, const Source *source)
                 row.resume_at = wall_earlier(row.resume_at, wall_later(row.configured_at, wall_sub(now, LOOK_BACK)));
                 r = store_shares_reject(store, source->name);
                 if (r >= 0)
-                        r = source_problems_close(tx, source->name);
+                        r = obsolete_source_problems_close(tx, source->name);
         }
         if (r >= 0 && row.topic.len > 0 && !text_equal(row.topic, source->topic))
                 r = outbox_notify_operators(tx, arena_join(tx->arena, TEXT("source \""), source->name,
@@ -91,7 +91,7 @@ static int source_record(Txn *tx, const Source *source)
         return r < 0 ? r : store_audit_save(store, &row);
 }
 
-static Text settings_text(const Config *config, Arena *arena)
+static Text settings_json(const Config *config, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
@@ -119,7 +119,7 @@ int audit_record_config(Session *session, WallTime now)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const Config *config = session_config(session);
-        const RuleHistoryRow row = { now, settings_text(config, arena) };
+        const RuleHistoryRow row = { now, settings_json(config, arena) };
         Store *store = session_store(session);
         RuleHistoryRow *newest = NULL;
         Txn tx = txn_new(session, arena, now);
@@ -129,11 +129,11 @@ int audit_record_config(Session *session, WallTime now)
         if (r == 0 || (r > 0 && !text_equal(newest->settings, row.settings)))
                 r = store_rule_history_add(store, &row);
         for (size_t i = 0; i < config->source_count && r >= 0; i++)
-                r = source_record(&tx, &config->sources[i]);
-        return cluster_end(&tx, r < 0 ? r : source_problems_close(&tx, TEXT_NONE));
+                r = source_settings_record(&tx, &config->sources[i]);
+        return cluster_end(&tx, r < 0 ? r : obsolete_source_problems_close(&tx, TEXT_NONE));
 }
 
-static void period_read(const Audit *a, Text settings, RulePeriod *period)
+static void rule_period_parse(const Audit *a, Text settings, RulePeriod *period)
 {
         const JsonValue *root = NULL;
         (void)json_read_in(a->arena, settings, &root);
@@ -179,14 +179,14 @@ int rule_history_load(Audit *a, Store *store)
         a->periods = arena_array(a->arena, RulePeriod, (size_t)MAX_OF(count, 1));
         a->period_count = 0;
         a->configured_since = a->mapped_since = WALL_NONE;
-        const bool is_recorded = count > 0 && text_equal(rows[0].settings, settings_text(a->config, a->arena));
+        const bool is_recorded = count > 0 && text_equal(rows[0].settings, settings_json(a->config, a->arena));
         for (int i = is_recorded ? 1 : 0; i < count; i++) {
                 const WallTime until = i > 0 ? rows[i - 1].since : wall_later(rows[0].since, a->config->loaded_at);
                 if (!wall_before(a->since, until))
                         break;
                 RulePeriod *period = &a->periods[a->period_count++];
                 period->until = until;
-                period_read(a, rows[i].settings, period);
+                rule_period_parse(a, rows[i].settings, period);
                 if (period->source)
                         a->configured_since = wall_later(a->configured_since, until);
                 if (is_mapped_differently(a, period))
@@ -195,7 +195,7 @@ int rule_history_load(Audit *a, Store *store)
         return MIN_OF(count, 0);
 }
 
-PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch)
+PastVerdict rule_history_classify(const Audit *a, Response *r, Arena *scratch)
 {
         PastVerdict past = { 0 };
         for (const RulePeriod *p = a->periods; p < a->periods + a->period_count; p++) {

@@ -45,7 +45,7 @@ typedef struct PathWalk {
         bool is_scored;
 } PathWalk;
 
-static uint64_t path_extend(uint64_t parent, Text key)
+static uint64_t path_hash_extend(uint64_t parent, Text key)
 {
         return (parent + text_hash(key)) * UINT64_C(0x9e3779b97f4a7c15);
 }
@@ -90,19 +90,20 @@ static void mapped_path_add(PathWalk *w, const Path *path)
                         w->selectors[w->selector_count++] = (ArraySelector){ hash, s };
                 }
                 if (s->kind != SEGMENT_INDEX)
-                        hash = path_extend(hash, s->kind == SEGMENT_KEY ? s->key : s->wanted);
+                        hash = path_hash_extend(hash, s->kind == SEGMENT_KEY ? s->key : s->wanted);
         }
         (void)path_set_add(&w->audit->paths->known, path_id(hash));
 }
 
-static uint64_t item_path(const PathWalk *w, uint64_t array, const JsonValue *item)
+static uint64_t array_item_path_hash(const PathWalk *w, uint64_t array, const JsonValue *item)
 {
         char digits[INTEGER_BYTES];
         for (size_t i = 0; i < w->selector_count; i++) {
                 const JsonValue *name =
                         w->selectors[i].array == array ? segment_member(w->selectors[i].search, item) : NULL;
                 if (name)
-                        return path_extend(array, json_text(name).data ? json_text(name) : integer_text(name, digits));
+                        return path_hash_extend(array,
+                                                json_text(name).data ? json_text(name) : integer_text(name, digits));
         }
         return array;
 }
@@ -114,7 +115,7 @@ static bool is_filled_in(const JsonValue *value)
                                  : type != JSON_NULL && type != JSON_ARRAY && type != JSON_OBJECT;
 }
 
-static void value_walk(const PathWalk *w, const JsonValue *value, uint64_t hash)
+static void value_paths_collect(const PathWalk *w, const JsonValue *value, uint64_t hash)
 {
         AuditPaths *p = w->audit->paths;
         if (!w->unclassified) {
@@ -126,8 +127,9 @@ static void value_walk(const PathWalk *w, const JsonValue *value, uint64_t hash)
                 p->candidates[p->count++].place.topic = TEXT_NONE; /* a reload may free the topic's name */
         }
         for (JsonWalk child = json_walk(value); json_next(&child);)
-                value_walk(w, child.value,
-                           child.is_object ? path_extend(hash, child.key) : item_path(w, hash, child.value));
+                value_paths_collect(w, child.value,
+                                    child.is_object ? path_hash_extend(hash, child.key)
+                                                    : array_item_path_hash(w, hash, child.value));
 }
 
 /* Returns whether a mapped score path has a value. Only the paths of such records are remembered, because a rule may
@@ -141,7 +143,7 @@ static bool has_score(const Source *source, const JsonValue *root)
         return false;
 }
 
-static void item_walk(PathWalk *w, const AuditItem *item)
+static void item_paths_collect(PathWalk *w, const AuditItem *item)
 {
         const bool is_classified = item->unchecked == AUDIT_SATISFIED || item->unchecked == AUDIT_MISSING;
         /* Records from before the last change of the mapping are not suspect: the current mapping need not fit them. */
@@ -153,10 +155,10 @@ static void item_walk(PathWalk *w, const AuditItem *item)
                 return;
         w->unclassified = is_suspect ? &item->place : NULL;
         w->is_scored = has_score(w->audit->source, root);
-        value_walk(w, root, 0);
+        value_paths_collect(w, root, 0);
 }
 
-void new_paths_open(Audit *a)
+void new_paths_init(Audit *a)
 {
         a->paths = arena_new_of(a->arena, AuditPaths);
         a->paths->scored_list = buffer_in(a->arena);
@@ -172,14 +174,14 @@ void new_paths_collect(const Audit *a, const AuditBatch *batch, Arena *scratch)
                         mapped_path_add(&w, &p->paths[i]);
         const ArenaMark start = arena_mark(scratch);
         for (const AuditItem *item = batch->items; item < batch->items + batch->count; item++) {
-                item_walk(&w, item);
+                item_paths_collect(&w, item);
                 arena_rewind(scratch, start);
         }
 }
 
 static int scored_paths_merge(Audit *a, Txn *tx)
 {
-        const char *key = topic_key(a, "scored paths", tx->arena);
+        const char *key = topic_meta_key(a, "scored paths", tx->arena);
         Text stored = TEXT_NONE;
         const int r = store_meta_get(tx->store, key, tx->arena, &stored);
         for (uint32_t id; path_list_next(&stored, &id);)
@@ -203,7 +205,7 @@ int new_paths_find(Audit *a, Txn *tx, NewPaths *ret)
         uint32_t id;
         int r = scored_paths_merge(a, tx);
         if (r >= 0)
-                r = store_meta_get(tx->store, topic_key(a, REPORTED_KEY, tx->arena), tx->arena, &reported);
+                r = store_meta_get(tx->store, topic_meta_key(a, REPORTED_KEY, tx->arena), tx->arena, &reported);
         if (r < 0)
                 return r;
         for (Text rest = reported; path_list_next(&rest, &id);)
@@ -222,5 +224,5 @@ int new_paths_find(Audit *a, Txn *tx, NewPaths *ret)
 
 int new_paths_mark_reported(const Audit *a, Txn *tx, const NewPaths *found)
 {
-        return found->count > 0 ? store_meta_set(tx->store, topic_key(a, REPORTED_KEY, tx->arena), found->ids) : 0;
+        return found->count > 0 ? store_meta_set(tx->store, topic_meta_key(a, REPORTED_KEY, tx->arena), found->ids) : 0;
 }

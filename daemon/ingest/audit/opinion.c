@@ -60,7 +60,7 @@ typedef struct Look {
 /* ---- scores ----------------------------------------------------------------------------------------------------- */
 
 /* Rates a score on its scale. As in score_threshold(), it is low up to 6 of 10, or 2 of 5. */
-static Mood mood_of(double score, double min, double max)
+static Mood score_mood(double score, double min, double max)
 {
         const double position = (score - min) / (max - min);
         if (position < 0 || position > 1)
@@ -70,7 +70,7 @@ static Mood mood_of(double score, double min, double max)
         return position > 0.85 ? MOOD_HIGH : MOOD_MIDDLE;
 }
 
-static uint64_t fields_of_calls(const RuleSet *rules)
+static uint64_t call_rule_fields(const RuleSet *rules)
 {
         uint64_t fields = 0;
         for (const Rule *rule = rules->rules; rule < rules->rules + rules->count; rule++)
@@ -78,7 +78,7 @@ static uint64_t fields_of_calls(const RuleSet *rules)
         return fields;
 }
 
-static uint64_t fields_of_shadows(const RouteTable *table)
+static uint64_t shadow_route_fields(const RouteTable *table)
 {
         uint64_t fields = 0;
         for (const Route *route = table->routes; route < table->routes + table->count; route++)
@@ -88,7 +88,7 @@ static uint64_t fields_of_shadows(const RouteTable *table)
 
 /* Returns whether the scale seems reversed, with 1 as the best score: the rules flag its maximum, but not the given
  * score. */
-static bool is_inverted(const Audit *a, Response *r, const FieldPlace *place)
+static bool scale_is_inverted(const Audit *a, Response *r, const FieldPlace *place)
 {
         Verdict as_given, at_max;
         const double given = r->values[place->field].number;
@@ -103,23 +103,23 @@ static bool is_inverted(const Audit *a, Response *r, const FieldPlace *place)
 
 /* Sets the mood to the worst that the mapped scores in the bit mask `fields` show. If none has a value, it tries the
  * CSAT. */
-static void mapped_look(const Audit *a, Response *r, uint64_t fields, Look *look)
+static void mapped_mood_read(const Audit *a, Response *r, uint64_t fields, Look *look)
 {
         for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++) {
                 if (!p->has_scale || !(fields >> p->field & 1))
                         continue;
                 const Value *value = response_value(r, p->field);
                 look->is_off_scale |= value->type == VALUE_UNKNOWN && value->why == WHY_OFF_SCALE;
-                Mood mood = value->type == VALUE_NUMBER ? mood_of(value->number, p->scale_min, p->scale_max) : 0;
-                if (mood == MOOD_LOW && is_inverted(a, r, p))
+                Mood mood = value->type == VALUE_NUMBER ? score_mood(value->number, p->scale_min, p->scale_max) : 0;
+                if (mood == MOOD_LOW && scale_is_inverted(a, r, p))
                         mood = MOOD_HIGH;
                 look->mapped = MAX_OF(look->mapped, mood);
         }
         if (look->mapped == MOOD_UNKNOWN && !(fields >> FIELD_CSAT & 1))
-                mapped_look(a, r, UINT64_C(1) << FIELD_CSAT, look);
+                mapped_mood_read(a, r, UINT64_C(1) << FIELD_CSAT, look);
 }
 
-static bool guess_read(const ScoreGuess *guess, const JsonValue *root, double *ret)
+static bool guessed_score_read(const ScoreGuess *guess, const JsonValue *root, double *ret)
 {
         const JsonValue *value = path_find(&guess->path, root);
         const Text text = text_trim(json_text(json_count(value) == 1 ? json_at(value, 0) : value));
@@ -139,14 +139,14 @@ static KnownGuess *guess_find(AuditOpinion *o, const Look *look, double *ret_sco
 {
         for (KnownGuess *k = o->guesses; look->root && k < o->guesses + o->guess_count; k++)
                 if (k->is_for_scored == (look->mapped != MOOD_UNKNOWN) && !k->is_ordinary &&
-                    guess_read(&k->guess, look->root, ret_score))
+                    guessed_score_read(&k->guess, look->root, ret_score))
                         return k;
         return NULL;
 }
 
 /* Updates the guess's statistics with a score, and widens its scale to 0..10 if the sample did not show the whole
  * scale. */
-static void guess_learn(KnownGuess *k, double score)
+static void guess_statistics_update(KnownGuess *k, double score)
 {
         k->first = k->values++ == 0 ? score : k->first;
         k->varies |= score != k->first;
@@ -161,8 +161,8 @@ static Mood guess_mood(const KnownGuess *k, const Look *look, double score)
 {
         if (look->is_off_scale && !k->varies)
                 return MOOD_UNKNOWN;
-        return k->above_10 * 4 > k->values ? mood_of(score, 0, 100)
-                                           : mood_of(score, (double)k->guess.min, (double)k->guess.max);
+        return k->above_10 * 4 > k->values ? score_mood(score, 0, 100)
+                                           : score_mood(score, (double)k->guess.min, (double)k->guess.max);
 }
 
 /* ---- detection -------------------------------------------------------------------------------------------------- */
@@ -178,7 +178,7 @@ static bool is_mapped_score(const Source *source, const Path *path, const JsonVa
 }
 
 /* Sets is_ordinary on the guesses whose path also occurs, beside the mapped score, in this response. */
-static void guesses_compare(const Audit *a, const Look *look)
+static void guesses_mark_ordinary(const Audit *a, const Look *look)
 {
         AuditOpinion *o = a->opinion;
         for (KnownGuess *k = o->guesses; look->mapped != MOOD_UNKNOWN && k < o->guesses + o->guess_count; k++)
@@ -186,7 +186,7 @@ static void guesses_compare(const Audit *a, const Look *look)
                                   !is_mapped_score(a->source, &k->guess.path, look->root);
 }
 
-static void guess_keep(const Audit *a, const ScoreGuess *guess, bool is_for_scored)
+static void guess_add(const Audit *a, const ScoreGuess *guess, bool is_for_scored)
 {
         AuditOpinion *o = a->opinion;
         KnownGuess known = { *guess, is_for_scored };
@@ -201,7 +201,8 @@ static void guess_keep(const Audit *a, const ScoreGuess *guess, bool is_for_scor
 
 /* Runs score detection on a sample of the batch's scored or unscored responses, and keeps the guesses. A mapped
  * score is doubted only if detection does not find it, and finds another field that is named like an NPS or CSAT. */
-static void sample_detect(const Audit *a, const AuditBatch *batch, const Look *looks, bool is_scored, Arena *arena)
+static void sample_detect_scores(const Audit *a, const AuditBatch *batch, const Look *looks, bool is_scored,
+                                 Arena *arena)
 {
         AuditOpinion *o = a->opinion;
         Text sample[SAMPLE_UNSCORED];
@@ -224,7 +225,7 @@ static void sample_detect(const Audit *a, const AuditBatch *batch, const Look *l
                         return;
         for (size_t i = 0; i < found.count; i++)
                 if (!is_scored || found.items[i].is_overall)
-                        guess_keep(a, &found.items[i], is_scored);
+                        guess_add(a, &found.items[i], is_scored);
 }
 
 /* ---- threats ---------------------------------------------------------------------------------------------------- */
@@ -271,21 +272,21 @@ static bool has_threat(const Audit *a, Response *r, Mood mood)
 
 /* ---- signs and causes ------------------------------------------------------------------------------------------- */
 
-static Text unknown_text(Response *r, FieldId field)
+static Text unknown_field_text(Response *r, FieldId field)
 {
         return arena_join(r->arena, r->fields->fields[field].name, TEXT(" is "),
                           response_explain_unknown(r, field, r->arena));
 }
 
 /* Describes the first field that the call rules need and the response lacks. Scores come first if none was read. */
-static Text lack_text(const Audit *a, Response *r, const Look *look)
+static Text missing_field_text(const Audit *a, Response *r, const Look *look)
 {
-        const uint64_t needed = fields_of_calls(&a->config->rules);
+        const uint64_t needed = call_rule_fields(&a->config->rules);
         for (int wants_score = look->mapped == MOOD_UNKNOWN; wants_score >= 0; wants_score--)
                 for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++)
                         if (p->has_scale == wants_score && (needed >> p->field & 1) &&
                             response_value(r, p->field)->type == VALUE_UNKNOWN)
-                                return unknown_text(r, p->field);
+                                return unknown_field_text(r, p->field);
         return TEXT("no rule could be evaluated");
 }
 
@@ -315,7 +316,7 @@ static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, cons
 
 /* Returns AuditItem.kind: a hash of the values of the fields in the bit mask `decisive`, or of which fields are
  * present if the mask is 0. The comment is left out. */
-static uint16_t kind_of(Response *r, uint64_t decisive)
+static uint16_t response_kind_hash(Response *r, uint64_t decisive)
 {
         uint64_t hash = 0;
         for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++) {
@@ -346,7 +347,7 @@ static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bo
         return is_by_other_score ? SIGN_OTHER_SCORE : SIGN_UNFLAGGED;
 }
 
-static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look *look)
+static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, const Look *look)
 {
         Response r;
         double score = 0;
@@ -355,9 +356,9 @@ static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look 
         const Mood guessed = guess ? guess_mood(guess, look, score) : MOOD_UNKNOWN,
                    mood = MAX_OF(guessed, look->mapped);
         if (item->unchecked == AUDIT_UNCLASSIFIED)
-                item->cause = lack_text(a, &r, look);
+                item->cause = missing_field_text(a, &r, look);
         if (text_is(item->fault, "no id"))
-                item->cause = unknown_text(&r, FIELD_ID);
+                item->cause = unknown_field_text(&r, FIELD_ID);
         if (guessed != MOOD_UNKNOWN && item->unchecked != AUDIT_IGNORED)
                 item->cause = guess_text(guess, item->cause, tx->arena);
         item->is_exempt = item->unchecked == AUDIT_UNCLASSIFIED && response_is_complete(&r, tx->arena) == TRUTH_FALSE;
@@ -368,10 +369,10 @@ static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look 
         if (is_known == 0)
                 item->sign = unflagged_sign(a, item, &r, guessed == MOOD_LOW);
         if (item->sign != SIGN_MAX)
-                item->kind =
-                        kind_of(&r, item->sign == SIGN_UNFLAGGED ? fields_of_calls(&a->config->rules)
-                                    : item->sign == SIGN_IGNORED && a->source->ignore ? expr_reads(a->source->ignore)
-                                                                                      : 0);
+                item->kind = response_kind_hash(&r, item->sign == SIGN_UNFLAGGED ? call_rule_fields(&a->config->rules)
+                                                    : item->sign == SIGN_IGNORED && a->source->ignore
+                                                            ? expr_reads(a->source->ignore)
+                                                            : 0);
         return MIN_OF(is_known, 0);
 }
 
@@ -383,7 +384,7 @@ static AuditSign flagged_sign(const Audit *a, AuditItem *item, Arena *arena)
         const bool has_contact = response_text(r, FIELD_PHONE).data || response_text(r, FIELD_EMAIL).data;
         if (item->outcome == AUDIT_ANONYMOUS && !a->source->is_confidential) {
                 if (has_contact && response_is_anonymous(r))
-                        item->cause = arena_join(arena, unknown_text(r, FIELD_CUSTOMER),
+                        item->cause = arena_join(arena, unknown_field_text(r, FIELD_CUSTOMER),
                                                  TEXT(", although there are contact details"));
                 return item->cause.data ? SIGN_LOST : SIGN_ANONYMOUS;
         }
@@ -406,7 +407,7 @@ static bool is_flagged(const AuditItem *item)
         return item->unchecked == AUDIT_MISSING && item->outcome != AUDIT_RULE_CHANGED;
 }
 
-static Look look_at(const Audit *a, AuditItem *item, uint64_t fields, Arena *arena)
+static Look item_scores_read(const Audit *a, AuditItem *item, uint64_t fields, Arena *arena)
 {
         const JsonLimits limits = { MAX_OF(a->source->limits.bytes_max, (size_t)1 << 20), 64 };
         Look look = { 0 };
@@ -417,33 +418,33 @@ static Look look_at(const Audit *a, AuditItem *item, uint64_t fields, Arena *are
                 return (Look){ 0 };
         item->is_exempt = connect_is_deletion(look.root);
         (void)!response_read(a->source, &a->config->fields, look.root, &item->place, arena, &r);
-        mapped_look(a, &r, fields, &look);
+        mapped_mood_read(a, &r, fields, &look);
         return item->is_exempt ? (Look){ 0 } : look;
 }
 
-void opinion_open(Audit *a)
+void second_opinion_init(Audit *a)
 {
         a->opinion = arena_new_of(a->arena, AuditOpinion);
         a->opinion->arena = a->arena;
 }
 
-int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
+int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
 {
-        const uint64_t fields = fields_of_calls(&a->config->rules) | UINT64_C(1) << FIELD_NPS;
-        const uint64_t routing = fields_of_shadows(&a->config->routes) | UINT64_C(1) << FIELD_TERRITORY;
+        const uint64_t fields = call_rule_fields(&a->config->rules) | UINT64_C(1) << FIELD_NPS;
+        const uint64_t routing = shadow_route_fields(&a->config->routes) | UINT64_C(1) << FIELD_TERRITORY;
         Look *looks = arena_array(tx->arena, Look, batch->count);
         double score;
         int r = 0;
         for (size_t i = 0; i < batch->count; i++)
-                looks[i] = look_at(a, &batch->items[i], fields, tx->arena);
+                looks[i] = item_scores_read(a, &batch->items[i], fields, tx->arena);
         a->opinion->seen += (int64_t)batch->count;
-        sample_detect(a, batch, looks, false, tx->arena);
-        sample_detect(a, batch, looks, true, tx->arena);
+        sample_detect_scores(a, batch, looks, false, tx->arena);
+        sample_detect_scores(a, batch, looks, true, tx->arena);
         for (size_t i = 0; i < batch->count; i++) {
-                guesses_compare(a, &looks[i]);
+                guesses_mark_ordinary(a, &looks[i]);
                 KnownGuess *guess = guess_find(a->opinion, &looks[i], &score);
                 if (guess)
-                        guess_learn(guess, score);
+                        guess_statistics_update(guess, score);
         }
         for (size_t i = 0; i < batch->count && r >= 0; i++) {
                 AuditItem *item = &batch->items[i];
@@ -452,10 +453,11 @@ int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
                         item->sign = flagged_sign(a, item, tx->arena);
-                        item->kind = kind_of(item->answer.response,
-                                             item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);
+                        item->kind =
+                                response_kind_hash(item->answer.response,
+                                                   item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);
                 } else if (looks[i].root) {
-                        r = unflagged_judge(a, tx, item, &looks[i]);
+                        r = unflagged_response_assess(a, tx, item, &looks[i]);
                 }
                 item->cause = arena_text(batch->arena, item->cause);
         }

@@ -12,9 +12,9 @@
 
 /* Loads the open dead letters that were not yet reported, and marks them as reported. The first notice after an
  * upgrade leaves out the dead letters of earlier audits. */
-static int letters_take(const Audit *a, Txn *tx, OpenDeadLetters *ret)
+static int new_dead_letters_take(const Audit *a, Txn *tx, OpenDeadLetters *ret)
 {
-        const char *key = topic_key(a, "reported dead letters", tx->arena);
+        const char *key = topic_meta_key(a, "reported dead letters", tx->arena);
         int64_t after = -1;
         int r = txn_number_get(tx, key, &after);
         const WallTime since = after < 0 ? wall_earlier(a->since, wall_sub(a->began_at, SPAN_DAY)) : WALL_NONE;
@@ -30,7 +30,7 @@ static void position_put(Buffer *b, const Place *at)
         buffer_putf(b, "\n- partition %d, offset %lld", at->partition, (long long)at->offset);
 }
 
-static void letters_put(Buffer *b, Text topic, const OpenDeadLetters *letters)
+static void dead_letters_put(Buffer *b, Text topic, const OpenDeadLetters *letters)
 {
         buffer_putf(b, "\nThese records of topic \"" TEXT_F "\" could not be read, so they caused no alert:",
                     TEXT_ARG(topic));
@@ -72,7 +72,7 @@ static Text record_notice_text(const Source *source, const OpenDeadLetters *lett
         if (paths->count > 0)
                 buffer_putf(&b, "%srecords with unknown fields", letters->count > 0 ? " and " : "");
         if (letters->count > 0)
-                letters_put(&b, source->topic, letters);
+                dead_letters_put(&b, source->topic, letters);
         if (paths->count > 0)
                 paths_put(&b, source, paths);
         buffer_putf(&b, "\nTo read a record: kcat -C -b BROKER -t " TEXT_F " -p PARTITION -o OFFSET -c 1",
@@ -80,9 +80,9 @@ static Text record_notice_text(const Source *source, const OpenDeadLetters *lett
         return buffer_text(&b);
 }
 
-int record_notice_send(Audit *a, Txn *tx, bool is_whole)
+int suspect_records_notify(Audit *a, Txn *tx, bool is_whole)
 {
-        const char *key = topic_key(a, "records reported at", tx->arena);
+        const char *key = topic_meta_key(a, "records reported at", tx->arena);
         WallTime last = WALL_NONE;
         NewPaths paths = { 0 };
         OpenDeadLetters letters = { 0 };
@@ -93,10 +93,10 @@ int record_notice_send(Audit *a, Txn *tx, bool is_whole)
                 return r;
         if (llabs(wall_since(tx->now, last).us) < NOTICE_EVERY.us) {
                 if (paths.count > 0) /* the next audit must read these records again */
-                        earliest_keep(&a->oldest_undecided, paths.oldest);
+                        earliest_time_update(&a->oldest_undecided, paths.oldest);
                 return 0;
         }
-        r = letters_take(a, tx, &letters);
+        r = new_dead_letters_take(a, tx, &letters);
         if (r < 0 || (letters.count == 0 && paths.count == 0))
                 return r;
         r = new_paths_mark_reported(a, tx, &paths);

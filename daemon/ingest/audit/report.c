@@ -71,7 +71,7 @@ void audit_report_batch(AuditReport *report, const Audit *a, const AuditBatch *b
         }
 }
 
-void audit_report_expired(AuditReport *report, const Audit *a, int32_t partition, int64_t offset, WallTime before)
+void audit_report_add_expired(AuditReport *report, const Audit *a, int32_t partition, int64_t offset, WallTime before)
 {
         JsonWriter w = element_writer(&report->expired);
         json_object(&w, J_TEXT("source", a->source->name), J_INTEGER("partition", partition),

@@ -154,7 +154,7 @@ static void evidence_add(Audit *a, AuditSign sign, const AuditItem *item, size_t
         }
 }
 
-static void item_count(Audit *a, const AuditItem *item, size_t slot)
+static void item_add_to_counts(Audit *a, const AuditItem *item, size_t slot)
 {
         AuditShares *s = a->shares;
         const bool is_flagged = item->unchecked == AUDIT_MISSING;
@@ -182,7 +182,7 @@ static void item_count(Audit *a, const AuditItem *item, size_t slot)
         }
 }
 
-static int rows_load(Audit *a, Store *store)
+static int share_rows_load(Audit *a, Store *store)
 {
         ShareRow *rows = NULL;
         const int count = store_shares(store, a->source->name, a->arena, &rows);
@@ -195,11 +195,11 @@ static int rows_load(Audit *a, Store *store)
         return MIN_OF(count, 0);
 }
 
-int shares_open(Audit *a, Store *store)
+int shares_init(Audit *a, Store *store)
 {
         a->shares = arena_new_of(a->arena, AuditShares);
         a->shares->oldest = WALL_NEVER;
-        return rows_load(a, store);
+        return share_rows_load(a, store);
 }
 
 void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset)
@@ -210,7 +210,7 @@ void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset)
                 const size_t slot =
                         (size_t)MIN_OF((item->place.offset - first_offset) * SLOTS / length, (int64_t)SLOTS - 1);
                 if (!item->is_exempt)
-                        item_count(a, item, slot);
+                        item_add_to_counts(a, item, slot);
                 else if (item->is_resent) /* count it, because copies of satisfied responses also count, unrecognised */
                         a->shares->bases[OF_CLASSIFIED][slot] +=
                                 !wall_before(item->place.record_time, a->configured_since);
@@ -224,7 +224,7 @@ static double fraction(Ratio s)
         return s.base > 0 ? (double)s.count / (double)s.base : 0;
 }
 
-static Ratio ratio_join(Ratio a, Ratio b)
+static Ratio ratio_pool(Ratio a, Ratio b)
 {
         return (Ratio){ a.count + b.count, a.base + b.base };
 }
@@ -233,7 +233,7 @@ static Ratio slots_ratio(const AuditShares *s, AuditSign sign, size_t from, size
 {
         Ratio sum = { 0 };
         for (size_t i = from; i < to; i++)
-                sum = ratio_join(sum, (Ratio){ s->of[sign].slots[i], s->bases[SIGNS[sign].base][i] });
+                sum = ratio_pool(sum, (Ratio){ s->of[sign].slots[i], s->bases[SIGNS[sign].base][i] });
         return sum;
 }
 
@@ -246,15 +246,15 @@ static double rise_needed(AuditSign sign, double usual)
         return SIGNS[sign].base == OF_RECORDS ? RISE / 4 + usual / 2 : RISE + usual / 4;
 }
 
-static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio run, Ratio whole)
+static Ratio baseline_ratio(const AuditShares *s, AuditSign sign, Ratio before, Ratio run, Ratio whole)
 {
         const ShareRow *row = &s->of[sign].row;
         Ratio past = { row->count, row->base };
         /* A loss is never normal. Comparing with all other slots also finds a loss that has ended. */
         if (sign == SIGN_LOST)
-                past = ratio_join(past, (Ratio){ whole.count - run.count, whole.base - run.base });
+                past = ratio_pool(past, (Ratio){ whole.count - run.count, whole.base - run.base });
         else
-                past = ratio_join(past, before);
+                past = ratio_pool(past, before);
         return row->accepted > fraction(past) * PER_MILLE ? (Ratio){ row->accepted, PER_MILLE } : past;
 }
 
@@ -286,7 +286,7 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
                 const Ratio before = slots_ratio(s, sign, 0, from);
                 Ratio run = { 0 };
                 for (size_t to = from; to < SLOTS; to++) {
-                        run = ratio_join(run, slots_ratio(s, sign, to, to + 1));
+                        run = ratio_pool(run, slots_ratio(s, sign, to, to + 1));
                         const bool is_part =
                                 /* Shares of the classified responses are compared only as a whole, because part of a
                                  * sorted batch would stand out. */
@@ -295,7 +295,7 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
                                 continue;
                         if (fraction(run) * PER_MILLE * 2 >= e->row.accepted)
                                 e->row.accepted_at = now;
-                        const Ratio past = past_of(s, sign, before, run, whole);
+                        const Ratio past = baseline_ratio(s, sign, before, run, whole);
                         const double surprise = rise_surprise(sign, past, run);
                         e->may_rise |= to == SLOTS - 1 && surprise > SUSPICION;
                         if (surprise <= MAX_OF(most, surprise_needed(past, run)))
@@ -310,7 +310,7 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
 
 /* Returns whether the whole period's share exceeds threshold t, unless the sign was dismissed. A small sample must
  * exceed it by more, and so must a sign that is common in this source. */
-static bool is_beyond(const Evidence *e, AuditSign sign, Ratio whole, Threshold t)
+static bool exceeds_threshold(const Evidence *e, AuditSign sign, Ratio whole, Threshold t)
 {
         const bool has_past = e->row.base >= PAST_MIN && SIGNS[sign].rise_count > 0;
         const double usual = has_past ? fraction((Ratio){ e->row.count, e->row.base }) : 0;
@@ -354,7 +354,7 @@ static int64_t period_hours(const Audit *a)
                       INT64_C(6));
 }
 
-static int64_t kinds_seen(const Evidence *e)
+static int64_t seen_kinds_mask(const Evidence *e)
 {
         uint64_t kinds = 0;
         for (unsigned kind = 0; kind < KINDS; kind++)
@@ -364,7 +364,7 @@ static int64_t kinds_seen(const Evidence *e)
 
 /* Returns whether the records with the sign are mostly of kinds that are usual or were dismissed. Another survey, a
  * campaign or a weekend merely changes the mix of such records. */
-static bool is_familiar(const Evidence *e)
+static bool has_familiar_kinds(const Evidence *e)
 {
         const bool is_usual = e->usual >= RISE / 2;
         const uint64_t known = (uint64_t)(e->row.accepted_kinds | (is_usual ? e->row.kinds : 0));
@@ -377,7 +377,7 @@ static bool is_familiar(const Evidence *e)
 /* Returns whether the records with the sign have replaced the normal ones: no dissatisfied customer has reached
  * anybody for days, and these records arrive at 1.5 times their usual rate or more, which a pause of the main survey
  * would not cause. */
-static bool has_displaced_all(const Audit *a, const Evidence *e)
+static bool has_displaced_normal_responses(const Audit *a, const Evidence *e)
 {
         const WallTime since = wall_later(a->shares->newest_reached, a->shares->oldest);
         const int64_t days = NOBODY_DAYS + config_days_off(a->config, zone_day(a->config->zone, since),
@@ -388,7 +388,7 @@ static bool has_displaced_all(const Audit *a, const Evidence *e)
 
 /* Returns whether the records with the sign look like an extra campaign: they alone arrive as fast as all
  * dissatisfied responses usually do, while the other responses have kept at least half of that rate. */
-static bool is_additional(const Audit *a, const Evidence *e, Ratio whole)
+static bool is_extra_campaign(const Audit *a, const Evidence *e, Ratio whole)
 {
         const int64_t hours = MAX_OF(wall_since(e->newest, e->oldest).us / SPAN_HOUR.us, INT64_C(24));
         return e->row.hours > 0 && e->row.base > 0 && whole.count * e->row.hours >= e->row.base * hours &&
@@ -396,32 +396,32 @@ static bool is_additional(const Audit *a, const Evidence *e, Ratio whole)
 }
 
 /* Returns whether an unusual share means that dissatisfied customers are being missed, and so deserves a warning. */
-static bool loses_customers(const Audit *a, AuditSign sign, Ratio whole)
+static bool sign_means_missed_customers(const Audit *a, AuditSign sign, Ratio whole)
 {
         const AuditShares *s = a->shares;
         const Evidence *e = &s->of[sign];
         /* Only kinds that were also live count, so a campaign in a shadow territory raises no warning. */
         if (sign == SIGN_SHADOW)
-                return s->formerly_live >= SIGNS[sign].rise_count || has_displaced_all(a, e);
+                return s->formerly_live >= SIGNS[sign].rise_count || has_displaced_normal_responses(a, e);
         /* later parts of a partial response need no score */
         if (sign == SIGN_UNCLASSIFIED && source_grows_for(a->source).us > 0)
                 return s->of[SIGN_LOST].count > 0 || fraction(whole) >= 0.9;
         /* Warn if some look dissatisfied, or if more lack a score than skipped questions explain. */
         if (sign == SIGN_UNCLASSIFIED)
                 return s->of[SIGN_LOST].count > 0 || fraction(whole) >= MAX_OF(e->usual * 3, 1.0 / 3) ||
-                       has_displaced_all(a, e);
-        if (sign == SIGN_IGNORED && is_additional(a, e, whole))
-                return has_displaced_all(a, e);
+                       has_displaced_normal_responses(a, e);
+        if (sign == SIGN_IGNORED && is_extra_campaign(a, e, whole))
+                return has_displaced_normal_responses(a, e);
         if (sign == SIGN_TOO_OLD) /* an import of old responses is already listed for the catch-all owner */
-                return (fraction(whole) >= 0.9 && !is_familiar(e)) || has_displaced_all(a, e);
+                return (fraction(whole) >= 0.9 && !has_familiar_kinds(e)) || has_displaced_normal_responses(a, e);
         if (sign == SIGN_ANONYMOUS || sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED)
-                return !is_familiar(e) || has_displaced_all(a, e);
+                return !has_familiar_kinds(e) || has_displaced_normal_responses(a, e);
         return SIGNS[sign].base == OF_DISSATISFIED || sign == SIGN_UNREADABLE;
 }
 
 /* Returns whether an earlier warning still holds. A warning ends only when its records are read again and fewer show
  * the sign, not when they expire or newer records outnumber them. */
-static bool is_unrepaired(const AuditShares *s, const Evidence *e)
+static bool warning_is_unrepaired(const AuditShares *s, const Evidence *e)
 {
         return e->row.raised_count > 0 &&
                (wall_before(e->row.raised_from, s->oldest) || e->remaining * 4 >= e->row.raised_count * 3);
@@ -439,7 +439,7 @@ static void warning_raise(Audit *a, AuditSign sign, Ratio whole, SharesVerdict *
         row->raised_until = e->newest;
         row->raised_kinds =
                 /* for these signs, a kind identifies a survey or a rule */
-                sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED ? kinds_seen(e) : 0;
+                sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED ? seen_kinds_mask(e) : 0;
         /* Dismissing a loss accepts only its own records, so no share is stored for a dismissal to accept. */
         if (sign == SIGN_LOST || sign == SIGN_RULE_CHANGED ||
             (SIGNS[sign].base == OF_RECORDS && a->shares->of[SIGN_LOST].count > 0))
@@ -459,7 +459,7 @@ static void warning_keep(const ShareRow *row, SharesVerdict *v)
 
 /* Returns whether the sign has a harmless explanation. Too old responses were an import if they ended at least an
  * hour before the last normal response. Ignored records are harmless if the topic has always had them. */
-static bool is_explained(const AuditShares *s, AuditSign sign)
+static bool sign_has_harmless_cause(const AuditShares *s, AuditSign sign)
 {
         if (sign == SIGN_TOO_OLD)
                 return wall_since(s->newest_reached, s->of[sign].newest).us >= SPAN_HOUR.us;
@@ -481,7 +481,7 @@ static ProblemRow hint_make(const Audit *a, AuditSign sign)
         return hint;
 }
 
-static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
+static void sign_evaluate(Audit *a, AuditSign sign, SharesVerdict *v)
 {
         const AuditShares *s = a->shares;
         Evidence *e = &a->shares->of[sign];
@@ -494,12 +494,13 @@ static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
         rise_find(a->shares, sign, a->began_at);
         if (wall_since(a->began_at, e->row.accepted_at).us > ACCEPTED_FOR.us)
                 e->row.accepted = 0;
-        const bool stands_out = !is_explained(s, sign) && (e->is_rise || is_beyond(e, sign, whole, SIGNS[sign].warn));
-        const bool is_hint = stands_out || is_beyond(e, sign, whole, SIGNS[sign].hint);
+        const bool stands_out = !sign_has_harmless_cause(s, sign) &&
+                                (e->is_rise || exceeds_threshold(e, sign, whole, SIGNS[sign].warn));
+        const bool is_hint = stands_out || exceeds_threshold(e, sign, whole, SIGNS[sign].hint);
         e->row.found = is_hint ? (int32_t)(fraction(e->found) * PER_MILLE) : 0;
-        if (stands_out && loses_customers(a, sign, whole)) {
+        if (stands_out && sign_means_missed_customers(a, sign, whole)) {
                 warning_raise(a, sign, whole, v);
-        } else if (!is_explained(s, sign) && is_unrepaired(s, e)) {
+        } else if (!sign_has_harmless_cause(s, sign) && warning_is_unrepaired(s, e)) {
                 warning_keep(&e->row, v);
         } else {
                 Buffer b = buffer_in(a->arena);
@@ -512,10 +513,10 @@ static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
         }
 }
 
-int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
+int shares_evaluate(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
 {
         AuditShares *s = a->shares;
-        const int r = rows_load(a, store);
+        const int r = share_rows_load(a, store);
         bool has_suspects = s->of[SIGN_UNCLASSIFIED].count + s->of[SIGN_UNREADABLE].count > 0, may_rise = false;
         *ret = (SharesVerdict){ .warning = buffer_in(a->arena) };
         for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
@@ -529,7 +530,7 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
                         row->accepted_kinds |= row->raised_kinds;
                         row->raised_count = 0;
                 }
-                sign_judge(a, sign, ret);
+                sign_evaluate(a, sign, ret);
                 has_suspects |= SIGNS[sign].base == OF_DISSATISFIED && s->of[sign].count > 0;
                 may_rise |= s->of[sign].may_rise;
                 ret->has_unproven_rise |= s->of[sign].may_rise && !s->of[sign].is_rise;
@@ -540,7 +541,7 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
 
 /* Returns whether at least twice the usual share of responses was flagged. Such a day is kept out of the baseline,
  * where it would make the return to normal look unusual. */
-static bool is_bad_day(AuditSign sign, const ShareRow *row, Ratio whole)
+static bool is_flagged_share_doubled(AuditSign sign, const ShareRow *row, Ratio whole)
 {
         return sign == SIGN_FEW_FLAGGED && row->base >= PAST_MIN &&
                1 - fraction(whole) >= 2 * (1 - fraction((Ratio){ row->count, row->base }));
@@ -555,8 +556,8 @@ int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal)
         for (AuditSign sign = 0; sign < SIGN_MAX && r >= 0; sign++) {
                 ShareRow *row = &a->shares->of[sign].row;
                 const Ratio whole = slots_ratio(a->shares, sign, 0, SLOTS);
-                row->kinds |= is_normal ? kinds_seen(&a->shares->of[sign]) : 0;
-                if (learns && !is_bad_day(sign, row, whole)) {
+                row->kinds |= is_normal ? seen_kinds_mask(&a->shares->of[sign]) : 0;
+                if (learns && !is_flagged_share_doubled(sign, row, whole)) {
                         const int64_t tenths = row->base > PAST_ENOUGH && whole.base > 0 ? 9 : 10;
                         /* estimate the hours, which earlier releases did not store */
                         if (row->hours == 0 && whole.base > 0)

@@ -42,7 +42,7 @@ static Text decline_text(const Config *config, TallyList days, int64_t today, Ar
 
 /* Loads the daily response counts, newest first. The arrival counts fill in the time before responses were counted.
  * If both are empty, the list holds only the day on which monitoring of the source began. */
-static int history_load(const Audit *a, Store *store, TallyList arrivals, TallyList *ret)
+static int daily_counts_load(const Audit *a, Store *store, TallyList arrivals, TallyList *ret)
 {
         /* Offsets taken from stored responses have no time, and are all that there is just after an upgrade. */
         const bool is_marked = a->arrival_count > 0 && wall_is_set(a->arrivals->at);
@@ -112,7 +112,7 @@ int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, Proble
                 return 0;
         int r = store_source_days(tx->store, a->source->name, a->arena, &rows);
         const TallyList arrivals = { rows, (size_t)MAX_OF(r, 0) };
-        if (r < 0 || (r = history_load(a, tx->store, arrivals, &history)) < 0)
+        if (r < 0 || (r = daily_counts_load(a, tx->store, arrivals, &history)) < 0)
                 return r;
         const Rhythm rhythm = rhythm_of_answers(history, today);
         const bool has_stopped = is_silent(a, &rhythm, arrivals, today);

@@ -184,8 +184,8 @@ static void expired_report(Auditor *x)
         const size_t count = x->back && !x->error.data ? lookback_ranges(x->back, &ranges) : 0;
         for (size_t i = 0; i < count; i++) {
                 if (!ranges[i].has_older && (ranges[i].log_start > 0 || log_of(x, ranges[i].partition) > 0))
-                        audit_report_expired(&x->request->report, &x->audit, ranges[i].partition, ranges[i].log_start,
-                                             ranges[i].first_at);
+                        audit_report_add_expired(&x->request->report, &x->audit, ranges[i].partition,
+                                                 ranges[i].log_start, ranges[i].first_at);
         }
 }
 
@@ -344,7 +344,8 @@ static Text record_add(Auditor *x, const Record *record)
         Feed *f = x->feed;
         const Suspect *suspect = suspect_find(f, &record->place);
         if (is_of_drill(record) || (suspect && suspect->state != SUSPECT_INNOCENT)) {
-                audit_add_known(&x->batch, &record->place, is_of_drill(record) ? AUDIT_IGNORED : AUDIT_UNREADABLE)
+                audit_add_with_outcome(&x->batch, &record->place,
+                                       is_of_drill(record) ? AUDIT_IGNORED : AUDIT_UNREADABLE)
                         ->is_drill = is_of_drill(record);
                 return TEXT_NONE;
         }
@@ -353,7 +354,7 @@ static Text record_add(Auditor *x, const Record *record)
         if (recheck_is_due(&x->recheck, &d))
                 return d.schema_url;
         if (d.error || d.count == 0)
-                audit_add_known(&x->batch, &record->place, d.error ? AUDIT_UNREADABLE : AUDIT_IGNORED)->fault =
+                audit_add_with_outcome(&x->batch, &record->place, d.error ? AUDIT_UNREADABLE : AUDIT_IGNORED)->fault =
                         arena_text(x->batch.arena, text_from(d.error));
         Place place = record->place;
         for (Text json; decoded_next(&d, &json); place.item++)

@@ -200,7 +200,7 @@ int audit_reconfigure(Audit *a, Session *session) MUST_CHECK;
 /* Classifies one response and adds it to the batch. */
 void audit_add(const Audit *a, AuditBatch *batch, Classifier *classifier, const Place *place, Text json, WallTime now);
 /* Adds an item whose outcome is known without classifying it, such as a drill or an undecodable record. */
-AuditItem *audit_add_known(AuditBatch *batch, const Place *place, AuditOutcome outcome);
+AuditItem *audit_add_with_outcome(AuditBatch *batch, const Place *place, AuditOutcome outcome);
 /* Looks up the batch's responses in the database and sets their outcomes. It may be called again for the same batch. */
 int audit_check(const Audit *a, AuditBatch *batch, Session *session) MUST_CHECK;
 /* Adds a checked batch to the audit's totals. */

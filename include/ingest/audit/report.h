@@ -20,7 +20,7 @@ AuditReport audit_report_new(Arena *arena);
 void audit_report_batch(AuditReport *report, const Audit *a, const AuditBatch *batch);
 /* Records that Kafka has deleted the partition's records before `offset` and `before`. If `before` is unset, no
  * record is left. */
-void audit_report_expired(AuditReport *report, const Audit *a, int32_t partition, int64_t offset, WallTime before);
+void audit_report_add_expired(AuditReport *report, const Audit *a, int32_t partition, int64_t offset, WallTime before);
 /* Adds the totals of a finished audit. `error` says why that audit is incomplete, or is absent. */
 void audit_report_source(AuditReport *report, const Audit *a, Text error);
 void audit_report_write(const AuditReport *report, JsonWriter *w); /* writes members into an already open object */
