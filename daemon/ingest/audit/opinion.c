@@ -51,11 +51,11 @@ struct AuditOpinion {
 };
 
 /* The parsed JSON of one response, and the mood that its mapped scores show. */
-typedef struct Look {
+typedef struct ScoreReading {
         const JsonValue *root; /* NULL if the response needs no second opinion, or is not a JSON object */
         Mood mapped;
         bool is_off_scale;
-} Look;
+} ScoreReading;
 
 /* ---- scores ----------------------------------------------------------------------------------------------------- */
 
@@ -103,20 +103,20 @@ static bool scale_is_inverted(const Audit *a, Response *r, const FieldPlace *pla
 
 /* Sets the mood to the worst that the mapped scores in the bit mask `fields` show. If none has a value, it tries the
  * CSAT. */
-static void mapped_mood_read(const Audit *a, Response *r, uint64_t fields, Look *look)
+static void mapped_mood_read(const Audit *a, Response *r, uint64_t fields, ScoreReading *reading)
 {
         for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++) {
                 if (!p->has_scale || !(fields >> p->field & 1))
                         continue;
                 const Value *value = response_value(r, p->field);
-                look->is_off_scale |= value->type == VALUE_UNKNOWN && value->why == WHY_OFF_SCALE;
+                reading->is_off_scale |= value->type == VALUE_UNKNOWN && value->why == WHY_OFF_SCALE;
                 Mood mood = value->type == VALUE_NUMBER ? score_mood(value->number, p->scale_min, p->scale_max) : 0;
                 if (mood == MOOD_LOW && scale_is_inverted(a, r, p))
                         mood = MOOD_HIGH;
-                look->mapped = MAX_OF(look->mapped, mood);
+                reading->mapped = MAX_OF(reading->mapped, mood);
         }
-        if (look->mapped == MOOD_UNKNOWN && !(fields >> FIELD_CSAT & 1))
-                mapped_mood_read(a, r, UINT64_C(1) << FIELD_CSAT, look);
+        if (reading->mapped == MOOD_UNKNOWN && !(fields >> FIELD_CSAT & 1))
+                mapped_mood_read(a, r, UINT64_C(1) << FIELD_CSAT, reading);
 }
 
 static bool guessed_score_read(const ScoreGuess *guess, const JsonValue *root, double *ret)
@@ -135,11 +135,11 @@ static bool guessed_score_read(const ScoreGuess *guess, const JsonValue *root, d
         return false;
 }
 
-static KnownGuess *guess_find(AuditOpinion *o, const Look *look, double *ret_score)
+static KnownGuess *guess_find(AuditOpinion *o, const ScoreReading *reading, double *ret_score)
 {
-        for (KnownGuess *k = o->guesses; look->root && k < o->guesses + o->guess_count; k++)
-                if (k->is_for_scored == (look->mapped != MOOD_UNKNOWN) && !k->is_ordinary &&
-                    guessed_score_read(&k->guess, look->root, ret_score))
+        for (KnownGuess *k = o->guesses; reading->root && k < o->guesses + o->guess_count; k++)
+                if (k->is_for_scored == (reading->mapped != MOOD_UNKNOWN) && !k->is_ordinary &&
+                    guessed_score_read(&k->guess, reading->root, ret_score))
                         return k;
         return NULL;
 }
@@ -157,9 +157,9 @@ static void guess_statistics_update(KnownGuess *k, double score)
 
 /* Rates a score on the guessed scale. A value beyond the mapped scale that never varies is taken as a code for "no
  * answer". */
-static Mood guess_mood(const KnownGuess *k, const Look *look, double score)
+static Mood guess_mood(const KnownGuess *k, const ScoreReading *reading, double score)
 {
-        if (look->is_off_scale && !k->varies)
+        if (reading->is_off_scale && !k->varies)
                 return MOOD_UNKNOWN;
         return k->above_10 * 4 > k->values ? score_mood(score, 0, 100)
                                            : score_mood(score, (double)k->guess.min, (double)k->guess.max);
@@ -178,12 +178,13 @@ static bool is_mapped_score(const Source *source, const Path *path, const JsonVa
 }
 
 /* Sets is_ordinary on the guesses whose path also occurs, beside the mapped score, in this response. */
-static void guesses_mark_ordinary(const Audit *a, const Look *look)
+static void guesses_mark_ordinary(const Audit *a, const ScoreReading *reading)
 {
         AuditOpinion *o = a->opinion;
-        for (KnownGuess *k = o->guesses; look->mapped != MOOD_UNKNOWN && k < o->guesses + o->guess_count; k++)
-                k->is_ordinary |= !k->is_for_scored && !k->guess.is_overall && path_find(&k->guess.path, look->root) &&
-                                  !is_mapped_score(a->source, &k->guess.path, look->root);
+        for (KnownGuess *k = o->guesses; reading->mapped != MOOD_UNKNOWN && k < o->guesses + o->guess_count; k++)
+                k->is_ordinary |= !k->is_for_scored && !k->guess.is_overall &&
+                                  path_find(&k->guess.path, reading->root) &&
+                                  !is_mapped_score(a->source, &k->guess.path, reading->root);
 }
 
 static void guess_add(const Audit *a, const ScoreGuess *guess, bool is_for_scored)
@@ -201,7 +202,7 @@ static void guess_add(const Audit *a, const ScoreGuess *guess, bool is_for_score
 
 /* Runs score detection on a sample of the batch's scored or unscored responses, and keeps the guesses. A mapped
  * score is doubted only if detection does not find it, and finds another field that is named like an NPS or CSAT. */
-static void sample_detect_scores(const Audit *a, const AuditBatch *batch, const Look *looks, bool is_scored,
+static void sample_detect_scores(const Audit *a, const AuditBatch *batch, const ScoreReading *readings, bool is_scored,
                                  Arena *arena)
 {
         AuditOpinion *o = a->opinion;
@@ -212,10 +213,10 @@ static void sample_detect_scores(const Audit *a, const AuditBatch *batch, const 
         if (!a->detect_scores || o->sampled[is_scored] > SAMPLED_AT_FIRST + o->seen / SAMPLED_EVERY)
                 return;
         for (size_t i = batch->count; i-- > 0 && count < (is_scored ? SAMPLE_SCORED : SAMPLE_UNSCORED);) {
-                if (!looks[i].root || (looks[i].mapped != MOOD_UNKNOWN) != is_scored ||
-                    guess_find(o, &looks[i], &score))
+                if (!readings[i].root || (readings[i].mapped != MOOD_UNKNOWN) != is_scored ||
+                    guess_find(o, &readings[i], &score))
                         continue;
-                roots[count] = looks[i].root;
+                roots[count] = readings[i].root;
                 sample[count++] = batch->items[i].json;
         }
         o->sampled[is_scored] += (int64_t)count;
@@ -279,10 +280,10 @@ static Text unknown_field_text(Response *r, FieldId field)
 }
 
 /* Describes the first field that the call rules need and the response lacks. Scores come first if none was read. */
-static Text missing_field_text(const Audit *a, Response *r, const Look *look)
+static Text missing_field_text(const Audit *a, Response *r, const ScoreReading *reading)
 {
         const uint64_t needed = call_rule_fields(&a->config->rules);
-        for (int wants_score = look->mapped == MOOD_UNKNOWN; wants_score >= 0; wants_score--)
+        for (int wants_score = reading->mapped == MOOD_UNKNOWN; wants_score >= 0; wants_score--)
                 for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++)
                         if (p->has_scale == wants_score && (needed >> p->field & 1) &&
                             response_value(r, p->field)->type == VALUE_UNKNOWN)
@@ -347,16 +348,17 @@ static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bo
         return is_by_other_score ? SIGN_OTHER_SCORE : SIGN_UNFLAGGED;
 }
 
-static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, const Look *look)
+static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, const ScoreReading *reading)
 {
         Response r;
         double score = 0;
-        const char *unreadable = response_read(a->source, &a->config->fields, look->root, &item->place, tx->arena, &r);
-        const KnownGuess *guess = look->mapped == MOOD_LOW ? NULL : guess_find(a->opinion, look, &score);
-        const Mood guessed = guess ? guess_mood(guess, look, score) : MOOD_UNKNOWN,
-                   mood = MAX_OF(guessed, look->mapped);
+        const char *unreadable =
+                response_read(a->source, &a->config->fields, reading->root, &item->place, tx->arena, &r);
+        const KnownGuess *guess = reading->mapped == MOOD_LOW ? NULL : guess_find(a->opinion, reading, &score);
+        const Mood guessed = guess ? guess_mood(guess, reading, score) : MOOD_UNKNOWN,
+                   mood = MAX_OF(guessed, reading->mapped);
         if (item->unchecked == AUDIT_UNCLASSIFIED)
-                item->cause = missing_field_text(a, &r, look);
+                item->cause = missing_field_text(a, &r, reading);
         if (text_is(item->fault, "no id"))
                 item->cause = unknown_field_text(&r, FIELD_ID);
         if (guessed != MOOD_UNKNOWN && item->unchecked != AUDIT_IGNORED)
@@ -407,19 +409,19 @@ static bool is_flagged(const AuditItem *item)
         return item->unchecked == AUDIT_MISSING && item->outcome != AUDIT_RULE_CHANGED;
 }
 
-static Look item_scores_read(const Audit *a, AuditItem *item, uint64_t fields, Arena *arena)
+static ScoreReading item_scores_read(const Audit *a, AuditItem *item, uint64_t fields, Arena *arena)
 {
         const JsonLimits limits = { MAX_OF(a->source->limits.bytes_max, (size_t)1 << 20), 64 };
-        Look look = { 0 };
+        ScoreReading reading = { 0 };
         Response r;
         if (item->is_exempt || is_flagged(item) || !item->json.data || !audit_expects_scores(a) ||
-            json_read(arena, json_unframed(item->json), limits, &look.root) != JSON_FAULT_NONE ||
-            json_type(look.root) != JSON_OBJECT)
-                return (Look){ 0 };
-        item->is_exempt = connect_is_deletion(look.root);
-        (void)!response_read(a->source, &a->config->fields, look.root, &item->place, arena, &r);
-        mapped_mood_read(a, &r, fields, &look);
-        return item->is_exempt ? (Look){ 0 } : look;
+            json_read(arena, json_unframed(item->json), limits, &reading.root) != JSON_FAULT_NONE ||
+            json_type(reading.root) != JSON_OBJECT)
+                return (ScoreReading){ 0 };
+        item->is_exempt = connect_is_deletion(reading.root);
+        (void)!response_read(a->source, &a->config->fields, reading.root, &item->place, arena, &r);
+        mapped_mood_read(a, &r, fields, &reading);
+        return item->is_exempt ? (ScoreReading){ 0 } : reading;
 }
 
 void second_opinion_init(Audit *a)
@@ -432,17 +434,17 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
 {
         const uint64_t fields = call_rule_fields(&a->config->rules) | UINT64_C(1) << FIELD_NPS;
         const uint64_t routing = shadow_route_fields(&a->config->routes) | UINT64_C(1) << FIELD_TERRITORY;
-        Look *looks = arena_array(tx->arena, Look, batch->count);
+        ScoreReading *readings = arena_array(tx->arena, ScoreReading, batch->count);
         double score;
         int r = 0;
         for (size_t i = 0; i < batch->count; i++)
-                looks[i] = item_scores_read(a, &batch->items[i], fields, tx->arena);
+                readings[i] = item_scores_read(a, &batch->items[i], fields, tx->arena);
         a->opinion->seen += (int64_t)batch->count;
-        sample_detect_scores(a, batch, looks, false, tx->arena);
-        sample_detect_scores(a, batch, looks, true, tx->arena);
+        sample_detect_scores(a, batch, readings, false, tx->arena);
+        sample_detect_scores(a, batch, readings, true, tx->arena);
         for (size_t i = 0; i < batch->count; i++) {
-                guesses_mark_ordinary(a, &looks[i]);
-                KnownGuess *guess = guess_find(a->opinion, &looks[i], &score);
+                guesses_mark_ordinary(a, &readings[i]);
+                KnownGuess *guess = guess_find(a->opinion, &readings[i], &score);
                 if (guess)
                         guess_statistics_update(guess, score);
         }
@@ -456,8 +458,8 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
                         item->kind =
                                 response_kind_hash(item->answer.response,
                                                    item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);
-                } else if (looks[i].root) {
-                        r = unflagged_response_assess(a, tx, item, &looks[i]);
+                } else if (readings[i].root) {
+                        r = unflagged_response_assess(a, tx, item, &readings[i]);
                 }
                 item->cause = arena_text(batch->arena, item->cause);
         }
