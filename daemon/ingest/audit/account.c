@@ -34,8 +34,9 @@ static int source_start_find(Audit *a, Store *store)
         Discontinuity restore = { 0 };
         a->source_start = a->state.configured_at;
         int r = store_first_start(store, a->source->topic, &a->source_start);
-        if (r >= 0)
-                r = store_last_restore(store, WALL_NEVER, &restore);
+        if (r < 0)
+                return r;
+        r = store_last_restore(store, WALL_NEVER, &restore);
         if (r < 0 || !wall_is_set(restore.at) || wall_is_set(restore.since))
                 return r;
         WallTime since;
@@ -73,6 +74,30 @@ static int expired_unread_count(Audit *a, Store *store)
                                    &a->expired_unread);
 }
 
+/* Loads the source's audit state, and determines the audited period and its offsets. */
+static int period_load(Audit *a, Store *store)
+{
+        int r = store_audit_load(store, a->source->name, a->arena, &a->state);
+        if (r < 0 && r != -ENOENT)
+                return r;
+        r = source_start_find(a, store);
+        if (r < 0)
+                return r;
+        if (!wall_is_set(a->since)) {
+                r = default_period_start_find(a, store);
+                if (r < 0)
+                        return r;
+        }
+        r = expired_unread_count(a, store);
+        if (r < 0)
+                return r;
+        r = arrival_offsets_load(a, store);
+        if (r < 0)
+                return r;
+        a->dismissed_count = store_audit_offsets(store, a->source->topic, a->arena, &a->dismissed);
+        return a->dismissed_count;
+}
+
 int audit_open(Audit *a, Session *session, WallTime now)
 {
         Store *store = session_store(session);
@@ -80,24 +105,15 @@ int audit_open(Audit *a, Session *session, WallTime now)
         a->since = a->scope.since;
         a->began_at = now;
         a->state = (AuditRow){ .configured_at = a->config->loaded_at, .resume_at = now };
-        int r = store_audit_load(store, a->source->name, a->arena, &a->state);
-        if (r >= 0 || r == -ENOENT)
-                r = source_start_find(a, store);
-        if (r >= 0 && !wall_is_set(a->since))
-                r = default_period_start_find(a, store);
-        if (r >= 0)
-                r = expired_unread_count(a, store);
-        if (r >= 0)
-                r = arrival_offsets_load(a, store);
-        if (r >= 0)
-                r = a->dismissed_count = store_audit_offsets(store, a->source->topic, a->arena, &a->dismissed);
+        int r = period_load(a, store);
         if (r >= 0)
                 r = unnotified_find(store, a->source->name, now, &unnotified);
         a->unnotified = unnotified_text(&unnotified, a->arena);
         second_opinion_init(a);
         new_paths_init(a);
-        if (r >= 0)
-                r = shares_init(a, store);
+        if (r < 0)
+                return r;
+        r = shares_init(a, store);
         return r < 0 ? r : rule_history_load(a, store);
 }
 
@@ -192,11 +208,12 @@ int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome
                 *ret = c->mode == MODE_SHADOW ? AUDIT_SHADOW : AUDIT_CONTROL;
         else if (c->mode == MODE_TOO_OLD)
                 *ret = is_lost && has_failed ? AUDIT_MISSING : AUDIT_TOO_OLD;
+        else if (is_lost)
+                *ret = AUDIT_MISSING;
+        else if (is_known)
+                *ret = AUDIT_NOTIFIED;
         else
-                *ret = is_lost                 ? AUDIT_MISSING
-                       : is_known              ? AUDIT_NOTIFIED
-                       : c->state == CASE_OPEN ? AUDIT_HELD
-                                               : AUDIT_CLOSED;
+                *ret = c->state == CASE_OPEN ? AUDIT_HELD : AUDIT_CLOSED;
         return MIN_OF(count, 0);
 }
 
@@ -204,8 +221,9 @@ static int item_outcome_set_from_case(Txn *tx, const ResponseRow *row, AuditItem
 {
         Case c;
         int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
-        if (r >= 0)
-                r = case_outcome_find(tx, &c, row->recorded_at, &item->outcome, &item->reason);
+        if (r < 0)
+                return r;
+        r = case_outcome_find(tx, &c, row->recorded_at, &item->outcome, &item->reason);
         if (r < 0)
                 return r;
         const CaseId own = id_of_case(row->submitted_at, row->source, row->id);
@@ -277,6 +295,16 @@ static int stored_response_find(Txn *tx, Response *r, ResponseRow *ret)
 
 /* ---- copies ----------------------------------------------------------------------------------------------------- */
 
+/* Values of different types, such as a present and an absent one, differ only if is_strict. */
+static bool values_differ(const Value *was, const Value *is, bool is_strict)
+{
+        if (was->type != is->type)
+                return is_strict;
+        if (is->type == VALUE_NUMBER)
+                return is->number != was->number;
+        return is->type == VALUE_TEXT && !text_equal(is->text, was->text);
+}
+
 /* Returns whether r differs from the stored row in a score or the comment, or was submitted over a day later. A
  * field that only one of them has counts only if is_strict, because it may come from a later page or have been
  * erased. */
@@ -288,9 +316,7 @@ static bool has_other_content(Txn *tx, const ResponseRow *row, Response *r, bool
                 const Value *was = response_value(&stored, p->field), *is = response_value(r, p->field);
                 if (!p->has_scale && p->field != FIELD_COMMENT)
                         continue;
-                if (was->type != is->type ? is_strict
-                                          : (is->type == VALUE_NUMBER && is->number != was->number) ||
-                                                    (is->type == VALUE_TEXT && !text_equal(is->text, was->text)))
+                if (values_differ(was, is, is_strict))
                         return true;
         }
         return row->submitted_note == SUBMITTED_GIVEN && r->submitted_note == SUBMITTED_GIVEN &&
@@ -303,11 +329,13 @@ static int is_stored_under_other_id(const Audit *a, Txn *tx, Response *r)
         const Text customer = response_text(r, FIELD_CUSTOMER);
         ResponseRow *rows = NULL;
         Case c;
-        int count =
-                customer.data ? store_case_of_customer(tx->store, a->source->name, customer, tx->arena, &c) : -ENOENT;
-        if (count >= 0)
-                count = store_responses_of_case(tx->store, c.number, (Page){ .limit = LARGE_CASE_RESPONSES }, tx->arena,
-                                                &rows);
+        if (!customer.data)
+                return 0;
+        const int error = store_case_of_customer(tx->store, a->source->name, customer, tx->arena, &c);
+        if (error < 0)
+                return error == -ENOENT ? 0 : error;
+        const int count =
+                store_responses_of_case(tx->store, c.number, (Page){ .limit = LARGE_CASE_RESPONSES }, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 if (!has_other_content(tx, &rows[i], r, true))
                         return 1;
@@ -323,11 +351,15 @@ static int id_reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, con
         const bool is_later = stored->partition == at->partition ? stored->offset < at->offset
                                                                  : wall_before(stored->record_time, at->record_time);
         Case c;
-        if (!item->answer.rule || !is_later || row->case_number == 0 ||
-            wall_before(row->recorded_at, a->mapped_since) || response_is_complete(r, tx->arena) == TRUTH_FALSE ||
-            !has_other_content(tx, row, r, false) ||
-            (r->submitted_note == SUBMITTED_GIVEN &&
-             wall_before(r->submitted, wall_later(row->submitted_at, row->changed_at))))
+        if (!item->answer.rule || !is_later || row->case_number == 0)
+                return 0;
+        if (wall_before(row->recorded_at, a->mapped_since))
+                return 0;
+        if (response_is_complete(r, tx->arena) == TRUTH_FALSE || !has_other_content(tx, row, r, false))
+                return 0;
+        const bool is_older_version = r->submitted_note == SUBMITTED_GIVEN &&
+                                      wall_before(r->submitted, wall_later(row->submitted_at, row->changed_at));
+        if (is_older_version)
                 return 0;
         const int error = store_case_load(tx->store, row->case_number, tx->arena, &c);
         if (error < 0)
@@ -350,8 +382,10 @@ static bool offset_was_skipped(const OffsetRow *offsets, const Place *at)
 
 static bool is_before_start(const Audit *a, const OffsetRow *offsets, const Place *at)
 {
-        return (offset_was_skipped(offsets, at) || !offsets->topic.data) && wall_is_set(a->source_start) &&
-               (at->is_undated || wall_before(at->record_time, a->source_start));
+        const bool may_be_skipped = offset_was_skipped(offsets, at) || !offsets->topic.data;
+        if (!may_be_skipped || !wall_is_set(a->source_start))
+                return false;
+        return at->is_undated || wall_before(at->record_time, a->source_start);
 }
 
 /* Returns why the daemon has not read the record, or MISSING_NOT_PROCESSED if the stored offsets say that it has. */
@@ -373,12 +407,15 @@ static int unstored_response_check(const Audit *a, Txn *tx, const OffsetRow *off
         RecordTrace trace = { 0 };
         WallTime discarded_at = WALL_NONE;
         int error = store_record_trace(tx->store, &item->place, tx->arena, &trace);
-        if (error >= 0 && a->source->settle.us > 0)
+        if (error < 0)
+                return error;
+        if (a->source->settle.us > 0) {
                 error = store_discarded_at(tx->store,
                                            id_mark(session_reply_key(tx->session), a->source->name, r->id, tx->arena),
                                            &discarded_at);
-        if (error < 0)
-                return error;
+                if (error < 0)
+                        return error;
+        }
         item->reason = unread_reason(a, offsets, &trace, &item->place);
         const bool was_read = item->reason == MISSING_NOT_PROCESSED;
         const PastVerdict past = was_read ? rule_history_classify(a, r, tx->arena) : (PastVerdict){ 0 };
@@ -445,12 +482,14 @@ static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offse
         Response *r = item->answer.response;
         ResponseRow row;
         response_set_log(r, offsets->log, tx->arena);
-        int error = item->answer.rule ? response_is_erased(tx, r) : 0;
-        if (error > 0)
+        const int is_erased = item->answer.rule ? response_is_erased(tx, r) : 0;
+        if (is_erased < 0)
+                return is_erased;
+        if (is_erased > 0) {
                 item->outcome = AUDIT_ERASED;
-        if (error != 0)
-                return MIN_OF(error, 0);
-        error = stored_response_find(tx, r, &row);
+                return 0;
+        }
+        const int error = stored_response_find(tx, r, &row);
         if (error == -ENOENT)
                 return item->answer.rule ? unstored_response_check(a, tx, offsets, item) : 0;
         return error < 0 ? error : stored_response_check(a, tx, offsets, &row, item);
@@ -518,16 +557,19 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
         OffsetRow offsets = { 0 };
         FindingRow *findings = NULL;
         must(batch->count > 0);
-        int r = session_reload(session, STALE_FORGETTING);
-        if (r >= 0)
-                r = partition_offsets_load(a, tx.store, batch, arena, &offsets);
-        if (r >= 0)
-                r = store_findings(tx.store, a->source->name, &batch->items[0].place,
-                                   &batch->items[batch->count - 1].place, arena, &findings);
-        const int finding_count = r;
-        const ArenaMark start = arena_mark(arena);
         batch->has_unread = batch->needs_writer = false;
-        for (AuditItem *item = batch->items; item < batch->items + batch->count && r >= 0; item++) {
+        int r = session_reload(session, STALE_FORGETTING);
+        if (r < 0)
+                return r;
+        r = partition_offsets_load(a, tx.store, batch, arena, &offsets);
+        if (r < 0)
+                return r;
+        const int finding_count = store_findings(tx.store, a->source->name, &batch->items[0].place,
+                                                 &batch->items[batch->count - 1].place, arena, &findings);
+        if (finding_count < 0)
+                return finding_count;
+        const ArenaMark start = arena_mark(arena);
+        for (AuditItem *item = batch->items; item < batch->items + batch->count; item++) {
                 item->place.log = offsets.log;
                 item->outcome = item->unchecked;
                 item->reason = MISSING_NOT_PROCESSED;
@@ -545,9 +587,11 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
                 batch->has_unread |= is_missing && item->reason == MISSING_UNREAD;
                 batch->needs_writer |= a->repairs ? is_missing && item->case_number > 0 : item->change != FINDING_KEEP;
                 arena_rewind(arena, start);
+                if (r < 0)
+                        return r;
         }
-        if (r < 0 || a->repairs)
-                return MIN_OF(r, 0);
+        if (a->repairs)
+                return 0;
         r = second_opinion_assess_batch(a, &tx, batch);
         arena_rewind(arena, start);
         new_paths_collect(a, batch, arena);
@@ -588,6 +632,7 @@ bool audit_needs_replay(const Audit *a, const AuditItem *item)
                 return false;
         if (item->outcome == AUDIT_MISSING)
                 return item->case_number == 0 && item->reason != MISSING_ID_CONFLICT;
-        return a->outcomes[AUDIT_MISSING] > 0 && source_has_updates(a->source) &&
-               (!item->answer.rule || item->outcome == AUDIT_ANONYMOUS || item->outcome == AUDIT_UPDATED);
+        const bool may_be_update =
+                !item->answer.rule || item->outcome == AUDIT_ANONYMOUS || item->outcome == AUDIT_UPDATED;
+        return a->outcomes[AUDIT_MISSING] > 0 && source_has_updates(a->source) && may_be_update;
 }

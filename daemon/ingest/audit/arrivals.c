@@ -18,22 +18,33 @@ static int offset_mark_record(Store *store, const Config *config, const OffsetMa
         return store_source_day_add(store, source->name, today, mark->next_offset - last_offset, today - RHYTHM_DAYS);
 }
 
-int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t count)
+static int offset_marks_record(Session *session, const OffsetMark *marks, size_t count)
 {
         Store *store = session_store(session);
         OffsetMark *last = NULL;
-        int r = store_begin(store), last_count = 0;
-        for (size_t i = 0; i < count && r >= 0; i++) {
+        int last_count = 0;
+        for (size_t i = 0; i < count; i++) {
                 int64_t last_offset = -1;
-                if (i == 0 || !text_equal(marks[i].topic, marks[i - 1].topic))
-                        r = last_count =
+                if (i == 0 || !text_equal(marks[i].topic, marks[i - 1].topic)) {
+                        last_count =
                                 store_offset_marks(store, marks[i].topic, WALL_NEVER, session_scratch(session), &last);
+                        if (last_count < 0)
+                                return last_count;
+                }
                 for (int j = 0; j < last_count; j++)
                         last_offset = last[j].partition == marks[i].partition ? last[j].next_offset : last_offset;
-                if (r >= 0)
-                        r = offset_mark_record(store, session_config(session), &marks[i], last_offset);
+                const int r = offset_mark_record(store, session_config(session), &marks[i], last_offset);
+                if (r < 0)
+                        return r;
         }
-        return store_end(store, r);
+        return 0;
+}
+
+int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t count)
+{
+        Store *store = session_store(session);
+        const int r = store_begin(store);
+        return store_end(store, r < 0 ? r : offset_marks_record(session, marks, count));
 }
 
 /* If the period begins before the first marks, the lowest offsets of the responses stored during the period are

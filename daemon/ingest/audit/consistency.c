@@ -108,9 +108,9 @@ int unnotified_dismiss(Store *store, Text source, WallTime now, Arena *arena)
                 return r;
         r = store_cases_unnotified(store, source, now, FIRST_NOTIFICATION_WITHIN, (UnnotifiedCases){ 0 }, &all,
                                    &ignored);
-        if (r >= 0)
-                r = store_meta_set(
-                        store, dismissal_key(source, arena),
-                        arena_textf(arena, "%lld %lld", (long long)all.last_number, (long long)all.last_at.us));
+        if (r < 0)
+                return r;
+        r = store_meta_set(store, dismissal_key(source, arena),
+                           arena_textf(arena, "%lld %lld", (long long)all.last_number, (long long)all.last_at.us));
         return r < 0 ? r : (int)open.count;
 }

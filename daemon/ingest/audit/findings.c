@@ -25,12 +25,15 @@ static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
         const DeliveryFilter filter = { .case_number = c->number, .only_failed = true };
         Delivery *failed = NULL;
         const int count = store_deliveries(tx->store, &filter, tx->arena, &failed);
-        int r = count;
-        for (int i = 0; i < count && r >= 0; i++)
-                if (text_equal(failed[i].recipient, step->recipient))
-                        r = outbox_drop(tx, &failed[i], TEXT("failed; replaced by audit --repair"));
-        if (r < 0)
-                return r;
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                if (!text_equal(failed[i].recipient, step->recipient))
+                        continue;
+                const int r = outbox_drop(tx, &failed[i], TEXT("failed; replaced by audit --repair"));
+                if (r < 0)
+                        return r;
+        }
         return outbox_enqueue_plain(
                 tx, &(Delivery){ .case_number = c->number,
                                  .epoch = c->epoch,
@@ -104,17 +107,23 @@ static int hint_store(Audit *a, Txn *tx, const ProblemRow *hint, bool is_whole)
 {
         sentence_append(&a->mention, hint->detail, a->arena);
         sentence_append(&a->hints[problem_type_named(hint->name)->notice], hint->detail, a->arena);
-        return !is_whole ? 0 : hint->detail.len > 0 ? problem_begin(tx, hint) : problem_end(tx, hint);
+        if (!is_whole)
+                return 0;
+        return hint->detail.len > 0 ? problem_begin(tx, hint) : problem_end(tx, hint);
 }
 
 static int hints_store(Audit *a, Txn *tx, AuditRow *state, const SharesVerdict *v, bool is_whole)
 {
         ProblemRow volume = problem_row(NOTICE_VOLUME_LOW, "source", a->source->name, TEXT_NONE);
         int r = volume_check(a, tx, state, is_whole, &volume);
-        for (AuditSign sign = 0; sign < SIGN_MAX && r >= 0; sign++)
+        if (r < 0)
+                return r;
+        for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
                 r = hint_store(a, tx, &v->hints[sign], is_whole);
-        if (r >= 0)
-                r = hint_store(a, tx, &volume, is_whole);
+                if (r < 0)
+                        return r;
+        }
+        r = hint_store(a, tx, &volume, is_whole);
         return r < 0 ? r : hints_summarise(tx);
 }
 
@@ -141,7 +150,11 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
         const Span period_max = v.has_unproven_rise ? WARNING_KEPT : LOOK_BACK;
         const bool is_inconclusive = !v.is_conclusive && wall_since(a->began_at, a->since).us < period_max.us;
         const bool is_normal = v.warnings == 0 && !is_inconclusive;
-        const Span reach = v.warnings != 0 ? WARNING_KEPT : is_inconclusive ? period_max : SPAN_ZERO;
+        Span reach = SPAN_ZERO;
+        if (v.warnings != 0)
+                reach = WARNING_KEPT;
+        else if (is_inconclusive)
+                reach = period_max;
         if (r >= 0)
                 r = hints_store(a, tx, state, &v, is_whole);
         const int32_t new_warnings = v.warnings & ~state->warnings;
@@ -152,10 +165,12 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
         *ret_reach = wall_is_set(a->scope.since) && v.warnings == 0 ? SPAN_ZERO : reach;
         state->warnings = v.warnings;
         state->warning = a->warning;
-        for (size_t i = 0; i < a->offset_count && r >= 0; i++)
+        for (size_t i = 0; i < a->offset_count; i++) {
                 r = store_audit_offset_advance(tx->store, &a->offsets[i]);
-        if (r >= 0)
-                r = shares_store(a, tx->store, state, is_normal && !wall_is_set(a->scope.since));
+                if (r < 0)
+                        return r;
+        }
+        r = shares_store(a, tx->store, state, is_normal && !wall_is_set(a->scope.since));
         if (r < 0 || a->rule_changed.newly == 0 || (new_warnings & 1 << SIGN_RULE_CHANGED))
                 return r;
         return rule_change_notify(a, tx);
@@ -166,12 +181,15 @@ static int result_store(Audit *a, Txn *tx, Text error)
         AuditRow state;
         OpenFindings open;
         int r = store_audit_add(tx->store, a->source->name, a->state.configured_at);
-        if (r >= 0)
-                r = store_audit_load(tx->store, a->source->name, tx->arena, &state);
-        if (r >= 0)
-                r = store_findings_open(tx->store, a->source->name, tx->arena, &open);
-        if (r >= 0)
-                r = store_findings_advance(tx->store, a->source->name, FINDING_REPORTED);
+        if (r < 0)
+                return r;
+        r = store_audit_load(tx->store, a->source->name, tx->arena, &state);
+        if (r < 0)
+                return r;
+        r = store_findings_open(tx->store, a->source->name, tx->arena, &open);
+        if (r < 0)
+                return r;
+        r = store_findings_advance(tx->store, a->source->name, FINDING_REPORTED);
         a->has_new_findings = r > 0;
         if (r > 0) { /* Open the problem now, so that operators also hear of a loss that is repaired at once. */
                 const ProblemRow row = problem_row(NOTICE_AUDIT_MISSING, "source", a->source->name,
@@ -183,8 +201,9 @@ static int result_store(Audit *a, Txn *tx, Text error)
         const bool is_whole = !error.data && !wall_before(state.resume_at, a->since);
         Span reach = SPAN_ZERO;
         r = error.data ? 0 : warnings_update(a, tx, &state, is_whole, &reach);
-        if (r >= 0)
-                r = suspect_records_notify(a, tx, is_whole);
+        if (r < 0)
+                return r;
+        r = suspect_records_notify(a, tx, is_whole);
         if (r < 0)
                 return r;
         a->open_findings = open.count;
@@ -228,9 +247,10 @@ static bool is_dismissible(const ProblemRow *row, Text source)
         const ProblemType *type = problem_type_named(row->name);
         if (source.data || text_is(row->kind, "source"))
                 return text_is(row->kind, "source") && text_equal(row->subject, source);
-        return row->kind.len > 0 ||
-               (type && (type->notice == NOTICE_SENDER_REFUSED || type->notice == NOTICE_CUSTOMERS_UNREACHED ||
-                         type->notice == NOTICE_DELIVERIES_GIVEN_UP));
+        if (row->kind.len > 0)
+                return true;
+        return type && (type->notice == NOTICE_SENDER_REFUSED || type->notice == NOTICE_CUSTOMERS_UNREACHED ||
+                        type->notice == NOTICE_DELIVERIES_GIVEN_UP);
 }
 
 /* Dismisses the problems of a source, or the delivery problems if `source` is absent. Returns how many there were.
@@ -238,15 +258,20 @@ static bool is_dismissible(const ProblemRow *row, Text source)
 static int problems_dismiss(Txn *tx, Text source, bool *ret_has_volume)
 {
         ProblemRow *rows = NULL;
-        int r = store_problems(tx->store, tx->arena, &rows), dismissed = 0;
-        for (int i = 0, count = r; i < count && r >= 0; i++) {
+        const int count = store_problems(tx->store, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        int dismissed = 0;
+        for (int i = 0; i < count; i++) {
                 if (!is_dismissible(&rows[i], source))
                         continue;
                 *ret_has_volume |= text_is(rows[i].name, problem_type(NOTICE_VOLUME_LOW)->name);
-                r = problem_forget(tx, &rows[i]);
+                const int r = problem_forget(tx, &rows[i]);
+                if (r < 0)
+                        return r;
                 dismissed++;
         }
-        return r < 0 ? r : dismissed;
+        return dismissed;
 }
 
 /* Dismisses everything that is open for one source, and returns how many items that was. Findings and warnings
@@ -256,19 +281,27 @@ static int source_findings_dismiss(Txn *tx, AuditRow *state)
         const bool is_removed = audit_source_is_removed(state, tx->config);
         bool has_volume = false;
         const int problems = problems_dismiss(tx, state->source, &has_volume);
-        const int findings =
-                problems < 0 ? problems : store_findings_advance(tx->store, state->source, FINDING_DISMISSED);
-        const int cases = findings < 0 ? findings : unnotified_dismiss(tx->store, state->source, tx->now, tx->arena);
+        if (problems < 0)
+                return problems;
+        const int findings = store_findings_advance(tx->store, state->source, FINDING_DISMISSED);
+        if (findings < 0)
+                return findings;
+        const int cases = unnotified_dismiss(tx->store, state->source, tx->now, tx->arena);
+        if (cases < 0)
+                return cases;
         const int count = findings + cases + __builtin_popcount((unsigned)state->warnings) + is_removed;
-        int r = cases;
-        if (r >= 0 && (state->warnings != 0 || problems > has_volume))
-                r = store_warnings_dismiss(tx->store, state, tx->now);
+        const bool has_other_problems = problems > has_volume;
+        if (state->warnings != 0 || has_other_problems) {
+                const int r = store_warnings_dismiss(tx->store, state, tx->now);
+                if (r < 0)
+                        return r;
+        }
         state->topic = is_removed ? TEXT_NONE : state->topic;
         state->dismissed |= has_volume << SIGN_VOLUME;
         state->dismissed_at = tx->now;
         state->warnings = 0;
         state->warning = TEXT_NONE;
-        r = r < 0 ? r : store_audit_save(tx->store, state);
+        const int r = store_audit_save(tx->store, state);
         return r < 0 ? r : MAX_OF(count, problems);
 }
 
@@ -284,42 +317,68 @@ static int html_warnings_dismiss(Session *session, Arena *arena)
         Text accepted = TEXT_NONE;
         ChannelView view;
         int r = store_meta_get(session_store(session), HTML_ACCEPTED_KEY, arena, &accepted), count = 0;
-        for (size_t place = 0; r >= 0 && channels_view(session_channels(session), &place, arena, &view);) {
+        if (r < 0)
+                return r;
+        for (size_t place = 0; channels_view(session_channels(session), &place, arena, &view);) {
                 if (!view.got_page || audit_html_is_accepted(accepted, view.name, arena))
                         continue;
                 accepted = arena_join(arena, accepted.data ? accepted : TEXT("\n"), view.name, TEXT("\n"));
                 r = store_meta_set(session_store(session), HTML_ACCEPTED_KEY, accepted);
+                if (r < 0)
+                        return r;
                 count++;
         }
-        return r < 0 ? r : count;
+        return count;
 }
 
 static int delivery_problems_dismiss(Txn *tx)
 {
         const ProblemRow given_up = problem_row(NOTICE_DELIVERIES_GIVEN_UP, NULL, TEXT_NONE, TEXT_NONE);
         const int problems = problems_dismiss(tx, TEXT_NONE, &(bool){ false });
-        const int pages = problems < 0 ? problems : html_warnings_dismiss(tx->session, tx->arena);
-        int r = pages < 0 ? pages : customer_faults_dismiss(tx->store, tx->arena);
-        if (r >= 0)
-                r = sync_failures_dismiss(tx);
-        if (r >= 0)
-                /* This problem is dismissed even if it is not recorded yet; see query_given_up(). */
-                r = problem_forget(tx, &given_up);
+        if (problems < 0)
+                return problems;
+        const int pages = html_warnings_dismiss(tx->session, tx->arena);
+        if (pages < 0)
+                return pages;
+        int r = customer_faults_dismiss(tx->store, tx->arena);
+        if (r < 0)
+                return r;
+        r = sync_failures_dismiss(tx);
+        if (r < 0)
+                return r;
+        /* This problem is dismissed even if it is not recorded yet; see query_given_up(). */
+        r = problem_forget(tx, &given_up);
         return r < 0 ? r : MAX_OF(problems, pages);
+}
+
+/* Does the work of audit_dismiss() inside its transaction. Returns how many items were dismissed. */
+static int findings_and_problems_dismiss(Txn *tx, Text source)
+{
+        AuditRow *rows = NULL;
+        const int count = store_audits(tx->store, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        int dismissed = 0;
+        for (int i = 0; i < count; i++) {
+                if (source.data && !text_equal(source, rows[i].source))
+                        continue;
+                const int r = source_findings_dismiss(tx, &rows[i]);
+                if (r < 0)
+                        return r;
+                dismissed += r;
+        }
+        if (source.data)
+                return dismissed;
+        const int r = delivery_problems_dismiss(tx);
+        return r < 0 ? r : dismissed + r;
 }
 
 int audit_dismiss(Session *session, Text source, WallTime now)
 {
         Txn tx = txn_new(session, session_scratch(session), now);
-        AuditRow *rows = NULL;
-        int r = cluster_begin(&tx), dismissed = 0;
-        const int count = r = r < 0 ? r : store_audits(tx.store, tx.arena, &rows);
-        for (int i = 0; i < count && r >= 0; i++)
-                if (!source.data || text_equal(source, rows[i].source))
-                        dismissed += r = source_findings_dismiss(&tx, &rows[i]);
-        if (r >= 0 && !source.data)
-                dismissed += r = delivery_problems_dismiss(&tx);
-        r = cluster_end(&tx, r);
+        int r = cluster_begin(&tx);
+        const int dismissed = r < 0 ? r : findings_and_problems_dismiss(&tx, source);
+        r = cluster_end(&tx, dismissed);
         if (r >= 0 && !source.data) /* otherwise an address would stay disabled with no problem to show it */
                 r = outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
         return r < 0 ? r : dismissed;

@@ -41,19 +41,24 @@ static bool is_about_mapping(NoticeId id)
 static int obsolete_source_problems_close(Txn *tx, Text changed_source)
 {
         ProblemRow *rows = NULL;
-        int r = store_problems(tx->store, tx->arena, &rows);
-        for (int i = 0, count = r; i < count && r >= 0; i++) {
+        const int count = store_problems(tx->store, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
                 const ProblemType *type = text_is(rows[i].kind, "source") ? problem_type_named(rows[i].name) : NULL;
                 const NoticeId id = type ? type->notice : NOTICE_MAX;
                 if (!type || id == NOTICE_AUDIT_MISSING || id == NOTICE_CASES_UNNOTIFIED || id == NOTICE_SOURCE_REMOVED)
                         continue;
+                int r = 0;
                 if (!config_source(tx->config, rows[i].subject))
                         r = problem_close(tx, &rows[i], "the source was removed");
                 else if (text_equal(rows[i].subject, changed_source) && is_about_mapping(id))
                         r = problem_close(tx, &rows[i],
                                           "the source's settings have changed, so the check starts again");
+                if (r < 0)
+                        return r;
         }
-        return MIN_OF(r, 0);
+        return 0;
 }
 
 /* Stores the source's topic and a hash of its settings. If the settings have changed, the next audit reads back
@@ -70,18 +75,22 @@ static int source_settings_record(Txn *tx, const Source *source)
                 fit_mapping(source, &config->rules) + selection; /* the hash as releases before 0.7.0 stored it */
         AuditRow row;
         int r = store_audit_add(store, source->name, config->loaded_at);
-        if (r >= 0)
-                r = store_audit_load(store, source->name, tx->arena, &row);
+        if (r < 0)
+                return r;
+        r = store_audit_load(store, source->name, tx->arena, &row);
         if (r < 0 || (row.settings == (int64_t)settings && text_equal(row.topic, source->topic)))
                 return r;
         if (row.settings != 0 && row.settings != (int64_t)settings && row.settings != (int64_t)former) {
                 row.changed_at = now;
                 row.resume_at = wall_earlier(row.resume_at, wall_later(row.configured_at, wall_sub(now, LOOK_BACK)));
                 r = store_shares_reject(store, source->name);
-                if (r >= 0)
-                        r = obsolete_source_problems_close(tx, source->name);
+                if (r < 0)
+                        return r;
+                r = obsolete_source_problems_close(tx, source->name);
+                if (r < 0)
+                        return r;
         }
-        if (r >= 0 && row.topic.len > 0 && !text_equal(row.topic, source->topic))
+        if (row.topic.len > 0 && !text_equal(row.topic, source->topic))
                 r = outbox_notify_operators(tx, arena_join(tx->arena, TEXT("source \""), source->name,
                                                            TEXT("\" no longer reads topic \""), row.topic,
                                                            TEXT("\". Records that were still unread there cause no "
@@ -115,22 +124,34 @@ static Text settings_json(const Config *config, Arena *arena)
         return buffer_text(&b);
 }
 
+/* Adds `row` to the rule history unless the settings are unchanged, and updates each source's audit state. */
+static int config_record(Txn *tx, const Config *config, const RuleHistoryRow *row)
+{
+        RuleHistoryRow *newest = NULL;
+        const int count = store_rule_history(tx->store, 1, tx->arena, &newest);
+        if (count < 0)
+                return count;
+        if (count == 0 || !text_equal(newest->settings, row->settings)) {
+                const int r = store_rule_history_add(tx->store, row);
+                if (r < 0)
+                        return r;
+        }
+        for (size_t i = 0; i < config->source_count; i++) {
+                const int r = source_settings_record(tx, &config->sources[i]);
+                if (r < 0)
+                        return r;
+        }
+        return obsolete_source_problems_close(tx, TEXT_NONE);
+}
+
 int audit_record_config(Session *session, WallTime now)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const Config *config = session_config(session);
         const RuleHistoryRow row = { now, settings_json(config, arena) };
-        Store *store = session_store(session);
-        RuleHistoryRow *newest = NULL;
         Txn tx = txn_new(session, arena, now);
-        int r = cluster_begin(&tx);
-        if (r >= 0)
-                r = store_rule_history(store, 1, arena, &newest);
-        if (r == 0 || (r > 0 && !text_equal(newest->settings, row.settings)))
-                r = store_rule_history_add(store, &row);
-        for (size_t i = 0; i < config->source_count && r >= 0; i++)
-                r = source_settings_record(&tx, &config->sources[i]);
-        return cluster_end(&tx, r < 0 ? r : obsolete_source_problems_close(&tx, TEXT_NONE));
+        const int r = cluster_begin(&tx);
+        return cluster_end(&tx, r < 0 ? r : config_record(&tx, config, &row));
 }
 
 static void rule_period_parse(const Audit *a, Text settings, RulePeriod *period)

@@ -204,8 +204,9 @@ int new_paths_find(Audit *a, Txn *tx, NewPaths *ret)
         Text reported = TEXT_NONE;
         uint32_t id;
         int r = scored_paths_merge(a, tx);
-        if (r >= 0)
-                r = store_meta_get(tx->store, topic_meta_key(a, REPORTED_KEY, tx->arena), tx->arena, &reported);
+        if (r < 0)
+                return r;
+        r = store_meta_get(tx->store, topic_meta_key(a, REPORTED_KEY, tx->arena), tx->arena, &reported);
         if (r < 0)
                 return r;
         for (Text rest = reported; path_list_next(&rest, &id);)

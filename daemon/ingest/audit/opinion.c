@@ -315,6 +315,15 @@ static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, cons
         return error < 0 ? error : trace.dismissed_letters > 0;
 }
 
+static uint64_t field_value_hash(const Value *value)
+{
+        if (value->type == VALUE_TEXT)
+                return text_hash(value->text);
+        if (value->type == VALUE_NUMBER)
+                return text_hash((Text){ (const char *)&value->number, sizeof(double) });
+        return value->type;
+}
+
 /* Returns AuditItem.kind: a hash of the values of the fields in the bit mask `decisive`, or of which fields are
  * present if the mask is 0. The comment is left out. */
 static uint16_t response_kind_hash(Response *r, uint64_t decisive)
@@ -324,11 +333,8 @@ static uint16_t response_kind_hash(Response *r, uint64_t decisive)
                 if (p->field == FIELD_COMMENT || (decisive != 0 && !(decisive >> p->field & 1)))
                         continue;
                 const Value *value = value_raw(response_value(r, p->field));
-                hash = hash * 31 + (decisive == 0               ? value->type != VALUE_UNKNOWN
-                                    : value->type == VALUE_TEXT ? text_hash(value->text)
-                                    : value->type == VALUE_NUMBER
-                                            ? text_hash((Text){ (const char *)&value->number, sizeof(double) })
-                                            : value->type);
+                const bool is_present = value->type != VALUE_UNKNOWN;
+                hash = hash * 31 + (decisive == 0 ? is_present : field_value_hash(value));
         }
         return (uint16_t)(hash * UINT64_C(0x9e3779b97f4a7c15) >> 48);
 }
@@ -346,6 +352,16 @@ static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bo
                 return SIGN_OVERRIDDEN;
         }
         return is_by_other_score ? SIGN_OTHER_SCORE : SIGN_UNFLAGGED;
+}
+
+/* Returns the bit mask of the fields whose values gave an unflagged response this sign, or 0. */
+static uint64_t sign_decisive_fields(const Audit *a, AuditSign sign)
+{
+        if (sign == SIGN_UNFLAGGED)
+                return call_rule_fields(&a->config->rules);
+        if (sign == SIGN_IGNORED && a->source->ignore)
+                return expr_reads(a->source->ignore);
+        return 0;
 }
 
 static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, const ScoreReading *reading)
@@ -371,10 +387,7 @@ static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, c
         if (is_known == 0)
                 item->sign = unflagged_sign(a, item, &r, guessed == MOOD_LOW);
         if (item->sign != SIGN_MAX)
-                item->kind = response_kind_hash(&r, item->sign == SIGN_UNFLAGGED ? call_rule_fields(&a->config->rules)
-                                                    : item->sign == SIGN_IGNORED && a->source->ignore
-                                                            ? expr_reads(a->source->ignore)
-                                                            : 0);
+                item->kind = response_kind_hash(&r, sign_decisive_fields(a, item->sign));
         return MIN_OF(is_known, 0);
 }
 
@@ -414,8 +427,10 @@ static ScoreReading item_scores_read(const Audit *a, AuditItem *item, uint64_t f
         const JsonLimits limits = { MAX_OF(a->source->limits.bytes_max, (size_t)1 << 20), 64 };
         ScoreReading reading = { 0 };
         Response r;
-        if (item->is_exempt || is_flagged(item) || !item->json.data || !audit_expects_scores(a) ||
-            json_read(arena, json_unframed(item->json), limits, &reading.root) != JSON_FAULT_NONE ||
+        const bool needs_opinion = !item->is_exempt && !is_flagged(item) && item->json.data;
+        if (!needs_opinion || !audit_expects_scores(a))
+                return (ScoreReading){ 0 };
+        if (json_read(arena, json_unframed(item->json), limits, &reading.root) != JSON_FAULT_NONE ||
             json_type(reading.root) != JSON_OBJECT)
                 return (ScoreReading){ 0 };
         item->is_exempt = connect_is_deletion(reading.root);

@@ -18,10 +18,10 @@ static int new_dead_letters_take(const Audit *a, Txn *tx, OpenDeadLetters *ret)
         int64_t after = -1;
         int r = txn_number_get(tx, key, &after);
         const WallTime since = after < 0 ? wall_earlier(a->since, wall_sub(a->began_at, SPAN_DAY)) : WALL_NONE;
-        if (r >= 0)
-                r = store_dead_letters_open(tx->store,
-                                            &(DeadLetterFilter){ a->source->topic, after, since, POSITIONS_SHOWN },
-                                            tx->arena, ret);
+        if (r < 0)
+                return r;
+        r = store_dead_letters_open(tx->store, &(DeadLetterFilter){ a->source->topic, after, since, POSITIONS_SHOWN },
+                                    tx->arena, ret);
         return r < 0 ? r : txn_number_set(tx, key, ret->last_number);
 }
 
@@ -100,7 +100,8 @@ int suspect_records_notify(Audit *a, Txn *tx, bool is_whole)
         if (r < 0 || (letters.count == 0 && paths.count == 0))
                 return r;
         r = new_paths_mark_reported(a, tx, &paths);
-        if (r >= 0)
-                r = txn_number_set(tx, key, tx->now.us);
+        if (r < 0)
+                return r;
+        r = txn_number_set(tx, key, tx->now.us);
         return r < 0 ? r : outbox_notify_operators(tx, record_notice_text(a->source, &letters, &paths, tx->arena));
 }

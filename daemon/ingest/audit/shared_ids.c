@@ -49,6 +49,8 @@ int shared_ids_find(Store *store, SharedIds *ret)
         SharedIds found = { 0 };
         int64_t *numbers;
         const int count = store_cases_most_joined(store, PEOPLE_MIN, CASES_MAX, arena, &numbers);
+        if (count < 0)
+                return count;
         for (int i = 0; i < count; i++) {
                 const int people = people_count(store, numbers[i]);
                 if (people < 0)
@@ -58,9 +60,8 @@ int shared_ids_find(Store *store, SharedIds *ret)
                         found.people = people;
                 }
         }
-        if (count >= 0)
-                *ret = found;
-        return MIN_OF(count, 0);
+        *ret = found;
+        return 0;
 }
 
 Text shared_ids_text(const SharedIds *found, Arena *arena)

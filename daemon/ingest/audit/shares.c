@@ -154,6 +154,13 @@ static void evidence_add(Audit *a, AuditSign sign, const AuditItem *item, size_t
         }
 }
 
+static AuditSign unclassified_record_sign(const AuditItem *item)
+{
+        if (item->unchecked == AUDIT_UNCLASSIFIED)
+                return SIGN_UNCLASSIFIED;
+        return item->unchecked == AUDIT_UNREADABLE ? SIGN_UNREADABLE : SIGN_NO_RESPONSE;
+}
+
 static void item_add_to_counts(Audit *a, const AuditItem *item, size_t slot)
 {
         AuditShares *s = a->shares;
@@ -171,11 +178,7 @@ static void item_add_to_counts(Audit *a, const AuditItem *item, size_t slot)
                 return; /* the current mapping need not fit an older record */
         s->bases[OF_RECORDS][slot]++;
         if (!is_flagged && item->unchecked != AUDIT_SATISFIED) {
-                evidence_add(a,
-                             item->unchecked == AUDIT_UNCLASSIFIED ? SIGN_UNCLASSIFIED
-                             : item->unchecked == AUDIT_UNREADABLE ? SIGN_UNREADABLE
-                                                                   : SIGN_NO_RESPONSE,
-                             item, slot);
+                evidence_add(a, unclassified_record_sign(item), item, slot);
         } else if (!wall_before(item->place.record_time, a->configured_since)) {
                 s->bases[OF_CLASSIFIED][slot]++;
                 evidence_add(a, is_flagged ? SIGN_ALL_FLAGGED : SIGN_FEW_FLAGGED, &(AuditItem){ item->place }, slot);
@@ -315,8 +318,10 @@ static bool exceeds_threshold(const Evidence *e, AuditSign sign, Ratio whole, Th
         const bool has_past = e->row.base >= PAST_MIN && SIGNS[sign].rise_count > 0;
         const double usual = has_past ? fraction((Ratio){ e->row.count, e->row.base }) : 0;
         const double above_usual = sign == SIGN_LOST ? MIN_OF(usual * 3, t.share) : usual * 3;
-        return t.count > 0 && e->row.accepted == 0 && whole.count >= t.count && fraction(whole) >= t.share &&
-               estimate_share(whole.count, whole.base).low >= MAX_OF(t.share * 0.55, above_usual);
+        if (t.count <= 0 || e->row.accepted != 0)
+                return false;
+        const bool reaches_threshold = whole.count >= t.count && fraction(whole) >= t.share;
+        return reaches_threshold && estimate_share(whole.count, whole.base).low >= MAX_OF(t.share * 0.55, above_usual);
 }
 
 static void causes_put(Buffer *b, Evidence *e)
@@ -371,7 +376,9 @@ static bool has_familiar_kinds(const Evidence *e)
         int64_t unfamiliar = 0;
         for (unsigned kind = 0; kind < KINDS; kind++)
                 unfamiliar += known >> kind & 1 ? 0 : e->kinds[kind];
-        return (is_usual && e->row.base < PAST_MIN) || (unfamiliar < OFTEN && (is_usual || unfamiliar * 2 < e->count));
+        if (is_usual && e->row.base < PAST_MIN)
+                return true;
+        return unfamiliar < OFTEN && (is_usual || unfamiliar * 2 < e->count);
 }
 
 /* Returns whether the records with the sign have replaced the normal ones: no dissatisfied customer has reached
@@ -470,11 +477,13 @@ static bool sign_has_harmless_cause(const AuditShares *s, AuditSign sign)
  * when another survey pauses. */
 static ProblemRow hint_make(const Audit *a, AuditSign sign)
 {
+        static const NoticeId NOTICES[BASE_MAX] = {
+                [OF_RECORDS] = NOTICE_RECORDS_SKIPPED,
+                [OF_CLASSIFIED] = NOTICE_SHARE_CHANGED,
+                [OF_DISSATISFIED] = NOTICE_AUDIT_MENTION,
+        };
         const ShareBase base = SIGNS[sign].base;
-        ProblemRow hint = problem_row(base == OF_DISSATISFIED ? NOTICE_AUDIT_MENTION
-                                      : base == OF_RECORDS    ? NOTICE_RECORDS_SKIPPED
-                                                              : NOTICE_SHARE_CHANGED,
-                                      "source", a->source->name, TEXT_NONE);
+        ProblemRow hint = problem_row(NOTICES[base], "source", a->source->name, TEXT_NONE);
         hint.item = arena_textf(a->arena, "%d", (int)sign);
         if (base != OF_CLASSIFIED)
                 hint.level = (int32_t)(a->shares->of[sign].count * 7 * 24 / period_hours(a));

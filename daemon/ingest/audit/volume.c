@@ -81,8 +81,11 @@ static int silence_notify(const Audit *a, Txn *tx, const Rhythm *rhythm, Text de
         const int64_t today = zone_day(a->config->zone, a->began_at);
         int64_t reported = 0;
         int r = txn_number_get(tx, key, &reported);
-        if (r < 0 || (reported > rhythm->last_day && reported <= today &&
-                      today - reported < (is_dismissed ? DISMISSED_REPEAT_DAYS : REPEAT_DAYS)))
+        if (r < 0)
+                return r;
+        const int64_t repeat_days = is_dismissed ? DISMISSED_REPEAT_DAYS : REPEAT_DAYS;
+        const bool was_reported = reported > rhythm->last_day && reported <= today;
+        if (was_reported && today - reported < repeat_days)
                 return r;
         r = txn_number_set(tx, key, today);
         if (r < 0)
@@ -111,15 +114,19 @@ int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, Proble
         if (!audit_expects_scores(a))
                 return 0;
         int r = store_source_days(tx->store, a->source->name, a->arena, &rows);
-        const TallyList arrivals = { rows, (size_t)MAX_OF(r, 0) };
-        if (r < 0 || (r = daily_counts_load(a, tx->store, arrivals, &history)) < 0)
+        if (r < 0)
+                return r;
+        const TallyList arrivals = { rows, (size_t)r };
+        r = daily_counts_load(a, tx->store, arrivals, &history);
+        if (r < 0)
                 return r;
         const Rhythm rhythm = rhythm_of_answers(history, today);
         const bool has_stopped = is_silent(a, &rhythm, arrivals, today);
-        const Text detail = has_stopped
-                                    ? arena_textf(a->arena, "no responses for %lld days", (long long)rhythm.quiet_days)
-                            : arrivals.count > 0 ? decline_text(a->config, arrivals, today, a->arena)
-                                                 : TEXT_NONE;
+        Text detail = TEXT_NONE;
+        if (has_stopped)
+                detail = arena_textf(a->arena, "no responses for %lld days", (long long)rhythm.quiet_days);
+        else if (arrivals.count > 0)
+                detail = decline_text(a->config, arrivals, today, a->arena);
         if (!detail.data || (has_stopped && zone_day(a->config->zone, state->dismissed_at) <= rhythm.last_day))
                 state->dismissed &= ~(1 << SIGN_VOLUME);
         const bool is_dismissed = state->dismissed & 1 << SIGN_VOLUME;
