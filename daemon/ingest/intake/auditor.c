@@ -14,9 +14,9 @@
 #include "feeding.h"
 
 enum {
-        BATCH_ITEMS = 256,  /* a record with many responses can exceed it */
-        STALL_SECONDS = 15, /* without a stored offset moving, unread records count as missing */
-        DELIVERY_TICKS = 3, /* for alerts that were queued again to fail, if they are going to */
+        BATCH_ITEMS = 256,  /* the size of a batch; a record with many responses can exceed it */
+        STALL_SECONDS = 15, /* if no stored offset moves for this long, unread records count as missing */
+        DELIVERY_TICKS = 3, /* the pause after a repair, in which the requeued alerts have time to fail */
 };
 
 struct Auditor {
@@ -24,16 +24,18 @@ struct Auditor {
         ScoreDetector detect_scores;
         void (*changed)(void *userdata);
         void *userdata;
-        AuditRequest *request; /* the first is running */
-        Config *listed;        /* whose sources it audits */
+        AuditRequest *request; /* the queue of requests; the first is running */
+        Config *listed;        /* the configuration at the request's start, which lists the sources to audit */
         size_t source_index;
 
-        /* of one pass over one source */
+        /* The state of one pass over one source. */
         Config *config;
-        bool is_reconfigured; /* the audit does not know yet */
+        bool is_reconfigured; /* the configuration was replaced, and audit_reconfigure() is still to be called */
         Audit audit;
         AuditBatch batch;
-        size_t batch_position, batch_records; /* in the portion; before the batch */
+        /* The values of lookback_tell() and `records` at the start of the batch, for reading it again after a
+         * reload. */
+        size_t batch_position, batch_records;
         LookBack *back;
         Classifier *classifier;
         SchemaRecheck recheck;
@@ -42,9 +44,9 @@ struct Auditor {
         int64_t read_to;
         MonoTime moved_at;
         bool is_stalled, has_alerted;
-        int64_t missing_before; /* the repair */
+        int64_t missing_before; /* the number of missing responses that the repair pass found */
 
-        void (*resume)(Auditor *x); /* after so many ticks */
+        void (*resume)(Auditor *x); /* called when ticks_left reaches 0 */
         int ticks_left;
 };
 
@@ -80,7 +82,8 @@ static int32_t log_of(const Auditor *x, int32_t partition)
 
 /* ---- requests and sources --------------------------------------------------------------------------------------- */
 
-/* As it is configured now. NULL: it is not wanted, or a reload has removed it. */
+/* Returns the source at source_index as it is configured now. Returns NULL if the request does not cover it, if a
+ * reload has removed it, or if it is the topic of actions. */
 static const Source *source_current(const Auditor *x)
 {
         const Text wanted = x->request->parameters.source;
@@ -88,12 +91,12 @@ static const Source *source_current(const Auditor *x)
                      *source = config_source(x->feed->config, listed->name);
         if (wanted.data && !text_equal(wanted, listed->name))
                 return NULL;
-        if (!source && !wanted.data) /* it may have been renamed */
+        if (!source && !wanted.data) /* the source may have been renamed */
                 source = config_source_of(x->feed->config, listed->topic);
         return source == x->feed->config->acts ? NULL : source;
 }
 
-/* False: none is left. */
+/* Advances source_index past the sources that need no audit. Returns false if no source is left. */
 static bool source_find(Auditor *x)
 {
         while (x->source_index < x->listed->source_count && !source_current(x))
@@ -110,12 +113,14 @@ static void request_begin(Auditor *x)
                 x->request->report = audit_report_new(x->request->arena);
 }
 
-/* repairs: unless that pass is done. */
+/* Starts the next pass, and completes each request that has no source left. `repairs` is false if the current
+ * source's repair pass is done, so that its verifying pass follows. */
 static void source_next(Auditor *x, bool repairs)
 {
         while (x->request && !source_find(x)) {
                 AuditRequest *request = x->request;
-                request->report.is_incomplete |= request->report.sources.len == 0; /* a reload has removed it */
+                /* If no source was audited, a reload has removed the requested one. */
+                request->report.is_incomplete |= request->report.sources.len == 0;
                 x->request = request->next;
                 request_begin(x);
                 repairs = true;
@@ -177,7 +182,8 @@ static void verify(Auditor *x)
         source_next(x, index != x->source_index);
 }
 
-/* Whether the period reaches into what was deleted cannot be known once nothing older is left. */
+/* Reports the partitions in which Kafka may have deleted part of the period. That is possible whenever records were
+ * deleted and none older than the period is left. */
 static void expired_report(Auditor *x)
 {
         const LookRange *ranges;
@@ -201,7 +207,7 @@ static void pass_end(Auditor *x)
                         verify(x);
                 return;
         }
-        if (x->audit.repairs) /* it has listed nothing */
+        if (x->audit.repairs) /* a failed repair pass has listed no responses, so its counts are discarded */
                 memset(x->audit.outcomes, 0, sizeof(x->audit.outcomes));
         expired_report(x);
         if (x->feed->is_stopping)
@@ -210,7 +216,8 @@ static void pass_end(Auditor *x)
                 committer_call(x->feed->committer, (Call){ .run = finish_run, .done = finished, .userdata = x });
 }
 
-/* True if the pass has ended. The responses point into the configuration, so a reload drops the batch, to be read again. */
+/* Handles an error, a shutdown or a reload, and returns true if that has ended the pass. Responses point into the
+ * configuration, so a reload drops the batch, which is then read again. */
 static bool pass_is_interrupted(Auditor *x)
 {
         if (x->feed->is_stopping && !x->error.data)
@@ -255,7 +262,8 @@ static void stored(void *userdata)
         records_read(x);
 }
 
-/* True if the batch has to be committed before the next one is checked. */
+/* Passes the responses that need a replay to the writer. Returns whether there were any; they must be committed
+ * before the next batch is checked. */
 static bool responses_replay(Auditor *x)
 {
         bool has_any = false;
@@ -270,7 +278,9 @@ static bool responses_replay(Auditor *x)
         return has_any;
 }
 
-/* Records in flight are no losses: the audit waits for the daemon as long as that makes progress. */
+/* Returns whether the batch must be checked again later, and tracks the daemon's progress. Unread records are not
+ * lost, so the audit waits as long as the daemon makes progress. A repair also waits for a configuration change to
+ * end. */
 static bool must_wait(Auditor *x)
 {
         if (x->batch.read_to != x->read_to || x->moved_at.us == 0) {
@@ -338,7 +348,8 @@ static void schema_found(void *userdata, const char *error)
         records_read(x);
 }
 
-/* Returns the URL of a schema that has to be looked up first, if there is one. */
+/* Decodes a record and adds its responses to the batch. If a schema must be looked up first, it adds nothing and
+ * returns the schema's URL. */
 static Text record_add(Auditor *x, const Record *record)
 {
         Feed *f = x->feed;

@@ -3,10 +3,10 @@
 #include "intake/producer.h"
 
 enum {
-        SEARCHED_RECORDS = 10000 /* per partition */
+        SEARCHED_RECORDS = 10000 /* the most records that are searched in each partition */
 };
 
-#define CLOCK_SKEW SPAN_HOUR /* allowed between instances */
+#define CLOCK_SKEW SPAN_HOUR /* the tolerated difference between the clocks of two instances */
 
 static bool is_since(Text header, WallTime since)
 {
@@ -15,7 +15,9 @@ static bool is_since(Text header, WallTime since)
         return header.len > 0 && wall_parse(header, &at, &has_zone) && !wall_before(at, since);
 }
 
-/* Any other record of ours was written for an earlier database, which has also read the records before it. */
+/* Lowers the partition's start offset to this record if it was polled or posted since the source's start. An older
+ * polled or posted record resets the offset: it was written for an earlier database, which has also read the records
+ * before it. */
 static void record_examine(const OwnRecordSearch *s, const Record *record)
 {
         const Text polled = record_header(record, POLL_HEADER), posted = record_header(record, WEBHOOK_HEADER);

@@ -7,15 +7,16 @@
 #include "intake/lookback.h"
 
 typedef struct OwnRecordSearch {
-        WallTime start;   /* of the source */
-        bool is_explicit; /* the operator has chosen that time */
-        int64_t *offsets; /* one per partition; changed in place */
+        WallTime start;   /* the source's start time */
+        bool is_explicit; /* the operator has configured that start time */
+        int64_t *offsets; /* the start offset of each partition; the search may lower them */
         void (*done)(void *userdata, int error);
         void *userdata;
-        LookBack *reader; /* the caller frees it, but not inside done() */
+        LookBack *reader; /* set by the search; the caller frees it, but not inside done() */
         const LookRange *ranges;
 } OwnRecordSearch;
 
-/* Calls done() once, now or later. The arena must last until then. */
+/* Starts the search. It calls search->done() exactly once, possibly before returning. The arena must last until
+ * then. */
 void own_records_search(OwnRecordSearch *search, sd_event *event, const Config *config, Text topic, int32_t partitions,
                         Arena *arena);

@@ -14,7 +14,8 @@ enum {
         TIMEOUT_SECONDS = 10,
 };
 
-/* In this file, -ENOENT means that the registry works but has no usable schema. */
+/* The state of fetching one schema. In this file, -ENOENT means that the registry works but has no usable schema,
+ * and -EIO that it is unavailable. */
 typedef struct SchemaFetch {
         const RegistryConfig *registry;
         const atomic_bool *is_cancelled;
@@ -23,8 +24,8 @@ typedef struct SchemaFetch {
         JsonWriter bundle;
         Text visited[REFERENCES_MAX];
         size_t visited_count;
-        int status; /* of the last response */
-        Text body;  /* likewise */
+        int status; /* the HTTP status of the last response */
+        Text body;  /* the body of the last response */
         Text error;
         bool is_forbidden, is_ambiguous;
 } SchemaFetch;
@@ -36,7 +37,8 @@ static int fetch_fail(SchemaFetch *f, int error, Text message)
         return error;
 }
 
-/* Only the registry's own error codes prove that a schema is unknown. A plain 404 comes from a wrong URL or a gateway. */
+/* Sets the error for an unusable response, and returns -ENOENT or -EIO. Only the registry's own error codes (404xx)
+ * prove that a schema is unknown. A plain 404 comes from a wrong URL or a gateway. */
 static int status_fail(SchemaFetch *f, const JsonValue *body)
 {
         int64_t code;
@@ -91,7 +93,7 @@ static int schema_get(SchemaFetch *f, Text url, const JsonValue **ret)
         return r < 0 || json_text(json_get(*ret, TEXT("schema"))).data ? r : status_fail(f, *ret);
 }
 
-/* The part before the mark, or all of it. */
+/* Returns the part of the URL before `mark`, or the whole URL if it has no such character. */
 static Text url_before(Text url, char mark)
 {
         Text part = url;
@@ -99,7 +101,8 @@ static Text url_before(Text url, char mark)
         return part;
 }
 
-/* 1 if the reference is new, 0 if the bundle has it. */
+/* Marks a reference as visited. Returns 1 if it is new, 0 if it was visited before, or -ENOENT if a limit is
+ * exceeded. */
 static int reference_visit(SchemaFetch *f, Text url)
 {
         if (text_is_among(url, f->visited, f->visited_count))
@@ -126,14 +129,16 @@ static void bundle_begin(SchemaFetch *f, Text type)
 
 /* ---- Confluent's API -------------------------------------------------------------------------------------------- */
 
-/* ":.eu:" of ":.eu:orders-value"; empty in the default context. */
+/* Returns the subject's context prefix, such as ":.eu:" for ":.eu:orders-value". It is empty for the default
+ * context. */
 static Text subject_context(Text subject)
 {
         const char *end = text_starts(subject, TEXT(":.")) ? memchr(subject.data + 1, ':', subject.len - 1) : NULL;
         return end ? (Text){ subject.data, (size_t)(end + 1 - subject.data) } : TEXT("");
 }
 
-/* References first, each once. A reference that names no context is in that of its parent. */
+/* Fetches the schema's references recursively and adds each to the bundle once, followed by the schema itself. A
+ * reference that names no context inherits its parent's. */
 static int bundle_add(SchemaFetch *f, const JsonValue *schema, Text context)
 {
         for (JsonWalk reference = json_walk(json_get(schema, TEXT("references"))); json_next(&reference);) {
@@ -162,7 +167,8 @@ static int bundle_add(SchemaFetch *f, const JsonValue *schema, Text context)
         return 0;
 }
 
-/* The context in which the registry found the id. Only recent versions name the subject along with the schema. */
+/* Finds the registry context that holds the schema's ID. Only recent registries name the subject along with the
+ * schema; for others the schema's versions are requested. */
 static int context_find(SchemaFetch *f, Text url, const JsonValue *schema, Text *ret)
 {
         const Text path = url_before(url, '?'), query = text_from_offset(url, path.len);
@@ -178,7 +184,8 @@ static int context_find(SchemaFetch *f, Text url, const JsonValue *schema, Text 
         return 0;
 }
 
-/* Karapace crashes on a schema with imports. An outage, in contrast, has an error code of the form 500xx. */
+/* Fetches a Protobuf schema again as a serialized descriptor, replacing *schema. Karapace fails with HTTP 500 on a
+ * schema with imports; a real outage differs in having an error code of the form 500xx. */
 static int descriptor_get(SchemaFetch *f, Text url, const JsonValue **schema)
 {
         const bool has_imports = json_count(json_get(*schema, TEXT("references"))) > 0;
@@ -207,7 +214,7 @@ static int confluent_bundle(SchemaFetch *f, Text url, const JsonValue *schema)
         return r < 0 ? r : bundle_add(f, schema, context);
 }
 
-/* A list such as "/subjects"; NULL if the registry does not give it. The fetch keeps its error. */
+/* Fetches a JSON array such as "/subjects", or returns NULL. The status and the error in *f stay unchanged. */
 static const JsonValue *list_get(const SchemaFetch *f, Text path)
 {
         SchemaFetch other = { f->registry, f->is_cancelled, f->arena };
@@ -216,8 +223,9 @@ static const JsonValue *list_get(const SchemaFetch *f, Text path)
         return r == 0 && json_type(list) == JSON_ARRAY ? list : NULL;
 }
 
-/* Redpanda answers 403 for an id that does not exist. If the login can see the topic's subject, that is the likely cause;
- * otherwise every record would be refused, and waiting is better than a flood of dead letters. */
+/* Decides what HTTP 403 means; Redpanda sends it for an ID that does not exist. If the login can see the topic's
+ * subject, that is the likely cause, and the result is -ENOENT. Otherwise it is -EIO: every record would be refused,
+ * and waiting is better than a flood of dead letters. */
 static int forbidden_fail(SchemaFetch *f, Text subject)
 {
         for (JsonWalk item = json_walk(list_get(f, TEXT("/subjects"))); json_next(&item);)
@@ -235,7 +243,8 @@ static int confluent_fetch(SchemaFetch *f, Text url)
         const Text subject = path.len < url.len ? text_from_offset(url, path.len + strlen(SCHEMA_SUBJECT)) : TEXT_NONE;
         const JsonValue *schema;
         int r = schema_get(f, url, &schema);
-        /* The subject may be named after the record instead. But a refusal must not lead to another context's schema. */
+        /* Retry without the subject, which may be named after the record type instead of the topic. After a 403, do
+         * so only if the registry lists no second context, so that another context's schema is never used. */
         if (subject.data &&
             (f->status == 404 || (f->status == 403 && json_count(list_get(f, TEXT("/contexts"))) < 2))) {
                 url = path;
@@ -248,7 +257,8 @@ static int confluent_fetch(SchemaFetch *f, Text url)
 
 /* ---- Apicurio's API --------------------------------------------------------------------------------------------- */
 
-/* Its 404 for a missing artifact differs from that for a wrong path only in the name of the exception. */
+/* Fetches a URL of Apicurio's own API. Its 404 for a missing artifact (-ENOENT) differs from that for a wrong path
+ * (-EIO) only in the name of the exception. */
 static int artifact_get(SchemaFetch *f, Text url, const JsonValue **ret)
 {
         const int r = json_fetch(f, url, ret);
@@ -269,7 +279,7 @@ static Text member_escaped(const SchemaFetch *f, const JsonValue *object, Text k
         return sink_url(f->arena, text.len > 0 ? text : fallback);
 }
 
-/* As bundle_add(). */
+/* Fetches the artifact's references recursively and adds each to the bundle once, followed by `content`. */
 static int artifact_add(SchemaFetch *f, Text api, Text url, Text content)
 {
         const JsonValue *references, *json;
@@ -296,7 +306,8 @@ static int artifact_add(SchemaFetch *f, Text api, Text url, Text content)
         return 0;
 }
 
-/* The API returns the bare schema. Records of JSON Schema and Kafka Connect schemas are JSON. */
+/* Guesses from its shape whether a schema is Avro, because the API returns no type. The other schemas are JSON
+ * Schema or Kafka Connect schemas, whose records are JSON. */
 static bool artifact_is_avro(const JsonValue *schema)
 {
         const JsonValue *items = json_get(schema, TEXT("items")), *inner = items ? items : schema;
@@ -304,8 +315,8 @@ static bool artifact_is_avro(const JsonValue *schema)
         return json_type(inner) != JSON_OBJECT || text_is(type, "record") || text_is(type, "map");
 }
 
-/* The compatible API takes content ids, or global ids in its legacy mode, and does not say which. It is used if it has
- * the same schema under the number, since only it can serialize Protobuf. */
+/* Fetches a schema from Apicurio. Its Confluent-compatible API takes content IDs, or global IDs in legacy mode, and
+ * does not say which. That API is used if it has the same schema under the ID, since only it can serialize Protobuf. */
 static int apicurio_fetch(SchemaFetch *f, Text api, Text key)
 {
         const Text url = url_before(key, '#');

@@ -1,7 +1,8 @@
-/* restore.c - finds out at the start whether the database has gone back in time, records that and notifies operators.
- * A SQLite backup is marked as one, and so is a new database where there was another. For every other way back
- * (pg_restore, a promoted standby, a copied file), the last committed case event is noted outside the database: in a
- * local file, and with the consumer group's offsets. A database that lacks this event was restored. */
+/* restore.c - detects at startup whether the database was restored to an earlier state, records that and notifies
+ * the operators. A SQLite backup carries a marker, and so does a new database that replaces another. To detect other
+ * restores (pg_restore, a promoted standby, a copied file), the last committed case event (the "witness") is noted
+ * outside the database: in a local file, and with the consumer group's offsets. A database that lacks this event was
+ * restored. */
 #include <errno.h>
 #include <stdio.h>
 
@@ -29,8 +30,9 @@ void witness_format(const RestoreWatch *w, EventStamp event, char ret[static WIT
                        (long long)event.at.us);
 }
 
-/* Keeps the newest. Another installation may share the consumer group, so its commits only count against a new database,
- * as an event that is older than any recorded restore. */
+/* Parses a text from witness_format(), and keeps the newest event in w->evidence. Another installation may share the
+ * consumer group, so a foreign or invalid text counts only if the database is new, and then as an event older than
+ * any recorded restore. */
 static void witness_take(RestoreWatch *w, Text text)
 {
         Text word;
@@ -59,12 +61,13 @@ void restore_load(Feed *f, Session *session)
         witness_take(w, in_force_get(text_from(w->place), FILE_NAME, arena));
         w->is_new = f->bookmark_count == 0;
         w->has_journal = erasure_journal_was_found(session);
-        (void)!store_newest_case_stamp(session_store(session), &w->last); /* the first transaction reports a fault */
+        /* A failure is ignored here, because the first transaction will report it. */
+        (void)!store_newest_case_stamp(session_store(session), &w->last);
         w->since = w->last.at;
         outbox_set_restore_check(session_writer(session)->outbox, true);
 }
 
-/* 1: the database lacks that event, and no instance has recorded a restore since. */
+/* Returns 1 if the database lacks the event and no instance has recorded a restore since; otherwise 0 or an error. */
 static int evidence_check(Store *store, EventStamp seen)
 {
         Discontinuity last;
@@ -123,7 +126,8 @@ static void check_run(void *userdata, Session *session, WallTime now)
                 outbox_set_restore_check(tx.writer->outbox, false);
 }
 
-/* Operators learn of lost erasures before the responses of erased customers are read again. */
+/* Returns whether reading responses must wait for the restore check. Without an erasure journal, operators must
+ * learn of lost erasures before the responses of erased customers are read again. */
 static bool holds_responses(const RestoreWatch *w)
 {
         return !w->has_journal && !w->is_new;
@@ -135,7 +139,7 @@ static void check_done(void *userdata)
         Feed *f = userdata;
         RestoreWatch *w = &f->restore;
         w->is_busy = false;
-        w->has_evidence = w->error < 0; /* the next tick tries again */
+        w->has_evidence = w->error < 0; /* after an error, the next tick checks again */
         w->has_checked_file |= w->error >= 0;
         if (w->error >= 0 && w->found.number > 0) {
                 w->recorded = w->found;
@@ -166,7 +170,7 @@ static void group_read(void *userdata, Text metadata, int error)
         check_start(f);
 }
 
-/* After a failure the consumer group remains as evidence. */
+/* Writes the witness file. A failure is ignored, because the consumer group still holds the evidence. */
 static void file_write(void *userdata)
 {
         const RestoreWatch *w = &((Feed *)userdata)->restore;
@@ -185,7 +189,7 @@ bool restore_is_checked(const Feed *f)
         return !f->restore.has_evidence && f->restore.group_tries == 0;
 }
 
-/* Old actions may name case numbers that are about to be reused. */
+/* Actions always wait for the check, because old ones may name case numbers that are about to be reused. */
 bool restore_holds(const Feed *f, const Source *source)
 {
         return !restore_is_checked(f) && (source == f->config->acts || holds_responses(&f->restore));
@@ -219,6 +223,7 @@ void feed_witness(Feed *f, const BatchResult *result)
         EventStamp *last = &f->restore.last;
         if (result->error == 0 && result->figures.last_event.sequence > 0)
                 *last = result->figures.last_event;
-        if (f->is_shared && result->store_failure == -EIO) /* commits were lost; no database has this event */
+        /* Commits were lost. Keep a stamp that matches no event, so that the next start detects a restore. */
+        if (f->is_shared && result->store_failure == -EIO)
                 *last = (EventStamp){ .at = wall_is_set(last->at) ? last->at : f->restore.started_at };
 }

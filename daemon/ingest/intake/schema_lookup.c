@@ -16,14 +16,14 @@ typedef struct SchemaWaiter {
 
 struct SchemaLookup {
         SchemaLookup *next;
-        Arena *arena;   /* holds this and its waiters; used by the loop only */
+        Arena *arena;   /* holds this struct and its waiters; used only by the loop thread */
         Arena *results; /* used by the thread that runs the current step */
         Feed *feed;
         Config *config;
         Text url;
         RegistryResult result;
         bool is_stored;
-        MonoTime retry_at; /* 0: it is running */
+        MonoTime retry_at; /* when to retry a failed lookup; 0 while the lookup is running */
         SchemaWaiter *waiters;
 };
 
@@ -55,7 +55,8 @@ static void partition_report(const SchemaLookup *l, const Bookmark *b, const cha
         intake_await_schema(l->feed->intake, b->at.topic, b->at.partition, error);
 }
 
-/* Resumes the partitions that wait for it, or reports why they go on waiting. True if any still does. */
+/* Resumes the partitions that wait for this lookup, or reports `error` for them. Returns whether any is still
+ * waiting. */
 static bool partitions_update(const SchemaLookup *l, const char *error)
 {
         Feed *f = l->feed;
@@ -92,7 +93,7 @@ static void lookup_finish(void *userdata)
                 l->retry_at = mono_add(clock_mono(), RETRY_DELAY);
         else
                 lookup_free(l);
-        for (; waiter; waiter = waiter->next) /* last, because they may start lookups */
+        for (; waiter; waiter = waiter->next) /* call the waiters last, because they may start new lookups */
                 waiter->done(waiter->userdata, error);
 }
 
@@ -104,7 +105,8 @@ static void registry_ask(void *userdata)
                 notice_debug(TEXT_F, TEXT_ARG(l->result.error));
 }
 
-/* A schema that is cached already has failed to decode a record; only the registry can tell whether it is outdated. */
+/* Loads the schema from the database, unless it is cached. A cached schema has failed to decode a record, and only
+ * the registry can show whether it is outdated. */
 static void store_ask(void *userdata, Session *session, WallTime now UNUSED)
 {
         SchemaLookup *l = userdata;

@@ -1,6 +1,6 @@
-/* source_health.c - two signs that a source loses responses although Kafka works: most of its recent records are dead
- * letters, or a duplicate id belongs to another customer. Both are stored, so that a restart does not hide them,
- * and so is what the checks of the mapping have learnt. */
+/* source_health.c - watches for two signs that a source loses responses although Kafka works: most of its recent
+ * records are dead letters, or a duplicate ID belongs to another customer (a conflict). Both are stored, so that a
+ * restart does not hide them. The fields that the mapping checks have seen (FitMemory) are stored with them. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -10,19 +10,19 @@
 #include "store/responses.h"
 
 enum {
-        WINDOW = 32, /* records */
+        WINDOW = 32, /* the number of recent records that are considered */
         DEAD_MIN = 5,
-        CONFLICT_DAYS = 7,     /* for which an earlier release showed one */
-        DUPLICATES_MAX = 4096, /* waiting to be compared; more are a mass replay */
+        CONFLICT_DAYS = 7,     /* a conflict that an earlier release stored expires after this many days */
+        DUPLICATES_MAX = 4096, /* the most duplicates that wait to be compared; more indicate a mass replay */
 };
 
 struct SourceHealth {
         uint32_t dead; /* bit n: the nth last record was a dead letter */
-        int seen;      /* up to WINDOW */
+        int seen;      /* the number of records seen, at most WINDOW */
         bool is_reported, needs_saving;
-        char reason[160];     /* of the last dead letter */
-        char conflict[400];   /* the last one */
-        WallTime conflict_at; /* unset: there is none, it was dismissed, or the mapping has changed */
+        char reason[160];     /* the reason for the last dead letter */
+        char conflict[400];   /* a description of the last conflict */
+        WallTime conflict_at; /* unset if there is no conflict, it was dismissed, or the ID's mapping has changed */
         FitMemory saved;
 };
 
@@ -30,11 +30,11 @@ typedef struct Duplicate {
         struct Duplicate *next;
         Text source, id, customer;
         Place place;
-        Place first; /* set if the stored response is another customer's */
+        Place first; /* the stored response's position, set only if it is another customer's */
 } Duplicate;
 
 struct DuplicateBatch {
-        Arena *arena; /* holds this */
+        Arena *arena; /* holds this struct and its list */
         Duplicate *list;
         size_t count;
 };
@@ -141,7 +141,7 @@ static void duplicates_compare(void *userdata, Session *session, WallTime now UN
         }
 }
 
-/* The id is only quoted if it cannot be an address or free text. */
+/* Records and logs an ID conflict. The ID is quoted only if it cannot be an email address or free text. */
 static void conflict_report(Feed *f, const Source *source, const Duplicate *d)
 {
         SourceHealth *h = health_of(f, source);
@@ -181,7 +181,7 @@ static const char *state_key(const Source *source, Arena *arena)
         return arena_join(arena, TEXT("source_health "), source->name).data;
 }
 
-/* A conflict is resolved by mapping the id differently. */
+/* Hashes how the source maps the response ID. A change of that mapping resolves a conflict. */
 static int64_t id_mapping(const Source *source)
 {
         const FieldPlace *id = source->place_of[FIELD_ID];
@@ -199,7 +199,7 @@ static void state_save(Feed *f, const Source *source, const SourceHealth *h)
         json_object(
                 &w, J_INTEGER("dead", h->is_reported ? h->dead : 0), J_INTEGER("seen", h->seen),
                 J_WORD("reason", h->reason),
-                J_WORD("conflict", strstr(h->conflict, "at partition")), /* without the id, which erasure would miss */
+                J_WORD("conflict", strstr(h->conflict, "at partition")), /* omits the ID, which erasure would miss */
                 J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping(source)),
                 J_INTEGER("mapping", fit_field_mapping(source)), J_INTEGER("seen_fields", (int64_t)h->saved.seen),
                 J_INTEGER("optional_fields", (int64_t)h->saved.optional));

@@ -1,10 +1,13 @@
-/* start_time.c - start = "latest" means the time when the source was first configured, not when Kafka first answered.
- * That time is stored at once, so responses written during an outage or across a restart are still read. A source that
- * moves to another topic is no new source: it also reads what reached that topic earlier and can still alert. */
+/* start_time.c - stores where a source with start = "latest" begins: at the time when it was first configured, not
+ * when Kafka first responded. That time is stored at once, so responses written during an outage or across a restart
+ * are still read. A source that moves to another topic is not treated as new: it also reads the earlier records of
+ * that topic that can still alert. */
 #include "feeding.h"
 #include "store/meta.h"
 
-/* Counted back from the old topic's last record, so that responses from a period without any are not skipped. */
+/* Records that the source has moved to another topic. *start becomes max_age before the old topic's last record, but
+ * no earlier than the old topic's start. Counting from that record covers a period in which the old topic received
+ * nothing. */
 static int topic_change_record(Store *store, const Source *source, Text old_topic, Arena *arena, WallTime *start)
 {
         Discontinuity change = { .kind = DISCONTINUITY_TOPIC, .at = *start, .topic = source->topic };

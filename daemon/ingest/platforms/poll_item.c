@@ -17,7 +17,8 @@ static bool item_read(const Config *config, const Source *source, Text json, Wal
         return true;
 }
 
-/* Also a time in the future, so that the result is the same in every poll. */
+/* Returns the item's submission time, or WALL_NONE. Even a time in the future is accepted, so that every poll gets
+ * the same result. */
 static WallTime submitted_read(const Config *config, const Source *source, Text json, Arena *arena)
 {
         Response r;
@@ -49,7 +50,8 @@ PollItem *poll_items_make(const Config *config, const Source *source, const Json
         return items;
 }
 
-/* 1 or 0, or the store's error. What cannot be read goes to Kafka, to become a dead letter. */
+/* Returns 1 if the item's customer was erased, 0 if not, or the store's error. An unreadable item gives 0, so that
+ * it goes to Kafka and becomes a dead letter. */
 static int is_erased(const Txn *tx, const Source *source, Text json)
 {
         Response r;
@@ -58,8 +60,9 @@ static int is_erased(const Txn *tx, const Source *source, Text json)
         return response_is_erased(tx, &r);
 }
 
-/* Without `start`, an old item that appears or changes later is produced. Otherwise a wrong `submitted` would silently
- * drop every response. stored: NULL if the item is new. */
+/* Returns whether the item is skipped as historical. Unless `start` is a time, an old item that appears or changes
+ * in a later poll is not skipped, or a wrong `submitted` would silently drop every response. `stored` is NULL for a
+ * new item; the row of a skipped item has its digest inverted. */
 static bool is_left_out(const Source *source, PollCutoff cutoff, const PollItem *item, const PollItemRow *stored)
 {
         if (!wall_is_set(item->submitted) || !wall_before(item->submitted, cutoff.at))

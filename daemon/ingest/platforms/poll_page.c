@@ -13,7 +13,8 @@ enum {
         PAGE_MIB_MAX = 16,
         PAGE_ITEMS_MAX = 100000,
         NEXT_BYTES_MAX = 8192,
-        /* Bytes of memory. A page's budget has to cover the download, the parser and the copies of the items. */
+        /* Estimated bytes of memory per byte or item of a page. The budget has to cover the download, the parser and
+         * the copies of the items. */
         MEMORY_PER_BYTE = 16,
         COPY_MEMORY_PER_BYTE = 7, /* the JSON writer reserves room to escape every character */
         MEMORY_PER_ITEM = 512,
@@ -24,7 +25,7 @@ static const JsonValue *value_at(const Path *path, const JsonValue *root)
         return !path ? NULL : path->count == 0 ? root : path_find(path, root);
 }
 
-/* Not null, false, zero, an empty text or an empty container. */
+/* Returns false for an absent value, null, false, zero, an empty text or an empty container. */
 static bool is_set(const JsonValue *value)
 {
         double number = 0;
@@ -39,7 +40,7 @@ static Text platform_text(const SourcePoll *poll, Text text, Arena *arena)
 
 /* ---- the next page ---------------------------------------------------------------------------------------------- */
 
-/* A guess from the names that well-known APIs use. */
+/* Guesses whether a JSON member indicates a further page, from the member names that well-known APIs use. */
 static bool announces_page(const PollRequest *request, Text key, const JsonValue *value, Arena *arena)
 {
         static const char *const ENDS[] = { "islast", "is_last", "done", "end_of_stream" };
@@ -59,7 +60,8 @@ static bool announces_page(const PollRequest *request, Text key, const JsonValue
         return is_set(value) && (text_starts(name, TEXT("next")) || text_ends(name, TEXT("nextlink")));
 }
 
-/* The path of a member such as links.next or has_more, on the first two levels; absent if there is none. */
+/* Returns the path of a member that indicates a further page, such as links.next or has_more, or TEXT_NONE. Only the
+ * first two levels are searched. */
 static Text announcement_find(const PollRequest *request, const JsonValue *root, Arena *arena)
 {
         for (JsonWalk outer = json_walk(root); outer.is_object && json_next(&outer);) {
@@ -72,7 +74,7 @@ static Text announcement_find(const PollRequest *request, const JsonValue *root,
         return TEXT_NONE;
 }
 
-/* Replaces the parameter if the URL already has it, as in page=1. */
+/* Returns the URL with name=value in its query, replacing any parameter of that name, such as page=1. */
 static Text url_with_parameter(Text url, Text name, Text value, Arena *arena)
 {
         const Text prefix = arena_join(arena, sink_url(arena, name), TEXT("="));
@@ -88,7 +90,8 @@ static Text url_with_parameter(Text url, Text name, Text value, Arena *arena)
         return buffer_text(&b);
 }
 
-/* These return the error, if any. */
+/* Resolves the link to the next page into *ret_url. Like the next two functions, it returns an error message or
+ * TEXT_NONE. */
 static Text link_follow(const PollRequest *request, Text link, Arena *arena, Text *ret_url)
 {
         *ret_url = url_resolve_same_origin(request->url, link, arena);
@@ -123,7 +126,7 @@ static Text next_find(const PollRequest *request, const JsonValue *root, Text li
                 return next_follow(request, next, arena, ret_url);
         if (link.data)
                 return link_follow(request, link, arena, ret_url);
-        /* An empty `next` shows that its path is right. */
+        /* If `next` is present but empty, its path is right and this is the last page. */
         const bool is_trusted = next || (poll->more && text_is(poll->more->text, "none"));
         const Text announced = json_is_true(more) ? poll->more->text
                                : is_trusted       ? TEXT_NONE
@@ -138,7 +141,8 @@ static Text next_find(const PollRequest *request, const JsonValue *root, Text li
 
 /* ---- the items -------------------------------------------------------------------------------------------------- */
 
-/* Google leaves an empty list out. That is believed only if the page holds nothing else but its paging. */
+/* Returns whether the page is an object with nothing set but its paging members. Only then is a missing list taken
+ * as empty; Google omits empty lists. */
 static bool is_blank(const SourcePoll *poll, const JsonValue *root)
 {
         const Path *const paging[] = { poll->next, poll->more };
@@ -153,7 +157,8 @@ static bool is_blank(const SourcePoll *poll, const JsonValue *root)
         return json_type(root) == JSON_OBJECT && poll->items->count > 0;
 }
 
-/* The rest of the page is not quoted, because it may hold customers' data. */
+/* Returns the platform's error message in the page, or TEXT_NONE. The rest of the page is not quoted, because it may
+ * hold customers' data. */
 static Text embedded_error(const SourcePoll *poll, const JsonValue *root, Arena *arena)
 {
         static const char *const KEYS[] = { "error", "errors", "message" };
@@ -166,7 +171,7 @@ static Text embedded_error(const SourcePoll *poll, const JsonValue *root, Arena 
         return TEXT_NONE;
 }
 
-/* Some platforms report errors with status 200. */
+/* Returns whether the page has no items and reports an error. Some platforms do that with HTTP status 200. */
 static bool has_failed(const JsonValue *root, const JsonValue *items)
 {
         const JsonValue *success = json_get(root, TEXT("success")) ?: json_get(root, TEXT("ok"));
@@ -191,7 +196,7 @@ static Text items_error(const SourcePoll *poll, const JsonValue *root, Arena *ar
                            TEXT_ARG(platform_text(poll, near, arena)));
 }
 
-/* One broken character in a comment must not hold up all other responses. */
+/* Replaces invalid UTF-8 with U+FFFD, so that one broken character in a comment does not block all other responses. */
 static Text utf8_repair(Text text, Arena *arena)
 {
         if (text_is_utf8(text))

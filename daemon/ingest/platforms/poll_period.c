@@ -1,18 +1,20 @@
 #include "platforms/poll_period.h"
 
 enum {
-        RECHECK_REQUESTS_MIN = 50 /* for a source that is polled rarely */
+        RECHECK_REQUESTS_MIN = 50 /* the least daily budget, which applies to a source that is polled rarely */
 };
 
 WallTime poll_first_cursor(const Source *source, WallTime now)
 {
-        const WallTime year_2000 = { civil_days(2000, 1, 1) * SPAN_DAY.us }; /* to some platforms 0 means no filter */
+        /* The earliest cursor is not 1970, because some platforms read a time of 0 as "no filter". */
+        const WallTime year_2000 = { civil_days(2000, 1, 1) * SPAN_DAY.us };
         if (source->start == START_LATEST)
                 return wall_earlier(now, wall_add(wall_sub(now, source->max_age), source->poll->overlap));
         return source->start == START_TIME ? source->start_time : year_2000;
 }
 
-/* The platform may filter by the time of the invitation. So `start` applies to `submitted`, if that is mapped. */
+/* The platform may filter by the time of the invitation. So if `submitted` is mapped, `start` is applied to that
+ * field instead of limiting the query. */
 WallTime poll_since(const Source *source, WallTime cursor)
 {
         const WallTime since = wall_sub(cursor, source->poll->overlap);
@@ -20,7 +22,7 @@ WallTime poll_since(const Source *source, WallTime cursor)
                                                                                  : since;
 }
 
-/* created_at may come from a clock that was ahead. */
+/* row->created_at is capped at `now`, because it may come from a clock that was ahead. */
 PollCutoff poll_cutoff(const Source *source, const PollRow *row, WallTime lost_since, WallTime now)
 {
         if (source->start != START_LATEST)
@@ -29,7 +31,7 @@ PollCutoff poll_cutoff(const Source *source, const PollRow *row, WallTime lost_s
         return (PollCutoff){ at, !wall_is_set(row->polled_at) || !wall_before(at, poll_since(source, row->cursor)) };
 }
 
-/* A source's days begin at the time of day of its first poll. */
+/* The recheck is due once a day. A source's day begins at the time of day of its first poll. */
 bool poll_recheck_is_due(const Source *source, const PollRow *row, WallTime now)
 {
         const int64_t shift = row->created_at.us % SPAN_DAY.us;
@@ -43,7 +45,9 @@ WallTime poll_recheck_since(const Source *source, WallTime cursor)
         return source->start == START_TIME ? wall_later(since, poll_since(source, source->start_time)) : since;
 }
 
-/* The daily quota is unknown, but `every` was chosen to fit it: SurveyMonkey's 500 allow 288 polls and 144 more requests. */
+/* Allows half as many requests as there are regular polls, and at most a quarter of a configured rate limit. The
+ * platform's daily quota is unknown, but `every` was chosen to fit it: SurveyMonkey's 500 allow 288 polls and 144
+ * more requests. */
 int64_t poll_recheck_requests(const SourcePoll *poll)
 {
         const Channel *http = &poll->http;

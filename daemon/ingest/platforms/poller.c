@@ -21,13 +21,13 @@
 #include "store/discontinuities.h"
 
 enum {
-        CHUNK_ITEMS = 250, /* in one transaction, behind which alerts may wait */
+        CHUNK_ITEMS = 250, /* items per transaction; alerts may have to wait behind that transaction */
         PAGES_MAX = 20000,
-        BARREN_PAGES_MAX = 20,      /* in a row, each empty or with the same items as an earlier one */
-        VOUCHED_PAGES_MAX = 1000,   /* the same, where `more` says that the pages go on */
-        TRANSIENT_FAILURES_MAX = 2, /* in a row, before they are a problem */
-        PAGE_TRIES_MAX = 5,         /* then the poll begins again, because the page's token may have expired */
-        ITEM_DAYS = 7,              /* for which an item that is no longer listed is remembered */
+        BARREN_PAGES_MAX = 20,      /* the most consecutive pages that are empty or repeat an earlier page's items */
+        VOUCHED_PAGES_MAX = 1000,   /* the same limit while poll.more confirms that there are further pages */
+        TRANSIENT_FAILURES_MAX = 2, /* more consecutive transient failures than this are reported as a problem */
+        PAGE_TRIES_MAX = 5,         /* after this many tries the poll restarts, as the page's token may have expired */
+        ITEM_DAYS = 7,              /* how long an item is remembered after the platform stops listing it */
 };
 
 #define FIRST_RETRY span_times(SPAN_SECOND, 10)
@@ -35,11 +35,11 @@ enum {
 
 /* One pass over all pages. */
 typedef struct PollPass {
-        Text first_url, url; /* malloc; absent: none is under way */
+        Text first_url, url; /* allocated with malloc; absent if no pass is running */
         WallTime began_at, platform_began_at;
         NumberSet urls, contents; /* hashes of the pages so far */
         int pages, barren_pages, tries;
-        int64_t oversized; /* items that the topic refuses */
+        int64_t oversized; /* the number of items that were too large for the topic */
         bool is_recheck;
         bool has_extended_link, uses_exact_links; /* see PollRequest */
 } PollPass;
@@ -49,17 +49,17 @@ typedef struct SourcePoller {
         Poller *poller;
         int64_t number;
         JobThread *thread;
-        Config *config; /* changes only while it is idle */
+        Config *config; /* replaced only while the source is idle */
         const Source *source;
         bool is_busy;
         MonoTime wake_at;
-        int failures; /* in a row */
+        int failures; /* the number of consecutive failures */
         MonoTime sent_at[POLL_RATE_REQUESTS_MAX];
         size_t sent;
 
         Arena *row_arena;
         PollRow row;
-        int64_t recheck_requests; /* left today; stored with the row */
+        int64_t recheck_requests; /* the recheck's remaining requests for today; stored with the row */
         PollCutoff cutoff;
         PollPass pass;
 
@@ -67,7 +67,7 @@ typedef struct SourcePoller {
         PollPage page;
         PollItem *items;
         size_t item_count, chunk, chunk_end, unacknowledged;
-        int error, kafka_error; /* of the current step */
+        int error, kafka_error; /* the database error and the Kafka error of the current step */
 } SourcePoller;
 
 struct Poller {
@@ -136,7 +136,8 @@ static void writer_call(SourcePoller *p, void (*run)(void *, Session *, WallTime
                 committer_call(p->poller->committer, (Call){ run, done, p });
 }
 
-/* Stored times pace the polls across restarts and instances. Those from a clock that was ahead are ignored. */
+/* Returns the time until the next request is due; 0 or less means now. It uses the stored times, which pace the
+ * polls across restarts and instances, and ignores those from a clock that was ahead. */
 static Span wait_left(const SourcePoller *p, WallTime now)
 {
         const Span every = p->source->poll->every;
@@ -155,7 +156,8 @@ static int state_store(const SourcePoller *p, Store *store, WallTime now)
         return r < 0 ? r : store_poll_items_expire(store, wall_sub(now, span_times(SPAN_DAY, ITEM_DAYS)), CHUNK_ITEMS);
 }
 
-/* If this fails, the next poll begins at the previous cursor, and the database's problem is reported. */
+/* Saves the poll's state in a transaction. If this fails, the next poll begins at the previous cursor, and the
+ * database problem is reported elsewhere. */
 static void state_save(void *userdata, Session *session, WallTime now)
 {
         SourcePoller *p = userdata;
@@ -164,7 +166,7 @@ static void state_save(void *userdata, Session *session, WallTime now)
         p->error = store_end(store, r < 0 ? r : state_store(p, store, now));
 }
 
-/* A recheck that is not final begins again after the next poll, while it has requests left. */
+/* Ends the recheck. Unless is_final, it starts again after the next regular poll, as long as it has requests left. */
 static void recheck_end(SourcePoller *p, Text error, bool is_final)
 {
         if (is_final)
@@ -176,7 +178,8 @@ static void recheck_end(SourcePoller *p, Text error, bool is_final)
         writer_call(p, state_save, rest);
 }
 
-/* Retries after 10 seconds, then ever less often, up to `every`. A single outage or throttled request is no problem. */
+/* Handles a failed poll, and schedules a retry after retry_after, or else after 10 seconds, doubling up to `every`.
+ * A brief outage or a single throttled request is not reported as a problem. */
 static void poll_fail(SourcePoller *p, Text error, bool is_transient, Span retry_after)
 {
         if (p->pass.is_recheck && retry_after.us <= 0) {
@@ -202,7 +205,8 @@ static void poll_fail(SourcePoller *p, Text error, bool is_transient, Span retry
         writer_call(p, state_save, rest);
 }
 
-/* Replaces a complete poll by the recheck, if one is due. With the same URL it would find nothing new. */
+/* Ends the completed pass, and begins the recheck's pass if one is due. A recheck with the same URL is skipped, as
+ * it would find nothing new. */
 static void recheck_follow(SourcePoller *p)
 {
         const Text url = source_poll_url(p->source->poll, poll_recheck_since(p->source, p->row.cursor), p->row_arena);
@@ -213,7 +217,8 @@ static void recheck_follow(SourcePoller *p)
                 pass_begin(&p->pass, url, true);
 }
 
-/* The platform filters by its own clock, so a cursor from a clock that is ahead would skip responses. */
+/* Finishes a successful poll and advances the cursor. The cursor is never ahead of the platform's clock, by which
+ * the platform filters; otherwise responses would be skipped. */
 static void poll_complete(SourcePoller *p)
 {
         if (p->row.error.data)
@@ -232,8 +237,9 @@ static void poll_complete(SourcePoller *p)
 
 /* ---- from page to page ------------------------------------------------------------------------------------------ */
 
-/* Some platforms refuse a page's token beside the first request's parameters, or ignore it then. The next poll adds them
- * again, because one stray error must not leave them out for good. */
+/* Restarts the pass without adding the first request's parameters to the next links, because some platforms then
+ * refuse or ignore the page token. The next poll adds them again, so that one stray error does not drop them for
+ * good. */
 static void pass_restart_with_exact_links(SourcePoller *p)
 {
         pass_begin(&p->pass, arena_text(p->row_arena, p->pass.first_url), p->pass.is_recheck);
@@ -260,7 +266,8 @@ static Text endless_error(SourcePoller *p)
         return TEXT_NONE;
 }
 
-/* Some platforms end with an empty page that links to itself. */
+/* Continues after a page has been processed: requests the next page, or ends the pass. An empty page that links to
+ * itself is the last, as on some platforms. */
 static void page_end(SourcePoller *p)
 {
         const PollPage *page = &p->page;
@@ -300,7 +307,8 @@ static void chunk_store(void *userdata, Session *session, WallTime now)
         p->error = store_end(store, r < 0 ? r : state_store(p, store, now));
 }
 
-/* A page that was fetched in vain has used the platform's quota, so it waits for the next regular poll. */
+/* Schedules a retry after a database error, and makes the source idle. If a page was already fetched, it has used
+ * the platform's quota, so the retry waits a whole `every` instead of a second. */
 static void database_wait(SourcePoller *p)
 {
         p->wake_at = mono_add(clock_mono(), p->page_arena ? p->source->poll->every : SPAN_SECOND);
@@ -331,7 +339,8 @@ static void chunk_produced(SourcePoller *p)
         chunk_end(p);
 }
 
-/* An oversized item holds the cursor, but not the items behind it. */
+/* Records Kafka's result for an item. An oversized item keeps the cursor from advancing, but does not block later
+ * items. */
 static void item_produced(SourcePoller *p, PollItem *item, int error)
 {
         item->needs_save = error == 0;
@@ -409,7 +418,8 @@ static void chunk_start(SourcePoller *p)
 
 /* ---- fetching --------------------------------------------------------------------------------------------------- */
 
-/* All sources may hold a page at once, and the rest of the daemon needs room meanwhile. */
+/* Returns the memory budget for one page. All polled sources may hold a page at once, and a quarter is left for the
+ * rest of the daemon. */
 static size_t page_memory(const SourcePoller *p)
 {
         size_t sources = 1;
@@ -471,7 +481,8 @@ static void recheck_counted(void *userdata)
                 page_request(p);
 }
 
-/* The request is counted first, so that restarts cannot exceed the quota. */
+/* Requests the recheck's next page, or ends the recheck if the day's requests are used up. The count is saved before
+ * the request, so that restarts cannot exceed the quota. */
 static void recheck_request(SourcePoller *p)
 {
         if (p->recheck_requests == 0) {
@@ -502,7 +513,9 @@ static void page_start(SourcePoller *p)
 
 /* ---- the start of a poll ---------------------------------------------------------------------------------------- */
 
-/* A new database that replaces a lost one continues at that one's last event. Older losses do not concern a new source. */
+/* Moves the cursor back after a restore; a database that replaces a lost one continues at the lost one's last event.
+ * *ret_since is the time from which responses may be missing, or WALL_NEVER. A restore over a day before the
+ * source's first poll is ignored. */
 static int restore_follow(Store *store, const Source *source, PollRow *row, WallTime *ret_since)
 {
         Discontinuity restore;
@@ -519,7 +532,8 @@ static int restore_follow(Store *store, const Source *source, PollRow *row, Wall
         return r;
 }
 
-/* Another query may list responses that the previous one missed, and a cursor in the future is from a wrong clock. */
+/* Loads the poll's state. The cursor is reset if the query has changed, since the new one may list responses that
+ * the old one missed, or if it is in the future because of a wrong clock. */
 static void state_load(void *userdata, Session *session, WallTime now)
 {
         SourcePoller *p = userdata;
@@ -588,7 +602,7 @@ static bool source_stop(SourcePoller *p, Span timeout)
         return true;
 }
 
-/* If no thread can be started, the next tick tries again. */
+/* Creates a poller for the source, unless its topic has one. If no thread can be started, the next tick tries again. */
 static void source_add(Poller *poller, const Source *source)
 {
         JobThread *thread;
@@ -609,7 +623,8 @@ static void source_add(Poller *poller, const Source *source)
         poller->sources = p;
 }
 
-/* A reload may have corrected the token, so a failed poll is tried at once. */
+/* Starts the source's next step if it is due. After a reload the backoff is dropped, because the token may have been
+ * corrected. */
 static void source_tick(SourcePoller *p, const Source *source, bool has_duty)
 {
         Config *config = *p->poller->config;

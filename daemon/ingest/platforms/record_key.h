@@ -3,5 +3,6 @@
 
 #include "config/config.h"
 
-/* The same for all versions of one response, so that they stay in order in one partition. */
+/* Returns a hash of the response's ID, or of the whole value if it has none. All versions of a response thus share a
+ * key, and stay in order in one partition. */
 Text platform_record_key(const Config *config, const Source *source, Text value, WallTime now, Arena *arena);

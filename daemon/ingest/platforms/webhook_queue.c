@@ -8,15 +8,17 @@
 #include "record_key.h"
 
 enum {
-        PENDING_MAX = 128, /* half of a listener's connections: the pages stay available while Kafka is down */
+        /* half of a listener's connections, so that the web pages stay available while Kafka is down */
+        PENDING_MAX = 128,
 };
 
-/* Tally gives up after 10 seconds. A record may still be written after the 503; its retry is then a duplicate. */
+/* How long a request waits for Kafka before it gets a 503. The survey platform Tally gives up after 10 seconds. The
+ * record may still be written after the 503; the platform's retry is then a duplicate. */
 #define ACK_TIMEOUT span_times(SPAN_SECOND, 5)
 #define STOP_TIMEOUT span_times(SPAN_SECOND, 2)
 
 typedef struct Pending {
-        WebhookSender sender; /* without a request: unused */
+        WebhookSender sender; /* sender.request is NULL if this slot is free */
         int64_t number;
         MonoTime deadline;
 } Pending;

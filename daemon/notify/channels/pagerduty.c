@@ -29,7 +29,7 @@ static void pagerduty_check(Loader *l, Setting *group, Channel *channel)
         if (!setting_child(group, "token"))
                 setting_error(l, group, "token is missing: the integration key of a PagerDuty service");
         channel_token_read(l, group, channel);
-        channel->is_bearer = false; /* the key is in the body */
+        channel->is_bearer = false; /* the integration key goes in the body, not in a header */
 }
 
 const ChannelDriver PAGERDUTY_DRIVER = {

@@ -21,7 +21,8 @@ static const char LINE[] =
 static const char QUOTE[] = "{\"type\":\"rich_text\",\"elements\":[{\"type\":\"rich_text_quote\","
                             "\"elements\":[{\"type\":\"text\",\"text\":\"{{line}}\"}]}]}";
 
-/* Rich text has no escapes. Only a pair of angle brackets could be taken for a mention or a link. */
+/* Slack's rich text has no escape syntax, so a line is altered only if it has a pair of angle brackets, which could
+ * be read as a mention or a link. */
 static Text quote_escape(Arena *arena, Text line)
 {
         const char *open = memchr(line.data, '<', line.len);

@@ -1,7 +1,7 @@
 /* teams.c - Microsoft Teams workflows. Text is in RichTextBlocks, because a TextBlock would interpret Markdown. */
 #include "channels/receiver.h"
 
-/* One line. Not all of Teams' apps show a line feed inside a TextRun. */
+/* RUN_BEGIN and RUN_END enclose one line of text, because not all Teams apps show a line feed inside a TextRun. */
 #define RUN_BEGIN(spacing) \
         "{\"type\":\"RichTextBlock\",\"spacing\":\"" spacing "\",\"inlines\":[{\"type\":\"TextRun\",\"text\":\""
 #define RUN_END "\"}]}"
@@ -39,7 +39,7 @@ static const Receiver RECEIVER = {
         .mention = "<at>{{to}}</at>",
         .mentioned = "{\"type\":\"mention\",\"text\":\"<at>{{to}}</"
                      "at>\",\"mentioned\":{\"id\":\"{{to}}\",\"name\":\"{{to}}\"}}",
-        /* Action.OpenUrl may refuse mailto: */
+        /* Replies are Markdown links, because Action.OpenUrl may refuse a mailto: URL. */
         .reply = "{\"type\":\"TextBlock\",\"wrap\":true,\"text\":\"[{{label}}]({{link}})\"}",
         .is_to_email = true,
         .escape = sink_card,
@@ -47,7 +47,8 @@ static const Receiver RECEIVER = {
         .no = "HTTPerror",
 };
 
-/* The workflow would accept such a message and then fail unseen. */
+/* Warns about each person who uses the channel but has no email address. The workflow would accept their messages
+ * and then fail silently. */
 static void teams_warn(const Config *config, const Setting *group, const char *place, Buffer *b)
 {
         for (size_t i = 0; i < config->roster.person_count; i++) {

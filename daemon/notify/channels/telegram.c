@@ -46,7 +46,7 @@ static void telegram_check(Loader *l, Setting *group, Channel *channel)
                 setting_error(l, setting_child(group, "to"),
                               "to %s is not a valid chat: use its number, such as \"-1001234567890\", or @name",
                               quoted(l, to));
-        bool is_person = to.data && strspn(to.data, "0123456789") == to.len; /* groups are negative */
+        bool is_person = to.data && strspn(to.data, "0123456789") == to.len; /* a group's chat ID is negative */
         channel->has_buttons = is_person && (!setting_child(group, "buttons") || setting_flag(group, "buttons"));
 }
 
@@ -58,7 +58,8 @@ static const char *telegram_probe(const Channel *channel, Exchange *x)
         return NULL;
 }
 
-/* A dot or a hyphen would end the mention, and a chat's number is none. */
+/* Returns whether the name can be mentioned. A dot or a hyphen would end the mention, and a numeric chat ID is not a
+ * user name. */
 static bool is_user_name(Text name)
 {
         return name.len > 0 && char_is_letter(name.data[0]) && text_is_word(name, "_");

@@ -8,32 +8,34 @@
 
 #include "config/config.h"
 
-/* Of a polled record: the time of the last poll that did not yet find it. */
+/* The Kafka header of a polled record. Its value is the time of the last poll that did not yet find the item. */
 #define POLL_HEADER "closedloop-previous-poll"
-/* Of a webhook's record: the time of writing if the topic had no stored offsets yet, otherwise empty. See own_records.h. */
+/* The Kafka header of a webhook's record. Its value is the time of writing if the topic had no stored offsets yet,
+ * and otherwise empty. See own_records.h. */
 #define WEBHOOK_HEADER "closedloop-before-start"
 
 typedef struct Producer Producer;
 
 typedef struct ProducerRecord {
-        int64_t number; /* comes back with the result */
+        int64_t number; /* the caller's ID for the record, passed back to ProducerDone */
         Text topic, key, value;
-        WallTime time;                      /* unset: now */
-        struct rd_kafka_headers_s *headers; /* taken over; may be NULL */
+        WallTime time;                      /* the record's timestamp; if unset, the current time */
+        struct rd_kafka_headers_s *headers; /* the producer takes ownership; may be NULL */
         struct {
-                const char *name; /* NULL: none */
+                const char *name; /* NULL for no header */
                 Text value;
-        } header; /* instead of headers */
+        } header; /* a single header, as an alternative to `headers` */
 } ProducerRecord;
 
 typedef void (*ProducerDone)(void *userdata, int64_t number, int error);
 
-/* Connects as `kafka` says, with the password of *config, which a reload may change. Both must outlive it. */
+/* The producer connects with the settings in `kafka` and the password in *config, which a reload may change. Both
+ * must outlive the producer. */
 Producer *producer_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, ProducerDone done,
                        void *userdata);
-Producer *producer_free(Producer *p); /* records in flight get no result */
+Producer *producer_free(Producer *p); /* done() is not called for records in flight */
 
-/* Unless it fails, done() follows, never from inside this call. */
+/* Queues a record. On success done() is called later, never from inside this call; on failure it is not called. */
 int producer_write(Producer *p, const ProducerRecord *record) MUST_CHECK;
 /* Describes a producer's error, for the operator. */
 const char *topic_error_words(int error);

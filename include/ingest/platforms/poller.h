@@ -11,10 +11,11 @@
 
 typedef struct Poller Poller;
 
-/* `kafka` and `config` must outlive it; see producer_new(). */
+/* `kafka` and `config` must outlive the poller; see producer_new(). */
 Poller *poller_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, Feed *feed, Committer *committer,
                    Viewer *viewer);
-void poller_tick(Poller *poller); /* every second */
-void poller_cancel(Poller *poller); /* at shutdown: no further step begins */
-/* Frees it, after the committer and the viewer have stopped. False: a thread did not end in time. NULL is accepted. */
+void poller_tick(Poller *poller); /* call it every second */
+void poller_cancel(Poller *poller); /* call it at shutdown; no further step of a poll begins */
+/* Stops the threads and frees the poller, which may be NULL. Call it after the committer and the viewer have
+ * stopped. Returns false if a thread did not end in time. */
 bool poller_stop(Poller *poller, Span timeout);

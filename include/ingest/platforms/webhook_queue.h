@@ -17,15 +17,16 @@ typedef struct WebhookSender {
 /* error: 0, -EBUSY if the queue is full, -ETIMEDOUT, or an error of the producer. */
 typedef void (*WebhookDone)(void *userdata, WebhookSender sender, int error);
 
-/* Needs no database. `kafka` and `config` must outlive it. */
+/* The queue needs no database. `kafka` and `config` must outlive it. */
 WebhookQueue *webhook_queue_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, WebhookDone done,
                                 void *userdata);
 WebhookQueue *webhook_queue_free(WebhookQueue *q);
-void webhook_queue_attach(WebhookQueue *q, Feed *feed); /* once the database is open */
+void webhook_queue_attach(WebhookQueue *q, Feed *feed); /* call it once the database is open */
 
-/* Calls done() once, now or later. */
+/* Writes `value` to the source's topic. done() is called exactly once with the result, possibly before this returns. */
 void webhook_queue_add(WebhookQueue *q, const Source *source, Text value, WebhookSender sender, Arena *scratch);
 
 void webhook_queue_tick(WebhookQueue *q);
-void webhook_queue_stop(WebhookQueue *q);          /* waiting requests time out soon */
-bool webhook_queue_is_idle(const WebhookQueue *q); /* none waits, and the last answer has had a tick to go out */
+void webhook_queue_stop(WebhookQueue *q);          /* Shortens the timeout of the waiting requests to two seconds, for shutdown. */
+/* Returns whether no request is waiting, and the last HTTP response has had a full tick to be sent. */
+bool webhook_queue_is_idle(const WebhookQueue *q);

@@ -20,5 +20,5 @@
 #define DRIVER_DECLARE(name) extern const ChannelDriver name;
 DRIVER_ROWS(DRIVER_DECLARE)
 
-/* The first type whose replies take this route; there must be one. */
+/* Returns the first driver whose replies arrive by this route. Aborts if there is none. */
 const ChannelDriver *driver_of_route(ReplyRoute route);

@@ -1,9 +1,11 @@
-/* group_offsets.c - copies offsets to the consumer group, for lag monitors. Only their metadata is read back.
- * Only a member may commit to a group that has members. Without a group, a client of its own commits: librdkafka delays
- * assignments while a commit is pending and drops them after some errors, and reading must depend on neither. */
+/* group_offsets.c - copies offsets to the consumer group, for lag monitors. Only the commits' metadata is ever read
+ * back.
+ * Only a member may commit to a group that has members. When the daemon reads without a group, a separate client
+ * commits, because librdkafka delays assignments while a commit is pending and drops them after some errors. */
 #include "reading.h"
 
-static const Span REPEAT_INTERVAL = { 60 * INT64_C(1000000) }; /* of unchanged offsets: they expire, and commits fail */
+/* Unchanged offsets are committed again at this interval, because group offsets expire and a commit may have failed. */
+static const Span REPEAT_INTERVAL = { 60 * INT64_C(1000000) };
 static const Span READ_TIMEOUT = { 3 * INT64_C(1000000) };
 
 static void commit_done(rd_kafka_t *client UNUSED, rd_kafka_resp_err_t error,

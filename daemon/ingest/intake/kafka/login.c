@@ -11,7 +11,8 @@
 #include "deliver/oauth.h"
 #include "intake/intake.h"
 
-static const Span REJECTION_INTERVAL = { 30 * INT64_C(1000000) }; /* between renewals that a broker causes */
+/* The least time between two token renewals that a broker's rejection causes. */
+static const Span REJECTION_INTERVAL = { 30 * INT64_C(1000000) };
 static const Span TLS_CHECK_INTERVAL = { 5 * INT64_C(1000000) };
 
 /* The opaque pointer of a client that uses OAuth. */
@@ -19,7 +20,7 @@ typedef struct KafkaLogin {
         Config *config; /* keeps oauth alive */
         const OAuthClient *oauth;
         atomic_bool is_cancelled;
-        _Atomic uint64_t token_hash; /* of the token that the client has */
+        _Atomic uint64_t token_hash; /* the hash of the token that the client has */
         MonoTime rejected_at;
 } KafkaLogin;
 
@@ -41,9 +42,9 @@ static void token_set(rd_kafka_t *client, KafkaLogin *login, const OAuthToken *t
         atomic_store(&login->token_hash, text_hash(token->value));
         if (rd_kafka_oauthbearer_set_token(client, token->value.data, expires_ms, "closedloopd", extensions,
                                            2 * kafka->oauth_extension_count, error, sizeof(error)))
+                /* not librdkafka's error, which may quote the token */
                 (void)rd_kafka_oauthbearer_set_token_failure(
-                        client,
-                        "the token or kafka.oauth_extensions is not valid in SASL"); /* error may quote the token */
+                        client, "the token or kafka.oauth_extensions is not valid in SASL");
 }
 
 static void token_provide(rd_kafka_t *client, const char *settings UNUSED, void *opaque)
@@ -104,7 +105,9 @@ bool login_tls_files_changed(TlsWatch *watch, const KafkaConfig *kafka, bool is_
         if (watch->hash == previous)
                 return false;
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        Text unused; /* a reload and doctor report it; the key may also follow the certificate in a moment */
+        /* The error is not logged here: a reload and `doctor` report it, and a new key may follow its certificate in
+         * a moment. */
+        Text unused;
         return intake_check(kafka, arena, &unused) >= 0;
 }
 
