@@ -1,11 +1,16 @@
 /* Each step is a callback of the one before, so only one thread at a time touches the audit:
  *
- *     source_begin -> opened -> records_read -> checked -> stored -+-> pass_end -> finished -> the next source
- *        (loop)      (reader)      (loop)       (reader)  (writer) |               (writer)
- *                                     ^----------------------------'
+ *     pass_begin()                loop thread
+ *     audit_open_on_reader()
+ *     records_read()              loop thread   <--+
+ *     batch_check_on_reader()                      | for each batch
+ *     batch_store_on_writer()                   ---+
+ *     pass_end()                  loop thread
+ *     audit_finish_on_writer()
+ *     on_source_finished()        loop thread, which begins the next source
  *
- * A repair is a pass of its own, so the report always describes the state after it. After a reload, the pass goes on under
- * the new configuration from the start of its current batch. */
+ * A repair is a separate pass, followed by a normal one, so the report always describes the state after the repair.
+ * After a reload, the pass continues under the new configuration from the start of its current batch. */
 #include "intake/auditor.h"
 
 #include <stdlib.h>
@@ -50,7 +55,7 @@ struct Auditor {
         int ticks_left;
 };
 
-static void source_begin(Auditor *x, bool repairs);
+static void pass_begin(Auditor *x, bool repairs);
 static void records_read(void *userdata);
 
 static void pass_clear(Auditor *x)
@@ -62,19 +67,19 @@ static void pass_clear(Auditor *x)
         x->config = config_unref(x->config);
 }
 
-static void pause_for(Auditor *x, int ticks, void (*resume)(Auditor *x))
+static void step_schedule(Auditor *x, int ticks, void (*resume)(Auditor *x))
 {
         x->ticks_left = ticks;
         x->resume = resume;
 }
 
-static void store_result(Auditor *x, Session *session, int r)
+static void database_error_note(Auditor *x, Session *session, int r)
 {
         if (r < 0 && !x->error.data)
                 x->error = arena_textf(x->audit.arena, "database error: %s", store_error(session_store(session)));
 }
 
-static int32_t log_of(const Auditor *x, int32_t partition)
+static int32_t partition_log_number(const Auditor *x, int32_t partition)
 {
         const Bookmark *b = bookmark_find(x->feed, x->audit.source->topic, partition);
         return b ? b->at.log : 0;
@@ -84,7 +89,7 @@ static int32_t log_of(const Auditor *x, int32_t partition)
 
 /* Returns the source at source_index as it is configured now. Returns NULL if the request does not cover it, if a
  * reload has removed it, or if it is the topic of actions. */
-static const Source *source_current(const Auditor *x)
+static const Source *current_source(const Auditor *x)
 {
         const Text wanted = x->request->parameters.source;
         const Source *listed = &x->listed->sources[x->source_index],
@@ -97,9 +102,9 @@ static const Source *source_current(const Auditor *x)
 }
 
 /* Advances source_index past the sources that need no audit. Returns false if no source is left. */
-static bool source_find(Auditor *x)
+static bool advance_to_auditable_source(Auditor *x)
 {
-        while (x->source_index < x->listed->source_count && !source_current(x))
+        while (x->source_index < x->listed->source_count && !current_source(x))
                 x->source_index++;
         return x->source_index < x->listed->source_count;
 }
@@ -115,9 +120,9 @@ static void request_begin(Auditor *x)
 
 /* Starts the next pass, and completes each request that has no source left. `repairs` is false if the current
  * source's repair pass is done, so that its verifying pass follows. */
-static void source_next(Auditor *x, bool repairs)
+static void next_pass_begin(Auditor *x, bool repairs)
 {
-        while (x->request && !source_find(x)) {
+        while (x->request && !advance_to_auditable_source(x)) {
                 AuditRequest *request = x->request;
                 /* If no source was audited, a reload has removed the requested one. */
                 request->report.is_incomplete |= request->report.sources.len == 0;
@@ -129,16 +134,16 @@ static void source_next(Auditor *x, bool repairs)
         if (repairs)
                 x->missing_before = 0;
         if (x->request)
-                source_begin(x, repairs && x->request->parameters.repairs);
+                pass_begin(x, repairs && x->request->parameters.repairs);
 }
 
-static void finish_run(void *userdata, Session *session, WallTime now)
+static void audit_finish_on_writer(void *userdata, Session *session, WallTime now)
 {
         Auditor *x = userdata;
-        store_result(x, session, audit_finish(&x->audit, x->error, session, now));
+        database_error_note(x, session, audit_finish(&x->audit, x->error, session, now));
 }
 
-static void source_log(const Auditor *x)
+static void source_result_log(const Auditor *x)
 {
         const Audit *a = &x->audit;
         const char *name = arena_textf(a->arena, "source \"" TEXT_F "\"", TEXT_ARG(a->source->name)).data;
@@ -156,7 +161,7 @@ static void source_log(const Auditor *x)
                            TEXT_ARG(x->error));
 }
 
-static void finished(void *userdata)
+static void on_source_finished(void *userdata)
 {
         Auditor *x = userdata;
         const Audit *a = &x->audit;
@@ -169,27 +174,28 @@ static void finished(void *userdata)
                 passed_forget(x->feed, a->source->name, a->since);
         report->records += x->records;
         audit_report_source(report, a, x->error);
-        source_log(x);
+        source_result_log(x);
         pass_clear(x);
         x->source_index++;
-        source_next(x, true);
+        next_pass_begin(x, true);
 }
 
-static void verify(Auditor *x)
+static void verifying_pass_begin(Auditor *x)
 {
         const size_t index = x->source_index;
-        (void)source_find(x);
-        source_next(x, index != x->source_index);
+        (void)advance_to_auditable_source(x);
+        next_pass_begin(x, index != x->source_index);
 }
 
 /* Reports the partitions in which Kafka may have deleted part of the period. That is possible whenever records were
  * deleted and none older than the period is left. */
-static void expired_report(Auditor *x)
+static void expired_partitions_report(Auditor *x)
 {
         const LookRange *ranges;
         const size_t count = x->back && !x->error.data ? lookback_ranges(x->back, &ranges) : 0;
         for (size_t i = 0; i < count; i++) {
-                if (!ranges[i].has_older && (ranges[i].log_start > 0 || log_of(x, ranges[i].partition) > 0))
+                if (!ranges[i].has_older &&
+                    (ranges[i].log_start > 0 || partition_log_number(x, ranges[i].partition) > 0))
                         audit_report_add_expired(&x->request->report, &x->audit, ranges[i].partition,
                                                  ranges[i].log_start, ranges[i].first_at);
         }
@@ -202,23 +208,24 @@ static void pass_end(Auditor *x)
                 x->missing_before = x->audit.outcomes[AUDIT_MISSING];
                 pass_clear(x);
                 if (has_alerted)
-                        pause_for(x, DELIVERY_TICKS, verify);
+                        step_schedule(x, DELIVERY_TICKS, verifying_pass_begin);
                 else
-                        verify(x);
+                        verifying_pass_begin(x);
                 return;
         }
         if (x->audit.repairs) /* a failed repair pass has listed no responses, so its counts are discarded */
                 memset(x->audit.outcomes, 0, sizeof(x->audit.outcomes));
-        expired_report(x);
+        expired_partitions_report(x);
         if (x->feed->is_stopping)
-                finished(x);
+                on_source_finished(x);
         else
-                committer_call(x->feed->committer, (Call){ .run = finish_run, .done = finished, .userdata = x });
+                committer_call(x->feed->committer,
+                               (Call){ .run = audit_finish_on_writer, .done = on_source_finished, .userdata = x });
 }
 
 /* Handles an error, a shutdown or a reload, and returns true if that has ended the pass. Responses point into the
  * configuration, so a reload drops the batch, which is then read again. */
-static bool pass_is_interrupted(Auditor *x)
+static bool pass_handle_interruption(Auditor *x)
 {
         if (x->feed->is_stopping && !x->error.data)
                 x->error = TEXT("the daemon is stopping");
@@ -228,11 +235,11 @@ static bool pass_is_interrupted(Auditor *x)
         }
         if (x->config == x->feed->config)
                 return false;
-        const Source *source = source_current(x);
+        const Source *source = current_source(x);
         if (!source || !text_equal(source->name, x->audit.source->name) ||
             !text_equal(source->topic, x->audit.source->topic)) {
                 pass_clear(x);
-                source_next(x, true);
+                next_pass_begin(x, true);
                 return true;
         }
         if (x->batch.count > 0) {
@@ -249,13 +256,13 @@ static bool pass_is_interrupted(Auditor *x)
 
 /* ---- batches ---------------------------------------------------------------------------------------------------- */
 
-static void store_run(void *userdata, Session *session, WallTime now)
+static void batch_store_on_writer(void *userdata, Session *session, WallTime now)
 {
         Auditor *x = userdata;
-        store_result(x, session, audit_store(&x->audit, &x->batch, session, now));
+        database_error_note(x, session, audit_store(&x->audit, &x->batch, session, now));
 }
 
-static void stored(void *userdata)
+static void on_batch_stored(void *userdata)
 {
         Auditor *x = userdata;
         audit_batch_clear(&x->batch);
@@ -281,7 +288,7 @@ static bool responses_replay(Auditor *x)
 /* Returns whether the batch must be checked again later, and tracks the daemon's progress. Unread records are not
  * lost, so the audit waits as long as the daemon makes progress. A repair also waits for a configuration change to
  * end. */
-static bool must_wait(Auditor *x)
+static bool batch_must_wait(Auditor *x)
 {
         if (x->batch.read_to != x->read_to || x->moved_at.us == 0) {
                 x->read_to = x->batch.read_to;
@@ -293,31 +300,31 @@ static bool must_wait(Auditor *x)
                (x->audit.repairs && committer_is_changing(x->feed->committer));
 }
 
-static void check_run(void *userdata, Session *session, WallTime now UNUSED)
+static void batch_check_on_reader(void *userdata, Session *session, WallTime now UNUSED)
 {
         Auditor *x = userdata;
         if (x->is_reconfigured)
-                store_result(x, session, audit_reconfigure(&x->audit, session));
+                database_error_note(x, session, audit_reconfigure(&x->audit, session));
         x->is_reconfigured = false;
-        store_result(x, session, audit_check(&x->audit, &x->batch, session));
+        database_error_note(x, session, audit_check(&x->audit, &x->batch, session));
 }
 
-static void batch_check(Auditor *x);
+static void batch_check_start(Auditor *x);
 
-static void checked(void *userdata)
+static void on_batch_checked(void *userdata)
 {
         Auditor *x = userdata;
         Committer *committer = x->feed->committer;
         if (x->audit.repairs && !committer_can_write(committer) && !x->error.data)
                 x->error = TEXT("the database cannot be written to");
-        if (pass_is_interrupted(x))
+        if (pass_handle_interruption(x))
                 return;
         if (x->batch.count == 0) {
                 records_read(x);
                 return;
         }
-        if (must_wait(x)) {
-                pause_for(x, 1, batch_check);
+        if (batch_must_wait(x)) {
+                step_schedule(x, 1, batch_check_start);
                 return;
         }
         audit_count(&x->audit, &x->batch);
@@ -326,21 +333,22 @@ static void checked(void *userdata)
         x->has_alerted |= x->batch.needs_writer;
         const bool has_replayed = x->audit.repairs && responses_replay(x);
         if (has_replayed || x->batch.needs_writer)
-                committer_call(
-                        committer,
-                        (Call){ .run = x->batch.needs_writer ? store_run : NULL, .done = stored, .userdata = x });
+                committer_call(committer, (Call){ .run = x->batch.needs_writer ? batch_store_on_writer : NULL,
+                                                  .done = on_batch_stored,
+                                                  .userdata = x });
         else
-                stored(x);
+                on_batch_stored(x);
 }
 
-static void batch_check(Auditor *x)
+static void batch_check_start(Auditor *x)
 {
-        viewer_ask(x->feed->viewer, x->config, (Call){ .run = check_run, .done = checked, .userdata = x });
+        viewer_ask(x->feed->viewer, x->config,
+                   (Call){ .run = batch_check_on_reader, .done = on_batch_checked, .userdata = x });
 }
 
 /* ---- records ---------------------------------------------------------------------------------------------------- */
 
-static void schema_found(void *userdata, const char *error)
+static void on_schema_lookup_done(void *userdata, const char *error)
 {
         Auditor *x = userdata;
         if (error)
@@ -350,7 +358,7 @@ static void schema_found(void *userdata, const char *error)
 
 /* Decodes a record and adds its responses to the batch. If a schema must be looked up first, it adds nothing and
  * returns the schema's URL. */
-static Text record_add(Auditor *x, const Record *record)
+static Text record_add_to_batch(Auditor *x, const Record *record)
 {
         Feed *f = x->feed;
         const Suspect *suspect = suspect_find(f, &record->place);
@@ -373,7 +381,7 @@ static Text record_add(Auditor *x, const Record *record)
         return TEXT_NONE;
 }
 
-static int64_t end_offset_of(const Auditor *x, int32_t partition)
+static int64_t partition_end_offset(const Auditor *x, int32_t partition)
 {
         const LookRange *ranges;
         const size_t count = lookback_ranges(x->back, &ranges);
@@ -385,7 +393,7 @@ static void records_read(void *userdata)
 {
         Auditor *x = userdata;
         Record record;
-        if (pass_is_interrupted(x))
+        if (pass_handle_interruption(x))
                 return;
         if (x->batch.count == 0) {
                 x->batch_position = lookback_tell(x->back);
@@ -397,13 +405,13 @@ static void records_read(void *userdata)
                         break;
                 }
                 record.place.topic = x->audit.source->topic;
-                record.place.log = log_of(x, record.place.partition);
+                record.place.log = partition_log_number(x, record.place.partition);
                 mark_set(x->feed->mark, &record.place);
-                const Text schema_url = record_add(x, &record);
+                const Text schema_url = record_add_to_batch(x, &record);
                 mark_clear(x->feed->mark);
                 if (schema_url.data) {
                         lookback_unread(x->back);
-                        feed_schema_lookup(x->feed, schema_url, schema_found, x);
+                        feed_schema_lookup(x->feed, schema_url, on_schema_lookup_done, x);
                         return;
                 }
                 x->records++;
@@ -411,8 +419,8 @@ static void records_read(void *userdata)
         }
         Text error;
         if (x->batch.count > 0) {
-                x->batch.end_offset = end_offset_of(x, x->batch.items->place.partition);
-                batch_check(x);
+                x->batch.end_offset = partition_end_offset(x, x->batch.items->place.partition);
+                batch_check_start(x);
         } else if (!lookback_fetch(x->back)) {
                 if (lookback_error(x->back, &error) < 0)
                         x->error = arena_textf(x->audit.arena, "could not read topic \"" TEXT_F "\": " TEXT_F,
@@ -421,30 +429,31 @@ static void records_read(void *userdata)
         }
 }
 
-static void open_run(void *userdata, Session *session, WallTime now)
+static void audit_open_on_reader(void *userdata, Session *session, WallTime now)
 {
         Auditor *x = userdata;
-        store_result(x, session, audit_open(&x->audit, session, now));
+        database_error_note(x, session, audit_open(&x->audit, session, now));
 }
 
-static void opened(void *userdata)
+static void on_audit_opened(void *userdata)
 {
         Auditor *x = userdata;
         const Audit *a = &x->audit;
-        if (pass_is_interrupted(x) || lookback_new_since(x->feed->event, a->config, a->source->topic, a->since,
-                                                         a->arrivals, a->arrival_count, records_read, x, &x->back) >= 0)
+        if (pass_handle_interruption(x) ||
+            lookback_new_since(x->feed->event, a->config, a->source->topic, a->since, a->arrivals, a->arrival_count,
+                               records_read, x, &x->back) >= 0)
                 return;
         x->error = TEXT("could not create a Kafka client");
         pass_end(x);
 }
 
-static void source_begin(Auditor *x, bool repairs)
+static void pass_begin(Auditor *x, bool repairs)
 {
         x->config = config_ref(x->feed->config);
         x->audit = (Audit){
                 .arena = arena_new(4096),
                 .config = x->config,
-                .source = source_current(x),
+                .source = current_source(x),
                 .detect_scores = x->detect_scores,
                 .scope = x->request->parameters.scope,
                 .repairs = repairs,
@@ -459,7 +468,8 @@ static void source_begin(Auditor *x, bool repairs)
         x->error = TEXT_NONE;
         x->moved_at.us = 0;
         x->is_stalled = x->has_alerted = false;
-        viewer_ask(x->feed->viewer, x->config, (Call){ .run = open_run, .done = opened, .userdata = x });
+        viewer_ask(x->feed->viewer, x->config,
+                   (Call){ .run = audit_open_on_reader, .done = on_audit_opened, .userdata = x });
 }
 
 /* ---- the auditor ------------------------------------------------------------------------------------------------ */
@@ -493,17 +503,17 @@ void auditor_submit(Auditor *x, AuditRequest *request)
         if (x->request != request)
                 return;
         request_begin(x);
-        source_next(x, true);
+        next_pass_begin(x, true);
 }
 
-static void nothing_run(void *userdata UNUSED, Session *session UNUSED, WallTime now UNUSED)
+static void do_nothing(void *userdata UNUSED, Session *session UNUSED, WallTime now UNUSED)
 {
 }
 
 void auditor_publish(Auditor *x, void (*done)(void *userdata), void *userdata)
 {
         x->changed(x->userdata);
-        viewer_ask(x->feed->viewer, x->feed->config, (Call){ .run = nothing_run, .done = done, .userdata = userdata });
+        viewer_ask(x->feed->viewer, x->feed->config, (Call){ .run = do_nothing, .done = done, .userdata = userdata });
 }
 
 void auditor_tick(Auditor *x)

@@ -8,7 +8,7 @@ enum {
 
 #define CLOCK_SKEW SPAN_HOUR /* the tolerated difference between the clocks of two instances */
 
-static bool is_since(Text header, WallTime since)
+static bool header_time_is_since(Text header, WallTime since)
 {
         WallTime at;
         bool has_zone;
@@ -18,12 +18,12 @@ static bool is_since(Text header, WallTime since)
 /* Lowers the partition's start offset to this record if it was polled or posted since the source's start. An older
  * polled or posted record resets the offset: it was written for an earlier database, which has also read the records
  * before it. */
-static void record_examine(const OwnRecordSearch *s, const Record *record)
+static void start_offset_adjust(const OwnRecordSearch *s, const Record *record)
 {
         const Text polled = record_header(record, POLL_HEADER), posted = record_header(record, WEBHOOK_HEADER);
         int64_t *offset = &s->offsets[record->place.partition];
-        if (is_since(polled, s->is_explicit ? s->start : wall_sub(s->start, CLOCK_SKEW)) ||
-            is_since(posted, s->is_explicit ? s->start : WALL_NONE))
+        if (header_time_is_since(polled, s->is_explicit ? s->start : wall_sub(s->start, CLOCK_SKEW)) ||
+            header_time_is_since(posted, s->is_explicit ? s->start : WALL_NONE))
                 *offset = MIN_OF(*offset, record->place.offset);
         else if (polled.data || posted.data)
                 *offset = s->ranges[record->place.partition].to;
@@ -34,7 +34,7 @@ static void on_records(void *userdata)
         const OwnRecordSearch *s = userdata;
         Text words;
         for (Record record; lookback_next(s->reader, &record);)
-                record_examine(s, &record);
+                start_offset_adjust(s, &record);
         if (!lookback_fetch(s->reader))
                 s->done(s->userdata, lookback_error(s->reader, &words));
 }

@@ -30,7 +30,7 @@ typedef struct SchemaFetch {
         bool is_forbidden, is_ambiguous;
 } SchemaFetch;
 
-static int fetch_fail(SchemaFetch *f, int error, Text message)
+static int fetch_set_error(SchemaFetch *f, int error, Text message)
 {
         f->error = error == -EIO ? arena_join(f->arena, TEXT("Schema Registry "), f->registry->url, TEXT(": "), message)
                                  : message;
@@ -39,11 +39,11 @@ static int fetch_fail(SchemaFetch *f, int error, Text message)
 
 /* Sets the error for an unusable response, and returns -ENOENT or -EIO. Only the registry's own error codes (404xx)
  * prove that a schema is unknown. A plain 404 comes from a wrong URL or a gateway. */
-static int status_fail(SchemaFetch *f, const JsonValue *body)
+static int http_status_set_error(SchemaFetch *f, const JsonValue *body)
 {
         int64_t code;
         if (f->status == 404 && json_integer(json_get(body, TEXT("error_code")), &code) && code / 100 == 404)
-                return fetch_fail(f, -ENOENT, TEXT(SCHEMA_UNKNOWN));
+                return fetch_set_error(f, -ENOENT, TEXT(SCHEMA_UNKNOWN));
         Buffer b = buffer_in(f->arena);
         const Text message = text_cut(json_text(json_get(body, TEXT("message"))), 120);
         buffer_putf(&b, "HTTP %d", f->status);
@@ -55,7 +55,7 @@ static int status_fail(SchemaFetch *f, const JsonValue *body)
                                                : "user, its password and its permissions");
         else if (f->status < 400 || f->status == 404)
                 buffer_put_literal(&b, ", not a registry's response; check kafka.schema_registry.url");
-        return fetch_fail(f, -EIO, buffer_text(&b));
+        return fetch_set_error(f, -EIO, buffer_text(&b));
 }
 
 static int json_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
@@ -82,15 +82,15 @@ static int json_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
         f->body = response.body;
         *ret = NULL;
         if (r < 0)
-                return fetch_fail(f, r == -EFBIG ? -ENOENT : -EIO, response.error);
+                return fetch_set_error(f, r == -EFBIG ? -ENOENT : -EIO, response.error);
         (void)json_read_in(f->arena, response.body, ret);
-        return f->status == 200 ? 0 : status_fail(f, *ret);
+        return f->status == 200 ? 0 : http_status_set_error(f, *ret);
 }
 
-static int schema_get(SchemaFetch *f, Text url, const JsonValue **ret)
+static int schema_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
 {
         const int r = json_fetch(f, url, ret);
-        return r < 0 || json_text(json_get(*ret, TEXT("schema"))).data ? r : status_fail(f, *ret);
+        return r < 0 || json_text(json_get(*ret, TEXT("schema"))).data ? r : http_status_set_error(f, *ret);
 }
 
 /* Returns the part of the URL before `mark`, or the whole URL if it has no such character. */
@@ -108,16 +108,17 @@ static int reference_visit(SchemaFetch *f, Text url)
         if (text_is_among(url, f->visited, f->visited_count))
                 return 0;
         if (f->visited_count == REFERENCES_MAX || f->bundle.buffer->len > BUNDLE_BYTES_MAX)
-                return fetch_fail(f, -ENOENT,
-                                  arena_textf(f->arena, "more than %d references, or more than %d MiB of them",
-                                              REFERENCES_MAX, BUNDLE_BYTES_MAX >> 20));
+                return fetch_set_error(f, -ENOENT,
+                                       arena_textf(f->arena, "more than %d references, or more than %d MiB of them",
+                                                   REFERENCES_MAX, BUNDLE_BYTES_MAX >> 20));
         f->visited[f->visited_count++] = url;
         return 1;
 }
 
-static int reference_fail(SchemaFetch *f, int r, Text url)
+static int reference_error_prefix(SchemaFetch *f, int r, Text url)
 {
-        return r == -ENOENT ? fetch_fail(f, r, arena_join(f->arena, TEXT("reference "), url, TEXT(": "), f->error)) : r;
+        return r == -ENOENT ? fetch_set_error(f, r, arena_join(f->arena, TEXT("reference "), url, TEXT(": "), f->error))
+                            : r;
 }
 
 static void bundle_begin(SchemaFetch *f, Text type)
@@ -139,7 +140,7 @@ static Text subject_context(Text subject)
 
 /* Fetches the schema's references recursively and adds each to the bundle once, followed by the schema itself. A
  * reference that names no context inherits its parent's. */
-static int bundle_add(SchemaFetch *f, const JsonValue *schema, Text context)
+static int bundle_add_schema(SchemaFetch *f, const JsonValue *schema, Text context)
 {
         for (JsonWalk reference = json_walk(json_get(schema, TEXT("references"))); json_next(&reference);) {
                 Text subject = json_text(json_get(reference.value, TEXT("subject")));
@@ -157,9 +158,9 @@ static int bundle_add(SchemaFetch *f, const JsonValue *schema, Text context)
                 if (r == 0)
                         continue;
                 if (r > 0)
-                        r = reference_fail(f, schema_get(f, url, &referenced), url);
+                        r = reference_error_prefix(f, schema_fetch(f, url, &referenced), url);
                 if (r == 0)
-                        r = bundle_add(f, referenced, subject_context(subject));
+                        r = bundle_add_schema(f, referenced, subject_context(subject));
                 if (r < 0)
                         return r;
         }
@@ -169,7 +170,7 @@ static int bundle_add(SchemaFetch *f, const JsonValue *schema, Text context)
 
 /* Finds the registry context that holds the schema's ID. Only recent registries name the subject along with the
  * schema; for others the schema's versions are requested. */
-static int context_find(SchemaFetch *f, Text url, const JsonValue *schema, Text *ret)
+static int schema_context_find(SchemaFetch *f, Text url, const JsonValue *schema, Text *ret)
 {
         const Text path = url_before(url, '?'), query = text_from_offset(url, path.len);
         const JsonValue *versions;
@@ -186,36 +187,37 @@ static int context_find(SchemaFetch *f, Text url, const JsonValue *schema, Text 
 
 /* Fetches a Protobuf schema again as a serialized descriptor, replacing *schema. Karapace fails with HTTP 500 on a
  * schema with imports; a real outage differs in having an error code of the form 500xx. */
-static int descriptor_get(SchemaFetch *f, Text url, const JsonValue **schema)
+static int protobuf_descriptor_fetch(SchemaFetch *f, Text url, const JsonValue **schema)
 {
         const bool has_imports = json_count(json_get(*schema, TEXT("references"))) > 0;
         const Text separator = url_before(url, '?').len < url.len ? TEXT("&") : TEXT("?");
-        const int r = schema_get(f, arena_join(f->arena, url, separator, TEXT("format=serialized")), schema);
+        const int r = schema_fetch(f, arena_join(f->arena, url, separator, TEXT("format=serialized")), schema);
         int64_t code = 0;
         (void)json_integer(json_get(*schema, TEXT("error_code")), &code);
         if (f->status == 500 && has_imports && code / 100 != 500)
-                return fetch_fail(f, -ENOENT,
-                                  TEXT("the registry fails on format=serialized for a schema with imports; set the "
-                                       "source's schema_file"));
+                return fetch_set_error(
+                        f, -ENOENT,
+                        TEXT("the registry fails on format=serialized for a schema with imports; set the "
+                             "source's schema_file"));
         return r;
 }
 
-static int confluent_bundle(SchemaFetch *f, Text url, const JsonValue *schema)
+static int confluent_bundle_build(SchemaFetch *f, Text url, const JsonValue *schema)
 {
         const Text type = json_text(json_get(schema, TEXT("schemaType")));
         bundle_begin(f, type.data ? type : TEXT("AVRO"));
         if (text_is(type, "JSON"))
                 return 0;
         Text context = TEXT("");
-        int r = context_find(f, url, schema, &context);
+        int r = schema_context_find(f, url, schema, &context);
         f->is_protobuf = text_is(type, "PROTOBUF");
         if (r == 0 && f->is_protobuf)
-                r = descriptor_get(f, url, &schema);
-        return r < 0 ? r : bundle_add(f, schema, context);
+                r = protobuf_descriptor_fetch(f, url, &schema);
+        return r < 0 ? r : bundle_add_schema(f, schema, context);
 }
 
 /* Fetches a JSON array such as "/subjects", or returns NULL. The status and the error in *f stay unchanged. */
-static const JsonValue *list_get(const SchemaFetch *f, Text path)
+static const JsonValue *list_fetch(const SchemaFetch *f, Text path)
 {
         SchemaFetch other = { f->registry, f->is_cancelled, f->arena };
         const JsonValue *list;
@@ -226,11 +228,11 @@ static const JsonValue *list_get(const SchemaFetch *f, Text path)
 /* Decides what HTTP 403 means; Redpanda sends it for an ID that does not exist. If the login can see the topic's
  * subject, that is the likely cause, and the result is -ENOENT. Otherwise it is -EIO: every record would be refused,
  * and waiting is better than a flood of dead letters. */
-static int forbidden_fail(SchemaFetch *f, Text subject)
+static int forbidden_status_classify(SchemaFetch *f, Text subject)
 {
-        for (JsonWalk item = json_walk(list_get(f, TEXT("/subjects"))); json_next(&item);)
+        for (JsonWalk item = json_walk(list_fetch(f, TEXT("/subjects"))); json_next(&item);)
                 if (text_equal(json_text(item.value), subject))
-                        return fetch_fail(
+                        return fetch_set_error(
                                 f, -ENOENT,
                                 TEXT("HTTP 403; the id does not exist, or the login may not read its subject"));
         f->is_forbidden = true;
@@ -242,63 +244,63 @@ static int confluent_fetch(SchemaFetch *f, Text url)
         const Text path = url_before(url, '?');
         const Text subject = path.len < url.len ? text_from_offset(url, path.len + strlen(SCHEMA_SUBJECT)) : TEXT_NONE;
         const JsonValue *schema;
-        int r = schema_get(f, url, &schema);
+        int r = schema_fetch(f, url, &schema);
         /* Retry without the subject, which may be named after the record type instead of the topic. After a 403, do
          * so only if the registry lists no second context, so that another context's schema is never used. */
         if (subject.data &&
-            (f->status == 404 || (f->status == 403 && json_count(list_get(f, TEXT("/contexts"))) < 2))) {
+            (f->status == 404 || (f->status == 403 && json_count(list_fetch(f, TEXT("/contexts"))) < 2))) {
                 url = path;
-                r = schema_get(f, url, &schema);
+                r = schema_fetch(f, url, &schema);
         }
         if (f->status == 403)
-                return forbidden_fail(f, subject);
-        return r < 0 ? r : confluent_bundle(f, url, schema);
+                return forbidden_status_classify(f, subject);
+        return r < 0 ? r : confluent_bundle_build(f, url, schema);
 }
 
 /* ---- Apicurio's API --------------------------------------------------------------------------------------------- */
 
 /* Fetches a URL of Apicurio's own API. Its 404 for a missing artifact (-ENOENT) differs from that for a wrong path
  * (-EIO) only in the name of the exception. */
-static int artifact_get(SchemaFetch *f, Text url, const JsonValue **ret)
+static int artifact_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
 {
         const int r = json_fetch(f, url, ret);
         if (f->status == 404 && json_get(*ret, TEXT("error_code")) &&
             !text_is(json_text(json_get(*ret, TEXT("name"))), "NotFoundException"))
-                return fetch_fail(f, -ENOENT, TEXT(SCHEMA_UNKNOWN));
+                return fetch_set_error(f, -ENOENT, TEXT(SCHEMA_UNKNOWN));
         if (f->status == 403 || f->status == 404)
-                return fetch_fail(f, -EIO,
-                                  arena_textf(f->arena,
-                                              "HTTP %d for " TEXT_F "; Apicurio's ids need access to its own API",
-                                              f->status, TEXT_ARG(url)));
+                return fetch_set_error(f, -EIO,
+                                       arena_textf(f->arena,
+                                                   "HTTP %d for " TEXT_F "; Apicurio's ids need access to its own API",
+                                                   f->status, TEXT_ARG(url)));
         return r;
 }
 
-static Text member_escaped(const SchemaFetch *f, const JsonValue *object, Text key, Text fallback)
+static Text member_url_escaped(const SchemaFetch *f, const JsonValue *object, Text key, Text fallback)
 {
         const Text text = json_text(json_get(object, key));
         return sink_url(f->arena, text.len > 0 ? text : fallback);
 }
 
 /* Fetches the artifact's references recursively and adds each to the bundle once, followed by `content`. */
-static int artifact_add(SchemaFetch *f, Text api, Text url, Text content)
+static int bundle_add_artifact(SchemaFetch *f, Text api, Text url, Text content)
 {
         const JsonValue *references, *json;
-        int r = artifact_get(f, arena_join(f->arena, url, TEXT("/references")), &references);
+        int r = artifact_fetch(f, arena_join(f->arena, url, TEXT("/references")), &references);
         if (r == -EIO && f->status != 404) /* versions before 2.3 have no references */
                 return r;
         for (JsonWalk item = json_walk(r == 0 ? references : NULL); json_next(&item);) {
-                const Text version =
-                        arena_join(f->arena, api, TEXT("/groups/"),
-                                   member_escaped(f, item.value, TEXT("groupId"), TEXT("default")), TEXT("/artifacts/"),
-                                   member_escaped(f, item.value, TEXT("artifactId"), TEXT("")), TEXT("/versions/"),
-                                   member_escaped(f, item.value, TEXT("version"), TEXT("latest")));
+                const Text version = arena_join(
+                        f->arena, api, TEXT("/groups/"),
+                        member_url_escaped(f, item.value, TEXT("groupId"), TEXT("default")), TEXT("/artifacts/"),
+                        member_url_escaped(f, item.value, TEXT("artifactId"), TEXT("")), TEXT("/versions/"),
+                        member_url_escaped(f, item.value, TEXT("version"), TEXT("latest")));
                 r = reference_visit(f, version);
                 if (r == 0)
                         continue;
                 if (r > 0)
-                        r = reference_fail(f, artifact_get(f, version, &json), version);
+                        r = reference_error_prefix(f, artifact_fetch(f, version, &json), version);
                 if (r == 0)
-                        r = artifact_add(f, api, version, f->body);
+                        r = bundle_add_artifact(f, api, version, f->body);
                 if (r < 0)
                         return r;
         }
@@ -326,24 +328,24 @@ static int apicurio_fetch(SchemaFetch *f, Text api, Text key)
         const bool is_assumed = url.len < key.len;
         const bool is_content = text_starts(text_from_offset(url, api.len), TEXT("/ids/contentIds/"));
         const JsonValue *json, *other = NULL;
-        const int r = artifact_get(f, url, &json);
+        const int r = artifact_fetch(f, url, &json);
         if ((r == -ENOENT && is_assumed) || (is_content && (f->status == 403 || f->status == 404) && r == -EIO))
                 return confluent_fetch(f, compatible);
         if (r < 0)
                 return r;
 
         const Text content = f->body;
-        if ((is_assumed || !json) && schema_get(f, compatible, &other) == -EIO && f->status / 100 != 4)
+        if ((is_assumed || !json) && schema_fetch(f, compatible, &other) == -EIO && f->status / 100 != 4)
                 return -EIO;
         const Text other_content = json_text(json_get(other, TEXT("schema")));
         if (other_content.data && text_equal(text_trim(other_content), text_trim(content)))
-                return confluent_bundle(f, compatible, other);
+                return confluent_bundle_build(f, compatible, other);
         if (!json)
-                return fetch_fail(f, -ENOENT,
-                                  TEXT("Apicurio has it only as .proto text; set the source's schema_file"));
+                return fetch_set_error(f, -ENOENT,
+                                       TEXT("Apicurio has it only as .proto text; set the source's schema_file"));
         f->is_ambiguous = other_content.data != NULL;
         bundle_begin(f, artifact_is_avro(json) ? TEXT("AVRO") : TEXT("JSON"));
-        return artifact_is_avro(json) ? artifact_add(f, api, url, content) : 0;
+        return artifact_is_avro(json) ? bundle_add_artifact(f, api, url, content) : 0;
 }
 
 /* ---- interface -------------------------------------------------------------------------------------------------- */
@@ -388,8 +390,8 @@ int registry_probe(const RegistryConfig *registry, Arena *arena, Text *reterr_me
 {
         const JsonValue *schema;
         SchemaFetch f = { .registry = registry, .arena = arena };
-        if (schema_get(&f, arena_join(arena, registry->url, TEXT("/schemas/ids/2147483647")), &schema) != -EIO ||
-            (f.status == 403 && list_get(&f, TEXT("/subjects"))))
+        if (schema_fetch(&f, arena_join(arena, registry->url, TEXT("/schemas/ids/2147483647")), &schema) != -EIO ||
+            (f.status == 403 && list_fetch(&f, TEXT("/subjects"))))
                 return 0;
         *reterr_message = f.error;
         return -EIO;

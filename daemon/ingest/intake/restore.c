@@ -33,7 +33,7 @@ void witness_format(const RestoreWatch *w, EventStamp event, char ret[static WIT
 /* Parses a text from witness_format(), and keeps the newest event in w->evidence. Another installation may share the
  * consumer group, so a foreign or invalid text counts only if the database is new, and then as an event older than
  * any recorded restore. */
-static void witness_take(RestoreWatch *w, Text text)
+static void evidence_update_from_witness(RestoreWatch *w, Text text)
 {
         Text word;
         EventStamp seen = { 0 };
@@ -58,7 +58,7 @@ void restore_load(Feed *f, Session *session)
         w->group_tries = f->config->kafka.commits_offsets ? GROUP_TRIES : 0;
         (void)snprintf(w->installation, sizeof(w->installation), TEXT_F, TEXT_ARG(session_installation(session)));
         (void)snprintf(w->place, sizeof(w->place), TEXT_F, TEXT_ARG(in_force_place(session_store(session), f->config)));
-        witness_take(w, in_force_get(text_from(w->place), FILE_NAME, arena));
+        evidence_update_from_witness(w, in_force_get(text_from(w->place), FILE_NAME, arena));
         w->is_new = f->bookmark_count == 0;
         w->has_journal = erasure_journal_was_found(session);
         /* A failure is ignored here, because the first transaction will report it. */
@@ -68,7 +68,7 @@ void restore_load(Feed *f, Session *session)
 }
 
 /* Returns 1 if the database lacks the event and no instance has recorded a restore since; otherwise 0 or an error. */
-static int evidence_check(Store *store, EventStamp seen)
+static int evidence_shows_restore(Store *store, EventStamp seen)
 {
         Discontinuity last;
         int r = store_last_restore(store, WALL_NEVER, &last);
@@ -93,12 +93,12 @@ Text restore_text(const Config *config, const Discontinuity *restore, Arena *are
                           sync_restore_advice(config, arena));
 }
 
-static int restore_record(Txn *tx, RestoreWatch *w)
+static int restore_detect_and_record(Txn *tx, RestoreWatch *w)
 {
         int64_t backup_us = -1;
         int r = txn_number_get(tx, STORE_BACKUP_KEY, &backup_us);
         if (r >= 0)
-                r = backup_us >= 0 ? 1 : evidence_check(tx->store, w->evidence);
+                r = backup_us >= 0 ? 1 : evidence_shows_restore(tx->store, w->evidence);
         if (r <= 0)
                 return r;
         w->found = (Discontinuity){ .kind = DISCONTINUITY_RESTORE,
@@ -115,25 +115,25 @@ static int restore_record(Txn *tx, RestoreWatch *w)
         return r < 0 ? r : outbox_notify_operators(tx, restore_text(tx->config, &w->found, tx->arena));
 }
 
-static void check_run(void *userdata, Session *session, WallTime now)
+static void restore_check_on_writer(void *userdata, Session *session, WallTime now)
 {
         RestoreWatch *w = &((Feed *)userdata)->restore;
         Txn tx = txn_new(session, session_scratch(session), now);
         w->found = (Discontinuity){ 0 };
         const int r = cluster_begin(&tx);
-        w->error = cluster_end(&tx, r < 0 ? r : restore_record(&tx, w));
+        w->error = cluster_end(&tx, r < 0 ? r : restore_detect_and_record(&tx, w));
         if (w->error >= 0 && w->group_tries == 0)
                 outbox_set_restore_check(tx.writer->outbox, false);
 }
 
 /* Returns whether reading responses must wait for the restore check. Without an erasure journal, operators must
  * learn of lost erasures before the responses of erased customers are read again. */
-static bool holds_responses(const RestoreWatch *w)
+static bool responses_wait_for_check(const RestoreWatch *w)
 {
         return !w->has_journal && !w->is_new;
 }
 
-static void check_done(void *userdata)
+static void on_restore_checked(void *userdata)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         Feed *f = userdata;
@@ -147,31 +147,32 @@ static void check_done(void *userdata)
         }
         if (restore_is_checked(f) && f->config->acts)
                 intake_ask_again(f->intake, f->config->acts->topic);
-        for (size_t i = 0; restore_is_checked(f) && holds_responses(w) && i < f->config->source_count; i++)
+        for (size_t i = 0; restore_is_checked(f) && responses_wait_for_check(w) && i < f->config->source_count; i++)
                 intake_ask_again(f->intake, f->config->sources[i].topic);
 }
 
-static void check_start(Feed *f)
+static void restore_check_start(Feed *f)
 {
         f->restore.is_busy = true;
-        committer_call(f->committer, (Call){ .run = check_run, .done = check_done, .userdata = f });
+        committer_call(f->committer,
+                       (Call){ .run = restore_check_on_writer, .done = on_restore_checked, .userdata = f });
 }
 
-static void group_read(void *userdata, Text metadata, int error)
+static void on_group_commit_read(void *userdata, Text metadata, int error)
 {
         Feed *f = userdata;
         RestoreWatch *w = &f->restore;
         if (metadata.data) {
-                witness_take(w, metadata);
+                evidence_update_from_witness(w, metadata);
                 return;
         }
         w->group_tries = error < 0 ? w->group_tries - 1 : 0;
         w->has_evidence = true;
-        check_start(f);
+        restore_check_start(f);
 }
 
 /* Writes the witness file. A failure is ignored, because the consumer group still holds the evidence. */
-static void file_write(void *userdata)
+static void witness_file_write(void *userdata)
 {
         const RestoreWatch *w = &((Feed *)userdata)->restore;
         char text[WITNESS_BYTES];
@@ -179,7 +180,7 @@ static void file_write(void *userdata)
         (void)!in_force_put(text_from(w->place), FILE_NAME, text_from(text));
 }
 
-static void file_written(void *userdata)
+static void on_witness_file_written(void *userdata)
 {
         ((Feed *)userdata)->restore.is_busy = false;
 }
@@ -192,7 +193,7 @@ bool restore_is_checked(const Feed *f)
 /* Actions always wait for the check, because old ones may name case numbers that are about to be reused. */
 bool restore_holds(const Feed *f, const Source *source)
 {
-        return !restore_is_checked(f) && (source == f->config->acts || holds_responses(&f->restore));
+        return !restore_is_checked(f) && (source == f->config->acts || responses_wait_for_check(&f->restore));
 }
 
 void restore_tick(Feed *f)
@@ -201,13 +202,13 @@ void restore_tick(Feed *f)
         if (w->is_busy)
                 return;
         if (w->has_evidence) {
-                check_start(f);
-        } else if (w->group_tries > 0 && intake_read_commits(f->intake, group_read, f)) {
+                restore_check_start(f);
+        } else if (w->group_tries > 0 && intake_read_commits(f->intake, on_group_commit_read, f)) {
                 w->is_busy = true;
         } else if (w->last.at.us != w->written.at.us) {
                 w->is_busy = true;
                 w->written = w->last;
-                job_thread_add(f->worker, (Job){ file_write, file_written, f });
+                job_thread_add(f->worker, (Job){ witness_file_write, on_witness_file_written, f });
         }
 }
 
@@ -215,7 +216,7 @@ void restore_close(Feed *f)
 {
         f->restore.written = f->restore.last;
         if (f->restore.has_checked_file && wall_is_set(f->restore.last.at))
-                file_write(f);
+                witness_file_write(f);
 }
 
 void feed_witness(Feed *f, const BatchResult *result)

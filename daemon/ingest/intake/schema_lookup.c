@@ -38,7 +38,7 @@ static void lookup_free(SchemaLookup *l)
         (void)arena_free(l->arena);
 }
 
-static void partition_report(const SchemaLookup *l, const Bookmark *b, const char *error)
+static void partition_report_schema_error(const SchemaLookup *l, const Bookmark *b, const char *error)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         if (l->result.is_forbidden) {
@@ -57,7 +57,7 @@ static void partition_report(const SchemaLookup *l, const Bookmark *b, const cha
 
 /* Resumes the partitions that wait for this lookup, or reports `error` for them. Returns whether any is still
  * waiting. */
-static bool partitions_update(const SchemaLookup *l, const char *error)
+static bool waiting_partitions_update(const SchemaLookup *l, const char *error)
 {
         Feed *f = l->feed;
         bool is_awaited = false;
@@ -68,7 +68,7 @@ static bool partitions_update(const SchemaLookup *l, const char *error)
                 if (!config_source_of(f->config, b->at.topic))
                         b->awaits = NULL;
                 else if (error)
-                        partition_report(l, b, error);
+                        partition_report_schema_error(l, b, error);
                 else
                         bookmark_resume(f, b);
                 is_awaited |= b->awaits != NULL;
@@ -89,7 +89,7 @@ static void lookup_finish(void *userdata)
                 notice_log(NOTICE_SCHEMA_ID_AMBIGUOUS, ABOUT_NOTHING,
                            "reading it as a global id; set kafka.schema_registry.apicurio_ids to what the producers "
                            "write");
-        if (partitions_update(l, error))
+        if (waiting_partitions_update(l, error))
                 l->retry_at = mono_add(clock_mono(), RETRY_DELAY);
         else
                 lookup_free(l);
@@ -97,7 +97,7 @@ static void lookup_finish(void *userdata)
                 waiter->done(waiter->userdata, error);
 }
 
-static void registry_ask(void *userdata)
+static void schema_fetch_from_registry(void *userdata)
 {
         SchemaLookup *l = userdata;
         l->result = registry_fetch(l->config->kafka.registry, l->url, &l->feed->schemas.is_cancelled, l->results);
@@ -107,14 +107,14 @@ static void registry_ask(void *userdata)
 
 /* Loads the schema from the database, unless it is cached. A cached schema has failed to decode a record, and only
  * the registry can show whether it is outdated. */
-static void store_ask(void *userdata, Session *session, WallTime now UNUSED)
+static void schema_load_from_store(void *userdata, Session *session, WallTime now UNUSED)
 {
         SchemaLookup *l = userdata;
         l->is_stored = !schema_cache_get(l->url, l->results).schema &&
                        stored_schema_load(session_store(session), l->url, l->results) > 0;
 }
 
-static void store_answered(void *userdata)
+static void on_store_lookup_done(void *userdata)
 {
         SchemaLookup *l = userdata;
         Feed *f = l->feed;
@@ -123,7 +123,7 @@ static void store_answered(void *userdata)
         if (l->is_stored || l->result.error.data)
                 lookup_finish(l);
         else
-                job_thread_add(f->schemas.thread, (Job){ registry_ask, lookup_finish, l });
+                job_thread_add(f->schemas.thread, (Job){ schema_fetch_from_registry, lookup_finish, l });
 }
 
 static void lookup_run(SchemaLookup *l)
@@ -133,10 +133,11 @@ static void lookup_run(SchemaLookup *l)
         l->results = arena_new(16 * 1024);
         l->result = (RegistryResult){ 0 };
         l->retry_at.us = 0;
-        viewer_ask_short(l->feed->viewer, l->config, (Call){ .run = store_ask, .done = store_answered, .userdata = l });
+        viewer_ask_short(l->feed->viewer, l->config,
+                         (Call){ .run = schema_load_from_store, .done = on_store_lookup_done, .userdata = l });
 }
 
-static SchemaLookup *lookup_start(Feed *f, Text url)
+static SchemaLookup *lookup_join_or_start(Feed *f, Text url)
 {
         SchemaLookup *l = f->schemas.lookups;
         while (l && !text_equal(l->url, url))
@@ -156,7 +157,7 @@ static SchemaLookup *lookup_start(Feed *f, Text url)
 
 void feed_schema_lookup(Feed *f, Text schema_url, SchemaLookupDone done, void *userdata)
 {
-        SchemaLookup *l = lookup_start(f, schema_url);
+        SchemaLookup *l = lookup_join_or_start(f, schema_url);
         SchemaWaiter *waiter = arena_new_of(l->arena, SchemaWaiter);
         *waiter = (SchemaWaiter){ l->waiters, done, userdata };
         l->waiters = waiter;
@@ -165,7 +166,7 @@ void feed_schema_lookup(Feed *f, Text schema_url, SchemaLookupDone done, void *u
 void schema_await(Feed *f, Bookmark *b, Text schema_url)
 {
         b->is_held = f->wants_hold = true;
-        b->awaits = lookup_start(f, schema_url);
+        b->awaits = lookup_join_or_start(f, schema_url);
 }
 
 void schema_lookups_tick(Feed *f)
@@ -175,7 +176,7 @@ void schema_lookups_tick(Feed *f)
                 if (l->retry_at.us == 0 || f->is_stopping)
                         continue;
                 if (l->config != f->config) { /* the record may now need another registry, or none */
-                        (void)partitions_update(l, NULL);
+                        (void)waiting_partitions_update(l, NULL);
                         lookup_free(l);
                 } else if (!mono_before(clock_mono(), l->retry_at)) {
                         lookup_run(l);

@@ -44,7 +44,7 @@ static SourceHealth *health_of(const Feed *f, const Source *source)
         return &f->health.sources[source - f->config->sources];
 }
 
-static bool is_mostly_dead(const SourceHealth *h)
+static bool has_mostly_dead_letters(const SourceHealth *h)
 {
         const int dead = __builtin_popcount(h->dead);
         return dead >= DEAD_MIN && dead * 2 > h->seen;
@@ -60,13 +60,13 @@ Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena)
         const SourceHealth *h = &f->health.sources[source];
         if (id == NOTICE_ID_CONFLICT && has_conflict(h))
                 return arena_text(arena, text_from(h->conflict));
-        if (id == NOTICE_MOSTLY_UNREADABLE && is_mostly_dead(h))
+        if (id == NOTICE_MOSTLY_UNREADABLE && has_mostly_dead_letters(h))
                 return arena_textf(arena, "%d of the last %d records; latest reason: %s", __builtin_popcount(h->dead),
                                    h->seen, h->reason);
         return TEXT_NONE;
 }
 
-static void problem_report(Feed *f, const Source *source, NoticeId id)
+static void problem_log(Feed *f, const Source *source, NoticeId id)
 {
         const Text text =
                 source_health_text(f, (size_t)(source - f->config->sources), id, committer_arena(f->committer));
@@ -94,7 +94,7 @@ void source_health_replayed(Feed *f, const Source *source)
 int source_health_dismiss(Feed *f, const Source *source)
 {
         SourceHealth *h = health_of(f, source);
-        const int count = is_mostly_dead(h) + has_conflict(h);
+        const int count = has_mostly_dead_letters(h) + has_conflict(h);
         h->dead = 0;
         h->conflict_at = WALL_NONE;
         h->needs_saving |= count > 0;
@@ -121,7 +121,7 @@ void source_health_duplicate(Feed *f, Response *r)
         batch->count++;
 }
 
-static void duplicates_compare(void *userdata, Session *session, WallTime now UNUSED)
+static void duplicates_find_conflicts(void *userdata, Session *session, WallTime now UNUSED)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
         for (Duplicate *d = ((Feed *)userdata)->health.comparing->list; d; d = d->next) {
@@ -153,7 +153,7 @@ static void conflict_report(Feed *f, const Source *source, const Duplicate *d)
                        (long long)d->first.offset);
         h->conflict_at = clock_wall();
         h->needs_saving = true;
-        problem_report(f, source, NOTICE_ID_CONFLICT);
+        problem_log(f, source, NOTICE_ID_CONFLICT);
         passed_note(f, source, d->place.record_time);
 }
 
@@ -163,7 +163,7 @@ static DuplicateBatch *duplicates_free(DuplicateBatch *batch)
         return NULL;
 }
 
-static void duplicates_compared(void *userdata)
+static void on_duplicates_compared(void *userdata)
 {
         Feed *f = userdata;
         for (const Duplicate *d = f->health.comparing->list; d; d = d->next) {
@@ -182,7 +182,7 @@ static const char *state_key(const Source *source, Arena *arena)
 }
 
 /* Hashes how the source maps the response ID. A change of that mapping resolves a conflict. */
-static int64_t id_mapping(const Source *source)
+static int64_t id_mapping_hash(const Source *source)
 {
         const FieldPlace *id = source->place_of[FIELD_ID];
         uint64_t hash = id ? text_hash(id->join) : 0;
@@ -200,7 +200,7 @@ static void state_save(Feed *f, const Source *source, const SourceHealth *h)
                 &w, J_INTEGER("dead", h->is_reported ? h->dead : 0), J_INTEGER("seen", h->seen),
                 J_WORD("reason", h->reason),
                 J_WORD("conflict", strstr(h->conflict, "at partition")), /* omits the ID, which erasure would miss */
-                J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping(source)),
+                J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping_hash(source)),
                 J_INTEGER("mapping", fit_field_mapping(source)), J_INTEGER("seen_fields", (int64_t)h->saved.seen),
                 J_INTEGER("optional_fields", (int64_t)h->saved.optional));
         feed_keep(f, state_key(source, arena), buffer_text(&b));
@@ -224,10 +224,10 @@ static void state_load(Store *store, const Source *source, SourceHealth *h, Fit 
                    conflict = json_text(json_get(state, TEXT("conflict")));
         h->dead = (uint32_t)state_integer(state, "dead");
         h->seen = (int)state_integer(state, "seen");
-        h->is_reported = is_mostly_dead(h);
+        h->is_reported = has_mostly_dead_letters(h);
         (void)snprintf(h->reason, sizeof(h->reason), TEXT_F, TEXT_ARG(reason));
         (void)snprintf(h->conflict, sizeof(h->conflict), "the id " TEXT_F, TEXT_ARG(conflict));
-        if (state_integer(state, "id_mapping") == id_mapping(source))
+        if (state_integer(state, "id_mapping") == id_mapping_hash(source))
                 h->conflict_at.us = state_integer(state, "conflict_at");
         if (!json_get(state, TEXT("mapping")) &&
             wall_since(clock_wall(), h->conflict_at).us > CONFLICT_DAYS * SPAN_DAY.us)
@@ -246,7 +246,7 @@ void source_health_renew(Feed *f, const Config *before)
                 const Source *source = config_source(f->config, before->sources[i].name);
                 if (!source || !text_equal(source->topic, before->sources[i].topic))
                         continue;
-                if (id_mapping(source) != id_mapping(&before->sources[i]))
+                if (id_mapping_hash(source) != id_mapping_hash(&before->sources[i]))
                         old[i].conflict_at = WALL_NONE;
                 *health_of(f, source) = old[i];
         }
@@ -264,10 +264,10 @@ void source_health_tick(Feed *f)
 {
         for (size_t i = 0; i < f->config->source_count; i++) {
                 SourceHealth *h = &f->health.sources[i];
-                const bool has_changed = h->is_reported != is_mostly_dead(h);
-                h->is_reported = is_mostly_dead(h);
+                const bool has_changed = h->is_reported != has_mostly_dead_letters(h);
+                h->is_reported = has_mostly_dead_letters(h);
                 if (has_changed && h->is_reported)
-                        problem_report(f, &f->config->sources[i], NOTICE_MOSTLY_UNREADABLE);
+                        problem_log(f, &f->config->sources[i], NOTICE_MOSTLY_UNREADABLE);
                 h->needs_saving |= memcmp(&h->saved, &f->fits[i].memory, sizeof(FitMemory)) != 0;
                 h->saved = f->fits[i].memory;
                 if (has_changed || h->needs_saving)
@@ -278,7 +278,7 @@ void source_health_tick(Feed *f)
                 return;
         f->health.comparing = steal(f->health.collecting);
         viewer_ask(f->viewer, f->config,
-                   (Call){ .run = duplicates_compare, .done = duplicates_compared, .userdata = f });
+                   (Call){ .run = duplicates_find_conflicts, .done = on_duplicates_compared, .userdata = f });
 }
 
 void source_health_free(Feed *f)

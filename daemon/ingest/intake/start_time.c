@@ -21,7 +21,7 @@ static int topic_change_record(Store *store, const Source *source, Text old_topi
         return count < 0 ? count : store_discontinuity_add(store, &change);
 }
 
-static int start_time_store(Store *store, const Source *source, WallTime *start)
+static int start_time_load_or_store(Store *store, const Source *source, WallTime *start)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         const char *key = arena_join(arena, TEXT("source_topic "), source->name).data;
@@ -43,7 +43,7 @@ static int start_time_store(Store *store, const Source *source, WallTime *start)
 int start_time_get(Store *store, const Source *source, WallTime configured_at, WallTime *ret)
 {
         int r = store_begin(store);
-        r = store_end(store, r < 0 ? r : start_time_store(store, source, &configured_at));
+        r = store_end(store, r < 0 ? r : start_time_load_or_store(store, source, &configured_at));
         if (r >= 0)
                 *ret = configured_at;
         return r;
@@ -57,18 +57,19 @@ void start_times_record(Store *store, const Config *config)
                 (void)!start_time_get(store, &config->sources[i], config->loaded_at, &ignored);
 }
 
-static void record_run(void *userdata, Session *session, WallTime now UNUSED)
+static void start_times_record_on_writer(void *userdata, Session *session, WallTime now UNUSED)
 {
         start_times_record(session_store(session), userdata);
 }
 
-static void record_done(void *userdata)
+static void on_start_times_recorded(void *userdata)
 {
         (void)config_unref(userdata);
 }
 
 void start_times_record_later(Feed *f)
 {
-        committer_add(f->committer, INPUT_CALL)->call =
-                (Call){ .run = record_run, .done = record_done, .userdata = config_ref(f->config) };
+        committer_add(f->committer, INPUT_CALL)->call = (Call){ .run = start_times_record_on_writer,
+                                                                .done = on_start_times_recorded,
+                                                                .userdata = config_ref(f->config) };
 }

@@ -6,7 +6,8 @@
 #include "record_key.h"
 #include "rules/response.h"
 
-static bool item_read(const Config *config, const Source *source, Text json, WallTime now, Arena *arena, Response *ret)
+static bool item_parse_response(const Config *config, const Source *source, Text json, WallTime now, Arena *arena,
+                                Response *ret)
 {
         const Place place = { .topic = source->topic, .record_time = now };
         const JsonValue *root;
@@ -19,10 +20,10 @@ static bool item_read(const Config *config, const Source *source, Text json, Wal
 
 /* Returns the item's submission time, or WALL_NONE. Even a time in the future is accepted, so that every poll gets
  * the same result. */
-static WallTime submitted_read(const Config *config, const Source *source, Text json, Arena *arena)
+static WallTime submitted_time_read(const Config *config, const Source *source, Text json, Arena *arena)
 {
         Response r;
-        const bool is_read = item_read(config, source, json, wall_sub(WALL_NEVER, SPAN_DAY), arena, &r);
+        const bool is_read = item_parse_response(config, source, json, wall_sub(WALL_NEVER, SPAN_DAY), arena, &r);
         return is_read && r.submitted_note == SUBMITTED_GIVEN ? r.submitted : WALL_NONE;
 }
 
@@ -37,7 +38,7 @@ PollItem *poll_items_make(const Config *config, const Source *source, const Json
         for (JsonWalk w = json_walk(array); json_next(&w); arena_reset(scratch)) {
                 const Text json = json_format(scratch, w.value);
                 const Text key = platform_record_key(config, source, json, now, scratch);
-                const WallTime submitted = submitted_read(config, source, json, scratch);
+                const WallTime submitted = submitted_time_read(config, source, json, scratch);
                 const int64_t id = (int64_t)text_hash(arena_join(scratch, source->topic, TEXT(" "), key));
                 *item++ = (PollItem){
                         .key = arena_text(arena, key),
@@ -55,7 +56,7 @@ PollItem *poll_items_make(const Config *config, const Source *source, const Json
 static int is_erased(const Txn *tx, const Source *source, Text json)
 {
         Response r;
-        if (!txn_has_erasures(tx) || !item_read(tx->config, source, json, tx->now, tx->arena, &r))
+        if (!txn_has_erasures(tx) || !item_parse_response(tx->config, source, json, tx->now, tx->arena, &r))
                 return 0;
         return response_is_erased(tx, &r);
 }
@@ -63,7 +64,7 @@ static int is_erased(const Txn *tx, const Source *source, Text json)
 /* Returns whether the item is skipped as historical. Unless `start` is a time, an old item that appears or changes
  * in a later poll is not skipped, or a wrong `submitted` would silently drop every response. `stored` is NULL for a
  * new item; the row of a skipped item has its digest inverted. */
-static bool is_left_out(const Source *source, PollCutoff cutoff, const PollItem *item, const PollItemRow *stored)
+static bool item_is_historical(const Source *source, PollCutoff cutoff, const PollItem *item, const PollItemRow *stored)
 {
         if (!wall_is_set(item->submitted) || !wall_before(item->submitted, cutoff.at))
                 return false;
@@ -80,7 +81,7 @@ int poll_item_compare(Session *session, const Source *source, PollCutoff cutoff,
                 r = store_poll_item_load(tx.store, item->undated_item, scratch, &stored);
         if (r < 0 && r != -ENOENT)
                 return r;
-        const bool is_old = is_left_out(source, cutoff, item, r >= 0 ? &stored : NULL);
+        const bool is_old = item_is_historical(source, cutoff, item, r >= 0 ? &stored : NULL);
         if (is_old)
                 item->row.digest = ~item->row.digest;
         const bool is_unchanged = r >= 0 && stored.digest == item->row.digest;

@@ -26,14 +26,14 @@ static const JsonValue *value_at(const Path *path, const JsonValue *root)
 }
 
 /* Returns false for an absent value, null, false, zero, an empty text or an empty container. */
-static bool is_set(const JsonValue *value)
+static bool value_is_truthy(const JsonValue *value)
 {
         double number = 0;
         return json_is_true(value) || json_text(value).len > 0 || json_count(value) > 0 ||
                (json_number(value, &number) && number != 0);
 }
 
-static Text platform_text(const SourcePoll *poll, Text text, Arena *arena)
+static Text platform_text_sanitise(const SourcePoll *poll, Text text, Arena *arena)
 {
         return sink_log(arena, request_secrets_hide(&poll->http, text, arena));
 }
@@ -41,7 +41,7 @@ static Text platform_text(const SourcePoll *poll, Text text, Arena *arena)
 /* ---- the next page ---------------------------------------------------------------------------------------------- */
 
 /* Guesses whether a JSON member indicates a further page, from the member names that well-known APIs use. */
-static bool announces_page(const PollRequest *request, Text key, const JsonValue *value, Arena *arena)
+static bool member_indicates_next_page(const PollRequest *request, Text key, const JsonValue *value, Arena *arena)
 {
         static const char *const ENDS[] = { "islast", "is_last", "done", "end_of_stream" };
         static const char *const TOKENS[] = { "cursor", "offset", "continuation", "continuationtoken",
@@ -57,18 +57,18 @@ static bool announces_page(const PollRequest *request, Text key, const JsonValue
                                            : text_index(name, ENDS, COUNT_OF(ENDS)) < COUNT_OF(ENDS);
         if (json_text(value).len > 0 && text_index(name, TOKENS, COUNT_OF(TOKENS)) < COUNT_OF(TOKENS))
                 return true;
-        return is_set(value) && (text_starts(name, TEXT("next")) || text_ends(name, TEXT("nextlink")));
+        return value_is_truthy(value) && (text_starts(name, TEXT("next")) || text_ends(name, TEXT("nextlink")));
 }
 
 /* Returns the path of a member that indicates a further page, such as links.next or has_more, or TEXT_NONE. Only the
  * first two levels are searched. */
-static Text announcement_find(const PollRequest *request, const JsonValue *root, Arena *arena)
+static Text next_page_indicator_find(const PollRequest *request, const JsonValue *root, Arena *arena)
 {
         for (JsonWalk outer = json_walk(root); outer.is_object && json_next(&outer);) {
-                if (announces_page(request, outer.key, outer.value, arena))
+                if (member_indicates_next_page(request, outer.key, outer.value, arena))
                         return outer.key;
                 for (JsonWalk inner = json_walk(outer.value); inner.is_object && json_next(&inner);)
-                        if (announces_page(request, inner.key, inner.value, arena))
+                        if (member_indicates_next_page(request, inner.key, inner.value, arena))
                                 return arena_join(arena, outer.key, TEXT("."), inner.key);
         }
         return TEXT_NONE;
@@ -92,7 +92,7 @@ static Text url_with_parameter(Text url, Text name, Text value, Arena *arena)
 
 /* Resolves the link to the next page into *ret_url. Like the next two functions, it returns an error message or
  * TEXT_NONE. */
-static Text link_follow(const PollRequest *request, Text link, Arena *arena, Text *ret_url)
+static Text next_link_resolve(const PollRequest *request, Text link, Arena *arena, Text *ret_url)
 {
         *ret_url = url_resolve_same_origin(request->url, link, arena);
         return ret_url->data ? TEXT_NONE
@@ -100,7 +100,7 @@ static Text link_follow(const PollRequest *request, Text link, Arena *arena, Tex
                                            TEXT_ARG(url_origin(request->first_url)));
 }
 
-static Text next_follow(const PollRequest *request, const JsonValue *next, Arena *arena, Text *ret_url)
+static Text next_url_from_value(const PollRequest *request, const JsonValue *next, Arena *arena, Text *ret_url)
 {
         const SourcePoll *poll = request->poll;
         char digits[INTEGER_BYTES];
@@ -113,41 +113,41 @@ static Text next_follow(const PollRequest *request, const JsonValue *next, Arena
         }
         if (!memchr(value.data, '/', value.len) && !memchr(value.data, '?', value.len))
                 return TEXT("the value at poll.next is not a URL; for a token, set poll.next_parameter");
-        return link_follow(request, value, arena, ret_url);
+        return next_link_resolve(request, value, arena, ret_url);
 }
 
-static Text next_find(const PollRequest *request, const JsonValue *root, Text link, Arena *arena, Text *ret_url)
+static Text next_url_find(const PollRequest *request, const JsonValue *root, Text link, Arena *arena, Text *ret_url)
 {
         const SourcePoll *poll = request->poll;
         const JsonValue *more = value_at(poll->more, root), *next = value_at(poll->next, root);
-        if (more && !is_set(more))
+        if (more && !value_is_truthy(more))
                 return TEXT_NONE;
-        if (is_set(next))
-                return next_follow(request, next, arena, ret_url);
+        if (value_is_truthy(next))
+                return next_url_from_value(request, next, arena, ret_url);
         if (link.data)
-                return link_follow(request, link, arena, ret_url);
+                return next_link_resolve(request, link, arena, ret_url);
         /* If `next` is present but empty, its path is right and this is the last page. */
         const bool is_trusted = next || (poll->more && text_is(poll->more->text, "none"));
         const Text announced = json_is_true(more) ? poll->more->text
                                : is_trusted       ? TEXT_NONE
-                                                  : announcement_find(request, root, arena);
+                                                  : next_page_indicator_find(request, root, arena);
         if (!announced.data)
                 return TEXT_NONE;
         return arena_textf(arena,
                            "\"" TEXT_F "\" announces another page, but poll.next does not lead to it; if there is "
                            "none, set poll.more = \"none\"",
-                           TEXT_ARG(platform_text(poll, announced, arena)));
+                           TEXT_ARG(platform_text_sanitise(poll, announced, arena)));
 }
 
 /* ---- the items -------------------------------------------------------------------------------------------------- */
 
 /* Returns whether the page is an object with nothing set but its paging members. Only then is a missing list taken
  * as empty; Google omits empty lists. */
-static bool is_blank(const SourcePoll *poll, const JsonValue *root)
+static bool page_has_only_paging(const SourcePoll *poll, const JsonValue *root)
 {
         const Path *const paging[] = { poll->next, poll->more };
         for (JsonWalk member = json_walk(root); member.is_object && json_next(&member);) {
-                bool is_known = !is_set(member.value);
+                bool is_known = !value_is_truthy(member.value);
                 for (size_t i = 0; i < COUNT_OF(paging); i++)
                         is_known |=
                                 paging[i] && paging[i]->count > 0 && text_equal(paging[i]->segments[0].key, member.key);
@@ -159,20 +159,20 @@ static bool is_blank(const SourcePoll *poll, const JsonValue *root)
 
 /* Returns the platform's error message in the page, or TEXT_NONE. The rest of the page is not quoted, because it may
  * hold customers' data. */
-static Text embedded_error(const SourcePoll *poll, const JsonValue *root, Arena *arena)
+static Text page_error_message(const SourcePoll *poll, const JsonValue *root, Arena *arena)
 {
         static const char *const KEYS[] = { "error", "errors", "message" };
         for (size_t i = 0; i < COUNT_OF(KEYS); i++) {
                 const JsonValue *error = json_get(root, text_from(KEYS[i]));
-                if (is_set(error))
-                        return platform_text(poll, json_text(error).data ? json_text(error) : json_format(arena, error),
-                                             arena);
+                if (value_is_truthy(error))
+                        return platform_text_sanitise(
+                                poll, json_text(error).data ? json_text(error) : json_format(arena, error), arena);
         }
         return TEXT_NONE;
 }
 
 /* Returns whether the page has no items and reports an error. Some platforms do that with HTTP status 200. */
-static bool has_failed(const JsonValue *root, const JsonValue *items)
+static bool page_reports_error(const JsonValue *root, const JsonValue *items)
 {
         const JsonValue *success = json_get(root, TEXT("success")) ?: json_get(root, TEXT("ok"));
         const JsonValue *status = json_get(root, TEXT("status")) ?: json_get(root, TEXT("code"));
@@ -180,20 +180,20 @@ static bool has_failed(const JsonValue *root, const JsonValue *items)
         const bool has_error_status = json_number(status, &code)
                                               ? code >= 400 && code < 600
                                               : spelling_is_one_of(json_text(status), "error|fail|failed|failure");
-        return json_count(items) == 0 &&
-               (has_error_status || is_set(json_get(root, TEXT("error"))) || is_set(json_get(root, TEXT("errors"))) ||
-                (json_type(success) == JSON_BOOL && !json_is_true(success)));
+        return json_count(items) == 0 && (has_error_status || value_is_truthy(json_get(root, TEXT("error"))) ||
+                                          value_is_truthy(json_get(root, TEXT("errors"))) ||
+                                          (json_type(success) == JSON_BOOL && !json_is_true(success)));
 }
 
-static Text items_error(const SourcePoll *poll, const JsonValue *root, Arena *arena)
+static Text missing_items_message(const SourcePoll *poll, const JsonValue *root, Arena *arena)
 {
-        const Text error = embedded_error(poll, root, arena);
+        const Text error = page_error_message(poll, root, arena);
         if (error.data)
                 return arena_join(arena, TEXT("the page has no items, and says: "), error);
         const Text near = poll->items->count > 0 ? path_near(poll->items, root, arena) : TEXT("");
         return arena_textf(arena, "the page has no array at poll.items \"" TEXT_F "\"%s" TEXT_F,
                            TEXT_ARG(poll->items->text), near.len > 0 ? "; it has " : "",
-                           TEXT_ARG(platform_text(poll, near, arena)));
+                           TEXT_ARG(platform_text_sanitise(poll, near, arena)));
 }
 
 /* Replaces invalid UTF-8 with U+FFFD, so that one broken character in a comment does not block all other responses. */
@@ -208,7 +208,7 @@ static Text utf8_repair(Text text, Arena *arena)
         return buffer_text(&b);
 }
 
-static PollPage memory_error(void)
+static PollPage page_with_memory_error(void)
 {
         return (PollPage){ .error = TEXT("a page is too large for the service's memory limit; request fewer items in "
                                          "poll.url, or raise the limit") };
@@ -222,7 +222,7 @@ PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena 
         const size_t reserved = MIN_OF(arena_bytes(arena) + json.len * COPY_MEMORY_PER_BYTE, request->memory_bytes);
         const JsonFault fault = json_read_bounded(arena, json, request->memory_bytes - reserved, &root);
         if (fault == JSON_FAULT_TOO_LONG)
-                return memory_error();
+                return page_with_memory_error();
         if (fault != JSON_FAULT_NONE)
                 return (PollPage){ .is_transient = true,
                                    .error = arena_textf(arena, "the page is %s%s", json_fault_text(fault),
@@ -230,16 +230,16 @@ PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena 
                                                                                                 : "") };
         const JsonValue *items = value_at(poll->items, root);
         const bool is_list = json_type(items) == JSON_ARRAY || json_type(items) == JSON_NULL;
-        if (has_failed(root, items) || (!is_list && (items || !is_blank(poll, root))))
-                return (PollPage){ .error = items_error(poll, root, arena) };
+        if (page_reports_error(root, items) || (!is_list && (items || !page_has_only_paging(poll, root))))
+                return (PollPage){ .error = missing_items_message(poll, root, arena) };
         if (json_count(items) > PAGE_ITEMS_MAX)
                 return (PollPage){ .error = arena_textf(arena, "a page exceeds %d items; request fewer in poll.url",
                                                         PAGE_ITEMS_MAX) };
         if (json_count(items) > request->memory_bytes / MEMORY_PER_ITEM)
-                return memory_error();
+                return page_with_memory_error();
         PollPage page = { .items = json_count(items) > 0 ? items : NULL,
                           .has_more = json_is_true(value_at(poll->more, root)) };
-        page.paging_error = next_find(request, root, link, arena, &page.next_url);
+        page.paging_error = next_url_find(request, root, link, arena, &page.next_url);
         const Text given = page.next_url;
         if (given.data && !request->uses_exact_links)
                 page.next_url = url_inherit_query(request->first_url, given, arena);
@@ -249,7 +249,7 @@ PollPage poll_page_read(const PollRequest *request, Text body, Text link, Arena 
 
 /* ---- the request ------------------------------------------------------------------------------------------------ */
 
-static Text status_error(const SourcePoll *poll, const HttpResponse *response, Arena *arena)
+static Text http_error_message(const SourcePoll *poll, const HttpResponse *response, Arena *arena)
 {
         if (response->status / 100 == 3)
                 return arena_textf(arena, "HTTP %d: redirects are not followed; correct poll.url", response->status);
@@ -257,7 +257,7 @@ static Text status_error(const SourcePoll *poll, const HttpResponse *response, A
         const Refusal refusal = refusal_of_http(&reply, &poll->http, arena);
         const Text text = arena_join(arena, refusal.code, text_from(refusal.code.data ? ": " : ""), refusal.text);
         return arena_textf(arena, "HTTP %d%s" TEXT_F, response->status, text.len > 0 ? ": " : "",
-                           TEXT_ARG(platform_text(poll, text, arena)));
+                           TEXT_ARG(platform_text_sanitise(poll, text, arena)));
 }
 
 PollPage poll_page_fetch(const PollRequest *request, Arena *arena)
@@ -280,14 +280,14 @@ PollPage poll_page_fetch(const PollRequest *request, Arena *arena)
         HttpResponse response;
         const int r = oauth_fetch(http->oauth, &get, arena, &response);
         if (r == -EFBIG && get.response_bytes_max < PAGE_MIB_MAX << 20)
-                return memory_error();
+                return page_with_memory_error();
         if (r == -EFBIG)
                 return (PollPage){ .error = arena_textf(arena, "a page exceeds %d MiB; request fewer items in poll.url",
                                                         PAGE_MIB_MAX) };
         if (r < 0)
                 return (PollPage){ .error = response.error, .is_transient = r != -EACCES };
         if (response.status / 100 != 2)
-                return (PollPage){ .error = status_error(request->poll, &response, arena),
+                return (PollPage){ .error = http_error_message(request->poll, &response, arena),
                                    .status = response.status,
                                    .is_transient = response.status >= 500 || response.status == 408 ||
                                                    response.status == 429 || response.retry_after.us > 0,

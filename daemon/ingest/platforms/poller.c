@@ -82,8 +82,8 @@ struct Poller {
         atomic_bool is_cancelled;
 };
 
-static void page_start(SourcePoller *p);
-static void chunk_start(SourcePoller *p);
+static void page_request_if_allowed(SourcePoller *p);
+static void next_chunk_start(SourcePoller *p);
 
 static void url_set(Text *url, Text value)
 {
@@ -120,7 +120,7 @@ static void pass_begin(PollPass *pass, Text url, bool is_recheck)
         (void)hash_add(&pass->urls, text_hash(url));
 }
 
-static void rest(void *userdata)
+static void source_set_idle(void *userdata)
 {
         SourcePoller *p = userdata;
         p->page_arena = arena_free(p->page_arena);
@@ -131,14 +131,14 @@ static void writer_call(SourcePoller *p, void (*run)(void *, Session *, WallTime
 {
         p->error = -EAGAIN;
         if (atomic_load(&p->poller->is_cancelled))
-                rest(p);
+                source_set_idle(p);
         else
                 committer_call(p->poller->committer, (Call){ run, done, p });
 }
 
 /* Returns the time until the next request is due; 0 or less means now. It uses the stored times, which pace the
  * polls across restarts and instances, and ignores those from a clock that was ahead. */
-static Span wait_left(const SourcePoller *p, WallTime now)
+static Span time_until_next_request(const SourcePoller *p, WallTime now)
 {
         const Span every = p->source->poll->every;
         const Span regular = p->pass.is_recheck ? SPAN_ZERO : wall_since(wall_add(p->row.polled_at, every), now);
@@ -148,7 +148,7 @@ static Span wait_left(const SourcePoller *p, WallTime now)
 
 /* ---- the end of a poll ------------------------------------------------------------------------------------------ */
 
-static int state_store(const SourcePoller *p, Store *store, WallTime now)
+static int state_rows_write(const SourcePoller *p, Store *store, WallTime now)
 {
         int r = store_poll_save(store, &p->row);
         if (r >= 0)
@@ -163,7 +163,7 @@ static void state_save(void *userdata, Session *session, WallTime now)
         SourcePoller *p = userdata;
         Store *store = session_store(session);
         const int r = store_begin(store);
-        p->error = store_end(store, r < 0 ? r : state_store(p, store, now));
+        p->error = store_end(store, r < 0 ? r : state_rows_write(p, store, now));
 }
 
 /* Ends the recheck. Unless is_final, it starts again after the next regular poll, as long as it has requests left. */
@@ -175,7 +175,7 @@ static void recheck_end(SourcePoller *p, Text error, bool is_final)
                 notice_log(NOTICE_POLL_RECHECK_FAILED, about_topic(p->source->topic), "source \"%s\": " TEXT_F,
                            p->source->name.data, TEXT_ARG(error));
         pass_end(&p->pass);
-        writer_call(p, state_save, rest);
+        writer_call(p, state_save, source_set_idle);
 }
 
 /* Handles a failed poll, and schedules a retry after retry_after, or else after 10 seconds, doubling up to `every`.
@@ -202,12 +202,12 @@ static void poll_fail(SourcePoller *p, Text error, bool is_transient, Span retry
         const bool is_throttled = retry_after.us > 0 || p->page.status == 429;
         if (!is_transient || (!is_throttled && ++p->pass.tries == PAGE_TRIES_MAX))
                 pass_end(&p->pass);
-        writer_call(p, state_save, rest);
+        writer_call(p, state_save, source_set_idle);
 }
 
 /* Ends the completed pass, and begins the recheck's pass if one is due. A recheck with the same URL is skipped, as
  * it would find nothing new. */
-static void recheck_follow(SourcePoller *p)
+static void recheck_begin_if_due(SourcePoller *p)
 {
         const Text url = source_poll_url(p->source->poll, poll_recheck_since(p->source, p->row.cursor), p->row_arena);
         if (text_equal(url, p->pass.first_url))
@@ -230,9 +230,10 @@ static void poll_complete(SourcePoller *p)
         p->row.retry_at = p->row.failing_since = WALL_NONE;
         p->row.error = TEXT_NONE;
         p->failures = 0;
-        recheck_follow(p);
-        p->wake_at = mono_add(clock_mono(), wait_left(p, clock_wall())); /* also if the state cannot be saved */
-        writer_call(p, state_save, rest);
+        recheck_begin_if_due(p);
+        p->wake_at = mono_add(clock_mono(),
+                              time_until_next_request(p, clock_wall())); /* also if the state cannot be saved */
+        writer_call(p, state_save, source_set_idle);
 }
 
 /* ---- from page to page ------------------------------------------------------------------------------------------ */
@@ -244,10 +245,10 @@ static void pass_restart_with_exact_links(SourcePoller *p)
 {
         pass_begin(&p->pass, arena_text(p->row_arena, p->pass.first_url), p->pass.is_recheck);
         p->pass.uses_exact_links = true;
-        page_start(p);
+        page_request_if_allowed(p);
 }
 
-static Text endless_error(SourcePoller *p)
+static Text endless_paging_check(SourcePoller *p)
 {
         PollPass *pass = &p->pass;
         uint64_t contents = 0;
@@ -273,7 +274,7 @@ static void page_end(SourcePoller *p)
         const PollPage *page = &p->page;
         const bool is_last = !page->next_url.data || (p->item_count == 0 && text_equal(page->next_url, p->pass.url));
         p->pass.pages++;
-        Text error = is_last ? page->paging_error : endless_error(p);
+        Text error = is_last ? page->paging_error : endless_paging_check(p);
         if (is_last && !error.data && p->pass.oversized > 0)
                 error = arena_textf(p->page_arena, "items larger than the max.message.bytes of topic \"%s\": %lld",
                                     p->source->topic.data, (long long)p->pass.oversized);
@@ -290,7 +291,7 @@ static void page_end(SourcePoller *p)
                 p->pass.tries = 0;
                 p->pass.has_extended_link = page->is_link_extended;
                 url_set(&p->pass.url, page->next_url);
-                page_start(p);
+                page_request_if_allowed(p);
         }
 }
 
@@ -304,44 +305,44 @@ static void chunk_store(void *userdata, Session *session, WallTime now)
         for (size_t i = p->chunk; i < p->chunk_end && r >= 0; i++)
                 if (p->items[i].needs_save)
                         r = store_poll_item_save(store, &p->items[i].row);
-        p->error = store_end(store, r < 0 ? r : state_store(p, store, now));
+        p->error = store_end(store, r < 0 ? r : state_rows_write(p, store, now));
 }
 
 /* Schedules a retry after a database error, and makes the source idle. If a page was already fetched, it has used
  * the platform's quota, so the retry waits a whole `every` instead of a second. */
-static void database_wait(SourcePoller *p)
+static void retry_schedule(SourcePoller *p)
 {
         p->wake_at = mono_add(clock_mono(), p->page_arena ? p->source->poll->every : SPAN_SECOND);
-        rest(p);
+        source_set_idle(p);
 }
 
-static void chunk_end(void *userdata)
+static void on_chunk_stored(void *userdata)
 {
         SourcePoller *p = userdata;
         if (p->error < 0)
-                database_wait(p);
+                retry_schedule(p);
         else if (p->kafka_error < 0)
                 poll_fail(p,
                           arena_textf(p->page_arena, "could not write the responses to topic \"%s\": %s",
                                       p->source->topic.data, topic_error_words(p->kafka_error)),
                           true, SPAN_ZERO);
         else
-                chunk_start(p);
+                next_chunk_start(p);
 }
 
-static void chunk_produced(SourcePoller *p)
+static void on_chunk_produced(SourcePoller *p)
 {
         for (size_t i = p->chunk; i < p->chunk_end; i++)
                 if (p->items[i].needs_save) {
-                        writer_call(p, chunk_store, chunk_end);
+                        writer_call(p, chunk_store, on_chunk_stored);
                         return;
                 }
-        chunk_end(p);
+        on_chunk_stored(p);
 }
 
 /* Records Kafka's result for an item. An oversized item keeps the cursor from advancing, but does not block later
  * items. */
-static void item_produced(SourcePoller *p, PollItem *item, int error)
+static void item_record_result(SourcePoller *p, PollItem *item, int error)
 {
         item->needs_save = error == 0;
         p->row.produced += error == 0;
@@ -356,9 +357,9 @@ static void on_written(void *userdata, int64_t number, int error)
         SourcePoller *p = ((const Poller *)userdata)->sources;
         while (p->number != number / CHUNK_ITEMS)
                 p = p->next;
-        item_produced(p, &p->items[p->chunk + (size_t)(number % CHUNK_ITEMS)], error);
+        item_record_result(p, &p->items[p->chunk + (size_t)(number % CHUNK_ITEMS)], error);
         if (--p->unacknowledged == 0)
-                chunk_produced(p);
+                on_chunk_produced(p);
 }
 
 static int item_produce(const SourcePoller *p, size_t index, Text previous_poll)
@@ -380,7 +381,7 @@ static void chunk_produce(void *userdata)
         char digits[ISO8601_BYTES];
         const Text previous_poll = wall_format(wall_later(p->row.polled_at, p->row.created_at), digits);
         if (p->error < 0 || atomic_load(&p->poller->is_cancelled)) {
-                database_wait(p);
+                retry_schedule(p);
                 return;
         }
         for (size_t i = p->chunk; i < p->chunk_end; i++) {
@@ -388,12 +389,12 @@ static void chunk_produce(void *userdata)
                         continue;
                 const int r = item_produce(p, i, previous_poll);
                 if (r < 0)
-                        item_produced(p, &p->items[i], r);
+                        item_record_result(p, &p->items[i], r);
                 else
                         p->unacknowledged++;
         }
         if (p->unacknowledged == 0)
-                chunk_produced(p);
+                on_chunk_produced(p);
 }
 
 static void chunk_compare(void *userdata, Session *session, WallTime now)
@@ -404,7 +405,7 @@ static void chunk_compare(void *userdata, Session *session, WallTime now)
                 p->error = poll_item_compare(session, p->source, p->cutoff, now, &p->items[i]);
 }
 
-static void chunk_start(SourcePoller *p)
+static void next_chunk_start(SourcePoller *p)
 {
         p->chunk = p->chunk_end;
         p->chunk_end = MIN_OF(p->chunk + CHUNK_ITEMS, p->item_count);
@@ -420,7 +421,7 @@ static void chunk_start(SourcePoller *p)
 
 /* Returns the memory budget for one page. All polled sources may hold a page at once, and a quarter is left for the
  * rest of the daemon. */
-static size_t page_memory(const SourcePoller *p)
+static size_t page_memory_budget(const SourcePoller *p)
 {
         size_t sources = 1;
         for (const Source *other = p->config->sources; other < p->config->sources + p->config->source_count; other++)
@@ -432,14 +433,14 @@ static void page_fetch(void *userdata)
 {
         SourcePoller *p = userdata;
         const PollRequest request = { p->source->poll,         p->pass.first_url, p->pass.url,
-                                      page_memory(p),          p->pass.pages,     &p->poller->is_cancelled,
+                                      page_memory_budget(p),   p->pass.pages,     &p->poller->is_cancelled,
                                       p->pass.uses_exact_links };
         p->page = poll_page_fetch(&request, p->page_arena);
         p->items = poll_items_make(p->config, p->source, p->page.items, p->pass.began_at, p->page_arena);
         p->item_count = json_count(p->page.items);
 }
 
-static void page_fetched(void *userdata)
+static void on_page_fetched(void *userdata)
 {
         SourcePoller *p = userdata;
         const PollPage *page = &p->page;
@@ -448,16 +449,16 @@ static void page_fetched(void *userdata)
         if (p->pass.pages == 0 && wall_is_set(page->date))
                 p->pass.platform_began_at = wall_earlier(p->pass.began_at, page->date);
         if (atomic_load(&p->poller->is_cancelled))
-                rest(p);
+                source_set_idle(p);
         else if (p->pass.has_extended_link && (page->status == 400 || page->status == 422))
                 pass_restart_with_exact_links(p);
         else if (page->error.data)
                 poll_fail(p, page->error, page->is_transient, page->retry_after);
         else
-                chunk_start(p);
+                next_chunk_start(p);
 }
 
-static MonoTime rate_allows_at(const SourcePoller *p)
+static MonoTime next_request_allowed_at(const SourcePoller *p)
 {
         const Channel *http = &p->source->poll->http;
         const size_t limit = (size_t)http->rate_messages;
@@ -469,14 +470,14 @@ static MonoTime rate_allows_at(const SourcePoller *p)
 static void page_request(SourcePoller *p)
 {
         p->page_arena = arena_new(64 * 1024);
-        job_thread_add(p->thread, (Job){ page_fetch, page_fetched, p });
+        job_thread_add(p->thread, (Job){ page_fetch, on_page_fetched, p });
 }
 
-static void recheck_counted(void *userdata)
+static void on_recheck_count_saved(void *userdata)
 {
         SourcePoller *p = userdata;
         if (p->error < 0 || atomic_load(&p->poller->is_cancelled))
-                database_wait(p);
+                retry_schedule(p);
         else
                 page_request(p);
 }
@@ -493,14 +494,14 @@ static void recheck_request(SourcePoller *p)
                 return;
         }
         p->recheck_requests--;
-        writer_call(p, state_save, recheck_counted);
+        writer_call(p, state_save, on_recheck_count_saved);
 }
 
-static void page_start(SourcePoller *p)
+static void page_request_if_allowed(SourcePoller *p)
 {
         Poller *poller = p->poller;
-        rest(p);
-        p->wake_at = rate_allows_at(p);
+        source_set_idle(p);
+        p->wake_at = next_request_allowed_at(p);
         if (mono_before(clock_mono(), p->wake_at) || p->config != *poller->config ||
             atomic_load(&poller->is_cancelled) || !feed_may_publish(poller->feed, DUTY_POLLS))
                 return;
@@ -516,7 +517,7 @@ static void page_start(SourcePoller *p)
 /* Moves the cursor back after a restore; a database that replaces a lost one continues at the lost one's last event.
  * *ret_since is the time from which responses may be missing, or WALL_NEVER. A restore over a day before the
  * source's first poll is ignored. */
-static int restore_follow(Store *store, const Source *source, PollRow *row, WallTime *ret_since)
+static int cursor_rewind_after_restore(Store *store, const Source *source, PollRow *row, WallTime *ret_since)
 {
         Discontinuity restore;
         WallTime since = WALL_NEVER;
@@ -550,7 +551,7 @@ static void state_load(void *userdata, Session *session, WallTime now)
         WallTime lost_since = WALL_NEVER;
         if (r >= 0 || r == -ENOENT)
                 r = store_poll_recheck_load(store, row->topic, &p->recheck_requests);
-        p->error = r < 0 ? r : restore_follow(store, p->source, row, &lost_since);
+        p->error = r < 0 ? r : cursor_rewind_after_restore(store, p->source, row, &lost_since);
         p->cutoff = poll_cutoff(p->source, row, lost_since, now);
         if (p->error < 0 || (row->cursor.us == stored.cursor.us && row->query_hash == stored.query_hash &&
                              row->restore == stored.restore))
@@ -559,25 +560,25 @@ static void state_load(void *userdata, Session *session, WallTime now)
         state_save(p, session, now);
 }
 
-static void state_loaded(void *userdata)
+static void on_state_loaded(void *userdata)
 {
         SourcePoller *p = userdata;
         const WallTime now = clock_wall();
         if (p->error < 0) {
-                database_wait(p);
+                retry_schedule(p);
                 return;
         }
-        const Span wait = wait_left(p, now);
+        const Span wait = time_until_next_request(p, now);
         if (wait.us > 0) {
                 p->wake_at = mono_add(clock_mono(), wait);
-                rest(p);
+                source_set_idle(p);
                 return;
         }
         if (!p->pass.url.data) {
                 const Text url = source_poll_url(p->source->poll, poll_since(p->source, p->row.cursor), p->row_arena);
                 pass_begin(&p->pass, url, false);
         }
-        page_start(p);
+        page_request_if_allowed(p);
 }
 
 /* ---- the sources ------------------------------------------------------------------------------------------------ */
@@ -590,7 +591,7 @@ static const Source *polled_source_find(const Config *config, Text topic)
         return NULL;
 }
 
-static bool source_stop(SourcePoller *p, Span timeout)
+static bool source_poller_stop_and_free(SourcePoller *p, Span timeout)
 {
         if (!job_thread_stop(p->thread, timeout))
                 return false;
@@ -603,7 +604,7 @@ static bool source_stop(SourcePoller *p, Span timeout)
 }
 
 /* Creates a poller for the source, unless its topic has one. If no thread can be started, the next tick tries again. */
-static void source_add(Poller *poller, const Source *source)
+static void source_poller_add(Poller *poller, const Source *source)
 {
         JobThread *thread;
         for (const SourcePoller *p = poller->sources; p; p = p->next)
@@ -639,7 +640,7 @@ static void source_tick(SourcePoller *p, const Source *source, bool has_duty)
         if (!has_duty || mono_before(clock_mono(), p->wake_at))
                 return;
         p->is_busy = true;
-        writer_call(p, state_load, state_loaded);
+        writer_call(p, state_load, on_state_loaded);
 }
 
 void poller_tick(Poller *poller)
@@ -648,7 +649,7 @@ void poller_tick(Poller *poller)
         producer_tick(poller->producer);
         for (size_t i = 0; i < config->source_count; i++)
                 if (config->sources[i].poll)
-                        source_add(poller, &config->sources[i]);
+                        source_poller_add(poller, &config->sources[i]);
         if (!poller->sources)
                 committer_resign(poller->committer, DUTY_POLLS);
         const bool has_duty = poller->sources && feed_may_publish(poller->feed, DUTY_POLLS);
@@ -660,7 +661,7 @@ void poller_tick(Poller *poller)
                         at = &p->next;
                 } else {
                         *at = p->next;
-                        (void)source_stop(p, SPAN_SECOND);
+                        (void)source_poller_stop_and_free(p, SPAN_SECOND);
                 }
         }
 }
@@ -688,7 +689,7 @@ bool poller_stop(Poller *poller, Span timeout)
         (void)producer_free(poller->producer);
         for (SourcePoller *p; (p = poller->sources);) {
                 poller->sources = p->next;
-                if (!source_stop(p, timeout))
+                if (!source_poller_stop_and_free(p, timeout))
                         return false;
         }
         free(poller);

@@ -34,7 +34,7 @@ struct WebhookQueue {
         int idle_ticks;
 };
 
-static void pending_end(WebhookQueue *q, Pending *p, int error)
+static void pending_request_complete(WebhookQueue *q, Pending *p, int error)
 {
         const WebhookSender sender = p->sender;
         p->sender.request = NULL;
@@ -47,7 +47,7 @@ static void on_written(void *userdata, int64_t number, int error)
         WebhookQueue *q = userdata;
         for (Pending *p = q->pending; p < q->pending + PENDING_MAX; p++)
                 if (p->sender.request && p->number == number)
-                        pending_end(q, p, error);
+                        pending_request_complete(q, p, error);
 }
 
 void webhook_queue_add(WebhookQueue *q, const Source *source, Text value, WebhookSender sender, Arena *scratch)
@@ -69,7 +69,7 @@ void webhook_queue_add(WebhookQueue *q, const Source *source, Text value, Webhoo
         const int error =
                 q->feed && intake_is_foreign(feed_intake(q->feed)) ? -EIO : producer_write(q->producer, &record);
         if (error < 0)
-                pending_end(q, p, error);
+                pending_request_complete(q, p, error);
 }
 
 WebhookQueue *webhook_queue_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, WebhookDone done,
@@ -103,7 +103,7 @@ void webhook_queue_tick(WebhookQueue *q)
                 if (p->sender.request)
                         q->idle_ticks = 0;
                 if (p->sender.request && !mono_before(now, p->deadline))
-                        pending_end(q, p, -ETIMEDOUT);
+                        pending_request_complete(q, p, -ETIMEDOUT);
         }
 }
 

@@ -24,7 +24,7 @@ static const Receiver RECEIVER = {
         .yes = "ok",
 };
 
-static void mattermost_check(Loader *l, Setting *group, Channel *channel)
+static void mattermost_settings_read(Loader *l, Setting *group, Channel *channel)
 {
         channel_url_read(l, group, channel);
         channel->has_buttons = setting_flag(group, "buttons") && l->config->web.url.data;
@@ -51,7 +51,7 @@ static bool is_user_name(Text name)
 const ChannelDriver MATTERMOST_DRIVER = {
         .type = "mattermost",
         .options = "url|buttons|direct",
-        .check = mattermost_check,
+        .check = mattermost_settings_read,
         .warn = mattermost_warn,
         SENT_AS(RECEIVER),
         .can_mention = is_user_name,

@@ -16,7 +16,7 @@ static const Receiver RECEIVER = {
         .yes = "{",
 };
 
-static void ntfy_check(Loader *l, Setting *group, Channel *channel)
+static void ntfy_settings_read(Loader *l, Setting *group, Channel *channel)
 {
         channel->to = setting_text(group, "to");
         channel_url_read(l, group, channel);
@@ -30,6 +30,8 @@ static void ntfy_check(Loader *l, Setting *group, Channel *channel)
         channel_token_read(l, group, channel);
 }
 
-const ChannelDriver NTFY_DRIVER = {
-        .type = "ntfy", .options = "url|to|token", .check = ntfy_check, SENT_AS(RECEIVER), .has_mailto_links = true
-};
+const ChannelDriver NTFY_DRIVER = { .type = "ntfy",
+                                    .options = "url|to|token",
+                                    .check = ntfy_settings_read,
+                                    SENT_AS(RECEIVER),
+                                    .has_mailto_links = true };

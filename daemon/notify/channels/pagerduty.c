@@ -20,7 +20,7 @@ static const Receiver RECEIVER = {
         .refusals = "invalid event",
 };
 
-static void pagerduty_check(Loader *l, Setting *group, Channel *channel)
+static void pagerduty_settings_read(Loader *l, Setting *group, Channel *channel)
 {
         channel_url_read(l, group, channel);
         if (channel->url.data && !text_ends(channel->url, TEXT("/v2/enqueue")))
@@ -32,6 +32,8 @@ static void pagerduty_check(Loader *l, Setting *group, Channel *channel)
         channel->is_bearer = false; /* the integration key goes in the body, not in a header */
 }
 
-const ChannelDriver PAGERDUTY_DRIVER = {
-        .type = "pagerduty", .options = "url|token", .check = pagerduty_check, SENT_AS(RECEIVER), .has_incidents = true
-};
+const ChannelDriver PAGERDUTY_DRIVER = { .type = "pagerduty",
+                                         .options = "url|token",
+                                         .check = pagerduty_settings_read,
+                                         SENT_AS(RECEIVER),
+                                         .has_incidents = true };

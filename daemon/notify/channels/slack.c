@@ -108,7 +108,7 @@ static const KnownCodes ERROR_CODES[] = {
         { 0 },
 };
 
-static void app_check(Loader *l, Setting *group, Channel *channel)
+static void app_settings_read(Loader *l, Setting *group, Channel *channel)
 {
         channel_url_read(l, group, channel);
         if (channel->url.data && !text_ends(channel->url, TEXT("/chat.postMessage")))
@@ -126,21 +126,21 @@ static void app_check(Loader *l, Setting *group, Channel *channel)
         channel->has_buttons = !channel->to.data && (has_callback || setting_child(group, "app_token"));
 }
 
-static void user_lookup(const Delivery *d, Exchange *x)
+static void user_lookup_prepare(const Delivery *d, Exchange *x)
 {
         x->url = receiver_method(d->about->channel, "users.lookupByEmail", x->arena);
         x->headers = TEXT("content-type: application/x-www-form-urlencoded\r\n");
         x->body = arena_join(x->arena, TEXT("email="), sink_url(x->arena, d->about->reader->email));
 }
 
-static Text user_read(Text body, Arena *arena)
+static Text user_id_parse(Text body, Arena *arena)
 {
         const JsonValue *root = NULL;
         (void)json_read_in(arena, body, &root);
         return json_text(json_get(json_get(root, TEXT("user")), TEXT("id")));
 }
 
-static const char *app_probe(const Channel *channel, Exchange *x)
+static const char *app_probe_prepare(const Channel *channel, Exchange *x)
 {
         x->url = receiver_method(channel, channel->to.data ? "auth.test" : "users.lookupByEmail", x->arena);
         x->body = channel->to.data ? TEXT("") : TEXT("email=nobody%40example.invalid");
@@ -150,14 +150,14 @@ static const char *app_probe(const Channel *channel, Exchange *x)
 const ChannelDriver SLACK_APP_DRIVER = {
         .type = "slack-app",
         .options = "url|token|room|app_token|signing_secret",
-        .check = app_check,
+        .check = app_settings_read,
         SENT_AS(APP),
         .can_mention = is_member_id,
         .chat_name_help = MEMBER_ID_HELP,
         .has_full_layout = true,
-        .lookup = user_lookup,
-        .read_lookup = user_read,
-        .probe = app_probe,
+        .lookup = user_lookup_prepare,
+        .read_lookup = user_id_parse,
+        .probe = app_probe_prepare,
         .error_codes = ERROR_CODES,
         .replies = REPLIES_BY_EVENT,
         .edits_messages = true,

@@ -35,7 +35,7 @@ static const Receiver RECEIVER = {
                     "Unauthorized|Too Many Requests|Wrong HTTP URL|BUTTON_URL_INVALID",
 };
 
-static void telegram_check(Loader *l, Setting *group, Channel *channel)
+static void telegram_settings_read(Loader *l, Setting *group, Channel *channel)
 {
         Text to = channel->to = setting_text(group, "to");
         channel_url_read(l, group, channel);
@@ -50,7 +50,7 @@ static void telegram_check(Loader *l, Setting *group, Channel *channel)
         channel->has_buttons = is_person && (!setting_child(group, "buttons") || setting_flag(group, "buttons"));
 }
 
-static const char *telegram_probe(const Channel *channel, Exchange *x)
+static const char *telegram_probe_prepare(const Channel *channel, Exchange *x)
 {
         x->url = receiver_method(channel, "getMe", x->arena);
         x->headers = TEXT("content-type: application/json\r\n");
@@ -68,12 +68,12 @@ static bool is_user_name(Text name)
 const ChannelDriver TELEGRAM_DRIVER = {
         .type = "telegram",
         .options = "url|to|buttons",
-        .check = telegram_check,
+        .check = telegram_settings_read,
         SENT_AS(RECEIVER),
         .can_mention = is_user_name,
         .chat_name_help = "the user name, such as ana_lima (shown after the @ in the person's profile)",
         .has_full_layout = true,
-        .probe = telegram_probe,
+        .probe = telegram_probe_prepare,
         .replies = REPLIES_BY_POLLING,
         .edits_messages = true,
         .pace_ms = 1000,

@@ -15,7 +15,7 @@ static void commit_done(rd_kafka_t *client UNUSED, rd_kafka_resp_err_t error,
                 notice_debug("could not commit offsets for display: %s", rd_kafka_err2str(error));
 }
 
-static rd_kafka_t *own_client(Intake *intake)
+static rd_kafka_t *commit_client_get_or_create(Intake *intake)
 {
         GroupOffsets *g = &intake->group_offsets;
         if (g->client)
@@ -33,7 +33,8 @@ static rd_kafka_t *own_client(Intake *intake)
 
 static void commit_send(Intake *intake, const PartitionView *offsets, size_t count, const char *metadata)
 {
-        rd_kafka_t *client = intake->member.state == MEMBER_ALONE ? own_client(intake) : intake->member.client;
+        rd_kafka_t *client =
+                intake->member.state == MEMBER_ALONE ? commit_client_get_or_create(intake) : intake->member.client;
         if (!client)
                 return;
         rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new((int)count);
@@ -65,13 +66,13 @@ void intake_commit(Intake *intake, const PartitionView *offsets, size_t count, c
         commit_send(intake, offsets, count, metadata);
 }
 
-static void commits_find(void *userdata)
+static void commits_read_on_worker(void *userdata)
 {
         Intake *intake = userdata;
         intake->group_offsets.error = commits_ask(intake, intake->group_offsets.commits, READ_TIMEOUT);
 }
 
-static void commits_found(void *userdata)
+static void on_commits_read(void *userdata)
 {
         GroupOffsets *g = &((Intake *)userdata)->group_offsets;
         for (const rd_kafka_topic_partition_t *c = g->commits->elems; c < g->commits->elems + g->commits->cnt; c++)
@@ -91,6 +92,6 @@ bool intake_read_commits(Intake *intake, CommitVisitor each, void *userdata)
                 question_add(g->commits, p->topic->name, p->number, RD_KAFKA_OFFSET_INVALID);
         g->each = each;
         g->userdata = userdata;
-        job_thread_add(intake->worker, (Job){ commits_find, commits_found, intake });
+        job_thread_add(intake->worker, (Job){ commits_read_on_worker, on_commits_read, intake });
         return true;
 }

@@ -47,7 +47,7 @@ static void token_set(rd_kafka_t *client, KafkaLogin *login, const OAuthToken *t
                         client, "the token or kafka.oauth_extensions is not valid in SASL");
 }
 
-static void token_provide(rd_kafka_t *client, const char *settings UNUSED, void *opaque)
+static void on_token_refresh(rd_kafka_t *client, const char *settings UNUSED, void *opaque)
 {
         KafkaLogin *login = opaque;
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
@@ -118,7 +118,7 @@ static KafkaLogin *login_new(const OAuthClient *oauth, rd_kafka_conf_t *conf)
         login->config = config_ref(oauth->config);
         login->oauth = oauth;
         rd_kafka_conf_set_opaque(conf, login);
-        rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, token_provide);
+        rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, on_token_refresh);
         rd_kafka_conf_enable_sasl_queue(conf, 1);
         return login;
 }
