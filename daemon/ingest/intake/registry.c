@@ -30,6 +30,12 @@ typedef struct SchemaFetch {
         bool is_forbidden, is_ambiguous;
 } SchemaFetch;
 
+/* A registry's five-digit error code begins with its HTTP status, as in 40403. */
+static int64_t error_code_status(int64_t code)
+{
+        return code / 100;
+}
+
 static int fetch_set_error(SchemaFetch *f, int error, Text message)
 {
         f->error = error == -EIO ? arena_join(f->arena, TEXT("Schema Registry "), f->registry->url, TEXT(": "), message)
@@ -42,7 +48,8 @@ static int fetch_set_error(SchemaFetch *f, int error, Text message)
 static int http_status_set_error(SchemaFetch *f, const JsonValue *body)
 {
         int64_t code;
-        if (f->status == 404 && json_integer(json_get(body, TEXT("error_code")), &code) && code / 100 == 404)
+        if (f->status == 404 && json_integer(json_get(body, TEXT("error_code")), &code) &&
+            error_code_status(code) == 404)
                 return fetch_set_error(f, -ENOENT, TEXT(SCHEMA_UNKNOWN));
         Buffer b = buffer_in(f->arena);
         const Text message = text_cut(json_text(json_get(body, TEXT("message"))), 120);
@@ -194,7 +201,7 @@ static int protobuf_descriptor_fetch(SchemaFetch *f, Text url, const JsonValue *
         const int r = schema_fetch(f, arena_join(f->arena, url, separator, TEXT("format=serialized")), schema);
         int64_t code = 0;
         (void)json_integer(json_get(*schema, TEXT("error_code")), &code);
-        if (f->status == 500 && has_imports && code / 100 != 500)
+        if (f->status == 500 && has_imports && error_code_status(code) != 500)
                 return fetch_set_error(
                         f, -ENOENT,
                         TEXT("the registry fails on format=serialized for a schema with imports; set the "
@@ -329,7 +336,9 @@ static int apicurio_fetch(SchemaFetch *f, Text api, Text key)
         const bool is_content = text_starts(text_from_offset(url, api.len), TEXT("/ids/contentIds/"));
         const JsonValue *json, *other = NULL;
         const int r = artifact_fetch(f, url, &json);
-        if ((r == -ENOENT && is_assumed) || (is_content && (f->status == 403 || f->status == 404) && r == -EIO))
+        const bool is_unknown_global_id = r == -ENOENT && is_assumed;
+        const bool is_api_inaccessible = r == -EIO && (f->status == 403 || f->status == 404);
+        if (is_unknown_global_id || (is_content && is_api_inaccessible))
                 return confluent_fetch(f, compatible);
         if (r < 0)
                 return r;

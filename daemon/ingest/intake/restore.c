@@ -22,6 +22,7 @@ enum {
 };
 
 static const char FILE_NAME[] = "last-event.txt";
+static const WallTime BEFORE_ANY_RESTORE = { 1 }; /* the earliest time that counts as set */
 
 void witness_format(const RestoreWatch *w, EventStamp event, char ret[static WITNESS_BYTES])
 {
@@ -45,7 +46,7 @@ static void evidence_update_from_witness(RestoreWatch *w, Text text)
         if (is_valid && !is_ours)
                 w->former_at = wall_later(w->former_at, seen.at);
         if (!is_valid || !is_ours)
-                seen = (EventStamp){ .at = { w->is_new } };
+                seen = (EventStamp){ .at = w->is_new ? BEFORE_ANY_RESTORE : WALL_NONE };
         if (wall_before(w->evidence.at, seen.at))
                 w->evidence = seen;
 }
@@ -97,8 +98,9 @@ static int restore_detect_and_record(Txn *tx, RestoreWatch *w)
 {
         int64_t backup_us = -1;
         int r = txn_number_get(tx, STORE_BACKUP_KEY, &backup_us);
-        if (r >= 0)
-                r = backup_us >= 0 ? 1 : evidence_shows_restore(tx->store, w->evidence);
+        if (r < 0)
+                return r;
+        r = backup_us >= 0 ? 1 : evidence_shows_restore(tx->store, w->evidence);
         if (r <= 0)
                 return r;
         w->found = (Discontinuity){ .kind = DISCONTINUITY_RESTORE,
@@ -106,12 +108,17 @@ static int restore_detect_and_record(Txn *tx, RestoreWatch *w)
                                     .since = backup_us > 0 ? (WallTime){ backup_us } : w->since,
                                     .has_erasures = w->has_journal };
         r = store_meta_set(tx->store, STORE_BACKUP_KEY, TEXT_NONE);
-        if (r >= 0 && wall_is_set(w->former_at))
+        if (r < 0)
+                return r;
+        if (wall_is_set(w->former_at)) {
                 r = txn_number_set(tx, STORE_FORMER_EVENT_KEY, w->former_at.us);
-        if (r >= 0)
-                r = store_discontinuity_add(tx->store, &w->found);
-        if (r >= 0)
-                r = sync_on_restore(tx);
+                if (r < 0)
+                        return r;
+        }
+        r = store_discontinuity_add(tx->store, &w->found);
+        if (r < 0)
+                return r;
+        r = sync_on_restore(tx);
         return r < 0 ? r : outbox_notify_operators(tx, restore_text(tx->config, &w->found, tx->arena));
 }
 

@@ -12,13 +12,17 @@ static int topic_change_record(Store *store, const Source *source, Text old_topi
 {
         Discontinuity change = { .kind = DISCONTINUITY_TOPIC, .at = *start, .topic = source->topic };
         OffsetRow *rows;
-        int r = store_first_start(store, old_topic, start);
-        const int count = r < 0 ? r : store_offsets(store, arena, &rows);
+        const int r = store_first_start(store, old_topic, start);
+        if (r < 0)
+                return r;
+        const int count = store_offsets(store, arena, &rows);
+        if (count < 0)
+                return count;
         for (int i = 0; i < count; i++)
                 if (text_equal(rows[i].topic, old_topic) && wall_is_set(rows[i].anchor_time))
                         *start = wall_later(*start, wall_sub(rows[i].anchor_time, source->max_age));
         change.since = *start;
-        return count < 0 ? count : store_discontinuity_add(store, &change);
+        return store_discontinuity_add(store, &change);
 }
 
 static int start_time_load_or_store(Store *store, const Source *source, WallTime *start)
@@ -27,13 +31,20 @@ static int start_time_load_or_store(Store *store, const Source *source, WallTime
         const char *key = arena_join(arena, TEXT("source_topic "), source->name).data;
         Text old_topic = TEXT_NONE;
         int r = store_meta_get(store, key, arena, &old_topic);
+        if (r < 0)
+                return r;
         const bool is_known = text_equal(old_topic, source->topic);
-        if (r >= 0 && !is_known && old_topic.data)
+        if (!is_known && old_topic.data) {
                 r = topic_change_record(store, source, old_topic, arena, start);
-        if (r >= 0 && !is_known)
+                if (r < 0)
+                        return r;
+        }
+        if (!is_known) {
                 r = store_meta_set(store, key, source->topic);
-        if (r >= 0)
-                r = store_first_start(store, source->topic, start);
+                if (r < 0)
+                        return r;
+        }
+        r = store_first_start(store, source->topic, start);
         if (r != 0)
                 return r;
         r = store_first_read(store, source->topic, start); /* releases before 0.3.0 did not record the start */

@@ -22,15 +22,18 @@ enum {
 
 static const JsonValue *value_at(const Path *path, const JsonValue *root)
 {
-        return !path ? NULL : path->count == 0 ? root : path_find(path, root);
+        if (!path)
+                return NULL;
+        return path->count == 0 ? root : path_find(path, root);
 }
 
 /* Returns false for an absent value, null, false, zero, an empty text or an empty container. */
 static bool value_is_truthy(const JsonValue *value)
 {
         double number = 0;
-        return json_is_true(value) || json_text(value).len > 0 || json_count(value) > 0 ||
-               (json_number(value, &number) && number != 0);
+        if (json_number(value, &number) && number != 0)
+                return true;
+        return json_is_true(value) || json_text(value).len > 0 || json_count(value) > 0;
 }
 
 static Text platform_text_sanitise(const SourcePoll *poll, Text text, Arena *arena)
@@ -128,9 +131,11 @@ static Text next_url_find(const PollRequest *request, const JsonValue *root, Tex
                 return next_link_resolve(request, link, arena, ret_url);
         /* If `next` is present but empty, its path is right and this is the last page. */
         const bool is_trusted = next || (poll->more && text_is(poll->more->text, "none"));
-        const Text announced = json_is_true(more) ? poll->more->text
-                               : is_trusted       ? TEXT_NONE
-                                                  : next_page_indicator_find(request, root, arena);
+        Text announced = TEXT_NONE;
+        if (json_is_true(more))
+                announced = poll->more->text;
+        else if (!is_trusted)
+                announced = next_page_indicator_find(request, root, arena);
         if (!announced.data)
                 return TEXT_NONE;
         return arena_textf(arena,
@@ -180,9 +185,12 @@ static bool page_reports_error(const JsonValue *root, const JsonValue *items)
         const bool has_error_status = json_number(status, &code)
                                               ? code >= 400 && code < 600
                                               : spelling_is_one_of(json_text(status), "error|fail|failed|failure");
-        return json_count(items) == 0 && (has_error_status || value_is_truthy(json_get(root, TEXT("error"))) ||
-                                          value_is_truthy(json_get(root, TEXT("errors"))) ||
-                                          (json_type(success) == JSON_BOOL && !json_is_true(success)));
+        if (json_count(items) > 0)
+                return false;
+        const bool has_error_member =
+                value_is_truthy(json_get(root, TEXT("error"))) || value_is_truthy(json_get(root, TEXT("errors")));
+        const bool denies_success = json_type(success) == JSON_BOOL && !json_is_true(success);
+        return has_error_status || has_error_member || denies_success;
 }
 
 static Text missing_items_message(const SourcePoll *poll, const JsonValue *root, Arena *arena)

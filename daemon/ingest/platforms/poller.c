@@ -151,8 +151,9 @@ static Span time_until_next_request(const SourcePoller *p, WallTime now)
 static int state_rows_write(const SourcePoller *p, Store *store, WallTime now)
 {
         int r = store_poll_save(store, &p->row);
-        if (r >= 0)
-                r = store_poll_recheck_save(store, p->row.topic, p->recheck_requests);
+        if (r < 0)
+                return r;
+        r = store_poll_recheck_save(store, p->row.topic, p->recheck_requests);
         return r < 0 ? r : store_poll_items_expire(store, wall_sub(now, span_times(SPAN_DAY, ITEM_DAYS)), CHUNK_ITEMS);
 }
 

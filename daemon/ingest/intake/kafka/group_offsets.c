@@ -48,13 +48,18 @@ static void commit_send(Intake *intake, const PartitionView *offsets, size_t cou
         rd_kafka_topic_partition_list_destroy(list);
 }
 
+static bool cluster_is_usable(const Intake *intake)
+{
+        return intake->has_met && !intake->is_down && !intake->is_foreign;
+}
+
 void intake_commit(Intake *intake, const PartitionView *offsets, size_t count, const char *metadata)
 {
         GroupOffsets *g = &intake->group_offsets;
         for (rd_kafka_message_t *error; g->client && (error = rd_kafka_consumer_poll(g->client, 0));)
                 rd_kafka_message_destroy(error);
         const bool may_commit = intake->member.state == MEMBER_ALONE || intake->member.state == MEMBER_SHARING;
-        if (count == 0 || !may_commit || !intake->has_met || intake->is_down || intake->is_foreign)
+        if (count == 0 || !may_commit || !cluster_is_usable(intake))
                 return;
         uint64_t hash = (uint64_t)intake->member.since.us + text_hash(text_from(metadata));
         for (size_t i = 0; i < count; i++)
@@ -85,7 +90,7 @@ static void on_commits_read(void *userdata)
 bool intake_read_commits(Intake *intake, CommitVisitor each, void *userdata)
 {
         GroupOffsets *g = &intake->group_offsets;
-        if (!intake->has_met || intake->is_down || intake->is_foreign || !partition_next(intake, NULL))
+        if (!cluster_is_usable(intake) || !partition_next(intake, NULL))
                 return false;
         g->commits = rd_kafka_topic_partition_list_new(8);
         for (const Partition *p = NULL; (p = partition_next(intake, p));)
