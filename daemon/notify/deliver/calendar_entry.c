@@ -16,7 +16,8 @@ static icaltimetype utc_of(WallTime t)
         return icaltime_from_timet_with_zone(t.us / SPAN_SECOND.us, 0, icaltimezone_get_utc_timezone());
 }
 
-/* One for each case, so that a later entry replaces the earlier one. The case's own UUID stays inside the company. */
+/* Returns the event's UID. It is the same for all entries of a case, so that a later entry replaces the earlier one,
+ * and it does not reveal the case's own UUID. */
 static const char *uid_of(const Case *c, char buffer[static ID_TEXT_BYTES])
 {
         return id_text(id_of_delivery(c->id, 0, 0, 0, TEXT("customer"), TEXT("calendar")), buffer).data;

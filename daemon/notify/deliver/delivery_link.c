@@ -1,4 +1,4 @@
-/* delivery_link.c - which link a notification carries. */
+/* delivery_link.c - chooses and builds the link to the web pages that a notification carries. */
 #include "case/delivery_key.h"
 #include "deliver/about.h"
 #include "deliver/link.h"
@@ -27,12 +27,12 @@ Text delivery_link(const Delivery *d, Arena *arena)
 {
         const About *about = d->about;
         const bool is_improvement = d->message == MESSAGE_IMPROVEMENT;
-        const bool is_review = d->message == MESSAGE_REVIEW; /* its page is a list of one */
+        const bool is_review = d->message == MESSAGE_REVIEW; /* a review's page is a list with one entry */
         if (about->customer)
                 return about->customer->url;
         if (d->message == MESSAGE_TEST && about->config && about->config->web.url.data && !about->channel->is_shared)
-                return arena_join(arena, about->config->web.url,
-                                  TEXT("/")); /* a service may refuse links to this host */
+                /* A test message carries a link too, to reveal whether the service refuses links to this host. */
+                return arena_join(arena, about->config->web.url, TEXT("/"));
         if (!(about->c || about->list || is_review || d->message == MESSAGE_LINK || is_improvement) || !about->reader ||
             about->channel->is_shared || !about->config)
                 return TEXT_NONE;

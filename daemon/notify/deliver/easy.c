@@ -6,7 +6,8 @@
 
 static const long TIMEOUT_MS_DEFAULT = 15000;
 
-/* Checks the resolved address, so that neither the URL's spelling nor DNS rebinding can bypass the check. */
+/* Opens libcurl's socket, unless the address is private and that is not allowed. It checks the resolved address, so
+ * that neither the URL's spelling nor DNS rebinding can bypass the check. */
 static curl_socket_t on_open(void *userdata, curlsocktype purpose UNUSED, struct curl_sockaddr *address)
 {
         Easy *easy = userdata;
@@ -29,7 +30,8 @@ void easy_prepare(Easy *easy, const HttpRequest *to, Arena *arena)
                 .handle = e,
                 .url = arena_text(arena, to->url),
                 .proxy = { .url = proxy ? arena_text(arena, proxy->url) : TEXT_NONE, .carries_mail = true },
-                .allows_private_network = to->allows_private_network || proxy, /* the proxy decides */
+                /* with a proxy, the proxy restricts the targets */
+                .allows_private_network = to->allows_private_network || proxy,
         };
         EASY_SET(e, CURLOPT_URL, easy->url.data);
         EASY_SET(e, CURLOPT_ERRORBUFFER, easy->error);

@@ -2,16 +2,18 @@
 
 #include <stdlib.h>
 
-static const Span SLOW = { 900000 };                          /* just below the shortest timeout */
-static const Span STALL_MEMORY = { INT64_C(3600) * 1000000 }; /* longer than any retry delay */
+/* A request that takes this long is slow. The value is just below the shortest timeout. */
+static const Span SLOW = { 900000 };
+/* How long a stalled recipient is remembered, which is longer than any retry delay. */
+static const Span STALL_MEMORY = { INT64_C(3600) * 1000000 };
 
 struct SlotHolder {
-        uint64_t recipient; /* hash */
+        uint64_t recipient; /* a hash of the recipient */
         size_t slots;
-        bool has_succeeded; /* the last result */
-        Span last_took;     /* zero if it was fast */
+        bool has_succeeded; /* the last request was accepted */
+        Span last_took;     /* the duration of the last request, or zero if it was fast */
         Span pace;
-        MonoTime active_at; /* the last result, or when the first slot was taken */
+        MonoTime active_at; /* the time of the last result, or when the first slot was taken */
 };
 
 static bool is_stalled(const SlotHolder *h)

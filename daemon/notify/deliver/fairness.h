@@ -14,20 +14,24 @@ typedef struct Fairness {
 } Fairness;
 
 typedef enum Responsiveness {
-        RESPONSIVENESS_FAST,    /* or unknown */
+        RESPONSIVENESS_FAST,    /* also for a recipient without recent results */
         RESPONSIVENESS_SLOW,    /* paced, or a request takes or took a second or more */
         RESPONSIVENESS_STALLED, /* the last request was slow and failed */
 } Responsiveness;
 
 typedef struct SlotOffer {
         bool is_allowed;
-        MonoTime paced_until; /* if only the pace forbids it; else zero */
-        int64_t rank;         /* the lowest goes first: 0 if fast or unknown, then the slow, then the stalled in turn */
+        MonoTime paced_until; /* when the pause ends, if only pacing forbids the slot; otherwise zero */
+        /* The priority, lowest first: 0 for fast or unknown recipients, then the slow ones, then the stalled ones in
+         * rotation. */
+        int64_t rank;
 } SlotOffer;
 
+/* Returns whether the recipient may take a slot now, and with what priority. It does not take the slot. */
 SlotOffer fairness_offer(const Fairness *f, uint64_t recipient, size_t used_slots, size_t slots, MonoTime now);
 Responsiveness fairness_state(const Fairness *f, uint64_t recipient, MonoTime now);
-/* pace: the pause after each result; zero: none. */
+/* Takes a slot for the recipient. `pace` is the pause required after each result, or zero. */
 void fairness_acquire(Fairness *f, uint64_t recipient, Span pace, MonoTime now);
 void fairness_release(Fairness *f, uint64_t recipient, const Fate *fate, bool has_backlog, MonoTime now);
+/* Frees the table's memory, and leaves it empty. */
 void fairness_done(Fairness *f);

@@ -28,7 +28,8 @@ static WallTime date_read(const HttpTransfer *t)
         return is_given && http_date_parse(text_from(header->value), &date) ? date : WALL_NONE;
 }
 
-/* RFC 8288: <URL>; rel="next", <URL>; rel="last" */
+/* Returns the URL with rel="next" in the Link headers, or TEXT_NONE. Their form is <URL>; rel="next", <URL>;
+ * rel="last" (RFC 8288). */
 static Text next_link_read(const HttpTransfer *t, Arena *arena)
 {
         struct curl_header *header;
@@ -105,7 +106,8 @@ Text url_resolve_same_origin(Text base, Text link, Arena *arena)
         return resolved;
 }
 
-/* Decoded, because page[size] and page%5Bsize%5D are the same parameter. */
+/* Returns the name in a name=value pair, percent-decoded because page[size] and page%5Bsize%5D are the same
+ * parameter. */
 static Text parameter_name(Text pair, Arena *arena)
 {
         Text name = pair;

@@ -18,7 +18,7 @@ enum {
         DESCRIPTION_BYTES_MAX = 200,
 };
 
-/* Any visible ASCII: RFC 6750 allows less, but Salesforce tokens contain "!". */
+/* Accepts any visible ASCII character. RFC 6750 allows fewer, but Salesforce tokens contain "!". */
 static bool token_is_valid(Text token)
 {
         for (size_t i = 0; i < token.len; i++)
@@ -59,7 +59,7 @@ static void form_put(Buffer *form, const char *name, Text value)
                 buffer_putf(form, "%s%s=%s", form->len > 0 ? "&" : "", name, sink_url(form->arena, value).data);
 }
 
-/* credential: the refresh token or the assertion. */
+/* Builds the token request. `credential` is the refresh token or the JWT assertion, if the grant has one. */
 static HttpRequest request_make(const OAuthClient *client, Text credential, bool uses_basic, Arena *arena)
 {
         HttpRequest request = {
@@ -115,7 +115,8 @@ static const char *options_to_check(const OAuthClient *client, Text code)
         return "client_id and client_secret";
 }
 
-/* The first line of a text from the provider, which may echo what it was sent. */
+/* Returns the first line of a text from the provider, with the secrets hidden, because a provider may echo what it
+ * was sent. */
 static Text provider_quote(const OAuthClient *client, Text credential, Text text, Arena *arena)
 {
         const Text secrets[] = { client->client_secret.value, credential };
@@ -155,7 +156,8 @@ static Span lifetime_read(const JsonValue *root, Text token, Arena *arena)
         if ((json_number(expires_in, &seconds) || text_number(json_text(expires_in), &seconds)) && seconds >= 1)
                 return span_times(SPAN_SECOND, (int64_t)MIN_OF(seconds, (double)LIFETIME_SECONDS_MAX));
         Span lifetime = token_lifetime(token, LIFETIME_SECONDS_ASSUMED, arena);
-        return lifetime.us >= SPAN_SECOND.us ? lifetime : SPAN_MINUTE; /* just issued, so the clocks disagree */
+        /* A new token that seems expired means that the clocks disagree, so a minute is assumed. */
+        return lifetime.us >= SPAN_SECOND.us ? lifetime : SPAN_MINUTE;
 }
 
 static bool refuses_client(const HttpResponse *response, Arena *arena)

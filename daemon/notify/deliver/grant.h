@@ -4,12 +4,12 @@
 
 #include "deliver/oauth.h"
 
-/* What one token request passes on to the next. Starts zeroed. */
+/* State that is kept from one token request to the next. It starts zeroed. */
 typedef struct GrantState {
         Text refresh_token; /* issued by the provider; replaces the configured one */
         bool prefers_basic; /* client_auth = "auto": the provider wants the secret in the header */
 } GrantState;
 
-/* Errors as for oauth_token(). New texts in *state and *ret are in the arena. */
+/* Obtains a new token. Errors are those of oauth_token(). New texts in *state and *ret are in the arena. */
 int grant_request(const OAuthClient *client, const atomic_bool *is_cancelled, GrantState *state, Arena *arena,
                   OAuthToken *ret) MUST_CHECK;

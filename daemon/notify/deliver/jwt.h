@@ -4,7 +4,8 @@
 
 #include "config/outbound.h"
 
-/* Signed with RS256. Absent if the client's key is not an unencrypted RSA key. */
+/* Returns the assertion, signed with RS256, or TEXT_NONE if the client's key is not an unencrypted RSA key. */
 Text jwt_assertion(const OAuthClient *client, WallTime now, Arena *arena);
-/* The "exp" claim, unverified. WALL_NONE if the token is not a JWT or has none. */
+/* Returns the token's "exp" claim without verifying the signature, or WALL_NONE if the token is not a JWT or has no
+ * such claim. */
 WallTime jwt_expiry(Text token, Arena *arena);

@@ -5,7 +5,7 @@
 
 static const char *const VAGUE[] = { "", "5.0.0", "5.0.350", "5.1.0", "5.2.1", "5.3.0", "5.4.1", "5.5.0" };
 static const char *const NO_ADDRESS[] = { "5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.4.4", "5.4.310" };
-/* These are without their class, 4 or 5. */
+/* The codes in the next two tables omit their leading class digit, 4 or 5. */
 static const char *const UNAUTHENTICATED[] = { "7.20", "7.21", "7.22", "7.23",  "7.24", "7.26",
                                                "7.27", "7.32", "7.40", "7.509", "7.515" };
 static const char *const SENDER_REFUSED[] = { "1.7",   "1.8",   "1.90",  "7.233", "7.25",  "7.28",  "7.29",  "7.64",
@@ -38,7 +38,8 @@ Text mail_status_find(Text text)
         return TEXT_NONE;
 }
 
-/* Each word after a space. Anybody can choose the words in their address. */
+/* Returns the text's words, each preceded by a space. Email addresses are dropped, because anybody can put a keyword
+ * into an address. */
 static Text words_without_addresses(Text text, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -49,10 +50,12 @@ static Text words_without_addresses(Text text, Arena *arena)
         return buffer_text(&b);
 }
 
-/* In doubt the address stays in use: another bounce costs less than a person who gets no more mail. */
+/* Returns whether the explanation says that the mailbox does not exist. In doubt it returns false, since another
+ * bounce costs less than a person who gets no more mail. */
 static bool words_deny_address(Text status, Text words)
 {
-        if (text_is(status, "5.4.1")) /* Exchange Online has no such recipient; elsewhere, a host did not answer */
+        /* In Exchange Online, 5.4.1 means an unknown recipient; elsewhere, that a host did not respond. */
+        if (text_is(status, "5.4.1"))
                 return marker_occurs(words, "recipient address rejected");
         return marker_occurs(words, NO_MAILBOX_WORDS) && !marker_occurs(words, PASSING_WORDS);
 }

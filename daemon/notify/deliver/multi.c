@@ -19,10 +19,13 @@ static const uint64_t IDLE_FLAG = UINT64_C(1) << 32;
 struct Multi {
         CURLM *handle;
         MultiDone done;
-        int epoll;    /* nested, because sd-event polls again for every single source that it dispatches */
-        int released; /* by libcurl, but still in epoll, because multi_watch_idle() usually follows; -1: none */
+        /* an epoll instance nested in sd-event's, which polls again for every source that it dispatches */
+        int epoll;
+        /* A socket that libcurl has released, or -1. It stays in epoll for now, because multi_watch_idle() usually
+         * follows. */
+        int released;
         sd_event_source *sockets, *timer;
-        sd_event_source *immediate; /* for a timeout of zero, which starts every transfer */
+        sd_event_source *immediate; /* handles libcurl's timeout of zero, which starts every transfer */
 };
 
 static void released_remove(Multi *m)
@@ -48,7 +51,7 @@ static int on_sockets(sd_event_source *source UNUSED, int fd, uint32_t revents U
 {
         struct epoll_event ready[READY_MAX];
         int count = epoll_wait(fd, ready, READY_MAX, 0);
-        /* Idle connections first, before libcurl can reuse them. */
+        /* Shut down the idle connections that received data first, before libcurl can reuse them. */
         for (int i = 0; i < count; i++)
                 if (ready[i].data.u64 & IDLE_FLAG)
                         (void)shutdown((int)(ready[i].data.u64 & ~IDLE_FLAG), SHUT_RDWR);
@@ -72,7 +75,8 @@ static int on_timer(sd_event_source *source, uint64_t usec UNUSED, void *userdat
         return on_immediate(source, userdata);
 }
 
-/* A socket that cannot be watched lets its transfer time out; returning an error would abort all transfers. */
+/* Updates epoll as libcurl requests. Errors are ignored, so that only the socket's own transfer times out; returning
+ * an error would abort all transfers. */
 static int socket_watch(CURL *easy UNUSED, curl_socket_t fd, int wanted, void *userdata, void *assigned UNUSED)
 {
         Multi *m = userdata;
@@ -94,7 +98,8 @@ static int timer_set(CURLM *multi UNUSED, long timeout_ms, void *userdata)
                 (void)sd_event_source_set_enabled(m->immediate, SD_EVENT_ONESHOT);
                 return 0;
         }
-        /* Not relative to the loop's cached time: libcurl does not renew a timer that fires early. */
+        /* The time is not taken from the loop's cached clock, because libcurl does not renew a timer that fires
+         * early. */
         if (timeout_ms > 0)
                 (void)sd_event_source_set_time(m->timer,
                                                (uint64_t)(clock_mono().us + (timeout_ms + 1) * INT64_C(1000)));

@@ -10,9 +10,9 @@
 #include "grant.h"
 
 enum {
-        RETRY_DOUBLINGS_MAX = 5, /* from 1 to 32 seconds */
+        RETRY_DOUBLINGS_MAX = 5, /* the retry delay doubles from 1 to 32 seconds */
         EXPIRY_MARGIN_SECONDS_MAX = 30,
-        FORBIDDEN_RENEWAL_SECONDS = 15, /* between two renewals because of HTTP 403 */
+        FORBIDDEN_RENEWAL_SECONDS = 15, /* the least time between two renewals that HTTP 403 causes */
 };
 
 /* The token of one client definition. A changed definition gets a new entry. Times are of clock_boot(), which keeps
@@ -25,12 +25,13 @@ struct TokenEntry {
         Text token;
         MonoTime renew_at, usable_until, expires_at;
         GrantState state;
-        int result, failures; /* of the last request; in a row */
+        int result, failures; /* the last request's result, and the count of consecutive failures (capped) */
         Text error;
         MonoTime retry_at;
-        MonoTime trusted_until;        /* before, a 403 does not renew the token */
-        bool is_doubted;               /* after a 403: callers wait for the renewal */
-        const OAuthClient *requesting; /* while the thread runs; holds a reference to its Config */
+        MonoTime trusted_until; /* until this time, a 403 does not cause a renewal */
+        bool is_doubted;        /* set after a 403, so that callers wait for the renewal */
+        /* the client while the request thread runs, else NULL; holds a reference to its Config */
+        const OAuthClient *requesting;
         pthread_t thread;
         bool is_joinable;
 };
@@ -75,7 +76,7 @@ static TokenEntry *entry_of(const OAuthClient *c)
         return cache.entries = e;
 }
 
-/* After a failure the previous token stays. */
+/* Stores the result of a token request. After a failure the previous token is kept. */
 static void entry_update(TokenEntry *e, int result, const OAuthToken *token, GrantState state)
 {
         MonoTime now = clock_boot();
@@ -105,7 +106,7 @@ static void client_release(const OAuthClient *client)
         (void)config_unref((Config *)(uintptr_t)client->config);
 }
 
-/* While it runs, nobody else writes e->requesting, e->state or e->arena. */
+/* The thread that requests a token. While it runs, no other thread writes e->requesting, e->state or e->arena. */
 static void *request_run(void *userdata)
 {
         TokenEntry *e = userdata;
@@ -134,7 +135,7 @@ static void request_start(TokenEntry *e, const OAuthClient *client)
                      e->state);
 }
 
-/* A token file is local and small, and is read each time. */
+/* Starts a token request if one is due. A token file is instead read on every call, because it is local and small. */
 static void entry_renew(TokenEntry *e, const OAuthClient *client, MonoTime now, Arena *arena)
 {
         if (client->grant == OAUTH_TOKEN_FILE) {
@@ -237,7 +238,7 @@ Text oauth_error(const OAuthClient *client, Arena *arena)
         cache_lock();
         client = client_current(client);
         TokenEntry *e = entry_of(client);
-        if (e->result < 0) /* so that the error clears even if nothing needs a token */
+        if (e->result < 0) /* retry, so that the error clears even if nothing needs a token */
                 entry_renew(e, client, clock_boot(), arena);
         Text error = arena_text(arena, e->error);
         cache_unlock();

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-/* 0 is the oldest. */
+/* Returns a recorded time; index 0 is the oldest. */
 static WallTime sent_at(const RateWindow *rate, size_t index)
 {
         return rate->sent[(rate->oldest + index) % rate->capacity];
@@ -46,7 +46,7 @@ size_t rate_room(const RateWindow *rate, size_t pending, WallTime now)
         return room;
 }
 
-/* The result that has to leave the window is found by merging both from their newest. */
+/* Merges both rings, newest first, to find the result that must leave the window before another message fits. */
 WallTime rate_shared_free_at(const RateWindow *rate, const RateWindow *other, size_t pending)
 {
         WallTime at = WALL_NEVER;
@@ -80,7 +80,7 @@ void rate_write(const RateWindow *rate, JsonWriter *w)
         json_close(w, ']');
 }
 
-/* Takes the results that are newer than any it has. */
+/* Adds the times from rate_write() that are newer than all times in the ring. */
 void rate_read(RateWindow *rate, const JsonValue *object)
 {
         if (rate->capacity == 0)

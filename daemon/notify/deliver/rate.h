@@ -4,27 +4,30 @@
 
 #include "base/json.h"
 
-/* Zeroed: no limit. */
+/* A zeroed RateWindow has no limit. */
 typedef struct RateWindow {
         Span window;
         size_t capacity, oldest;
-        WallTime *sent; /* a ring of the latest results; owned */
+        WallTime *sent; /* a ring buffer with the times of the latest results; owned */
 } RateWindow;
 
-/* Keeps the latest results. messages = 0 removes the limit and frees the ring. */
+/* Sets the limit, keeping the latest recorded times. messages = 0 removes the limit and frees the ring. */
 void rate_configure(RateWindow *rate, size_t messages, Span window);
 void rate_record(RateWindow *rate, WallTime now);
 
-/* When one more message may be handed out. WALL_NEVER: not before a result arrives. */
+/* Returns when one more message may be handed out, or WALL_NEVER if pending messages fill the limit until a result
+ * arrives. */
 WallTime rate_free_at(const RateWindow *rate, size_t pending);
+/* Returns how many more messages may be handed out now, or SIZE_MAX if there is no limit. */
 size_t rate_room(const RateWindow *rate, size_t pending, WallTime now);
 
-/* The same if the results in `other` count too. Both must have a limit, and the same window. */
+/* Like rate_free_at() and rate_room(), but the results in `other` count too. Both must have a limit, and the same
+ * window. */
 WallTime rate_shared_free_at(const RateWindow *rate, const RateWindow *other, size_t pending);
 size_t rate_shared_room(const RateWindow *rate, const RateWindow *other, size_t pending, WallTime now);
 
-/* The wall clock was stepped. */
+/* Shifts the recorded times after a step of the wall clock. */
 void rate_shift(RateWindow *rate, Span by);
-/* For other instances: a member of the object that is open in the writer. */
+/* Writes the recorded times, for other instances, as the member "sent" of the open JSON object. */
 void rate_write(const RateWindow *rate, JsonWriter *w);
 void rate_read(RateWindow *rate, const JsonValue *object);

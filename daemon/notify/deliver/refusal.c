@@ -14,7 +14,8 @@ static const KnownCodes HTTP_CODES[] = {
 
 static const KnownCodes SMTP_CODES[] = {
         { REFUSAL_CHANNEL, "4.3.2" }, /* Exchange: too many connections */
-        /* daily quota (Gmail); sender unknown, blocked or not ours; login needed or no longer allowed */
+        /* These mean: daily quota exceeded (Gmail); sender unknown, blocked or not permitted; login required or no
+         * longer allowed. */
         { REFUSAL_ACCOUNT, "5.4.5 5.1.8 5.2.252 5.7.60 5.7.8 5.7.30 5.7.57 5.7.139" },
         { 0 },
 };
@@ -28,7 +29,8 @@ static RefusalScope scope_find(const KnownCodes *table, Text code)
         return REFUSAL_UNKNOWN;
 }
 
-/* snake_case or CamelCase of several words: a single word or a number could be a customer's. */
+/* Returns whether the text is several words in snake_case or CamelCase, and so safe to log. A single word or a
+ * number could be customer data. */
 static bool is_error_code(Text text)
 {
         bool is_compound = false;
@@ -57,7 +59,8 @@ static const JsonValue *error_object(Text body, Arena *arena)
         return json_type(inner) == JSON_OBJECT ? inner : root;
 }
 
-/* For most services a 403 or 404 may concern one record or recipient. */
+/* Returns whether the status means that the whole account is blocked. A 403 or 404 counts only if the driver lists
+ * it, because for most services it may concern one record or recipient. */
 static bool status_blocks_account(int status, const ChannelDriver *driver)
 {
         bool is_listed =

@@ -21,7 +21,7 @@ static ReplyRule *rule_read(Loader *l, const Setting *group)
         };
         Buffer b = buffer_in(l->arena);
         buffer_putf(&b, "HTTP %d", rule->status);
-        if (at) { /* a path starts with a key, but a response may be an array */
+        if (at) { /* Prefix a dummy key, because a path must start with one but a response may be an array. */
                 TextFault fault;
                 const Text root = text_starts(at->text, TEXT("[")) ? TEXT("body") : TEXT("body.");
                 if (path_parse(l->arena, arena_join(l->arena, root, at->text), &rule->at, &fault) < 0)

@@ -31,7 +31,7 @@ typedef struct SmtpSession {
         char line[DIALOGUE_LINE_BYTES]; /* the last reply while connecting */
         size_t line_bytes;
 
-        Exchange *exchange; /* NULL: idle, and the rest is unused */
+        Exchange *exchange; /* the mail being sent; NULL while idle, when the members below are unused */
         const Channel *channel;
         Text token;
         MonoTime deadline;
@@ -111,7 +111,7 @@ static void session_fail(SmtpSession *s, Fault fault)
                                    .is_of_recipient = s->dialogue.steps >= DIALOGUE_RCPT });
 }
 
-/* CURLE_AGAIN: a part is still unsent. */
+/* Sends s->unsent. Returns CURLE_AGAIN if a part of it could not be sent yet. */
 static CURLcode session_write(SmtpSession *s)
 {
         CURLcode code = CURLE_OK;
@@ -171,7 +171,7 @@ static int on_socket(sd_event_source *source UNUSED, int fd UNUSED, uint32_t eve
         if (s->exchange)
                 session_continue(s);
         else
-                session_free(s); /* all that a server says to an idle client is good-bye */
+                session_free(s); /* a server writes to an idle client only to close the connection */
         return 0;
 }
 
@@ -297,7 +297,8 @@ static uint64_t settings_hash(const Channel *c, Text token)
         return hash;
 }
 
-/* An idle session with these settings, or a new one. NULL if the account has no connection to spare. */
+/* Returns an idle session with these settings, or a new one, for which it may close another idle session. Returns
+ * NULL if the account or the pool has no connection to spare. */
 static SmtpSession *session_acquire(SmtpPool *pool, const Channel *channel, Text token)
 {
         const Channel *limits = channel->original ? channel->original : channel;
@@ -348,7 +349,8 @@ bool smtp_start(SmtpPool *pool, const Channel *channel, Text token, Exchange *x)
 int smtp_pool_new(sd_event *event, SmtpDone done, SmtpPool **ret)
 {
         Multi *multi;
-        int r = multi_new(event, 2L * SESSIONS_MAX, on_connected, &multi); /* so that libcurl never evicts one */
+        /* The limit is generous, so that libcurl never evicts a session's connection. */
+        int r = multi_new(event, 2L * SESSIONS_MAX, on_connected, &multi);
         if (r < 0)
                 return r;
         SmtpPool *pool = calloc(1, sizeof(*pool));

@@ -12,5 +12,6 @@ typedef void (*SmtpDone)(Exchange *x, Reply reply);
 int smtp_pool_new(sd_event *event, SmtpDone done, SmtpPool **ret) MUST_CHECK;
 SmtpPool *smtp_pool_free(SmtpPool *pool); /* drops running exchanges without calling `done` */
 
-/* token: for XOAUTH2, or absent. All arguments must stay valid until `done`. False: all connections are busy. */
+/* Starts sending a mail. `token` is the OAuth token for XOAUTH2, or absent. All arguments must stay valid until
+ * `done` is called. Returns false if all connections are busy. */
 bool smtp_start(SmtpPool *pool, const Channel *channel, Text token, Exchange *x) MUST_CHECK;

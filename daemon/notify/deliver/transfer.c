@@ -66,8 +66,9 @@ static void text_option_set(CURL *e, CURLoption option, Text value, Arena *arena
                 EASY_SET(e, option, arena_text(arena, value).data);
 }
 
-/* A handle mostly posts to the same URL again, which libcurl would parse and print anew for each request. It still gets
- * as text a malformed URL, to report it, and an IPv6 address, whose zone older versions lose from a parsed URL. */
+/* Gives libcurl a cached, parsed URL, because a handle mostly posts to the same URL, which libcurl would parse and
+ * print for each request. Two kinds stay as text: a malformed URL, so that libcurl reports it, and an IPv6 address,
+ * whose zone older versions lose when parsing. */
 static void url_reuse(HttpTransfer *t)
 {
         const char *url = t->easy.url.data;
@@ -120,8 +121,9 @@ void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena)
         text_option_set(e, CURLOPT_SSLKEY, request->key_file, arena);
 }
 
-/* Why no complete response header arrived. libcurl reports a truncated header as success, a response that is not HTTP
- * as an unsupported protocol, and an endless header line as lack of memory. */
+/* Returns the CURLcode that explains why no complete response header arrived. libcurl itself reports a truncated
+ * header as success, a response that is not HTTP as an unsupported protocol, and an endless header line as lack of
+ * memory. */
 static CURLcode failure_code(const HttpTransfer *t, CURLcode code)
 {
         if (code == CURLE_OK)

@@ -14,7 +14,7 @@ typedef struct HttpTransfer {
         Buffer body;
         size_t body_bytes_max, request_bytes;
         size_t header_lines, header_bytes;
-        int requests; /* started on an established connection */
+        int requests; /* how many times the request was started on an established connection */
         int status;   /* set when the final response header is complete */
 } HttpTransfer;
 

@@ -8,7 +8,7 @@
 
 typedef struct CalendarEntry {
         const char *method; /* "PUBLISH" or "CANCEL"; NULL: the message is not about an appointment */
-        Text text;          /* in the arena; the same for each retry */
+        Text text;          /* the iCalendar text, in the arena; identical for each retry */
 } CalendarEntry;
 
 CalendarEntry calendar_entry_make(const Delivery *d, Arena *arena);

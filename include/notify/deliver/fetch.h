@@ -18,25 +18,27 @@ typedef struct HttpRequest {
         Text ca_file;                    /* absent: the system's certificates */
         Text certificate_file, key_file; /* TLS client certificate (PEM) */
         bool allows_private_network, allows_plain_http;
-        Span timeout;                    /* 0: 15 seconds */
-        size_t response_bytes_max;       /* 0: 64 KiB */
+        Span timeout;                    /* 0 means the default of 15 seconds */
+        size_t response_bytes_max;       /* 0 means the default of 64 KiB */
         const atomic_bool *is_cancelled; /* checked ten times a second; may be NULL */
 } HttpRequest;
 
 typedef struct HttpResponse {
         int status;
         Text body;
-        Span retry_after; /* 0: not given */
-        WallTime date;    /* the server's clock; unset: not given */
+        Span retry_after; /* the Retry-After header; 0 if there is none */
+        WallTime date;    /* the server's time from the Date header; unset if there is none */
         Text next_link;   /* from a Link header with rel="next"; may be absent */
         Text error;       /* on failure: one line for the operator, without secrets */
 } HttpResponse;
 
-/* 0 if a complete response arrived, whatever its status. Otherwise -EFBIG, -ECANCELED or -EIO, and ret->error is set. */
+/* Returns 0 if a complete response arrived, whatever its status. Otherwise it returns -EFBIG, -ECANCELED or -EIO,
+ * and sets ret->error. */
 int http_fetch(const HttpRequest *request, Arena *arena, HttpResponse *ret) MUST_CHECK;
 
-/* An absolute or relative link, as seen from the URL of its page. Absent if it is malformed, has a login, or leads to
- * another scheme, host or port. */
+/* Resolves an absolute or relative link against `base`. Returns TEXT_NONE if the link is malformed, or leads to
+ * another scheme, login, host or port. */
 Text url_resolve_same_origin(Text base, Text link, Arena *arena);
-/* The link with the query parameters of `base` that it lacks. It stays as it is if it has another path, or no query. */
+/* Returns the link plus the query parameters of `base` that it lacks. A link with another path, or without a query,
+ * is returned unchanged. */
 Text url_inherit_query(Text base, Text link, Arena *arena);

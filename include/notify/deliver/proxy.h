@@ -7,7 +7,8 @@
  * Also sets the trusted certificates: ca_file (NUL-terminated) if given, else the system's and the proxy's. */
 void proxy_apply(void *easy, const Proxy *proxy, Text url, Text ca_file);
 
-/* After a transfer ended with this CURLcode: what went wrong at the proxy. Absent if the proxy is not the cause. */
+/* Describes what went wrong at the proxy in a transfer that ended with this CURLcode. Returns TEXT_NONE if the proxy
+ * is not the cause. */
 Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *arena);
-/* The HTTP status with which the proxy refused the transfer; 0 if it did not. */
+/* Returns the HTTP status with which the proxy refused the transfer, or 0 if it did not. */
 int proxy_refusal(void *easy);

@@ -1,4 +1,5 @@
-/* refusal.h - reads a receiver's error response: what it says, and whom the error concerns. Pure.
+/* refusal.h - parses a receiver's error response into its text and its scope: the message, the recipient, the
+ * channel or the account. The functions are pure.
  * Source:  RFC 3463 and 6750; the error references of Microsoft Graph, Exchange Online and Gmail. */
 #pragma once
 
@@ -6,7 +7,7 @@
 #include "deliver/reply.h"
 
 typedef enum RefusalScope {
-        REFUSAL_UNKNOWN,   /* the status decides */
+        REFUSAL_UNKNOWN,   /* no known error code; the caller decides by the status */
         REFUSAL_MESSAGE,   /* this message will never be accepted */
         REFUSAL_RECIPIENT, /* this address no longer works */
         REFUSAL_CHANNEL,   /* nothing is accepted for the moment */
@@ -21,9 +22,9 @@ typedef struct KnownCodes {
 typedef struct Refusal {
         RefusalScope scope;
         Text code; /* an identifier such as "token_expired", safe to log; may be absent */
-        Text text; /* free text, which may repeat the message; may be absent */
+        Text text; /* the error's free text, which may quote the sent message; may be absent */
 } Refusal;
 
 Refusal refusal_of_http(const Reply *reply, const Channel *channel, Arena *arena);
-/* enhanced_code: such as "5.4.5", or absent. */
+/* Returns the scope of an SMTP refusal. enhanced_code is a code such as "5.4.5", or absent. */
 RefusalScope refusal_of_smtp(const Reply *reply, Text enhanced_code, Arena *arena);

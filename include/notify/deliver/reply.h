@@ -5,11 +5,11 @@
 
 typedef enum Fault {
         FAULT_NONE,
-        FAULT_URL,     /* malformed, or its scheme is not allowed */
-        FAULT_PRIVATE, /* reason: the address */
+        FAULT_URL,     /* the URL is malformed, or its scheme is not allowed */
+        FAULT_PRIVATE, /* the host has a private IP address, which Reply.reason gives */
         FAULT_NAME,    /* the host name could not be resolved */
         FAULT_CONNECT,
-        FAULT_PROXY, /* status: the proxy's, if it answered */
+        FAULT_PROXY, /* the proxy failed or refused; Reply.status is its status, if it responded */
         FAULT_TLS,
         FAULT_NO_TLS, /* the mail server does not offer STARTTLS */
         FAULT_LOGIN,  /* the mail server refused the credentials */
@@ -28,10 +28,10 @@ typedef struct Reply {
         bool was_logged_in;   /* SMTP: the server accepted AUTH */
         bool was_sent;        /* the whole request went out: after a fault, it was possibly delivered */
         bool was_repeated;    /* resent on a new connection because a reused one closed without a response */
-        bool is_of_recipient; /* SMTP: the reply to RCPT TO; of a fault: the recipient had been named */
+        bool is_of_recipient; /* SMTP: this is the reply to RCPT TO, or a fault occurred at or after that command */
         Text body;            /* HTTP: may be truncated */
         Text line;            /* SMTP: the last reply line */
         Text retry_after;     /* HTTP: the header's value */
-        Text reason;          /* of the fault */
+        Text reason;          /* a description of the fault */
         Span took;
 } Reply;

@@ -1,4 +1,5 @@
-/* reply_rule.h - a webhook channel's option `replies`: what a status and one JSON value of the response mean. */
+/* reply_rule.h - implements a webhook channel's option `replies`, whose rules map a response's HTTP status and one
+ * of its JSON values to a meaning. */
 #pragma once
 
 #include "config/loader.h"
@@ -17,12 +18,12 @@ typedef enum ReplyMeaning {
 struct ReplyRule {
         const ReplyRule *next;
         int status;
-        Path at; /* without segments: the status alone decides */
-        Text is; /* absent: any value */
+        Path at; /* the JSON path to test; if it has no segments, the status alone decides */
+        Text is; /* the expected value; if absent, any value but null matches */
         ReplyMeaning means;
-        Text detail; /* for people; it has nothing of the response */
+        Text detail; /* a readable description of the rule; it quotes nothing from the response */
 };
 
 const ReplyRule *reply_rules_read(Loader *l, const Setting *channel);
-/* The first rule that matches, or NULL. */
+/* Returns the first rule that matches the reply, or NULL. */
 const ReplyRule *reply_rule_find(const ReplyRule *rules, const Reply *reply, Arena *scratch);

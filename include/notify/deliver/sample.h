@@ -1,8 +1,8 @@
-/* sample.h - a message to a customer about an invented case, for a colleague to look at. */
+/* sample.h - builds a sample of a customer message, about an invented case, so that a colleague can preview it. */
 #pragma once
 
 #include "deliver/about.h"
 
-/* Completes a test message: about->reader is the colleague, and about->channel the customers'. Its link leads to no case.
- * What it adds is in d->memory. */
+/* Turns the test delivery *d into a sample of `message`. On entry, about->reader is the colleague and about->channel
+ * is the customers' channel. The sample's link leads to no case. New data is allocated in d->memory. */
 void sample_fill(Delivery *d, About *about, Message message);
