@@ -11,19 +11,19 @@ enum {
         NAME_CHARACTERS = 100
 };
 
-static icaltimetype utc_of(WallTime t)
+static icaltimetype ical_utc_time(WallTime t)
 {
         return icaltime_from_timet_with_zone(t.us / SPAN_SECOND.us, 0, icaltimezone_get_utc_timezone());
 }
 
 /* Returns the event's UID. It is the same for all entries of a case, so that a later entry replaces the earlier one,
  * and it does not reveal the case's own UUID. */
-static const char *uid_of(const Case *c, char buffer[static ID_TEXT_BYTES])
+static const char *event_uid(const Case *c, char buffer[static ID_TEXT_BYTES])
 {
         return id_text(id_of_delivery(c->id, 0, 0, 0, TEXT("customer"), TEXT("calendar")), buffer).data;
 }
 
-static const char *summary_of(const Delivery *d, Arena *arena)
+static const char *event_summary(const Delivery *d, Arena *arena)
 {
         const Language *language = delivery_language(d);
         const Text company = grapheme_excerpt(arena, d->about->channel->from_name, NAME_CHARACTERS);
@@ -37,11 +37,12 @@ static icalcomponent *event_new(const Delivery *d, WallTime start, icalproperty_
         char uid[ID_TEXT_BYTES];
         const Text organizer = arena_join(arena, TEXT("mailto:"), sink_mailto(arena, d->about->channel->from_address));
         const WallTime end = wall_add(start, span_times(SPAN_MINUTE, APPOINTMENT_MINUTES));
-        return icalcomponent_vanew(ICAL_VEVENT_COMPONENT, icalproperty_new_uid(uid_of(d->about->c, uid)),
-                                   icalproperty_new_sequence(d->sequence), icalproperty_new_dtstamp(utc_of(d->due_at)),
-                                   icalproperty_new_dtstart(utc_of(start)), icalproperty_new_dtend(utc_of(end)),
-                                   icalproperty_new_summary(summary_of(d, arena)),
-                                   icalproperty_new_organizer(organizer.data), icalproperty_new_status(status), NULL);
+        return icalcomponent_vanew(
+                ICAL_VEVENT_COMPONENT, icalproperty_new_uid(event_uid(d->about->c, uid)),
+                icalproperty_new_sequence(d->sequence), icalproperty_new_dtstamp(ical_utc_time(d->due_at)),
+                icalproperty_new_dtstart(ical_utc_time(start)), icalproperty_new_dtend(ical_utc_time(end)),
+                icalproperty_new_summary(event_summary(d, arena)), icalproperty_new_organizer(organizer.data),
+                icalproperty_new_status(status), NULL);
 }
 
 CalendarEntry calendar_entry_make(const Delivery *d, Arena *arena)

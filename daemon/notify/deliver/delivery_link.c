@@ -3,7 +3,7 @@
 #include "deliver/about.h"
 #include "deliver/link.h"
 
-static bool asks_to_act(const Delivery *d)
+static bool delivery_requests_action(const Delivery *d)
 {
         const Facts facts = {
                 .message = d->message, .c = d->about->c, .why = d->why, .reader_id = d->about->reader->id
@@ -51,7 +51,7 @@ Text delivery_link(const Delivery *d, Arena *arena)
                       : about->list || is_review ? link_id(d->due_at, person_key(about->reader))
                                                  : (CaseId){ { 0 } },
                 .team = is_team ? about->channel->name : TEXT_NONE,
-                .is_summary = is_team && !asks_to_act(d),
+                .is_summary = is_team && !delivery_requests_action(d),
         };
         if (delivery_links_to_team(d))
                 return link_page_url(&about->config->web, &(Link){ .key = link.key, .until = link.until }, "board",

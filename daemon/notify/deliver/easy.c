@@ -8,7 +8,7 @@ static const long TIMEOUT_MS_DEFAULT = 15000;
 
 /* Opens libcurl's socket, unless the address is private and that is not allowed. It checks the resolved address, so
  * that neither the URL's spelling nor DNS rebinding can bypass the check. */
-static curl_socket_t on_open(void *userdata, curlsocktype purpose UNUSED, struct curl_sockaddr *address)
+static curl_socket_t on_socket_open(void *userdata, curlsocktype purpose UNUSED, struct curl_sockaddr *address)
 {
         Easy *easy = userdata;
         char text[ADDRESS_BYTES];
@@ -42,12 +42,12 @@ void easy_prepare(Easy *easy, const HttpRequest *to, Arena *arena)
         EASY_SET(e, CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
         EASY_SET(e, CURLOPT_USERAGENT, "closedloopd/" CLOSEDLOOP_VERSION);
         EASY_SET(e, CURLOPT_TCP_KEEPALIVE, 1L);
-        EASY_SET(e, CURLOPT_OPENSOCKETFUNCTION, on_open);
+        EASY_SET(e, CURLOPT_OPENSOCKETFUNCTION, on_socket_open);
         EASY_SET(e, CURLOPT_OPENSOCKETDATA, easy);
         proxy_apply(e, proxy, to->url, to->ca_file);
 }
 
-static Fault fault_of(const Easy *easy, CURLcode code)
+static Fault fault_from_curl_code(const Easy *easy, CURLcode code)
 {
         switch ((int)code) {
         case CURLE_URL_MALFORMAT:
@@ -81,7 +81,7 @@ static Fault fault_of(const Easy *easy, CURLcode code)
         }
 }
 
-Reply easy_failure(const Easy *easy, CURLcode code, Arena *arena)
+Reply easy_failure_reply(const Easy *easy, CURLcode code, Arena *arena)
 {
         const char *reason = easy->error[0] ? easy->error : curl_easy_strerror(code);
         notice_debug("transfer to " TEXT_F " failed with libcurl error %d: %s", TEXT_ARG(url_origin(easy->url)),
@@ -89,8 +89,10 @@ Reply easy_failure(const Easy *easy, CURLcode code, Arena *arena)
         Text at_proxy =
                 proxy_error(easy->handle, (int)code, easy->proxy.url.data ? &easy->proxy : NULL, easy->url, arena);
         if (at_proxy.data)
-                return (Reply){ .fault = FAULT_PROXY, .status = proxy_refusal(easy->handle), .reason = at_proxy };
-        Fault fault = fault_of(easy, code);
+                return (Reply){ .fault = FAULT_PROXY,
+                                .status = proxy_refusal_status(easy->handle),
+                                .reason = at_proxy };
+        Fault fault = fault_from_curl_code(easy, code);
         long number = 0;
         if (fault == FAULT_PRIVATE)
                 reason = easy->refused_address;

@@ -24,4 +24,4 @@ typedef struct Easy {
  * `to`. */
 void easy_prepare(Easy *easy, const HttpRequest *to, Arena *arena);
 /* Returns a Reply with the fault and the reason of a failed transfer. Its texts are in the arena. */
-Reply easy_failure(const Easy *easy, CURLcode code, Arena *arena);
+Reply easy_failure_reply(const Easy *easy, CURLcode code, Arena *arena);

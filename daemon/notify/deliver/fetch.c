@@ -20,7 +20,7 @@ static Text error_text(const HttpRequest *request, const Reply *reply, Arena *ar
         return arena_join(arena, TEXT("request to "), origin, TEXT(" failed: "), sink_log(arena, reply->reason));
 }
 
-static WallTime date_read(const HttpTransfer *t)
+static WallTime date_header_read(const HttpTransfer *t)
 {
         struct curl_header *header;
         WallTime date;
@@ -51,8 +51,8 @@ int http_fetch(const HttpRequest *request, Arena *arena, HttpResponse *ret)
         CURLcode code = multi_run_alone(t.easy.handle, request->is_cancelled);
         Reply reply = transfer_reply(&t, code);
         if (reply.fault == FAULT_NONE && code != CURLE_OK) /* the body is incomplete */
-                reply = easy_failure(&t.easy, code, arena);
-        const WallTime date = date_read(&t);
+                reply = easy_failure_reply(&t.easy, code, arena);
+        const WallTime date = date_header_read(&t);
         const Text next_link = next_link_read(&t, arena);
         transfer_cleanup(&t);
         if (code == CURLE_WRITE_ERROR && t.status > 0) {
@@ -80,7 +80,7 @@ static Text url_part(CURLU *url, CURLUPart part, unsigned flags, Arena *arena)
         return copy;
 }
 
-static Text url_identity(CURLU *url, Arena *arena)
+static Text url_origin_with_login(CURLU *url, Arena *arena)
 {
         static const CURLUPart PARTS[] = { CURLUPART_SCHEME, CURLUPART_USER, CURLUPART_PASSWORD, CURLUPART_HOST,
                                            CURLUPART_PORT };
@@ -97,10 +97,10 @@ Text url_resolve_same_origin(Text base, Text link, Arena *arena)
         CURLU *url = curl_url();
         must(url != NULL);
         bool is_good = curl_url_set(url, CURLUPART_URL, arena_text(arena, base).data, 0) == CURLUE_OK;
-        const Text origin = url_identity(url, arena);
+        const Text origin = url_origin_with_login(url, arena);
         is_good = is_good && !text_has_control(link) &&
                   curl_url_set(url, CURLUPART_URL, url_spaces_escape(link, arena).data, 0) == CURLUE_OK &&
-                  text_equal(url_identity(url, arena), origin);
+                  text_equal(url_origin_with_login(url, arena), origin);
         const Text resolved = is_good ? url_part(url, CURLUPART_URL, 0, arena) : TEXT_NONE;
         curl_url_cleanup(url);
         return resolved;

@@ -100,7 +100,7 @@ static const JsonValue *response_json(const HttpResponse *response, Arena *arena
         return json_read_in(arena, response->body, &root) == JSON_FAULT_NONE ? root : NULL;
 }
 
-static const char *options_to_check(const OAuthClient *client, Text code)
+static const char *suspect_option_names(const OAuthClient *client, Text code)
 {
         if (text_is(code, "invalid_scope") || text_is(code, "invalid_resource"))
                 return "scope";
@@ -117,7 +117,7 @@ static const char *options_to_check(const OAuthClient *client, Text code)
 
 /* Returns the first line of a text from the provider, with the secrets hidden, because a provider may echo what it
  * was sent. */
-static Text provider_quote(const OAuthClient *client, Text credential, Text text, Arena *arena)
+static Text provider_text_sanitise(const OAuthClient *client, Text credential, Text text, Arena *arena)
 {
         const Text secrets[] = { client->client_secret.value, credential };
         Text line = TEXT("");
@@ -138,12 +138,12 @@ static int refusal_read(const OAuthClient *client, Text credential, const HttpRe
         if (is_outage)
                 buffer_put_literal(&b, "the identity provider is unavailable");
         else
-                buffer_putf(&b, "no token was issued, check %s", options_to_check(client, code));
+                buffer_putf(&b, "no token was issued, check %s", suspect_option_names(client, code));
         buffer_putf(&b, ": HTTP %d", response->status);
         if (code.len > 0)
-                buffer_putf(&b, " %s", provider_quote(client, credential, code, arena).data);
+                buffer_putf(&b, " %s", provider_text_sanitise(client, credential, code, arena).data);
         if (description.len > 0)
-                buffer_putf(&b, ": %s", provider_quote(client, credential, description, arena).data);
+                buffer_putf(&b, ": %s", provider_text_sanitise(client, credential, description, arena).data);
         ret->error = buffer_text(&b);
         return is_outage ? -EIO : -EACCES;
 }
@@ -160,35 +160,35 @@ static Span lifetime_read(const JsonValue *root, Text token, Arena *arena)
         return lifetime.us >= SPAN_SECOND.us ? lifetime : SPAN_MINUTE;
 }
 
-static bool refuses_client(const HttpResponse *response, Arena *arena)
+static bool response_rejects_client(const HttpResponse *response, Arena *arena)
 {
         Text code = json_text(json_get(response_json(response, arena), TEXT("error")));
         return response->status == 401 || text_is(code, "invalid_client") || text_is(code, "invalid_request");
 }
 
 /* Providers differ in where they want the client secret; "auto" tries the other place after a refusal. */
-static int token_post(const OAuthClient *client, Text credential, const atomic_bool *is_cancelled, GrantState *state,
-                      Arena *arena, HttpResponse *ret)
+static int token_request_post(const OAuthClient *client, Text credential, const atomic_bool *is_cancelled,
+                              GrantState *state, Arena *arena, HttpResponse *ret)
 {
         bool uses_basic = text_is(client->client_auth, "basic") || state->prefers_basic;
         HttpRequest request = request_make(client, credential, uses_basic, arena);
         request.is_cancelled = is_cancelled;
         int r = http_fetch(&request, arena, ret);
         if (r < 0 || !text_is(client->client_auth, "auto") || !client->client_secret.value.data ||
-            !refuses_client(ret, arena))
+            !response_rejects_client(ret, arena))
                 return r;
         HttpResponse second;
         request = request_make(client, credential, !uses_basic, arena);
         request.is_cancelled = is_cancelled;
-        if (http_fetch(&request, arena, &second) >= 0 && !refuses_client(&second, arena)) {
+        if (http_fetch(&request, arena, &second) >= 0 && !response_rejects_client(&second, arena)) {
                 state->prefers_basic = !uses_basic;
                 *ret = second;
         }
         return 0;
 }
 
-static int provider_ask(const OAuthClient *client, const atomic_bool *is_cancelled, GrantState *state, Arena *arena,
-                        OAuthToken *ret)
+static int provider_token_fetch(const OAuthClient *client, const atomic_bool *is_cancelled, GrantState *state,
+                                Arena *arena, OAuthToken *ret)
 {
         Text credential = TEXT_NONE;
         if (client->grant == OAUTH_REFRESH_TOKEN)
@@ -200,7 +200,7 @@ static int provider_ask(const OAuthClient *client, const atomic_bool *is_cancell
                 return -EACCES;
         }
         HttpResponse response;
-        if (token_post(client, credential, is_cancelled, state, arena, &response) < 0) {
+        if (token_request_post(client, credential, is_cancelled, state, arena, &response) < 0) {
                 ret->error = response.error;
                 return -EIO;
         }
@@ -220,7 +220,7 @@ int grant_request(const OAuthClient *client, const atomic_bool *is_cancelled, Gr
 {
         *ret = (OAuthToken){ 0 };
         int r = client->grant == OAUTH_TOKEN_FILE ? token_file_read(client, arena, ret)
-                                                  : provider_ask(client, is_cancelled, state, arena, ret);
+                                                  : provider_token_fetch(client, is_cancelled, state, arena, ret);
         if (r < 0)
                 ret->error = arena_join(arena, TEXT("oauth \""), client->name, TEXT("\": "), ret->error);
         return r;

@@ -52,7 +52,7 @@ static Text words_without_addresses(Text text, Arena *arena)
 
 /* Returns whether the explanation says that the mailbox does not exist. In doubt it returns false, since another
  * bounce costs less than a person who gets no more mail. */
-static bool words_deny_address(Text status, Text words)
+static bool words_mean_unknown_address(Text status, Text words)
 {
         /* In Exchange Online, 5.4.1 means an unknown recipient; elsewhere, that a host did not respond. */
         if (text_is(status, "5.4.1"))
@@ -74,7 +74,8 @@ Blame mail_blame(Text status, Text explanation, bool is_of_recipient, Arena *are
         if (text_is_one_of(subject, SENDER_REFUSED) || marker_occurs(words, SENDER_ADDRESS_WORDS) ||
             (words_decide && marker_occurs(words, SENDER_WORDS)))
                 return BLAME_SENDER;
-        if (text_is_one_of(status, NO_ADDRESS) || (is_of_recipient && is_vague && words_deny_address(status, words)))
+        if (text_is_one_of(status, NO_ADDRESS) ||
+            (is_of_recipient && is_vague && words_mean_unknown_address(status, words)))
                 return BLAME_ADDRESS;
         return is_of_recipient || text_starts(subject, TEXT("2.")) ? BLAME_MAILBOX : BLAME_SENDER;
 }

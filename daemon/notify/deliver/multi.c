@@ -28,14 +28,14 @@ struct Multi {
         sd_event_source *immediate; /* handles libcurl's timeout of zero, which starts every transfer */
 };
 
-static void released_remove(Multi *m)
+static void released_socket_unwatch(Multi *m)
 {
         if (m->released >= 0)
                 (void)epoll_ctl(m->epoll, EPOLL_CTL_DEL, m->released, NULL);
         m->released = -1;
 }
 
-static void multi_act(Multi *m, curl_socket_t fd, int events)
+static void multi_socket_process(Multi *m, curl_socket_t fd, int events)
 {
         int count;
         (void)curl_multi_socket_action(m->handle, fd, events, &count);
@@ -44,7 +44,7 @@ static void multi_act(Multi *m, curl_socket_t fd, int events)
                 must(curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &userdata) == CURLE_OK);
                 m->done(userdata, message->data.result);
         }
-        released_remove(m);
+        released_socket_unwatch(m);
 }
 
 static int on_sockets(sd_event_source *source UNUSED, int fd, uint32_t revents UNUSED, void *userdata)
@@ -58,15 +58,15 @@ static int on_sockets(sd_event_source *source UNUSED, int fd, uint32_t revents U
         /* An error counts as readable: a complete response may be waiting in front of it. */
         for (int i = 0; i < count; i++)
                 if (!(ready[i].data.u64 & IDLE_FLAG))
-                        multi_act(userdata, (int)ready[i].data.u64,
-                                  (ready[i].events & (EPOLLIN | EPOLLHUP | EPOLLERR) ? CURL_CSELECT_IN : 0) |
-                                          (ready[i].events & EPOLLOUT ? CURL_CSELECT_OUT : 0));
+                        multi_socket_process(userdata, (int)ready[i].data.u64,
+                                             (ready[i].events & (EPOLLIN | EPOLLHUP | EPOLLERR) ? CURL_CSELECT_IN : 0) |
+                                                     (ready[i].events & EPOLLOUT ? CURL_CSELECT_OUT : 0));
         return 0;
 }
 
 static int on_immediate(sd_event_source *source UNUSED, void *userdata)
 {
-        multi_act(userdata, CURL_SOCKET_TIMEOUT, 0);
+        multi_socket_process(userdata, CURL_SOCKET_TIMEOUT, 0);
         return 0;
 }
 
@@ -82,7 +82,7 @@ static int socket_watch(CURL *easy UNUSED, curl_socket_t fd, int wanted, void *u
         Multi *m = userdata;
         uint32_t in = wanted & CURL_POLL_IN ? EPOLLIN : 0, out = wanted & CURL_POLL_OUT ? EPOLLOUT : 0;
         struct epoll_event event = { in | out, { .u64 = (uint64_t)fd } };
-        released_remove(m);
+        released_socket_unwatch(m);
         if (wanted == CURL_POLL_REMOVE)
                 m->released = fd;
         else if (epoll_ctl(m->epoll, EPOLL_CTL_MOD, fd, &event) < 0)
@@ -128,7 +128,7 @@ void multi_watch_idle(Multi *m, CURL *easy)
 void multi_remove(Multi *m, CURL *easy)
 {
         must(curl_multi_remove_handle(m->handle, easy) == CURLM_OK);
-        released_remove(m);
+        released_socket_unwatch(m);
 }
 
 int multi_new(sd_event *event, long connections_max, MultiDone done, Multi **ret)

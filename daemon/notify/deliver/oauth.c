@@ -53,13 +53,13 @@ static void cache_unlock(void)
         must(pthread_mutex_unlock(&cache.mutex) == 0);
 }
 
-static const OAuthClient *client_current(const OAuthClient *client)
+static const OAuthClient *current_client_definition(const OAuthClient *client)
 {
         const OAuthClient *current = cache.config ? config_oauth(cache.config, client->name) : NULL;
         return current ? current : client;
 }
 
-static TokenEntry *entry_of(const OAuthClient *c)
+static TokenEntry *entry_find_or_add(const OAuthClient *c)
 {
         const Text parts[] = { c->name,        c->token_url,           c->client_id, c->client_secret.value,
                                c->client_auth, c->refresh_token.value, c->scope,     c->audience,
@@ -101,7 +101,7 @@ static void entry_update(TokenEntry *e, int result, const OAuthToken *token, Gra
         e->usable_until.us = e->expires_at.us - MIN_OF(lifetime_us / 10, EXPIRY_MARGIN_SECONDS_MAX * SPAN_SECOND.us);
 }
 
-static void client_release(const OAuthClient *client)
+static void client_config_unref(const OAuthClient *client)
 {
         (void)config_unref((Config *)(uintptr_t)client->config);
 }
@@ -116,7 +116,7 @@ static void *request_run(void *userdata)
         int r = grant_request(e->requesting, &cache.is_stopping, &state, arena, &token);
         cache_lock();
         entry_update(e, r, &token, state);
-        client_release(steal(e->requesting));
+        client_config_unref(steal(e->requesting));
         cache_unlock();
         return NULL;
 }
@@ -130,13 +130,13 @@ static void request_start(TokenEntry *e, const OAuthClient *client)
         e->is_joinable = pthread_create(&e->thread, NULL, request_run, e) == 0;
         if (e->is_joinable)
                 return;
-        client_release(steal(e->requesting));
+        client_config_unref(steal(e->requesting));
         entry_update(e, -EIO, &(OAuthToken){ .error = TEXT("could not start a thread for the OAuth request") },
                      e->state);
 }
 
 /* Starts a token request if one is due. A token file is instead read on every call, because it is local and small. */
-static void entry_renew(TokenEntry *e, const OAuthClient *client, MonoTime now, Arena *arena)
+static void entry_renew_if_due(TokenEntry *e, const OAuthClient *client, MonoTime now, Arena *arena)
 {
         if (client->grant == OAUTH_TOKEN_FILE) {
                 OAuthToken token;
@@ -150,10 +150,10 @@ static void entry_renew(TokenEntry *e, const OAuthClient *client, MonoTime now, 
 static int token_get(const OAuthClient *client, bool awaits_renewal, Arena *arena, OAuthToken *ret)
 {
         cache_lock();
-        client = client_current(client);
-        TokenEntry *e = entry_of(client);
+        client = current_client_definition(client);
+        TokenEntry *e = entry_find_or_add(client);
         MonoTime now = clock_boot();
-        entry_renew(e, client, now, arena);
+        entry_renew_if_due(e, client, now, arena);
         bool is_usable = mono_before(now, e->usable_until);
         int r = 0;
         *ret = (OAuthToken){ 0 };
@@ -189,7 +189,7 @@ int oauth_token(const OAuthClient *client, const atomic_bool *is_cancelled, Aren
 void oauth_reject(const OAuthClient *client, Text token)
 {
         cache_lock();
-        TokenEntry *e = entry_of(client_current(client));
+        TokenEntry *e = entry_find_or_add(current_client_definition(client));
         if (text_equal(e->token, token)) /* otherwise it has been replaced already */
                 e->renew_at = e->usable_until = (MonoTime){ 0 };
         cache_unlock();
@@ -202,7 +202,7 @@ bool oauth_renew_after(const OAuthClient *client, Text token, int status)
         if (status != 403)
                 return status == 401;
         cache_lock();
-        TokenEntry *e = entry_of(client_current(client));
+        TokenEntry *e = entry_find_or_add(current_client_definition(client));
         bool is_current = text_equal(e->token, token), is_trusted = mono_before(clock_boot(), e->trusted_until);
         if (is_current && !is_trusted) {
                 e->renew_at = (MonoTime){ 0 };
@@ -236,10 +236,10 @@ int oauth_fetch(const OAuthClient *client, const HttpRequest *request, Arena *ar
 Text oauth_error(const OAuthClient *client, Arena *arena)
 {
         cache_lock();
-        client = client_current(client);
-        TokenEntry *e = entry_of(client);
+        client = current_client_definition(client);
+        TokenEntry *e = entry_find_or_add(client);
         if (e->result < 0) /* retry, so that the error clears even if nothing needs a token */
-                entry_renew(e, client, clock_boot(), arena);
+                entry_renew_if_due(e, client, clock_boot(), arena);
         Text error = arena_text(arena, e->error);
         cache_unlock();
         return error;

@@ -28,7 +28,7 @@ static int info_number(CURL *easy, CURLINFO info)
         return curl_easy_getinfo(easy, info, &number) == CURLE_OK ? (int)number : 0;
 }
 
-int proxy_refusal(void *easy)
+int proxy_refusal_status(void *easy)
 {
         int status = info_number(easy, CURLINFO_HTTP_CONNECTCODE);
         if (status >= 300)
@@ -47,7 +47,7 @@ Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *aren
         if (!proxy)
                 return TEXT_NONE;
         const char *name = proxy->url.data;
-        int status = proxy_refusal(easy);
+        int status = proxy_refusal_status(easy);
         if (status == 407 || status == 401)
                 return arena_textf(arena, "proxy %s refused the login (HTTP %d); check proxy.user and proxy.password",
                                    name, status);

@@ -39,7 +39,7 @@ static bool is_error_code(Text text)
         return is_compound && text.len <= CODE_BYTES_MAX && text_is_word(text, "_.");
 }
 
-static Text first_member(const JsonValue *object, const char *names)
+static Text first_nonempty_member(const JsonValue *object, const char *names)
 {
         Text value = TEXT_NONE;
         for (Text rest = text_from(names), name; value.len == 0 && text_split(&rest, ' ', &name);)
@@ -54,7 +54,8 @@ static const JsonValue *error_object(Text body, Arena *arena)
         const JsonValue *root = NULL;
         (void)json_read_in(arena, body, &root);
         const JsonValue *inner = json_type(root) == JSON_ARRAY ? json_at(root, 0) : json_get(root, TEXT("error"));
-        if (json_type(inner) == JSON_ABSENT && !first_member(root, "errorCode code message description detail").data)
+        if (json_type(inner) == JSON_ABSENT &&
+            !first_nonempty_member(root, "errorCode code message description detail").data)
                 inner = json_at(json_get(root, TEXT("errors")), 0);
         return json_type(inner) == JSON_OBJECT ? inner : root;
 }
@@ -72,11 +73,11 @@ Refusal refusal_of_http(const Reply *reply, const Channel *channel, Arena *arena
 {
         const JsonValue *error = error_object(reply->body, arena);
         const KnownCodes *own_codes = channel->driver->error_codes;
-        Text code = first_member(error, "error errorCode code");
+        Text code = first_nonempty_member(error, "error errorCode code");
         Refusal refusal = {
                 .scope = scope_find(own_codes ? own_codes : HTTP_CODES, code),
                 .code = is_error_code(code) || (own_codes && text_is_word(code, "_")) ? code : TEXT_NONE,
-                .text = first_member(error, "error_description message description detail needed"),
+                .text = first_nonempty_member(error, "error_description message description detail needed"),
         };
         if (refusal.text.len == 0 && !(own_codes && refusal.code.data))
                 refusal.text = text_trim(reply->body);

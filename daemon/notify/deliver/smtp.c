@@ -49,7 +49,7 @@ struct SmtpPool {
 
 static void session_connect(SmtpSession *s);
 
-static void session_arm(SmtpSession *s, MonoTime at)
+static void session_timer_set(SmtpSession *s, MonoTime at)
 {
         must(sd_event_source_set_time(s->timer, (uint64_t)at.us) >= 0);
         must(sd_event_source_set_enabled(s->timer, SD_EVENT_ONESHOT) >= 0);
@@ -82,7 +82,7 @@ static void session_free(SmtpSession *s)
 
 /* ---- sending ---------------------------------------------------------------------------------------------------- */
 
-static void session_wait(SmtpSession *s)
+static void session_watch_socket(SmtpSession *s)
 {
         must(sd_event_source_set_io_events(s->socket, s->unsent.len > 0 ? EPOLLIN | EPOLLOUT : EPOLLIN) >= 0);
 }
@@ -96,8 +96,8 @@ static void session_finish(SmtpSession *s, Reply reply)
         reply.was_logged_in = s->is_logged_in;
         if (s->dialogue.state == DIALOGUE_ACCEPTED && ++s->mails < MAILS_PER_SESSION_MAX) {
                 s->unsent = TEXT_NONE;
-                session_wait(s);
-                session_arm(s, mono_add(clock_mono(), span_times(SPAN_SECOND, IDLE_SECONDS)));
+                session_watch_socket(s);
+                session_timer_set(s, mono_add(clock_mono(), span_times(SPAN_SECOND, IDLE_SECONDS)));
         } else {
                 session_free(s);
         }
@@ -150,7 +150,7 @@ static void session_continue(SmtpSession *s)
         /* The server may close an idle connection just as it is reused. */
         bool is_stale = s->mails > 0 && d->steps == 0 && (d->status == 0 || d->status == 421);
         if (code == CURLE_AGAIN) {
-                session_wait(s);
+                session_watch_socket(s);
         } else if (d->state == DIALOGUE_GARBAGE) {
                 session_fail(s, FAULT_GARBAGE);
         } else if (is_stale) {
@@ -185,19 +185,19 @@ static int on_timer(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *
         return 0;
 }
 
-static void session_send(SmtpSession *s)
+static void session_begin_mail(SmtpSession *s)
 {
         const Exchange *x = s->exchange;
         dialogue_begin(&s->dialogue, x->from, x->to, x->body, x->arena);
         s->unsent = s->dialogue.say;
-        session_arm(s, s->deadline);
+        session_timer_set(s, s->deadline);
         (void)session_write(s); /* an error makes the socket ready, and is handled from the loop */
-        session_wait(s);
+        session_watch_socket(s);
 }
 
 /* ---- connecting ------------------------------------------------------------------------------------------------- */
 
-static size_t on_line(char *bytes, size_t one UNUSED, size_t count, void *userdata)
+static size_t on_reply_line(char *bytes, size_t one UNUSED, size_t count, void *userdata)
 {
         SmtpSession *s = userdata;
         Text line = text_trim((Text){ bytes, count });
@@ -207,10 +207,10 @@ static size_t on_line(char *bytes, size_t one UNUSED, size_t count, void *userda
         return count;
 }
 
-static Reply connect_failure(const SmtpSession *s, CURLcode code)
+static Reply connect_failure_reply(const SmtpSession *s, CURLcode code)
 {
         long status = 0;
-        Reply reply = easy_failure(&s->easy, code, s->exchange->arena);
+        Reply reply = easy_failure_reply(&s->easy, code, s->exchange->arena);
         if (reply.fault == FAULT_PROXY)
                 return reply;
         reply.line = (Text){ s->line, s->line_bytes };
@@ -232,11 +232,11 @@ static void on_connected(void *userdata, CURLcode code)
             (fd == CURL_SOCKET_BAD || sd_event_add_io(s->pool->event, &s->socket, fd, EPOLLIN, on_socket, s) < 0))
                 code = CURLE_RECV_ERROR;
         if (code != CURLE_OK)
-                session_finish(s, connect_failure(s, code));
+                session_finish(s, connect_failure_reply(s, code));
         else if (s->exchange->only_connects)
                 session_finish(s, (Reply){ 0 });
         else
-                session_send(s);
+                session_begin_mail(s);
 }
 
 /* A local relay's certificate is usually self-signed, and not issued for "localhost". Verifying it protects nothing if
@@ -273,7 +273,7 @@ static void session_connect(SmtpSession *s)
                 EASY_SET(e, CURLOPT_SSL_VERIFYPEER, 0L);
                 EASY_SET(e, CURLOPT_SSL_VERIFYHOST, 0L);
         }
-        EASY_SET(e, CURLOPT_HEADERFUNCTION, on_line);
+        EASY_SET(e, CURLOPT_HEADERFUNCTION, on_reply_line);
         EASY_SET(e, CURLOPT_HEADERDATA, s);
         EASY_SET(e, CURLOPT_USERNAME, channel->user.data);
         EASY_SET(e, CURLOPT_PASSWORD, channel->password.value.data);
@@ -340,7 +340,7 @@ bool smtp_start(SmtpPool *pool, const Channel *channel, Text token, Exchange *x)
         s->token = token;
         s->deadline = mono_add(clock_mono(), channel->timeout);
         if (s->socket)
-                session_send(s);
+                session_begin_mail(s);
         else
                 session_connect(s);
         return true;

@@ -12,7 +12,8 @@ enum {
         IDLE_SECONDS_MAX = 30,
 };
 
-static int on_request(void *userdata, char *peer UNUSED, char *local UNUSED, int port UNUSED, int local_port UNUSED)
+static int on_request_start(void *userdata, char *peer UNUSED, char *local UNUSED, int port UNUSED,
+                            int local_port UNUSED)
 {
         HttpTransfer *t = userdata;
         t->requests++;
@@ -69,7 +70,7 @@ static void text_option_set(CURL *e, CURLoption option, Text value, Arena *arena
 /* Gives libcurl a cached, parsed URL, because a handle mostly posts to the same URL, which libcurl would parse and
  * print for each request. Two kinds stay as text: a malformed URL, so that libcurl reports it, and an IPv6 address,
  * whose zone older versions lose when parsing. */
-static void url_reuse(HttpTransfer *t)
+static void parsed_url_apply(HttpTransfer *t)
 {
         const char *url = t->easy.url.data;
         if (!t->last_url || strcmp(url, t->last_url) != 0) {
@@ -96,7 +97,7 @@ void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena)
                 .request_bytes = request->body.len,
         };
         easy_prepare(&t->easy, request, arena);
-        url_reuse(t);
+        parsed_url_apply(t);
         CURL *e = t->easy.handle;
         EASY_SET(e, CURLOPT_PROTOCOLS_STR, request->allows_plain_http ? "https,http" : "https");
         EASY_SET(e, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
@@ -104,7 +105,7 @@ void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena)
         EASY_SET(e, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS_MAX);
         EASY_SET(e, CURLOPT_MAXAGE_CONN, (long)IDLE_SECONDS_MAX);
         EASY_SET(e, CURLOPT_HTTPHEADER, headers_make(request, arena));
-        EASY_SET(e, CURLOPT_PREREQFUNCTION, on_request);
+        EASY_SET(e, CURLOPT_PREREQFUNCTION, on_request_start);
         EASY_SET(e, CURLOPT_PREREQDATA, t);
         EASY_SET(e, CURLOPT_HEADERFUNCTION, on_header);
         EASY_SET(e, CURLOPT_HEADERDATA, t);
@@ -139,8 +140,8 @@ Reply transfer_reply(HttpTransfer *t, CURLcode code)
         struct curl_header *header = NULL;
         curl_off_t sent = 0;
         Reply reply = { .status = t->status, .body = buffer_text(&t->body) };
-        if (t->status == 0 || (t->easy.proxy.url.data && proxy_refusal(t->easy.handle) > 0))
-                reply = easy_failure(&t->easy, failure_code(t, code), arena);
+        if (t->status == 0 || (t->easy.proxy.url.data && proxy_refusal_status(t->easy.handle) > 0))
+                reply = easy_failure_reply(&t->easy, failure_code(t, code), arena);
         else if (curl_easy_header(t->easy.handle, "retry-after", 0, CURLH_HEADER, -1, &header) == CURLHE_OK)
                 reply.retry_after = arena_text(arena, text_from(header->value));
         (void)curl_easy_getinfo(t->easy.handle, CURLINFO_SIZE_UPLOAD_T, &sent);

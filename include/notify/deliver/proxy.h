@@ -11,4 +11,4 @@ void proxy_apply(void *easy, const Proxy *proxy, Text url, Text ca_file);
  * is not the cause. */
 Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *arena);
 /* Returns the HTTP status with which the proxy refused the transfer, or 0 if it did not. */
-int proxy_refusal(void *easy);
+int proxy_refusal_status(void *easy);
