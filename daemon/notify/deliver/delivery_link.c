@@ -23,6 +23,25 @@ bool delivery_links_to_team(const Delivery *d)
         return false;
 }
 
+static int32_t delivery_link_sequence(const Delivery *d)
+{
+        if (d->about->list)
+                return delivery_list_number(d);
+        if (d->message == MESSAGE_REVIEW)
+                return (int32_t)d->row;
+        return d->message == MESSAGE_IMPROVEMENT ? 0 : d->sequence;
+}
+
+static CaseId delivery_link_id(const Delivery *d)
+{
+        const About *about = d->about;
+        if (about->c)
+                return about->c->id;
+        if (about->list || d->message == MESSAGE_REVIEW)
+                return link_id(d->due_at, person_key(about->reader));
+        return (CaseId){ { 0 } };
+}
+
 Text delivery_link(const Delivery *d, Arena *arena)
 {
         const About *about = d->about;
@@ -33,23 +52,19 @@ Text delivery_link(const Delivery *d, Arena *arena)
         if (d->message == MESSAGE_TEST && about->config && about->config->web.url.data && !about->channel->is_shared)
                 /* A test message carries a link too, to reveal whether the service refuses links to this host. */
                 return arena_join(arena, about->config->web.url, TEXT("/"));
-        if (!(about->c || about->list || is_review || d->message == MESSAGE_LINK || is_improvement) || !about->reader ||
-            about->channel->is_shared || !about->config)
+        const bool has_own_page = is_review || is_improvement || d->message == MESSAGE_LINK;
+        const bool has_target = about->c || about->list || has_own_page;
+        if (!has_target || !about->reader || about->channel->is_shared || !about->config)
                 return TEXT_NONE;
         const bool is_team = about->channel->is_team;
         if (is_team && !about->c)
                 return TEXT_NONE;
         const Link link = {
                 .case_number = about->c ? about->c->number : 0,
-                .sequence = about->list      ? delivery_list_number(d)
-                            : is_review      ? (int32_t)d->row
-                            : is_improvement ? 0
-                                             : d->sequence,
+                .sequence = delivery_link_sequence(d),
                 .key = person_key(about->reader),
                 .until = wall_add(d->due_at, LINK_LASTS),
-                .id = about->c                   ? about->c->id
-                      : about->list || is_review ? link_id(d->due_at, person_key(about->reader))
-                                                 : (CaseId){ { 0 } },
+                .id = delivery_link_id(d),
                 .team = is_team ? about->channel->name : TEXT_NONE,
                 .is_summary = is_team && !delivery_requests_action(d),
         };

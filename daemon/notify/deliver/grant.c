@@ -39,10 +39,13 @@ static int token_file_read(const OAuthClient *client, Arena *arena, OAuthToken *
         int r = file_read(arena, client->token_file.data, TOKEN_BYTES_MAX, &content);
         Text token = text_trim(text_decode_unicode(arena, content));
         Span lifetime = token_lifetime(token, FILE_LIFETIME_SECONDS_ASSUMED, arena);
-        const char *fault = r < 0                    ? strerrordesc_np(-r)
-                            : !token_is_valid(token) ? "it must hold one token on one line"
-                            : lifetime.us <= 0       ? "the token has expired; check the job that renews it"
-                                                     : NULL;
+        const char *fault = NULL;
+        if (r < 0)
+                fault = strerrordesc_np(-r);
+        else if (!token_is_valid(token))
+                fault = "it must hold one token on one line";
+        else if (lifetime.us <= 0)
+                fault = "the token has expired; check the job that renews it";
         if (fault) {
                 ret->error = arena_textf(arena, "could not use token_file %s: %s", client->token_file.data, fault);
                 return -EIO;

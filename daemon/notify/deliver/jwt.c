@@ -19,9 +19,10 @@ static Text rs256_sign(Text pem, Text input, Arena *arena)
         BIO *bio = BIO_new_mem_buf(pem.data, (int)pem.len);
         EVP_PKEY *key = bio ? PEM_read_bio_PrivateKey(bio, NULL, NULL, passphrase) : NULL;
         EVP_MD_CTX *context = EVP_MD_CTX_new();
-        bool is_signed = key && context && EVP_PKEY_is_a(key, "RSA") &&
-                         EVP_DigestSignInit(context, NULL, EVP_sha256(), NULL, key) == 1 &&
-                         EVP_DigestSign(context, signature, &bytes, (const unsigned char *)input.data, input.len) == 1;
+        const bool can_sign = key && context && EVP_PKEY_is_a(key, "RSA");
+        const bool is_signed =
+                can_sign && EVP_DigestSignInit(context, NULL, EVP_sha256(), NULL, key) == 1 &&
+                EVP_DigestSign(context, signature, &bytes, (const unsigned char *)input.data, input.len) == 1;
         EVP_MD_CTX_free(context);
         EVP_PKEY_free(key);
         (void)BIO_free(bio);

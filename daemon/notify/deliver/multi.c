@@ -145,13 +145,16 @@ int multi_new(sd_event *event, long connections_max, MultiDone done, Multi **ret
         must(curl_multi_setopt(m->handle, CURLMOPT_MAXCONNECTS, connections_max) == CURLM_OK);
         m->epoll = epoll_create1(EPOLL_CLOEXEC);
         int r = m->epoll < 0 ? -errno : sd_event_add_io(event, &m->sockets, m->epoll, EPOLLIN, on_sockets, m);
-        if (r >= 0)
-                r = sd_event_add_time(event, &m->timer, CLOCK_MONOTONIC, UINT64_MAX, TIMER_ACCURACY_US, on_timer, m);
-        if (r >= 0)
-                r = sd_event_add_defer(event, &m->immediate, on_immediate, m);
-        if (r >= 0)
-                *ret = steal(m);
-        return MIN_OF(r, 0);
+        if (r < 0)
+                return r;
+        r = sd_event_add_time(event, &m->timer, CLOCK_MONOTONIC, UINT64_MAX, TIMER_ACCURACY_US, on_timer, m);
+        if (r < 0)
+                return r;
+        r = sd_event_add_defer(event, &m->immediate, on_immediate, m);
+        if (r < 0)
+                return r;
+        *ret = steal(m);
+        return 0;
 }
 
 Multi *multi_free(Multi *m)

@@ -74,9 +74,10 @@ Refusal refusal_of_http(const Reply *reply, const Channel *channel, Arena *arena
         const JsonValue *error = error_object(reply->body, arena);
         const KnownCodes *own_codes = channel->driver->error_codes;
         Text code = first_nonempty_member(error, "error errorCode code");
+        const bool is_identifier = is_error_code(code) || (own_codes && text_is_word(code, "_"));
         Refusal refusal = {
                 .scope = scope_find(own_codes ? own_codes : HTTP_CODES, code),
-                .code = is_error_code(code) || (own_codes && text_is_word(code, "_")) ? code : TEXT_NONE,
+                .code = is_identifier ? code : TEXT_NONE,
                 .text = first_nonempty_member(error, "error_description message description detail needed"),
         };
         if (refusal.text.len == 0 && !(own_codes && refusal.code.data))

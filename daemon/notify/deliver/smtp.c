@@ -17,6 +17,7 @@ enum {
         MAILS_PER_SESSION_MAX = 50, /* many servers have such a limit */
         IDLE_SECONDS = 30,
         READ_BYTES = 4096,
+        STATUS_CLOSING = 421, /* the server is closing the connection (RFC 5321) */
 };
 
 typedef struct SmtpSession {
@@ -148,7 +149,7 @@ static void session_continue(SmtpSession *s)
                         code = session_read(s);
         }
         /* The server may close an idle connection just as it is reused. */
-        bool is_stale = s->mails > 0 && d->steps == 0 && (d->status == 0 || d->status == 421);
+        bool is_stale = s->mails > 0 && d->steps == 0 && (d->status == 0 || d->status == STATUS_CLOSING);
         if (code == CURLE_AGAIN) {
                 session_watch_socket(s);
         } else if (d->state == DIALOGUE_GARBAGE) {
@@ -244,9 +245,10 @@ static void on_connected(void *userdata, CURLcode code)
 static bool accepts_any_certificate(const Channel *channel)
 {
         Network address;
-        return channel->tls == MAIL_TLS_OPPORTUNISTIC && text_starts(channel->url, TEXT("smtp:")) &&
-               channel->ca_file.len == 0 && url_address(channel->proxy, channel->url, &address) &&
-               network_is_loopback(&address);
+        const bool is_tls_optional = channel->tls == MAIL_TLS_OPPORTUNISTIC && text_starts(channel->url, TEXT("smtp:"));
+        if (!is_tls_optional || channel->ca_file.len > 0)
+                return false;
+        return url_address(channel->proxy, channel->url, &address) && network_is_loopback(&address);
 }
 
 static void session_connect(SmtpSession *s)
