@@ -1,5 +1,6 @@
-/* An audit is due every six hours, after a discontinuity or a change of settings, and now and then while something is open, so that a finding clears
- * however it was resolved. What is due follows from the database, so a restart or another instance picks it up. */
+/* An audit is due every six hours, and after a discontinuity or a change of settings. It is also repeated while a
+ * finding or warning is open, so that these clear however they were resolved. The database decides what is due, so a
+ * restart or another instance picks it up. */
 #include "audit_watch.h"
 
 #include "audit/consistency.h"
@@ -13,24 +14,25 @@
 #define OVERDUE_AFTER span_times(SPAN_DAY, 2)
 #define BACKOFF_MIN SPAN_MINUTE
 #define BACKOFF_MAX SPAN_HOUR
-/* The newest discontinuity that a complete audit has covered. */
+/* The meta key that holds the number of the newest discontinuity that a complete audit has covered. */
 #define AUDITED_KEY "audited_discontinuity"
 
 enum {
-        FIRST_HOUR = 3, /* in time_zone */
+        FIRST_HOUR = 3, /* the hour of the day's first audit, in the configured time_zone */
         EVERY_HOURS = 6
 };
 
 struct AuditSummary {
         AuditSummary *next;
         AuditWatch *watch;
-        Arena *arena; /* holds this */
+        Arena *arena; /* holds this struct and its data */
         int error;
         SourceFindings *sources;
         size_t source_count;
-        int64_t discontinuity; /* the newest that awaits an audit; 0: none does */
+        int64_t discontinuity; /* the number of the newest discontinuity that awaits an audit, or 0 */
         WallTime in_doubt_since;
-        const AuditSummary *cached; /* whose unnotified cases may be reused until its rests_until; NULL: none */
+        /* The previous summary, whose unnotified cases may be reused until its rests_until; or NULL. */
+        const AuditSummary *cached;
         MonoTime rests_until;
         Text html_accepted;
         ProblemRow *problems; /* read with the findings, so that a dismissal clears both at once */
@@ -62,7 +64,8 @@ static int discontinuities_load(AuditSummary *s, Session *session)
         return count;
 }
 
-/* This scans the open cases, so it gets at most a hundredth of the reader's time. */
+/* Loads each source's unnotified cases. That scans the open cases, so the previous result is reused to spend at most
+ * 1 % of the reader's time on it. */
 static int unnotified_load(AuditSummary *s, Store *store, WallTime now)
 {
         const MonoTime began = clock_mono();
@@ -169,7 +172,8 @@ static WallTime audited_until(const SourceFindings *s)
         return wall_later(s->row.audited_at, s->row.configured_at);
 }
 
-/* A removed source keeps its missing responses. */
+/* Adds the problems that follow from one source's audit findings. Missing responses are reported even for a removed
+ * source. */
 void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list)
 {
         static const char FAULT[] = "unknown";
@@ -262,7 +266,8 @@ void audit_watch_metrics(const AuditWatch *w, Metrics *metrics)
 static void marks_store(void *userdata, Session *session, WallTime now UNUSED)
 {
         const AuditWatch *w = userdata;
-        (void)!audit_record_arrivals(session, w->marks.items, w->marks.count); /* the next ones make up for them */
+        /* A failure is ignored, because the next marks make up for these. */
+        (void)!audit_record_arrivals(session, w->marks.items, w->marks.count);
 }
 
 static void marks_stored(void *userdata)
@@ -271,7 +276,8 @@ static void marks_stored(void *userdata)
         w->marks.arena = arena_free(w->marks.arena);
 }
 
-/* Of this instance's partitions: when they are first known, and at most hourly when they have grown. */
+/* Stores the end offsets of this instance's partitions: when they first become known, and then at most hourly if
+ * they have grown. */
 static void marks_take(AuditWatch *w, WallTime now)
 {
         size_t count = 0;
@@ -303,7 +309,8 @@ static void audited_record(void *userdata, Session *session, WallTime now UNUSED
         Store *store = session_store(session);
         const Text number = arena_textf(session_scratch(session), "%lld", (long long)w->discontinuity);
         const int r = store_begin(store);
-        (void)!store_end(store, r < 0 ? r : store_meta_set(store, AUDITED_KEY, number)); /* else it runs again */
+        /* After a failure, the audit simply runs again. */
+        (void)!store_end(store, r < 0 ? r : store_meta_set(store, AUDITED_KEY, number));
 }
 
 static void automatic_end(void *userdata)
@@ -318,7 +325,8 @@ static void audited_recorded(void *userdata)
         auditor_publish(w->auditor, automatic_end, w);
 }
 
-/* Rechecks take at most a hundredth of the time. */
+/* Logs the automatic audit's result and schedules the next attempt. Rechecks are spaced so that they take at most 1
+ * % of the time. */
 static void automatic_done(void *userdata)
 {
         AuditWatch *w = userdata;
@@ -352,7 +360,8 @@ static bool needs_look_back(const SourceFindings *s, WallTime now)
         return wall_is_set(s->row.changed_at) && wall_since(now, s->row.changed_at).us >= CHANGE_SETTLES.us;
 }
 
-/* Trouble with Kafka has its own alarm and may be about to be resolved, but one broken topic must not stop all audits. */
+/* Returns whether this instance may start an audit now. While Kafka is unhealthy, which has its own alarm, it gives
+ * up the audit duty; but only for an hour, because one broken topic must not stop all audits. */
 static bool can_start(AuditWatch *w, WallTime now)
 {
         Text words;
@@ -380,7 +389,7 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
                 w->retry_at = mono;
                 w->recheck_at = mono_add(mono, BACKOFF_MIN);
         }
-        if (w->replays != feed_figures(w->feed).replays && is_open) /* it may have resolved something */
+        if (w->replays != feed_figures(w->feed).replays && is_open) /* a replay may have resolved a finding */
                 w->recheck_at = mono;
         w->replays = feed_figures(w->feed).replays;
         if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !can_start(w, now))

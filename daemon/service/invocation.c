@@ -32,7 +32,8 @@ static const LoadRules LOAD_RULES[LOAD_PURPOSE_MAX] = {
         [LOAD_TO_RECOVER] = { .opens_database = true, .may_be_provisional = true },
 };
 
-/* systemd sets this variable for the service. A command that root runs by hand finds the secrets beside the configuration. */
+/* Sets $CREDENTIALS_DIRECTORY, if it is unset, to the folder "credentials" beside the configuration. systemd sets
+ * the variable for the service, but not for a command that root runs by hand. */
 static void credentials_directory_default(const char *config_path, Arena *arena)
 {
         const char *slash = strrchr(config_path, '/');
@@ -46,7 +47,8 @@ static bool has_known_people(const Config *config, Arena *arena)
         return in_force_get(config->sqlite_path, KNOWN_PEOPLE_FILE, arena).data != NULL;
 }
 
-/* The report is freed here, because it holds the load's scratch memory, which a further attempt needs. */
+/* Loads the configuration files, and writes their errors and warnings to `problems`. The report is freed here,
+ * because it holds the load's scratch memory, which a further attempt needs. */
 static int files_load(const char *path, const LoadRules *rules, Buffer *problems, Config **ret)
 {
         CLEANUP(report_freep) Report *report = report_new();
@@ -61,7 +63,8 @@ static int files_load(const char *path, const LoadRules *rules, Buffer *problems
         return 0;
 }
 
-/* This is only for a machine that has a database to open or to restore, but has not recorded its people yet. */
+/* Loads a provisional configuration, whose catch-all may have a former ID. This is allowed only on a machine that
+ * has a database to open or to restore, but has not recorded its people yet; otherwise it returns -EINVAL. */
 static int provisional_load(const char *path, const LoadRules *rules, Config **ret)
 {
         CLEANUP(config_unrefp) Config *config = NULL;
@@ -87,7 +90,8 @@ static int load_with_fallbacks(const char *path, const LoadRules *rules, Buffer 
         if (error >= 0)
                 return 0;
 
-        /* A service that was running starts again, whatever has become of the lists of people. */
+        /* The service falls back to the last active configuration, so that it restarts even if the lists of people
+         * are broken. */
         int r = error;
         if (rules->is_service)
                 r = config_load_in_force(path, clock_wall(), buffer_text(problems), ret);
@@ -99,7 +103,7 @@ static int load_with_fallbacks(const char *path, const LoadRules *rules, Buffer 
         return 0;
 }
 
-/* librdkafka has the last word on its own properties. */
+/* Has librdkafka validate the Kafka properties, and adds its error to `problems`. */
 static int kafka_properties_check(const Config *config, Buffer *problems, Arena *arena)
 {
         Text message;

@@ -19,7 +19,7 @@
 #include "store/file.h"
 #include "text/sink.h"
 
-/* A daemon on the same machine has alerts to send, so it goes first. */
+/* Lowers this process's CPU priority, so that a daemon on the same machine can send its alerts first. */
 static void priority_lower(void)
 {
         (void)!nice(10);
@@ -37,8 +37,9 @@ static void warnings_print(const Config *config, Arena *arena)
         fputs(buffer_text(&warnings).data, stderr);
 }
 
-/* A reload may refuse valid files because of how they differ from the active configuration. That is read from the files
- * beside the database, so the daemon may be running. Returns whether a reload is possible. */
+/* Returns whether a reload is possible, and prints any objection. A reload may refuse valid files because of how
+ * they differ from the active configuration. That configuration is read from the files beside the database, so this
+ * works while the daemon runs. */
 static bool reload_check(const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(64 * 1024);
@@ -88,7 +89,7 @@ int offline_print_config(Invocation *invocation)
         return exit_code_of_output();
 }
 
-/* If memory runs out, the kernel ends this process and not the daemon. */
+/* Makes the kernel kill this process, and not the daemon, if memory runs out. */
 static void oom_score_raise(void)
 {
         FILE *score = fopen("/proc/self/oom_score_adj", "we");
@@ -118,7 +119,7 @@ static int result_print(int error, Text message)
         fprintf(error < 0 ? stderr : stdout, "closedloopd: " TEXT_F "\n", TEXT_ARG(message));
         if (error >= 0)
                 return exit_code_of_output();
-        /* Here, this means that the old database cannot be set aside. Nothing is wrong with the configuration. */
+        /* Here -EEXIST means that the old database cannot be set aside. Nothing is wrong with the configuration. */
         if (error == -EEXIST)
                 return EX_CANTCREAT;
         return exit_code_of_error(error);

@@ -2,7 +2,7 @@
 
 enum {
         STATUS_PROBLEMS_MAX = 100,
-        SHARED_PROBLEMS_MAX = 32, /* the instance's row is written every few seconds */
+        SHARED_PROBLEMS_MAX = 32, /* kept small, because the instance's row is written every few seconds */
 };
 
 Problems problems_new(const ProblemRow *stored, size_t stored_count, Arena *arena)
@@ -48,7 +48,8 @@ void problems_add_recovery(Problems *list, NoticeId notice, Text subject)
                 list->has_recovered[row - list->stored] = true;
 }
 
-/* Only the code that records a row with an item can end it. */
+/* Returns whether stored problem i stays open until there is evidence of recovery. That includes any row with an
+ * item, which only the code that recorded it can end. */
 static bool awaits_recovery(const Problems *list, size_t i)
 {
         const ProblemType *type = problem_type_named(list->stored[i].name);
@@ -200,6 +201,6 @@ void problems_set_metrics(const Problems *list, Metrics *metrics)
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++)
                 metrics_set(metrics, type->kind == KIND_HINT ? METRIC_HINTS : METRIC_PROBLEMS, text_from(type->name),
                             TEXT_NONE, (double)type_count(list, type));
-        /* A release has published this hint as a problem. */
+        /* An earlier release published this hint as a problem, so that series remains, always 0. */
         metrics_set(metrics, METRIC_PROBLEMS, text_from(problem_type(NOTICE_SHARE_CHANGED)->name), TEXT_NONE, 0);
 }

@@ -4,26 +4,27 @@
 #include "outbox/channel_problem.h"
 #include "outbox/outbox.h"
 
-#define OVER_AFTER span_times(SPAN_SECOND, 20)       /* a shorter pause does not end a problem */
-#define OVER_AFTER_START span_times(SPAN_SECOND, 45) /* a new process takes time to find it again */
+#define OVER_AFTER span_times(SPAN_SECOND, 20) /* A problem ends only after it has been absent for this long. */
+/* The same for a stored problem that this process has not seen yet, because a new process takes time to detect it. */
+#define OVER_AFTER_START span_times(SPAN_SECOND, 45)
 #define RETRY_AFTER span_times(SPAN_SECOND, 10)
 
 enum {
-        UPDATES_MIN = 3 /* so that a step of the clock alone neither starts nor ends a problem */
+        UPDATES_MIN = 3 /* the updates needed to start or end a problem, so that a clock step alone does neither */
 };
 
 static const int DELAY_MINUTES[DELAY_MAX] = { [DELAY_SHORT] = 5, [DELAY_LONG] = 15 };
 
 struct WatchedProblem {
         WatchedProblem *next;
-        Arena *arena; /* holds this */
+        Arena *arena; /* holds this struct and its subject */
         const ProblemType *type;
         Text subject;
         WallTime since, seen_at, retry_at;
-        int64_t updates, misses; /* in which it was seen; since the last of those */
+        int64_t updates, misses; /* the number of updates that saw the problem, and of those since the last that did */
         bool is_unrecorded;
 
-        /* of the current update */
+        /* These are set anew in each update. */
         const HealthProblem *own;
         bool is_elsewhere, is_held, is_stored, was_stored;
 };
@@ -80,7 +81,8 @@ static void state_apply(ProblemWatch *w, const ProblemState *state, WallTime now
 static void watched_advance(WatchedProblem *p, WallTime now)
 {
         const bool is_seen = p->own || p->is_elsewhere || p->is_held;
-        if (p->was_stored && !p->is_stored) { /* it was ended or dismissed, perhaps after the last measurement */
+        /* The problem was ended or dismissed, perhaps after the last measurement. */
+        if (p->was_stored && !p->is_stored) {
                 p->retry_at = wall_add(now, RETRY_AFTER);
                 p->since = now;
         }

@@ -8,7 +8,8 @@
 #include "store/counts.h"
 #include "store/instances.h"
 
-/* That of its host, if all of that does not work. */
+/* Returns the notifications that wait for this channel, or for its host if the whole host is failing; NULL if there
+ * are none. */
 static const Waiting *waiting_of(const Service *s, const ChannelView *view)
 {
         for (size_t i = 0; i < s->overview.wait_count; i++) {
@@ -19,7 +20,8 @@ static const Waiting *waiting_of(const Service *s, const ChannelView *view)
         return NULL;
 }
 
-/* Their host does not work: one problem, however many channels lead there. */
+/* If the failing host already has a problem in the list, counts one more channel there and returns true. A failing
+ * host is one problem, however many channels use it. */
 static bool is_known_host(Problems *list, const Waiting *waiting)
 {
         for (size_t i = 0; waiting && waiting->host.data && i < list->count; i++) {
@@ -72,20 +74,22 @@ static void channel_look(const Service *s, const ChannelView *view, Problems *li
         p->kind = "channel";
         p->subject = view->name;
         p->waiting = is_failing ? waiting : NULL;
-        /* One recipient's temporary failure is recorded when the channel's patience ends. */
+        /* One recipient's temporary failure is recorded by the outbox, when the channel's `patience` timeout ends. */
         p->is_for_status =
                 is_failing && notice != NOTICE_DELIVERIES_LATE &&
                 (view->failures == 0 || !config_channel(s->config, view->name) || is_recorded(list, view, notice));
 }
 
-/* For up to a second, it may still show what has been dismissed. */
+/* Returns whether the overview is older than the last dismissal. For up to a second, it may then still show
+ * dismissed problems. */
 static bool is_overview_dismissed(const Service *s)
 {
         const WallTime at = audit_watch_dismissed_at(&s->audit, s->config->sources[0].name);
         return wall_before(s->overview.at, at) && !wall_before(clock_wall(), at);
 }
 
-/* The database knows of late and lost notifications also after a restart, or a success for somebody else. */
+/* Adds the problems of channels, and of late and abandoned notifications. The latter two come from the database, so
+ * they survive a restart or a success for another recipient. */
 static void outbox_look(const Service *s, Problems *list)
 {
         const size_t others = list->count;
@@ -246,7 +250,8 @@ static void roster_look(const Config *config, Problems *list)
         }
 }
 
-/* A month ahead, because the operators are often away between the last holiday of a year and the first of the next. */
+/* Reports holiday files that have run out. The last file is reported a month ahead, because the operators are often
+ * away between the last holiday of a year and the first of the next. */
 static void holidays_look(const Config *config, Problems *list)
 {
         const WallTime now = clock_wall(), soon = wall_add(now, span_times(SPAN_DAY, 30));
@@ -281,7 +286,7 @@ static void upkeep_look(const Service *s, Problems *list)
         restart_problems_add(s, list);
 }
 
-/* The first problem that only that instance has. */
+/* Adds one problem for another instance, naming the first of its problems that this instance does not have. */
 static void instance_look(const InstanceRow *row, Problems *list)
 {
         Problems theirs = { .arena = list->arena };
@@ -319,7 +324,7 @@ static Text store_advice(const Service *s)
                        : TEXT(". The disk may be full or read-only, or the file was removed or replaced");
 }
 
-/* The worst first: without the database nothing goes on, without Kafka nothing comes in. */
+/* Returns the current problems, worst first: nothing works without the database, and nothing arrives without Kafka. */
 Problems service_problems(const Service *s, Arena *arena)
 {
         Problems list = audit_watch_stored_problems(&s->audit, arena);
@@ -359,7 +364,8 @@ Problems service_problems(const Service *s, Arena *arena)
 static void news_store(void *userdata, Session *session, WallTime now)
 {
         const Service *s = userdata;
-        (void)!problem_news_store(s->problem_news.list, session, now); /* else it is news again */
+        /* After a failure, problem_watch_update() returns the same entries again. */
+        (void)!problem_news_store(s->problem_news.list, session, now);
 }
 
 static void news_stored(void *userdata)
@@ -368,7 +374,8 @@ static void news_stored(void *userdata)
         s->problem_news.arena = arena_free(s->problem_news.arena);
 }
 
-/* That a part works again does not bring back what was lost meanwhile. */
+/* Adds a note on what may have been lost to each problem that has ended, because recovery does not bring that back.
+ * If records were skipped, it also requests an audit. */
 static void losses_follow(Service *s, ProblemNews *news)
 {
         static const char SKIPPED[] =

@@ -23,7 +23,7 @@ static int refuse(int error, const char *what, const char *path, Arena *arena, T
         return error;
 }
 
-/* On a new machine systemd has not yet created the state directory. */
+/* Creates the state directory if it is missing, as on a new machine where systemd has not yet created it. */
 static int directory_make(const char *directory, Arena *arena, Text *ret_message)
 {
         const bool is_services = geteuid() == 0 && strcmp(directory, "/var/lib/closedloop") == 0;
@@ -72,7 +72,7 @@ int recovery_forget(const Config *config, const char *file, Arena *arena, Text *
         r = directory_make(directory, arena, ret_message);
         if (r < 0)
                 return r;
-        struct stat info; /* the daemon must be able to read and replace the journal */
+        struct stat info; /* Act as the directory's owner, so that the daemon can read and replace the journal. */
         if (stat(directory, &info) < 0 || (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0)))
                 return refuse(-errno, "act as the owner of", directory, arena, ret_message);
         unsigned line = 0;

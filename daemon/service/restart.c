@@ -1,4 +1,4 @@
-/* restart.c - changed settings and secrets that only a restart applies. */
+/* restart.c - finds changed settings and secrets that take effect only after a restart. */
 #include "parts.h"
 
 static void key_add(Buffer *keys, Text key)
@@ -16,7 +16,8 @@ Text restart_stale_credentials(const Config *config, Arena *arena)
         return names.len > 0 ? buffer_text(&names) : TEXT_NONE;
 }
 
-/* Each new connection reads the password from the path that it had at the start, which may be systemd's copy. */
+/* Returns whether the database password has both a new value and a new path. That needs a restart, because each new
+ * connection reads it from the path that it had at startup, which may be systemd's copy. */
 static bool store_password_has_moved(const Secret *at_start, const Secret *now)
 {
         const bool is_same_credential = at_start->kind == SECRET_CREDENTIAL && now->kind == SECRET_CREDENTIAL &&

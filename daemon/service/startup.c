@@ -16,7 +16,7 @@
 
 enum {
         RETRY_PAUSE_US = 500 * 1000,
-        LOAD_AGAIN = -1, /* It is returned in place of an exit code. */
+        LOAD_AGAIN = -1, /* Returned in place of an exit code: load the configuration again and retry. */
 };
 
 /* ---- one attempt to open the database ---------------------------------------------------------------------------- */
@@ -24,9 +24,9 @@ enum {
 typedef struct Attempt {
         Config *config;
         Arena *arena;
-        Engine *engine; /* It is set on success. */
+        Engine *engine; /* The engine, set on success. */
         int error;      /* -ENOTCONN: the database is unreachable. -ERESTART: the configuration must be loaded again. */
-        Text message;   /* It explains the error. */
+        Text message;   /* The error's explanation. */
 } Attempt;
 
 static int database_open(Attempt *a, Store **ret)
@@ -40,7 +40,8 @@ static int database_open(Attempt *a, Store **ret)
         return store_open_postgres(&login, a->arena, ret, &a->message);
 }
 
-/* The database may know more about the people than the configuration's load could. Returns -ERESTART if so. */
+/* Recalls what the database knows about the people. Returns -ERESTART if the configuration must be loaded again with
+ * that knowledge. */
 static int people_recall(Engine *engine, Config *config)
 {
         Session *session = engine_session(engine);

@@ -47,7 +47,8 @@ static void plain_form_read(WebhookForm *form, Text body)
                         field_add(form, web_decode(form->arena, name), web_decode(form->arena, value));
 }
 
-/* A repeated field, as of checkboxes, becomes an array. One that holds JSON, as in payload={...}, is embedded. */
+/* Converts form fields to a JSON object. A repeated field, as from checkboxes, becomes an array. A value that is a
+ * JSON object, as in payload={...}, is embedded as JSON. */
 static Text form_to_json(FormField *fields, size_t count, Arena *arena)
 {
         if (count > 0)
@@ -72,7 +73,8 @@ static Text form_to_json(FormField *fields, size_t count, Arena *arena)
         return buffer_text(&b);
 }
 
-/* curl and some platforms label JSON as a form. A broken body stays as it is, for the dead letter. */
+/* A body that looks like JSON is kept even if it is labelled as a form, as curl and some platforms do. A malformed
+ * body is kept too, and becomes a dead letter. */
 Text webhook_record_value(const WebRequest *r)
 {
         WebhookForm form = { .arena = r->arena };

@@ -4,5 +4,6 @@
 #include "config/config.h"
 #include "web/web.h"
 
-/* The body, or a plain or multipart form as a JSON object. */
+/* Returns the Kafka record's value: a URL-encoded or multipart form is converted to a JSON object, and any other
+ * body is unchanged. */
 Text webhook_record_value(const WebRequest *r);

@@ -10,7 +10,9 @@
 #include "webhook_record.h"
 
 enum {
-        STRAYS_MAX = 4, /* in a day, among accepted webhooks; more suggest a second form with another secret */
+        /* Up to this many refusals a day, among accepted webhooks, count as stray requests. More suggest a second
+         * form with another secret. */
+        STRAYS_MAX = 4,
 };
 
 typedef struct SourceCounts {
@@ -18,13 +20,13 @@ typedef struct SourceCounts {
         Text name;
         int64_t accepted, refused;
         WallTime accepted_at, refused_at;
-        WallTime failing_since; /* unset: the last one was accepted */
-        bool is_failing;        /* more than a stray request was refused since then */
-        int refused_lately;     /* within a day from lately_since */
+        WallTime failing_since; /* when the current run of refusals began; unset if the last webhook was accepted */
+        bool is_failing;        /* the refusals since failing_since are more than one stray request */
+        int refused_lately;     /* the number of refusals in the day that began at lately_since */
         WallTime lately_since;
         WallTime reported_at;
         bool is_unreported;
-        char reason[256]; /* of the last refusal */
+        char reason[256]; /* the status and the reason of the last refusal */
 } SourceCounts;
 
 struct Webhooks {
@@ -46,7 +48,8 @@ static SourceCounts *counts_find(const Webhooks *w, Text name)
         return c;
 }
 
-/* The series exist from the start, or Prometheus would miss the increase of the first refusal. */
+/* Returns the source's counts, creating them on first use. The metric series are created at zero, or Prometheus
+ * would miss the increase from the first refusal. */
 static SourceCounts *counts_of(Webhooks *w, const Source *source)
 {
         static const char *const STATUSES[] = { "200", "400", "401", "413", "415", "429", "503" };
@@ -65,7 +68,8 @@ static bool is_within_a_day(WallTime then, WallTime now)
         return wall_is_set(then) && wall_since(now, then).us < SPAN_DAY.us;
 }
 
-/* The address is public. So one stray request is only counted. */
+/* Counts and logs a refused request. The URL is public, so a single refusal that may_be_stray does not mark the
+ * source as failing. */
 static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text reason, bool may_be_stray)
 {
         const WallTime now = clock_wall();
@@ -89,14 +93,15 @@ static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text re
 
 /* ---- answering -------------------------------------------------------------------------------------------------- */
 
-/* Of a sender that knows the secret. */
+/* Refuses a request from a sender that knows the secret, and counts the refusal. */
 static void refuse(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status, const char *reason)
 {
         refusal_count(w, c, status, text_from(reason), false);
         web_answer(r, status, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), NULL);
 }
 
-/* Until a webhook has been accepted, a wrong signature most likely means a wrong secret. */
+/* Refuses a request that failed authentication, with 401. Until a webhook has been accepted, a wrong signature most
+ * likely means a wrong secret, and so is not treated as a stray request. */
 static void refuse_stranger(Webhooks *w, const Source *source, WebRequest *r, const char *reason)
 {
         static const char *const CHALLENGE[] = { "WWW-Authenticate", "Bearer", NULL };
@@ -130,7 +135,7 @@ static void on_written(void *userdata, WebhookSender sender, int error)
         }
 }
 
-/* NULL unless the path names a source with a webhook. */
+/* Returns the source that the request's path names, or NULL if there is none or it has no webhook. */
 static const Source *source_find(const Webhooks *w, const WebRequest *r)
 {
         Text name = r->path;
@@ -141,7 +146,7 @@ static const Source *source_find(const Webhooks *w, const WebRequest *r)
 
 static void on_authentic(Webhooks *w, const Source *source, WebRequest *r)
 {
-        web_refund(r); /* a platform sends its bursts from one address */
+        web_refund(r); /* Do not charge the per-IP rate limit, because a platform sends its bursts from one address. */
         const Text value = webhook_record_value(r);
         if (r->body.len == 0)
                 refuse(w, counts_of(w, source), r, 400, "the body is empty");
@@ -154,8 +159,8 @@ static void on_authentic(Webhooks *w, const Source *source, WebRequest *r)
                 webhook_queue_add(w->queue, source, value, (WebhookSender){ r, counts_of(w, source) }, r->arena);
 }
 
-/* A sender that knows a source's secret has its former or a misspelt address. After 503 it retries, whereas 404 makes
- * Typeform disable the webhook. */
+/* Handles a path that names no webhook source. A sender that knows some source's secret is using a former or
+ * misspelt URL, and gets 503 so that it retries; a 404 would make Typeform disable the webhook. */
 static void on_unknown_address(Webhooks *w, WebRequest *r)
 {
         const Config *config = *w->config;
@@ -173,7 +178,8 @@ static void on_unknown_address(Webhooks *w, WebRequest *r)
         web_answer(r, 404, WEB_PLAIN, TEXT("no source of this name has a webhook\n"), NULL);
 }
 
-/* Formbricks signs the test of a new webhook with a secret that it shows only afterwards. */
+/* Authenticates and handles a POST. With the Standard Webhooks scheme a ping needs no valid signature, because
+ * Formbricks signs the test of a new webhook with a secret that it shows only afterwards. */
 static void on_post(Webhooks *w, const Source *source, WebRequest *r)
 {
         const char *reason = survey_webhook_check(source->webhook, r, clock_wall());
@@ -194,13 +200,14 @@ static void on_request(void *userdata, WebRequest *r)
                 on_unknown_address(w, r);
         else if (r->is_post)
                 on_post(w, source, r);
-        else if (r->is_head) /* Intercom validates a new address with it */
+        else if (r->is_head) /* Intercom validates a new URL with a HEAD request */
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
         else
                 web_answer(r, 405, WEB_PLAIN, TEXT("only HEAD and POST\n"), ALLOW);
 }
 
-/* A request to an unknown address may be any source's. A form's files do not count against limits.bytes. */
+/* Returns the most bytes that the request's body may have. An unknown path gets the largest limit of any source. A
+ * multipart form may be larger, because its files do not count against limits.bytes. */
 static size_t body_limit(void *userdata, const WebRequest *r)
 {
         const Config *config = *((const Webhooks *)userdata)->config;
@@ -213,7 +220,8 @@ static size_t body_limit(void *userdata, const WebRequest *r)
         return MAX_OF(named ? named->limits.bytes_max : bytes, with_files);
 }
 
-/* The signature of a body that was not read cannot be checked, so any will do. */
+/* Counts a request that the web server itself has refused. The signature of an unread body cannot be checked, so any
+ * request that has a credential is treated as coming from the platform. */
 static void on_refused(void *userdata, const WebRequest *r, unsigned status, Text reason)
 {
         const Source *source = source_find(userdata, r);
@@ -222,7 +230,8 @@ static void on_refused(void *userdata, const WebRequest *r, unsigned status, Tex
                               !survey_webhook_has_credential(source->webhook, r));
 }
 
-/* Webhooks need no database, and if Kafka is down the platform should get our 503. */
+/* Answers /readyz with 200 unless the service is stopping. Webhooks need no database, and if Kafka is down the
+ * platform should get this service's own 503. */
 static void on_ready(void *userdata, WebRequest *r)
 {
         const Webhooks *w = userdata;
@@ -243,7 +252,7 @@ static bool has_webhook(const Config *config, Text name)
         return source && source->webhook;
 }
 
-/* The new webhook source with the same topic or secret; NULL: there is none. */
+/* Returns the newly added webhook source with the same topic or secret as `old`, or NULL. */
 static const Source *successor_find(const Source *old, const Config *before, const Config *next)
 {
         for (const Source *source = next->sources; source < next->sources + next->source_count; source++)

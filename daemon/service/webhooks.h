@@ -11,23 +11,25 @@
 
 typedef struct Webhooks Webhooks;
 
-/* Needs no database. kafka and config must outlive it. */
+/* Webhooks need no database. `kafka` and `config` must outlive the result. */
 Webhooks *webhooks_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, Metrics *metrics);
-Webhooks *webhooks_free(Webhooks *w); /* waiting requests are the web's to free */
-void webhooks_attach(Webhooks *w, Feed *feed); /* once the database is open */
+Webhooks *webhooks_free(Webhooks *w); /* does not free waiting requests, which the web server owns */
+void webhooks_attach(Webhooks *w, Feed *feed); /* call it once the database is open */
 
-/* Of intake.listen; the first can be mounted beside the pages. Their userdata is the Webhooks. */
+/* The routes served at intake.listen. The first can also be mounted beside the pages. Their userdata is the
+ * Webhooks. */
 extern const WebRoute WEBHOOK_ROUTES[];
 
-/* A warning for each webhook address that a reload would take away. */
+/* Appends a warning to `words` for each webhook URL that reloading from `before` to `next` would remove or rename. */
 void webhooks_warn_of_addresses(const Config *before, const Config *next, Buffer *words);
 
 void webhooks_tick(Webhooks *w);
 void webhooks_stop(Webhooks *w);          /* new requests get 503, and waiting ones soon */
-bool webhooks_is_idle(const Webhooks *w); /* none waits, and the last answer has had a tick to go out */
+/* Returns whether no request is waiting, and the last HTTP response has had a full tick to be sent. */
+bool webhooks_is_idle(const Webhooks *w);
 
 void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list);
-/* For the operators: a source's first refusal in a day, even if the next webhook was accepted. Further ones reach them
- * through webhooks_problems() once they have lasted an hour. */
+/* Adds each source's first refusal in a day to the list, once, even if the next webhook was accepted. Further
+ * refusals reach the operators through webhooks_problems() once they have lasted an hour. */
 void webhooks_take_refusals(Webhooks *w, Problems *list);
-void webhooks_status(Webhooks *w, JsonWriter *json); /* a member of an open object */
+void webhooks_status(Webhooks *w, JsonWriter *json); /* writes the member "webhooks" of the open JSON object */

@@ -12,6 +12,7 @@ int exit_code_log_failure(int error, Text message);
 /* Flushes standard output. Returns 0, or EX_IOERR if any part of the output could not be written. */
 int exit_code_of_output(void);
 
-/* Returns the code, after a short pause if it reports a failure to the journal. journald finds a line's unit by looking at
- * the process that wrote it, so `journalctl -u` would miss the last lines of a process that has exited. */
+/* Returns `code`. If it is nonzero and the log goes to the journal, it first pauses briefly: journald finds a line's
+ * unit by looking at the process that wrote it, so `journalctl -u` would miss the last lines of a process that has
+ * exited. */
 int exit_code_await_journal(int code);

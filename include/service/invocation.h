@@ -1,4 +1,5 @@
-/* invocation.h - what main() passes to the handler of a mode, and how it loads the configuration for that handler. */
+/* invocation.h - holds the arguments that main() passes to a mode's handler, and loads the configuration for that
+ * handler. */
 #pragma once
 
 #include "config/config.h"
@@ -9,8 +10,9 @@ typedef struct Invocation {
 
         /* invocation_load() sets these. */
         Config *config;
-        Text withheld_warnings;  /* They are logged once the database is open, which may make them obsolete. */
-        uint64_t volume_version; /* Its value before the first load: see service/volume_watch.h. */
+        /* Configuration warnings that are held back until the database is open, which may make them obsolete. */
+        Text withheld_warnings;
+        uint64_t volume_version; /* volume_version() before the first load; see service/volume_watch.h. */
 } Invocation;
 
 /* Why the configuration is loaded. LOAD_RULES in invocation.c says what follows from that. */

@@ -1,9 +1,10 @@
-/* recovery.h - what the administrator does while the daemon is stopped: restoring a backup and repeating erasures.
+/* recovery.h - restores a backup and repeats erasures, which an administrator does while the daemon is stopped.
  * Errors:  negative errno. *ret_message says what was done, or why nothing was. */
 #pragma once
 
 #include "config/config.h"
 
 int recovery_restore(const Config *config, const char *backup, Arena *arena, Text *ret_message) MUST_CHECK;
-/* The file is as erasure_journal_add() reads it. This may change the effective user. */
+/* Adds the customer IDs in `file` to the erasure journal, which the next start applies. erasure_journal_add()
+ * defines the file's format. This may change the effective user. */
 int recovery_forget(const Config *config, const char *file, Arena *arena, Text *ret_message) MUST_CHECK;

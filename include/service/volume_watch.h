@@ -4,5 +4,6 @@
 
 #include <stdint.h>
 
-/* Changes when the volume with the configuration, or the one in $CREDENTIALS_DIRECTORY, is updated. Elsewhere always 0. */
+/* Returns a hash that changes when the configuration's volume, or the one at $CREDENTIALS_DIRECTORY, is updated.
+ * Outside Kubernetes it is always 0. */
 uint64_t volume_version(const char *config_path);

@@ -29,6 +29,7 @@ typedef struct SlotOffer {
 
 /* Returns whether the recipient may take a slot now, and with what priority. It does not take the slot. */
 SlotOffer fairness_offer(const Fairness *f, uint64_t recipient, size_t used_slots, size_t slots, MonoTime now);
+/* Returns how responsive the recipient has recently been. */
 Responsiveness fairness_state(const Fairness *f, uint64_t recipient, MonoTime now);
 /* Takes a slot for the recipient. `pace` is the pause required after each result, or zero. */
 void fairness_acquire(Fairness *f, uint64_t recipient, Span pace, MonoTime now);
