@@ -66,7 +66,7 @@ static int discontinuities_load(AuditSummary *s, Session *session)
 
 /* Loads each source's unnotified cases. That scans the open cases, so the previous result is reused to spend at most
  * 1 % of the reader's time on it. */
-static int unnotified_load(AuditSummary *s, Store *store, WallTime now)
+static int unnotified_cases_load(AuditSummary *s, Store *store, WallTime now)
 {
         const MonoTime began = clock_mono();
         const bool is_cached =
@@ -94,7 +94,7 @@ static void summary_load(void *userdata, Session *session, WallTime now)
                 r = store_findings_open(session_store(session), rows[i].source, s->arena, &s->sources[i].open);
         }
         if (r >= 0)
-                r = unnotified_load(s, session_store(session), now);
+                r = unnotified_cases_load(s, session_store(session), now);
         if (r >= 0)
                 r = store_meta_get(session_store(session), HTML_ACCEPTED_KEY, s->arena, &s->html_accepted);
         if (r >= 0)
@@ -107,7 +107,7 @@ static void summary_free(AuditSummary *s)
         (void)arena_free(s ? s->arena : NULL);
 }
 
-static void summary_loaded(void *userdata)
+static void on_summary_loaded(void *userdata)
 {
         AuditSummary *s = userdata;
         AuditWatch *w = s->watch;
@@ -120,7 +120,7 @@ static void summary_loaded(void *userdata)
         w->summary = s;
 }
 
-static void summary_ask(AuditWatch *w, const AuditSummary *cached)
+static void summary_load_start(AuditWatch *w, const AuditSummary *cached)
 {
         Arena *arena = arena_new(4096);
         AuditSummary **end = &w->loading;
@@ -128,18 +128,18 @@ static void summary_ask(AuditWatch *w, const AuditSummary *cached)
                 end = &(*end)->next;
         *end = arena_new_of(arena, AuditSummary);
         **end = (AuditSummary){ .watch = w, .arena = arena, .cached = cached };
-        viewer_ask(w->viewer, *w->config, (Call){ .run = summary_load, .done = summary_loaded, .userdata = *end });
+        viewer_ask(w->viewer, *w->config, (Call){ .run = summary_load, .done = on_summary_loaded, .userdata = *end });
 }
 
-static void summary_request(void *userdata)
+static void summary_reload(void *userdata)
 {
-        summary_ask(userdata, NULL);
+        summary_load_start(userdata, NULL);
 }
 
 void audit_watch_poll(AuditWatch *w)
 {
         if (!w->loading)
-                summary_ask(w, w->summary);
+                summary_load_start(w, w->summary);
 }
 
 static void config_record(void *userdata, Session *session, WallTime now)
@@ -151,7 +151,7 @@ static void config_record(void *userdata, Session *session, WallTime now)
 void audit_watch_configure(AuditWatch *w)
 {
         committer_add(w->committer, INPUT_CALL)->call =
-                (Call){ .run = config_record, .done = summary_request, .userdata = w };
+                (Call){ .run = config_record, .done = summary_reload, .userdata = w };
 }
 
 /* ---- findings --------------------------------------------------------------------------------------------------- */
@@ -162,7 +162,7 @@ static size_t audit_watch_sources(const AuditWatch *w, const SourceFindings **re
         return w->summary ? w->summary->source_count : 0;
 }
 
-static bool is_configured(const AuditWatch *w, const SourceFindings *s)
+static bool source_is_configured(const AuditWatch *w, const SourceFindings *s)
 {
         return config_source(*w->config, s->row.source) != NULL;
 }
@@ -193,7 +193,7 @@ void source_findings_problems(const SourceFindings *s, const Config *config, Wal
                 problems_add_of_source(list, NOTICE_AUDIT_INCOMPLETE, FAULT, s->row.source, s->row.error, WALL_NONE);
 }
 
-void audit_watch_problems(const AuditWatch *w, Problems *list)
+void audit_watch_add_problems(const AuditWatch *w, Problems *list)
 {
         for (size_t i = 0; w->summary && i < w->summary->source_count; i++)
                 source_findings_problems(&w->summary->sources[i], *w->config, clock_wall(), list);
@@ -228,7 +228,7 @@ void audit_watch_status(const AuditWatch *w, JsonWriter *json)
         json_field_open(json, "sources", '[');
         for (const SourceFindings *s = sources; count > 0 && s < sources + count; s++) {
                 missing += s->open.count;
-                if (!is_configured(w, s))
+                if (!source_is_configured(w, s))
                         continue;
                 audited_at = wall_earlier(audited_at, s->row.audited_at);
                 json_object(json, J_TEXT("source", s->row.source), J_TIME("audited_at", s->row.audited_at),
@@ -250,9 +250,9 @@ void audit_watch_metrics(const AuditWatch *w, Metrics *metrics)
         metrics_forget(metrics, METRIC_AUDIT_WARNINGS);
         metrics_forget(metrics, METRIC_AUDIT_AGE);
         for (const SourceFindings *s = sources; count > 0 && s < sources + count; s++) {
-                if (is_configured(w, s) || s->open.count > 0)
+                if (source_is_configured(w, s) || s->open.count > 0)
                         metrics_set(metrics, METRIC_AUDIT_MISSING, s->row.source, TEXT_NONE, (double)s->open.count);
-                if (!is_configured(w, s))
+                if (!source_is_configured(w, s))
                         continue;
                 metrics_set(metrics, METRIC_AUDIT_WARNINGS, s->row.source, TEXT_NONE,
                             __builtin_popcount((unsigned)(s->row.warnings & ~s->row.dismissed)));
@@ -263,14 +263,14 @@ void audit_watch_metrics(const AuditWatch *w, Metrics *metrics)
 
 /* ---- arrivals --------------------------------------------------------------------------------------------------- */
 
-static void marks_store(void *userdata, Session *session, WallTime now UNUSED)
+static void offset_marks_store(void *userdata, Session *session, WallTime now UNUSED)
 {
         const AuditWatch *w = userdata;
         /* A failure is ignored, because the next marks make up for these. */
         (void)!audit_record_arrivals(session, w->marks.items, w->marks.count);
 }
 
-static void marks_stored(void *userdata)
+static void on_offset_marks_stored(void *userdata)
 {
         AuditWatch *w = userdata;
         w->marks.arena = arena_free(w->marks.arena);
@@ -278,7 +278,7 @@ static void marks_stored(void *userdata)
 
 /* Stores the end offsets of this instance's partitions: when they first become known, and then at most hourly if
  * they have grown. */
-static void marks_take(AuditWatch *w, WallTime now)
+static void end_offsets_sample_if_due(AuditWatch *w, WallTime now)
 {
         size_t count = 0;
         int64_t sum = 0;
@@ -298,12 +298,13 @@ static void marks_take(AuditWatch *w, WallTime now)
                 if (view.end_offset >= 0)
                         w->marks.items[w->marks.count++] = (OffsetMark){ arena_text(w->marks.arena, view.topic),
                                                                          view.partition, now, view.end_offset };
-        committer_call(w->committer, (Call){ .run = marks_store, .done = marks_stored, .userdata = w });
+        committer_call(w->committer,
+                       (Call){ .run = offset_marks_store, .done = on_offset_marks_stored, .userdata = w });
 }
 
 /* ---- automatic audits ------------------------------------------------------------------------------------------- */
 
-static void audited_record(void *userdata, Session *session, WallTime now UNUSED)
+static void audited_discontinuity_store(void *userdata, Session *session, WallTime now UNUSED)
 {
         const AuditWatch *w = userdata;
         Store *store = session_store(session);
@@ -313,21 +314,21 @@ static void audited_record(void *userdata, Session *session, WallTime now UNUSED
         (void)!store_end(store, r < 0 ? r : store_meta_set(store, AUDITED_KEY, number));
 }
 
-static void automatic_end(void *userdata)
+static void automatic_audit_release(void *userdata)
 {
         AuditWatch *w = userdata;
         w->request.arena = arena_free(w->request.arena);
 }
 
-static void audited_recorded(void *userdata)
+static void on_audited_discontinuity_stored(void *userdata)
 {
         AuditWatch *w = userdata;
-        auditor_publish(w->auditor, automatic_end, w);
+        auditor_publish(w->auditor, automatic_audit_release, w);
 }
 
 /* Logs the automatic audit's result and schedules the next attempt. Rechecks are spaced so that they take at most 1
  * % of the time. */
-static void automatic_done(void *userdata)
+static void on_automatic_audit_done(void *userdata)
 {
         AuditWatch *w = userdata;
         const AuditReport *report = &w->request.report;
@@ -339,12 +340,14 @@ static void automatic_done(void *userdata)
         w->recheck_at = mono_add(now, rest);
         w->backoff.us = MIN_OF(w->backoff.us * 2, BACKOFF_MAX.us);
         if (report->is_incomplete || w->discontinuity == 0)
-                automatic_end(w);
+                automatic_audit_release(w);
         else
-                committer_call(w->committer, (Call){ .run = audited_record, .done = audited_recorded, .userdata = w });
+                committer_call(w->committer, (Call){ .run = audited_discontinuity_store,
+                                                     .done = on_audited_discontinuity_stored,
+                                                     .userdata = w });
 }
 
-static bool is_scheduled(const AuditWatch *w, const SourceFindings *s, WallTime now)
+static bool scheduled_audit_is_due(const AuditWatch *w, const SourceFindings *s, WallTime now)
 {
         const Zone *zone = (*w->config)->zone;
         bool has_passed = false;
@@ -355,14 +358,14 @@ static bool is_scheduled(const AuditWatch *w, const SourceFindings *s, WallTime 
         return has_passed && wall_since(now, s->row.configured_at).us >= SPAN_HOUR.us;
 }
 
-static bool needs_look_back(const SourceFindings *s, WallTime now)
+static bool settings_change_needs_audit(const SourceFindings *s, WallTime now)
 {
         return wall_is_set(s->row.changed_at) && wall_since(now, s->row.changed_at).us >= CHANGE_SETTLES.us;
 }
 
 /* Returns whether this instance may start an audit now. While Kafka is unhealthy, which has its own alarm, it gives
  * up the audit duty; but only for an hour, because one broken topic must not stop all audits. */
-static bool can_start(AuditWatch *w, WallTime now)
+static bool audit_duty_claim(AuditWatch *w, WallTime now)
 {
         Text words;
         const WallTime out_since = feed_figures(w->feed).out_since;
@@ -373,14 +376,15 @@ static bool can_start(AuditWatch *w, WallTime now)
         return false;
 }
 
-static void automatic_start(AuditWatch *w, const AuditSummary *summary)
+static void automatic_audit_start_if_due(AuditWatch *w, const AuditSummary *summary)
 {
         const WallTime now = clock_wall();
         const MonoTime mono = clock_mono();
         bool is_nightly = false, is_open = false;
         for (const SourceFindings *s = summary->sources; s < summary->sources + summary->source_count; s++) {
-                is_nightly |= is_configured(w, s) && (is_scheduled(w, s, now) || needs_look_back(s, now));
-                is_open |= is_configured(w, s) && (s->open.count > 0 || s->row.warning.data);
+                is_nightly |= source_is_configured(w, s) &&
+                              (scheduled_audit_is_due(w, s, now) || settings_change_needs_audit(s, now));
+                is_open |= source_is_configured(w, s) && (s->open.count > 0 || s->row.warning.data);
         }
         const bool is_due = is_nightly || w->is_requested || summary->discontinuity > 0,
                    is_new = summary->discontinuity > w->discontinuity;
@@ -392,7 +396,7 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
         if (w->replays != feed_figures(w->feed).replays && is_open) /* a replay may have resolved a finding */
                 w->recheck_at = mono;
         w->replays = feed_figures(w->feed).replays;
-        if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !can_start(w, now))
+        if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !audit_duty_claim(w, now))
                 return;
         w->discontinuity = summary->discontinuity;
         w->started_at = mono;
@@ -401,7 +405,7 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
                 .parameters = { .scope = { .at_least_since = summary->in_doubt_since,
                                            .is_nightly = !is_open && summary->discontinuity == 0 } },
                 .arena = arena_new(4096),
-                .done = automatic_done,
+                .done = on_automatic_audit_done,
                 .userdata = w,
         };
         auditor_submit(w->auditor, &w->request);
@@ -411,15 +415,15 @@ void audit_watch_tick(AuditWatch *w)
 {
         if (atomic_exchange(&w->needs_config_record, false))
                 audit_watch_configure(w);
-        marks_take(w, clock_wall());
+        end_offsets_sample_if_due(w, clock_wall());
         if (w->summary && !w->request.arena)
-                automatic_start(w, w->summary);
+                automatic_audit_start_if_due(w, w->summary);
 }
 
 void audit_watch_start(AuditWatch *w)
 {
         w->backoff = BACKOFF_MIN;
-        w->auditor = auditor_new(w->feed, score_guesses, summary_request, w);
+        w->auditor = auditor_new(w->feed, score_guesses, summary_reload, w);
         audit_watch_configure(w);
         audit_watch_poll(w);
 }

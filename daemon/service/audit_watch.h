@@ -49,7 +49,7 @@ void audit_watch_poll(AuditWatch *w);      /* starts reloading the findings from
 void audit_watch_tick(AuditWatch *w);      /* call it every second */
 
 void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list);
-void audit_watch_problems(const AuditWatch *w, Problems *list);
+void audit_watch_add_problems(const AuditWatch *w, Problems *list);
 /* Returns an empty list whose `stored` rows are the open problems in the database. The rows are valid until the
  * findings are reloaded. */
 Problems audit_watch_stored_problems(const AuditWatch *w, Arena *arena);

@@ -16,7 +16,7 @@ void funnel_count_judged(Funnel *funnel, RecordClass judged, int64_t count)
         funnel->unsaved.of[FUNNEL_IGNORED] += judged == RECORD_IGNORED ? count : 0;
 }
 
-static void answer_count(FunnelCounts *counts, const ResponseInput *input)
+static void flagged_response_count(FunnelCounts *counts, const ResponseInput *input)
 {
         const CaseResultKind kind = input->result.kind;
         const bool was_counted =
@@ -47,7 +47,7 @@ void funnel_count_batch(Funnel *funnel, const Batch *batch)
         for (size_t i = 0; i < batch->input_count; i++) {
                 const Input *input = &batch->inputs[i];
                 if (input->kind == INPUT_RESPONSE)
-                        answer_count(&funnel->unsaved, &input->response);
+                        flagged_response_count(&funnel->unsaved, &input->response);
                 else if (input->kind == INPUT_RESULT)
                         funnel->unsaved.of[FUNNEL_DELIVERED] += has_reached_person(input->sent);
         }
@@ -55,7 +55,7 @@ void funnel_count_batch(Funnel *funnel, const Batch *batch)
                 funnel->unsaved.of[FUNNEL_OPENED]++;
 }
 
-static void save_run(void *userdata, Session *session, WallTime now)
+static void counts_save_on_writer(void *userdata, Session *session, WallTime now)
 {
         Funnel *funnel = userdata;
         Store *store = session_store(session);
@@ -67,7 +67,7 @@ static void save_run(void *userdata, Session *session, WallTime now)
                 funnel->saving = (FunnelCounts){ 0 };
 }
 
-static void save_done(void *userdata)
+static void on_counts_saved(void *userdata)
 {
         ((Funnel *)userdata)->is_saving = false;
 }
@@ -84,7 +84,7 @@ bool funnel_save(Funnel *funnel, Committer *committer, bool is_urgent)
         if (!funnel->is_saving)
                 return false;
         funnel->save_at = mono_add(clock_mono(), SAVE_EVERY);
-        committer_call(committer, (Call){ .run = save_run, .done = save_done, .userdata = funnel });
+        committer_call(committer, (Call){ .run = counts_save_on_writer, .done = on_counts_saved, .userdata = funnel });
         return true;
 }
 

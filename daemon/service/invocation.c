@@ -34,7 +34,7 @@ static const LoadRules LOAD_RULES[LOAD_PURPOSE_MAX] = {
 
 /* Sets $CREDENTIALS_DIRECTORY, if it is unset, to the folder "credentials" beside the configuration. systemd sets
  * the variable for the service, but not for a command that root runs by hand. */
-static void credentials_directory_default(const char *config_path, Arena *arena)
+static void credentials_directory_set_default(const char *config_path, Arena *arena)
 {
         const char *slash = strrchr(config_path, '/');
         const Text folder = slash ? (Text){ config_path, (size_t)(slash - config_path) } : TEXT(".");
@@ -49,7 +49,7 @@ static bool has_known_people(const Config *config, Arena *arena)
 
 /* Loads the configuration files, and writes their errors and warnings to `problems`. The report is freed here,
  * because it holds the load's scratch memory, which a further attempt needs. */
-static int files_load(const char *path, const LoadRules *rules, Buffer *problems, Config **ret)
+static int config_files_load(const char *path, const LoadRules *rules, Buffer *problems, Config **ret)
 {
         CLEANUP(report_freep) Report *report = report_new();
         CLEANUP(config_unrefp) Config *config = NULL;
@@ -84,7 +84,7 @@ static int provisional_load(const char *path, const LoadRules *rules, Config **r
 /* Tries the files, and then the two fallbacks. After a fallback, `problems` is empty, because the service reports them. */
 static int load_with_fallbacks(const char *path, const LoadRules *rules, Buffer *problems, Config **ret)
 {
-        const int error = files_load(path, rules, problems, ret);
+        const int error = config_files_load(path, rules, problems, ret);
         if (rules->is_service)
                 notice_set_json(error < 0 ? config_logs_json(path, clock_wall()) : (*ret)->logs_json);
         if (error >= 0)
@@ -113,7 +113,7 @@ static int kafka_properties_check(const Config *config, Buffer *problems, Arena 
         return r;
 }
 
-static int refusal_report(Text problems)
+static int config_errors_report(Text problems)
 {
         if (notice_has_journal() || notice_is_json())
                 notice_log(NOTICE_CONFIG_REFUSED, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(text_trim(problems)));
@@ -131,15 +131,15 @@ int invocation_load(Invocation *invocation, LoadPurpose purpose)
 
         invocation_clear(invocation);
         if (!rules->is_service)
-                credentials_directory_default(path, arena);
+                credentials_directory_set_default(path, arena);
         if (purpose == LOAD_TO_START)
                 invocation->volume_version = volume_version(path);
 
         if (load_with_fallbacks(path, rules, &problems, &invocation->config) < 0)
-                return refusal_report(buffer_text(&problems));
+                return config_errors_report(buffer_text(&problems));
         const Config *config = invocation->config;
         if (kafka_properties_check(config, &problems, arena) < 0)
-                return refusal_report(buffer_text(&problems));
+                return config_errors_report(buffer_text(&problems));
 
         if (rules->opens_database && !has_known_people(config, arena))
                 invocation->withheld_warnings = arena_text(config->arena, buffer_text(&problems));

@@ -2,7 +2,7 @@
 #include "config/source_poll.h"
 #include "parts.h"
 
-static PollRow row_find(const Service *s, const Source *source)
+static PollRow poll_row_find(const Service *s, const Source *source)
 {
         for (int i = 0; source->poll && i < s->overview.poll_count; i++)
                 if (text_equal(s->overview.polls[i].topic, source->topic))
@@ -12,7 +12,7 @@ static PollRow row_find(const Service *s, const Source *source)
 
 void poll_problems_add(const Service *s, const Source *source, Problems *list)
 {
-        const PollRow row = row_find(s, source);
+        const PollRow row = poll_row_find(s, source);
         problems_add_of_source(list, NOTICE_POLL_FAILED, "the survey platform, or the source's poll", source->name,
                                arena_text(list->arena, row.error), row.failing_since);
 }
@@ -22,7 +22,7 @@ void poll_status(const Service *s, JsonWriter *w)
         json_field_open(w, "polls", '[');
         for (const Source *source = s->config->sources; source < s->config->sources + s->config->source_count;
              source++) {
-                const PollRow row = row_find(s, source);
+                const PollRow row = poll_row_find(s, source);
                 if (source->poll)
                         json_object(w, J_TEXT("source", source->name), J_TIME("polled_at", row.polled_at),
                                     J_INTEGER("produced", row.produced), J_TEXT("error", row.error),

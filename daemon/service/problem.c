@@ -56,18 +56,18 @@ static bool awaits_recovery(const Problems *list, size_t i)
         return type && (type->end == END_RECOVERED || list->stored[i].item.len > 0) && !list->has_recovered[i];
 }
 
-bool problems_doubt(const Problems *list, ProblemPart part)
+bool problems_part_is_in_doubt(const Problems *list, ProblemPart part)
 {
         return part != PART_OTHER && (list->doubtful_parts >> part & 1);
 }
 
-bool problems_hold(const Problems *list, size_t stored_index)
+bool problems_stored_stays_open(const Problems *list, size_t stored_index)
 {
         const ProblemType *type = problem_type_named(list->stored[stored_index].name);
-        return awaits_recovery(list, stored_index) || (type && problems_doubt(list, type->part));
+        return awaits_recovery(list, stored_index) || (type && problems_part_is_in_doubt(list, type->part));
 }
 
-static bool is_listed(const HealthProblem *p, const ProblemType *type, const ProblemRow *row)
+static bool problem_matches_stored_row(const HealthProblem *p, const ProblemType *type, const ProblemRow *row)
 {
         const bool is_alike = p->type == type || (p->type->part == PART_CHANNEL && row->item.len == 0);
         return is_alike && (text_compare(p->subject, row->subject) == 0 ||
@@ -83,7 +83,7 @@ void problems_add_stored(Problems *list)
                 const ProblemType *type = problem_type_named(row->name);
                 bool is_new = awaits_recovery(list, i);
                 for (size_t j = 0; j < found && is_new; j++)
-                        is_new = !is_listed(&list->items[j], type, row);
+                        is_new = !problem_matches_stored_row(&list->items[j], type, row);
                 if (!is_new)
                         continue;
                 HealthProblem *p = problems_add(list, type->notice, "unknown", row->detail, row->since);
@@ -149,7 +149,7 @@ static void problem_write(JsonWriter *w, const HealthProblem *p)
         json_close(w, '}');
 }
 
-static void kind_write(const Problems *list, ProblemKind kind, const char *key, JsonWriter *w)
+static void problems_write_of_kind(const Problems *list, ProblemKind kind, const char *key, JsonWriter *w)
 {
         json_field_open(w, key, '[');
         for (size_t i = 0, shown = 0; i < list->count && shown < STATUS_PROBLEMS_MAX; i++)
@@ -164,9 +164,9 @@ void problems_write_status(const Problems *list, JsonWriter *w)
 {
         const int64_t count = (int64_t)problems_count(list, KIND_PROBLEM);
         json_field_bool(w, "well", count == 0);
-        kind_write(list, KIND_PROBLEM, "troubles", w);
+        problems_write_of_kind(list, KIND_PROBLEM, "troubles", w);
         json_field_integer(w, "more_troubles", MAX_OF(count - STATUS_PROBLEMS_MAX, INT64_C(0)));
-        kind_write(list, KIND_HINT, "hints", w);
+        problems_write_of_kind(list, KIND_HINT, "hints", w);
 }
 
 void problems_write_shared(const Problems *list, JsonWriter *w)

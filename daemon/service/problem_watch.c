@@ -37,7 +37,7 @@ static WatchedProblem *watched_find(const ProblemWatch *w, const ProblemType *ty
         return p;
 }
 
-static WatchedProblem *watched_take(ProblemWatch *w, const ProblemType *type, Text subject, WallTime now)
+static WatchedProblem *watched_find_or_add(ProblemWatch *w, const ProblemType *type, Text subject, WallTime now)
 {
         WatchedProblem *p = watched_find(w, type, subject);
         if (p)
@@ -60,16 +60,17 @@ static void state_apply(ProblemWatch *w, const ProblemState *state, WallTime now
         for (size_t i = 0; i < state->own.count; i++) {
                 const HealthProblem *own = &state->own.items[i];
                 if (!own->is_for_status)
-                        watched_take(w, own->type, own->subject, now)->own = own;
+                        watched_find_or_add(w, own->type, own->subject, now)->own = own;
         }
         for (size_t i = 0; i < state->own.stored_count; i++) {
                 const ProblemRow *row = &state->own.stored[i];
                 const ProblemType *type = problem_type_named(row->name);
                 if (!type || row->item.len > 0)
                         continue;
-                WatchedProblem *p = watched_take(w, type, row->subject, now);
+                WatchedProblem *p = watched_find_or_add(w, type, row->subject, now);
                 p->is_stored = true;
-                p->is_held = problems_hold(&state->own, i) || problems_doubt(&state->others, type->part);
+                p->is_held = problems_stored_stays_open(&state->own, i) ||
+                             problems_part_is_in_doubt(&state->others, type->part);
         }
         for (size_t i = 0; i < state->others.count; i++) {
                 WatchedProblem *p = watched_find(w, state->others.items[i].type, state->others.items[i].subject);
@@ -78,7 +79,7 @@ static void state_apply(ProblemWatch *w, const ProblemState *state, WallTime now
         }
 }
 
-static void watched_advance(WatchedProblem *p, WallTime now)
+static void watched_update_timing(WatchedProblem *p, WallTime now)
 {
         const bool is_seen = p->own || p->is_elsewhere || p->is_held;
         /* The problem was ended or dismissed, perhaps after the last measurement. */
@@ -93,7 +94,7 @@ static void watched_advance(WatchedProblem *p, WallTime now)
         p->retry_at = wall_earlier(p->retry_at, wall_add(now, RETRY_AFTER));
 }
 
-static bool has_lasted(const WatchedProblem *p, WallTime now)
+static bool has_lasted_long_enough(const WatchedProblem *p, WallTime now)
 {
         return p->own && (p->type->delay == DELAY_NONE ||
                           (p->type->delay != DELAY_NEVER && p->updates >= UPDATES_MIN &&
@@ -106,17 +107,17 @@ static bool is_over(const WatchedProblem *p, WallTime now)
         return p->misses >= UPDATES_MIN && wall_since(now, p->seen_at).us >= pause.us;
 }
 
-static bool has_news(const WatchedProblem *p, bool can_store, WallTime now)
+static bool has_start_or_end_to_report(const WatchedProblem *p, bool can_store, WallTime now)
 {
         if (!can_store)
-                return has_lasted(p, now) && !p->is_unrecorded &&
+                return has_lasted_long_enough(p, now) && !p->is_unrecorded &&
                        (p->type->notice == NOTICE_STORE_WAITING || p->type->notice == NOTICE_STORE_HANGS);
         if (wall_before(now, p->retry_at))
                 return false;
-        return p->is_stored || p->is_unrecorded ? is_over(p, now) : has_lasted(p, now);
+        return p->is_stored || p->is_unrecorded ? is_over(p, now) : has_lasted_long_enough(p, now);
 }
 
-static ProblemNews *news_make(const WatchedProblem *p, Arena *arena)
+static ProblemNews *problem_news_make(const WatchedProblem *p, Arena *arena)
 {
         ProblemNews *news = arena_new_of(arena, ProblemNews);
         *news = (ProblemNews){
@@ -135,9 +136,9 @@ ProblemNews *problem_watch_update(ProblemWatch *w, const ProblemState *state, Wa
         ProblemNews *all = NULL;
         state_apply(w, state, now);
         for (WatchedProblem **at = &w->first, *p; (p = *at);) {
-                watched_advance(p, now);
-                if (has_news(p, state->can_store, now)) {
-                        ProblemNews *news = news_make(p, arena);
+                watched_update_timing(p, now);
+                if (has_start_or_end_to_report(p, state->can_store, now)) {
+                        ProblemNews *news = problem_news_make(p, arena);
                         news->next = all;
                         all = news;
                         p->retry_at = wall_add(now, RETRY_AFTER);
@@ -159,7 +160,7 @@ void problem_watch_end(ProblemWatch *w)
                 w->first = p->next;
 }
 
-static int news_store(const ProblemNews *news, Txn *tx)
+static int problem_start_or_end_store(const ProblemNews *news, Txn *tx)
 {
         if (news->is_over && news->is_unrecorded) {
                 const int r = problem_forget(tx, &news->row);
@@ -176,6 +177,6 @@ int problem_news_store(const ProblemNews *news, Session *session, WallTime now)
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
         for (; news && r >= 0; news = news->next)
-                r = news_store(news, &tx);
+                r = problem_start_or_end_store(news, &tx);
         return cluster_end(&tx, r < 0 ? r : hints_summarise(&tx));
 }

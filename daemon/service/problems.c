@@ -10,7 +10,7 @@
 
 /* Returns the notifications that wait for this channel, or for its host if the whole host is failing; NULL if there
  * are none. */
-static const Waiting *waiting_of(const Service *s, const ChannelView *view)
+static const Waiting *waiting_deliveries_find(const Service *s, const ChannelView *view)
 {
         for (size_t i = 0; i < s->overview.wait_count; i++) {
                 const Waiting *o = &s->overview.waits[i];
@@ -22,7 +22,7 @@ static const Waiting *waiting_of(const Service *s, const ChannelView *view)
 
 /* If the failing host already has a problem in the list, counts one more channel there and returns true. A failing
  * host is one problem, however many channels use it. */
-static bool is_known_host(Problems *list, const Waiting *waiting)
+static bool host_problem_join(Problems *list, const Waiting *waiting)
 {
         for (size_t i = 0; waiting && waiting->host.data && i < list->count; i++) {
                 HealthProblem *other = &list->items[i];
@@ -34,7 +34,7 @@ static bool is_known_host(Problems *list, const Waiting *waiting)
         return false;
 }
 
-static bool is_recorded(const Problems *list, const ChannelView *view, NoticeId notice)
+static bool channel_problem_is_stored(const Problems *list, const ChannelView *view, NoticeId notice)
 {
         for (size_t i = 0; i < list->stored_count; i++) {
                 const ProblemRow *row = &list->stored[i];
@@ -46,20 +46,20 @@ static bool is_recorded(const Problems *list, const ChannelView *view, NoticeId 
         return false;
 }
 
-static void channel_look(const Service *s, const ChannelView *view, Problems *list)
+static void channel_problems_add(const Service *s, const ChannelView *view, Problems *list)
 {
-        const Waiting *waiting = waiting_of(s, view);
+        const Waiting *waiting = waiting_deliveries_find(s, view);
         /* A success for one recipient does not end the failures of another. A rejection is in the database. */
         const bool is_rejected = view->fate == FATE_GONE || view->fate == FATE_PERMANENT;
         const bool is_failing =
                 (view->failures > 0 && (waiting || config_channel(s->config, view->name)) &&
-                 (!is_rejected || is_recorded(list, view, channel_problem_notice(view->fate, false)))) ||
+                 (!is_rejected || channel_problem_is_stored(list, view, channel_problem_notice(view->fate, false)))) ||
                 (view->detail.data && waiting && waiting->has_retries);
         const bool got_page = view->got_page && config_channel(s->config, view->name) &&
                               !audit_watch_accepts_html(&s->audit, view->name, list->arena);
         if (view->is_used && !is_failing && !got_page)
                 problems_add_recovery(list, NOTICE_WEBHOOK_PAGE, view->name);
-        if (is_failing ? is_known_host(list, waiting) : !got_page)
+        if (is_failing ? host_problem_join(list, waiting) : !got_page)
                 return;
         const NoticeId notice = !is_failing                  ? NOTICE_WEBHOOK_PAGE
                                 : view->fate == FATE_UNTRIED ? NOTICE_DELIVERIES_LATE
@@ -75,14 +75,14 @@ static void channel_look(const Service *s, const ChannelView *view, Problems *li
         p->subject = view->name;
         p->waiting = is_failing ? waiting : NULL;
         /* One recipient's temporary failure is recorded by the outbox, when the channel's `patience` timeout ends. */
-        p->is_for_status =
-                is_failing && notice != NOTICE_DELIVERIES_LATE &&
-                (view->failures == 0 || !config_channel(s->config, view->name) || is_recorded(list, view, notice));
+        p->is_for_status = is_failing && notice != NOTICE_DELIVERIES_LATE &&
+                           (view->failures == 0 || !config_channel(s->config, view->name) ||
+                            channel_problem_is_stored(list, view, notice));
 }
 
 /* Returns whether the overview is older than the last dismissal. For up to a second, it may then still show
  * dismissed problems. */
-static bool is_overview_dismissed(const Service *s)
+static bool overview_predates_dismissal(const Service *s)
 {
         const WallTime at = audit_watch_dismissed_at(&s->audit, s->config->sources[0].name);
         return wall_before(s->overview.at, at) && !wall_before(clock_wall(), at);
@@ -90,18 +90,18 @@ static bool is_overview_dismissed(const Service *s)
 
 /* Adds the problems of channels, and of late and abandoned notifications. The latter two come from the database, so
  * they survive a restart or a success for another recipient. */
-static void outbox_look(const Service *s, Problems *list)
+static void outbox_problems_add(const Service *s, Problems *list)
 {
         const size_t others = list->count;
         const WallTime oldest = s->overview.counts.late_since;
         const GivenUp *lost = &s->overview.given_up;
         ChannelView view;
         for (size_t place = 0; channels_view(s->channels, &place, list->arena, &view);)
-                channel_look(s, &view, list);
+                channel_problems_add(s, &view, list);
         if (list->count == others && wall_is_set(oldest))
                 problems_add(list, NOTICE_DELIVERIES_LATE, "a slow receiver, or a channel's rate_limit", TEXT_NONE,
                              oldest);
-        if (lost->count == 0 || is_overview_dismissed(s))
+        if (lost->count == 0 || overview_predates_dismissal(s))
                 return;
         Buffer b = buffer_in(list->arena);
         buffer_put_count(&b, lost->count, "notification");
@@ -117,7 +117,7 @@ static void outbox_look(const Service *s, Problems *list)
                 ->reply = text_from(lost->reply);
 }
 
-static void customers_look(const Overview *o, Problems *list)
+static void customer_message_problems_add(const Overview *o, Problems *list)
 {
         const CustomerFault *sender = &o->customer_faults[CUSTOMER_FAULT_SENDER],
                             *addresses = &o->customer_faults[CUSTOMER_FAULT_ADDRESSES];
@@ -129,7 +129,7 @@ static void customers_look(const Overview *o, Problems *list)
                              addresses->since);
 }
 
-static void source_look(const Service *s, size_t index, Problems *list)
+static void source_problems_add(const Service *s, size_t index, Problems *list)
 {
         static const NoticeId misfits[] = { NOTICE_PASSED_OVER,  NOTICE_NOTHING_JUDGED,    NOTICE_FIELD_MISSING,
                                             NOTICE_FIELD_ABSENT, NOTICE_SCORE_UNREADABLE,  NOTICE_SHARE_CHANGED,
@@ -145,7 +145,7 @@ static void source_look(const Service *s, size_t index, Problems *list)
         webhooks_problems(s->webhooks, source, audit_watch_dismissed_at(&s->audit, source->name), list);
 }
 
-static void oauth_look(const Config *config, Problems *list)
+static void oauth_problems_add(const Config *config, Problems *list)
 {
         for (size_t i = 0; i < config->oauth_client_count; i++) {
                 Text error = oauth_error(&config->oauth_clients[i], list->arena);
@@ -155,7 +155,7 @@ static void oauth_look(const Config *config, Problems *list)
         }
 }
 
-static void replies_look(const Service *s, Problems *list)
+static void reply_problems_add(const Service *s, Problems *list)
 {
         const char *inbox = mail_door_state(s->mail);
         const char *const chats[] = { telegram_door_state(s->telegram), slack_socket_state(s->slack) };
@@ -168,7 +168,7 @@ static void replies_look(const Service *s, Problems *list)
                                      text_from(chats[i]), WALL_NONE);
 }
 
-static void machine_look(const Service *s, Problems *list)
+static void machine_problems_add(const Service *s, Problems *list)
 {
         const FeedFigures feed = feed_figures(s->feed);
         if (memory_limit() < MEMORY_ENOUGH)
@@ -183,7 +183,7 @@ static void machine_look(const Service *s, Problems *list)
                              feed.dying_since);
 }
 
-static void kafka_look(const Service *s, Problems *list)
+static void kafka_problems_add(const Service *s, Problems *list)
 {
         const FeedFigures feed = feed_figures(s->feed);
         Text words = TEXT_NONE;
@@ -199,7 +199,7 @@ static void kafka_look(const Service *s, Problems *list)
                              WALL_NONE);
 }
 
-static void topics_look(const Service *s, Problems *list)
+static void output_topic_problems_add(const Service *s, Problems *list)
 {
         const FeedFigures feed = feed_figures(s->feed);
         const StoreCounts *counts = &s->overview.counts;
@@ -211,7 +211,7 @@ static void topics_look(const Service *s, Problems *list)
                              counts->events_since);
 }
 
-static void data_look(const Overview *o, Problems *list)
+static void data_problems_add(const Overview *o, Problems *list)
 {
         const Text stranded = consistency_text(&o->consistency.found, list->arena);
         if (stranded.len > 0)
@@ -227,7 +227,7 @@ static void data_look(const Overview *o, Problems *list)
                              o->counts.poison_since);
 }
 
-static void roster_look(const Config *config, Problems *list)
+static void roster_problems_add(const Config *config, Problems *list)
 {
         const RowFaults *faults = &config->faults;
         const Text catch_all = config->absent_catch_all.data ? config->absent_catch_all
@@ -252,7 +252,7 @@ static void roster_look(const Config *config, Problems *list)
 
 /* Reports holiday files that have run out. The last file is reported a month ahead, because the operators are often
  * away between the last holiday of a year and the first of the next. */
-static void holidays_look(const Config *config, Problems *list)
+static void holiday_problems_add(const Config *config, Problems *list)
 {
         const WallTime now = clock_wall(), soon = wall_add(now, span_times(SPAN_DAY, 30));
         for (const HolidayFile *file = config->holiday_files; file; file = file->next) {
@@ -267,7 +267,7 @@ static void holidays_look(const Config *config, Problems *list)
         }
 }
 
-static void upkeep_look(const Service *s, Problems *list)
+static void maintenance_problems_add(const Service *s, Problems *list)
 {
         const Text backup = backup_trouble(&s->maintenance);
         if (s->overview.drill.fault.data)
@@ -287,7 +287,7 @@ static void upkeep_look(const Service *s, Problems *list)
 }
 
 /* Adds one problem for another instance, naming the first of its problems that this instance does not have. */
-static void instance_look(const InstanceRow *row, Problems *list)
+static void other_instance_problem_add(const InstanceRow *row, Problems *list)
 {
         Problems theirs = { .arena = list->arena };
         problems_read_shared(&theirs, row->state);
@@ -301,13 +301,13 @@ static void instance_look(const InstanceRow *row, Problems *list)
         }
 }
 
-static void company_look(const Service *s, Problems *list)
+static void cluster_problems_add(const Service *s, Problems *list)
 {
         Buffer differing = buffer_in(list->arena);
         for (size_t i = 0; i < s->overview.company.count; i++) {
                 const InstanceRow *row = &s->overview.company.instances[i];
                 if (!company_is_self(s, row))
-                        instance_look(row, list);
+                        other_instance_problem_add(row, list);
                 if (company_differs(s, row))
                         buffer_putf(&differing, "%s" TEXT_F, differing.len > 0 ? ", " : "the files differ on ",
                                     TEXT_ARG(row->name));
@@ -316,7 +316,7 @@ static void company_look(const Service *s, Problems *list)
                 problems_add(list, NOTICE_CONFIG_DIFFERS, "the configuration", buffer_text(&differing), WALL_NONE);
 }
 
-static Text store_advice(const Service *s)
+static Text database_failure_advice(const Service *s)
 {
         return service_is_shared(s)
                        ? TEXT(". PostgreSQL needs a writable primary among its hosts, free disk space, and its "
@@ -332,43 +332,44 @@ Problems service_problems(const Service *s, Arena *arena)
         const Text words = text_from(committer_trouble(s->committer, &id));
         if (words.len > 0)
                 problems_add(&list, id, service_is_shared(s) ? "PostgreSQL, or the network" : "this machine's disk",
-                             id == NOTICE_STORE_WAITING ? arena_join(arena, words, store_advice(s)) : words, WALL_NONE);
+                             id == NOTICE_STORE_WAITING ? arena_join(arena, words, database_failure_advice(s)) : words,
+                             WALL_NONE);
         if (s->descriptor_ticks > 0)
                 problems_add(&list, NOTICE_DESCRIPTORS_OUT, "this process, or its limit", TEXT_NONE, WALL_NONE);
-        oauth_look(s->config, &list);
-        kafka_look(s, &list);
+        oauth_problems_add(s->config, &list);
+        kafka_problems_add(s, &list);
         if (s->clock.doubt.is_open)
                 problems_add(&list, service_is_shared(s) ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
                              service_is_shared(s) ? "the database's machine" : "this machine's clock",
                              clock_words(&s->clock.doubt, arena), WALL_NONE);
         for (size_t i = 0; i < s->config->source_count; i++)
-                source_look(s, i, &list);
-        outbox_look(s, &list);
-        if (!is_overview_dismissed(s))
-                customers_look(&s->overview, &list);
-        replies_look(s, &list);
-        data_look(&s->overview, &list);
-        machine_look(s, &list);
-        topics_look(s, &list);
-        roster_look(s->config, &list);
-        holidays_look(s->config, &list);
-        upkeep_look(s, &list);
-        audit_watch_problems(&s->audit, &list);
+                source_problems_add(s, i, &list);
+        outbox_problems_add(s, &list);
+        if (!overview_predates_dismissal(s))
+                customer_message_problems_add(&s->overview, &list);
+        reply_problems_add(s, &list);
+        data_problems_add(&s->overview, &list);
+        machine_problems_add(s, &list);
+        output_topic_problems_add(s, &list);
+        roster_problems_add(s->config, &list);
+        holiday_problems_add(s->config, &list);
+        maintenance_problems_add(s, &list);
+        audit_watch_add_problems(&s->audit, &list);
         problems_add_stored(&list);
-        company_look(s, &list);
+        cluster_problems_add(s, &list);
         return list;
 }
 
 /* ---- the operators ---------------------------------------------------------------------------------------------- */
 
-static void news_store(void *userdata, Session *session, WallTime now)
+static void problem_news_store_on_writer(void *userdata, Session *session, WallTime now)
 {
         const Service *s = userdata;
         /* After a failure, problem_watch_update() returns the same entries again. */
         (void)!problem_news_store(s->problem_news.list, session, now);
 }
 
-static void news_stored(void *userdata)
+static void on_problem_news_stored(void *userdata)
 {
         Service *s = userdata;
         s->problem_news.arena = arena_free(s->problem_news.arena);
@@ -376,7 +377,7 @@ static void news_stored(void *userdata)
 
 /* Adds a note on what may have been lost to each problem that has ended, because recovery does not bring that back.
  * If records were skipped, it also requests an audit. */
-static void losses_follow(Service *s, ProblemNews *news)
+static void ended_problems_note_losses(Service *s, ProblemNews *news)
 {
         static const char SKIPPED[] =
                 "new records are read correctly; closedloopctl audit shows what became of the earlier ones";
@@ -423,7 +424,7 @@ void service_problems_notify(Service *s)
         if (state.can_store)
                 webhooks_take_refusals(s->webhooks, &state.own);
         ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
-        losses_follow(s, news);
+        ended_problems_note_losses(s, news);
         if (news && !state.can_store) {
                 const TextList configured = { (Text *)(uintptr_t)s->config->operators, s->config->operator_count };
                 sender_notify_operators(s->sender, s->config, s->overview.arena ? s->overview.operators : configured,
@@ -431,6 +432,8 @@ void service_problems_notify(Service *s)
         } else if (news) {
                 s->problem_news.list = news;
                 s->problem_news.arena = steal(arena);
-                committer_call(s->committer, (Call){ .run = news_store, .done = news_stored, .userdata = s });
+                committer_call(
+                        s->committer,
+                        (Call){ .run = problem_news_store_on_writer, .done = on_problem_news_stored, .userdata = s });
         }
 }

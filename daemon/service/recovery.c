@@ -17,7 +17,7 @@ enum {
         LIST_BYTES_MAX = 4 << 20
 };
 
-static int refuse(int error, const char *what, const char *path, Arena *arena, Text *ret_message)
+static int failure_describe(int error, const char *what, const char *path, Arena *arena, Text *ret_message)
 {
         *ret_message = arena_textf(arena, "could not %s \"%s\": %s. Nothing was changed", what, path, strerror(-error));
         return error;
@@ -29,9 +29,11 @@ static int directory_make(const char *directory, Arena *arena, Text *ret_message
         const bool is_services = geteuid() == 0 && strcmp(directory, "/var/lib/closedloop") == 0;
         const struct passwd *user = is_services ? getpwnam(SERVICE_USER) : NULL;
         if (mkdir(directory, 0700) < 0)
-                return errno == EEXIST ? 0 : refuse(-errno, "create the directory", directory, arena, ret_message);
+                return errno == EEXIST
+                               ? 0
+                               : failure_describe(-errno, "create the directory", directory, arena, ret_message);
         if (user && chown(directory, user->pw_uid, user->pw_gid) < 0)
-                return refuse(-errno, "set the owner of", directory, arena, ret_message);
+                return failure_describe(-errno, "set the owner of", directory, arena, ret_message);
         return 0;
 }
 
@@ -46,7 +48,7 @@ int recovery_restore(const Config *config, const char *backup, Arena *arena, Tex
                 return -ENOTSUP;
         }
         if (access(backup, R_OK) < 0)
-                return refuse(-errno, "read the backup", backup, arena, ret_message);
+                return failure_describe(-errno, "read the backup", backup, arena, ret_message);
         int r = directory_make(folder_of(path, arena), arena, ret_message);
         const Text journal = erasure_journal_read(config->sqlite_path, arena);
         if (r >= 0)
@@ -68,13 +70,13 @@ int recovery_forget(const Config *config, const char *file, Arena *arena, Text *
         Text ids;
         int r = file_read(arena, file, LIST_BYTES_MAX, &ids);
         if (r < 0)
-                return refuse(r, "read", file, arena, ret_message);
+                return failure_describe(r, "read", file, arena, ret_message);
         r = directory_make(directory, arena, ret_message);
         if (r < 0)
                 return r;
         struct stat info; /* Act as the directory's owner, so that the daemon can read and replace the journal. */
         if (stat(directory, &info) < 0 || (geteuid() == 0 && (setegid(info.st_gid) < 0 || seteuid(info.st_uid) < 0)))
-                return refuse(-errno, "act as the owner of", directory, arena, ret_message);
+                return failure_describe(-errno, "act as the owner of", directory, arena, ret_message);
         unsigned line = 0;
         r = erasure_journal_add(config->sqlite_path, text_decode(arena, ids), clock_wall(), &line);
         if (line > 0) {
@@ -85,7 +87,7 @@ int recovery_forget(const Config *config, const char *file, Arena *arena, Text *
                 return r;
         }
         if (r < 0)
-                return refuse(r, "write to", directory, arena, ret_message);
+                return failure_describe(r, "write to", directory, arena, ret_message);
         *ret_message =
                 arena_textf(arena,
                             "customer IDs recorded: %d. The next start erases what is stored under exactly these "

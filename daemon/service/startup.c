@@ -93,7 +93,7 @@ static int engine_open(Attempt *a)
 }
 
 /* This runs on a thread of its own, while the service already accepts survey webhooks. */
-static void attempt_run(void *userdata)
+static void database_open_attempt(void *userdata)
 {
         Attempt *a = userdata;
         if (a->error < 0)
@@ -109,14 +109,14 @@ static void database_await(Service *service, Attempt *a)
 {
         uint64_t logged_hash = 0;
 
-        service_await(service, attempt_run, a);
+        service_await(service, database_open_attempt, a);
         while (a->error == -ENOTCONN) {
                 if (text_hash(a->message) != logged_hash)
                         notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(a->message));
                 logged_hash = text_hash(a->message);
                 (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(a->message),
                                  (long long)SPAN_HOUR.us);
-                service_await(service, attempt_run, a);
+                service_await(service, database_open_attempt, a);
         }
 
         if (a->error >= 0 && logged_hash != 0)

@@ -24,7 +24,7 @@ typedef struct WebhookForm {
         size_t count, capacity;
 } WebhookForm;
 
-static int field_order(const void *left, const void *right)
+static int form_field_compare(const void *left, const void *right)
 {
         const FormField *a = left, *b = right;
         return strcmp(a->name.data, b->name.data) ?: (a->position > b->position) - (a->position < b->position);
@@ -40,7 +40,7 @@ static void field_add(void *userdata, Text name, Text value)
         form->count++;
 }
 
-static void plain_form_read(WebhookForm *form, Text body)
+static void urlencoded_form_read(WebhookForm *form, Text body)
 {
         for (Text value, name; text_split(&body, '&', &value);)
                 if (value.len > 0 && text_split(&value, '=', &name))
@@ -52,7 +52,7 @@ static void plain_form_read(WebhookForm *form, Text body)
 static Text form_to_json(FormField *fields, size_t count, Arena *arena)
 {
         if (count > 0)
-                qsort(fields, count, sizeof(*fields), field_order);
+                qsort(fields, count, sizeof(*fields), form_field_compare);
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
@@ -81,7 +81,7 @@ Text webhook_record_value(const WebRequest *r)
         const Text start = text_trim(text_without_bom(r->body));
         const bool is_json = text_starts(start, TEXT("{")) || text_starts(start, TEXT("["));
         if (web_has_type(r, "application/x-www-form-urlencoded") && !is_json)
-                plain_form_read(&form, r->body);
+                urlencoded_form_read(&form, r->body);
         else if (!web_has_type(r, "multipart/form-data") ||
                  !form_data_read(web_header(r, "Content-Type"), r->body, r->arena, field_add, &form))
                 return r->body;

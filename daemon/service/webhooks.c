@@ -50,7 +50,7 @@ static SourceCounts *counts_find(const Webhooks *w, Text name)
 
 /* Returns the source's counts, creating them on first use. The metric series are created at zero, or Prometheus
  * would miss the increase from the first refusal. */
-static SourceCounts *counts_of(Webhooks *w, const Source *source)
+static SourceCounts *counts_find_or_add(Webhooks *w, const Source *source)
 {
         static const char *const STATUSES[] = { "200", "400", "401", "413", "415", "429", "503" };
         SourceCounts *c = counts_find(w, source->name);
@@ -94,7 +94,7 @@ static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text re
 /* ---- answering -------------------------------------------------------------------------------------------------- */
 
 /* Refuses a request from a sender that knows the secret, and counts the refusal. */
-static void refuse(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status, const char *reason)
+static void request_refuse(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status, const char *reason)
 {
         refusal_count(w, c, status, text_from(reason), false);
         web_answer(r, status, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), NULL);
@@ -102,16 +102,16 @@ static void refuse(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status,
 
 /* Refuses a request that failed authentication, with 401. Until a webhook has been accepted, a wrong signature most
  * likely means a wrong secret, and so is not treated as a stray request. */
-static void refuse_stranger(Webhooks *w, const Source *source, WebRequest *r, const char *reason)
+static void request_refuse_unauthenticated(Webhooks *w, const Source *source, WebRequest *r, const char *reason)
 {
         static const char *const CHALLENGE[] = { "WWW-Authenticate", "Bearer", NULL };
-        SourceCounts *c = counts_of(w, source);
+        SourceCounts *c = counts_find_or_add(w, source);
         const bool may_be_stray = c->accepted > 0 || !survey_webhook_has_credential(source->webhook, r);
         refusal_count(w, c, 401, text_from(reason), may_be_stray);
         web_answer(r, 401, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), CHALLENGE);
 }
 
-static void on_written(void *userdata, WebhookSender sender, int error)
+static void on_kafka_result(void *userdata, WebhookSender sender, int error)
 {
         Webhooks *w = userdata;
         WebRequest *r = sender.request;
@@ -124,19 +124,19 @@ static void on_written(void *userdata, WebhookSender sender, int error)
                 c->is_failing = false;
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
         } else if (error == -EMSGSIZE) {
-                refuse(w, c, r, 413, "the body is larger than the topic's max.message.bytes");
+                request_refuse(w, c, r, 413, "the body is larger than the topic's max.message.bytes");
         } else {
-                refuse(w, c, r, 503,
-                       error == -EACCES      ? "not allowed to write to the Kafka topic"
-                       : error == -EBUSY     ? "too many webhooks are waiting for Kafka"
-                       : error == -ENOENT    ? "the Kafka topic does not exist"
-                       : error == -ETIMEDOUT ? "Kafka did not acknowledge the record in time"
-                                             : "could not write to Kafka");
+                request_refuse(w, c, r, 503,
+                               error == -EACCES      ? "not allowed to write to the Kafka topic"
+                               : error == -EBUSY     ? "too many webhooks are waiting for Kafka"
+                               : error == -ENOENT    ? "the Kafka topic does not exist"
+                               : error == -ETIMEDOUT ? "Kafka did not acknowledge the record in time"
+                                                     : "could not write to Kafka");
         }
 }
 
 /* Returns the source that the request's path names, or NULL if there is none or it has no webhook. */
-static const Source *source_find(const Webhooks *w, const WebRequest *r)
+static const Source *webhook_source_find(const Webhooks *w, const WebRequest *r)
 {
         Text name = r->path;
         name.len -= text_ends(name, TEXT("/"));
@@ -144,19 +144,20 @@ static const Source *source_find(const Webhooks *w, const WebRequest *r)
         return source && source->webhook ? source : NULL;
 }
 
-static void on_authentic(Webhooks *w, const Source *source, WebRequest *r)
+static void on_authenticated_post(Webhooks *w, const Source *source, WebRequest *r)
 {
         web_refund(r); /* Do not charge the per-IP rate limit, because a platform sends its bursts from one address. */
         const Text value = webhook_record_value(r);
         if (r->body.len == 0)
-                refuse(w, counts_of(w, source), r, 400, "the body is empty");
+                request_refuse(w, counts_find_or_add(w, source), r, 400, "the body is empty");
         else if (MIN_OF(r->body.len, value.len) > source->limits.bytes_max)
-                refuse(w, counts_of(w, source), r, 413,
-                       "the form exceeds the source's limits.bytes even without its files");
+                request_refuse(w, counts_find_or_add(w, source), r, 413,
+                               "the form exceeds the source's limits.bytes even without its files");
         else if (w->is_stopping)
-                refuse(w, counts_of(w, source), r, 503, "the service is stopping");
+                request_refuse(w, counts_find_or_add(w, source), r, 503, "the service is stopping");
         else
-                webhook_queue_add(w->queue, source, value, (WebhookSender){ r, counts_of(w, source) }, r->arena);
+                webhook_queue_add(w->queue, source, value, (WebhookSender){ r, counts_find_or_add(w, source) },
+                                  r->arena);
 }
 
 /* Handles a path that names no webhook source. A sender that knows some source's secret is using a former or
@@ -172,7 +173,7 @@ static void on_unknown_address(Webhooks *w, WebRequest *r)
                         r->arena, "sent to /intake/" TEXT_F ", which no source has; the address is /intake/" TEXT_F,
                         TEXT_ARG(name), TEXT_ARG(source->name));
                 web_refund(r);
-                refuse(w, counts_of(w, source), r, 503, reason.data);
+                request_refuse(w, counts_find_or_add(w, source), r, 503, reason.data);
                 return;
         }
         web_answer(r, 404, WEB_PLAIN, TEXT("no source of this name has a webhook\n"), NULL);
@@ -186,16 +187,16 @@ static void on_post(Webhooks *w, const Source *source, WebRequest *r)
         if (survey_webhook_is_ping(r) && (!reason || source->webhook->scheme == WEBHOOK_STANDARD))
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
         else if (reason)
-                refuse_stranger(w, source, r, reason);
+                request_refuse_unauthenticated(w, source, r, reason);
         else
-                on_authentic(w, source, r);
+                on_authenticated_post(w, source, r);
 }
 
 static void on_request(void *userdata, WebRequest *r)
 {
         static const char *const ALLOW[] = { "Allow", "HEAD, POST", NULL };
         Webhooks *w = userdata;
-        const Source *source = source_find(w, r);
+        const Source *source = webhook_source_find(w, r);
         if (!source)
                 on_unknown_address(w, r);
         else if (r->is_post)
@@ -211,7 +212,7 @@ static void on_request(void *userdata, WebRequest *r)
 static size_t body_limit(void *userdata, const WebRequest *r)
 {
         const Config *config = *((const Webhooks *)userdata)->config;
-        const Source *named = source_find(userdata, r);
+        const Source *named = webhook_source_find(userdata, r);
         size_t bytes = WEB_BODY_BYTES_MAX;
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
                 bytes = MAX_OF(bytes, source->webhook ? source->limits.bytes_max : 0);
@@ -222,25 +223,26 @@ static size_t body_limit(void *userdata, const WebRequest *r)
 
 /* Counts a request that the web server itself has refused. The signature of an unread body cannot be checked, so any
  * request that has a credential is treated as coming from the platform. */
-static void on_refused(void *userdata, const WebRequest *r, unsigned status, Text reason)
+static void on_refused_by_server(void *userdata, const WebRequest *r, unsigned status, Text reason)
 {
-        const Source *source = source_find(userdata, r);
+        const Source *source = webhook_source_find(userdata, r);
         if (source && r->is_post)
-                refusal_count(userdata, counts_of(userdata, source), status, reason,
+                refusal_count(userdata, counts_find_or_add(userdata, source), status, reason,
                               !survey_webhook_has_credential(source->webhook, r));
 }
 
 /* Answers /readyz with 200 unless the service is stopping. Webhooks need no database, and if Kafka is down the
  * platform should get this service's own 503. */
-static void on_ready(void *userdata, WebRequest *r)
+static void on_readiness_probe(void *userdata, WebRequest *r)
 {
         const Webhooks *w = userdata;
         web_answer(r, w->is_stopping ? 503 : 200, WEB_PLAIN, w->is_stopping ? TEXT("not now\n") : TEXT("ok\n"), NULL);
 }
 
 const WebRoute WEBHOOK_ROUTES[] = {
-        { "/intake/", .takes_posts = true, .answer = on_request, .body_limit = body_limit, .refused = on_refused },
-        { "/readyz", .answer = on_ready },
+        { "/intake/", .takes_posts = true, .answer = on_request, .body_limit = body_limit,
+          .refused = on_refused_by_server },
+        { "/readyz", .answer = on_readiness_probe },
         { NULL },
 };
 
@@ -285,7 +287,7 @@ Webhooks *webhooks_new(sd_event *event, const KafkaConfig *kafka, Config *const 
         Arena *arena = arena_new(sizeof(Webhooks) + 1024);
         Webhooks *w = arena_new_of(arena, Webhooks);
         *w = (Webhooks){ .arena = arena, .config = config, .metrics = metrics };
-        w->queue = webhook_queue_new(event, kafka, config, on_written, w);
+        w->queue = webhook_queue_new(event, kafka, config, on_kafka_result, w);
         return w;
 }
 
@@ -308,7 +310,7 @@ void webhooks_tick(Webhooks *w)
         const Config *config = *w->config;
         for (size_t i = 0; i < config->source_count; i++)
                 if (config->sources[i].webhook)
-                        (void)counts_of(w, &config->sources[i]);
+                        (void)counts_find_or_add(w, &config->sources[i]);
         webhook_queue_tick(w->queue);
 }
 
@@ -358,7 +360,7 @@ void webhooks_status(Webhooks *w, JsonWriter *json)
         const Config *config = *w->config;
         json_field_open(json, "webhooks", '[');
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++) {
-                const SourceCounts *c = source->webhook ? counts_of(w, source) : NULL;
+                const SourceCounts *c = source->webhook ? counts_find_or_add(w, source) : NULL;
                 if (c)
                         json_object(json, J_TEXT("source", c->name), J_INTEGER("accepted", c->accepted),
                                     J_TIME("accepted_at", c->accepted_at), J_INTEGER("refused", c->refused),

@@ -47,9 +47,9 @@ void problems_add_stored(Problems *list);
 const ProblemRow *problems_find_stored(const Problems *list, NoticeId notice, Text subject);
 /* Returns whether a stored problem must stay open even if it is not in the list: it awaits evidence of recovery, or
  * its part is not known to work. */
-bool problems_hold(const Problems *list, size_t stored_index);
+bool problems_stored_stays_open(const Problems *list, size_t stored_index);
 /* Returns whether the part, such as Kafka or the database, is not known to work. */
-bool problems_doubt(const Problems *list, ProblemPart part);
+bool problems_part_is_in_doubt(const Problems *list, ProblemPart part);
 bool problems_have(const Problems *list, const ProblemType *type);
 size_t problems_count(const Problems *list, ProblemKind kind);
 
