@@ -82,24 +82,37 @@ static int unnotified_cases_load(AuditSummary *s, Store *store, WallTime now)
         return r;
 }
 
+static int summary_rows_load(AuditSummary *s, Session *session, WallTime now)
+{
+        Store *store = session_store(session);
+        AuditRow *rows = NULL;
+        int r = store_audits(store, s->arena, &rows);
+        if (r < 0)
+                return r;
+        s->source_count = (size_t)r;
+        s->sources = arena_array(s->arena, SourceFindings, s->source_count);
+        for (size_t i = 0; i < s->source_count; i++) {
+                s->sources[i].row = rows[i];
+                r = store_findings_open(store, rows[i].source, s->arena, &s->sources[i].open);
+                if (r < 0)
+                        return r;
+        }
+        r = unnotified_cases_load(s, store, now);
+        if (r < 0)
+                return r;
+        r = store_meta_get(store, HTML_ACCEPTED_KEY, s->arena, &s->html_accepted);
+        if (r < 0)
+                return r;
+        s->problem_count = store_problems(store, s->arena, &s->problems);
+        if (s->problem_count < 0)
+                return s->problem_count;
+        return discontinuities_load(s, session);
+}
+
 static void summary_load(void *userdata, Session *session, WallTime now)
 {
         AuditSummary *s = userdata;
-        AuditRow *rows = NULL;
-        int r = store_audits(session_store(session), s->arena, &rows);
-        s->source_count = (size_t)MAX_OF(r, 0);
-        s->sources = arena_array(s->arena, SourceFindings, s->source_count);
-        for (size_t i = 0; i < s->source_count && r >= 0; i++) {
-                s->sources[i].row = rows[i];
-                r = store_findings_open(session_store(session), rows[i].source, s->arena, &s->sources[i].open);
-        }
-        if (r >= 0)
-                r = unnotified_cases_load(s, session_store(session), now);
-        if (r >= 0)
-                r = store_meta_get(session_store(session), HTML_ACCEPTED_KEY, s->arena, &s->html_accepted);
-        if (r >= 0)
-                r = s->problem_count = store_problems(session_store(session), s->arena, &s->problems);
-        s->error = r < 0 ? r : discontinuities_load(s, session);
+        s->error = summary_rows_load(s, session, now);
 }
 
 static void summary_free(AuditSummary *s)

@@ -38,8 +38,10 @@ static void flagged_response_count(FunnelCounts *counts, const ResponseInput *in
 
 static bool has_reached_person(const Delivery *d)
 {
-        return d->fate.kind == FATE_ACCEPTED && (d->case_number > 0 || d->message == MESSAGE_LIST) &&
-               !d->changes.data && !is_for_customer(d->message) && !text_starts(d->recipient, TEXT("channel:"));
+        const bool is_about_cases = d->case_number > 0 || d->message == MESSAGE_LIST;
+        if (d->fate.kind != FATE_ACCEPTED || !is_about_cases || d->changes.data)
+                return false;
+        return !is_for_customer(d->message) && !text_starts(d->recipient, TEXT("channel:"));
 }
 
 void funnel_count_batch(Funnel *funnel, const Batch *batch)

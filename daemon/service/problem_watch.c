@@ -96,9 +96,13 @@ static void watched_update_timing(WatchedProblem *p, WallTime now)
 
 static bool has_lasted_long_enough(const WatchedProblem *p, WallTime now)
 {
-        return p->own && (p->type->delay == DELAY_NONE ||
-                          (p->type->delay != DELAY_NEVER && p->updates >= UPDATES_MIN &&
-                           wall_since(now, p->since).us >= DELAY_MINUTES[p->type->delay] * SPAN_MINUTE.us));
+        if (!p->own)
+                return false;
+        if (p->type->delay == DELAY_NONE)
+                return true;
+        if (p->type->delay == DELAY_NEVER || p->updates < UPDATES_MIN)
+                return false;
+        return wall_since(now, p->since).us >= DELAY_MINUTES[p->type->delay] * SPAN_MINUTE.us;
 }
 
 static bool is_over(const WatchedProblem *p, WallTime now)

@@ -39,45 +39,71 @@ static bool channel_problem_is_stored(const Problems *list, const ChannelView *v
         for (size_t i = 0; i < list->stored_count; i++) {
                 const ProblemRow *row = &list->stored[i];
                 const ProblemType *type = problem_type_named(row->name);
-                if (is_channel_problem(type) && (row->item.len == 0 || type->notice == notice) &&
-                    (text_equal(row->subject, view->name) || text_equal(row->subject, view->host)))
+                if (!is_channel_problem(type))
+                        continue;
+                const bool covers_notice = row->item.len == 0 || type->notice == notice;
+                if (covers_notice && (text_equal(row->subject, view->name) || text_equal(row->subject, view->host)))
                         return true;
         }
         return false;
 }
 
+static bool channel_is_failing(const Service *s, const ChannelView *view, const Waiting *waiting, const Problems *list)
+{
+        /* A success for one recipient does not end the failures of another. */
+        if (view->detail.data && waiting && waiting->has_retries)
+                return true;
+        if (view->failures <= 0)
+                return false;
+        if (!waiting && !config_channel(s->config, view->name))
+                return false;
+        /* A permanent rejection counts only while the database has it as an open problem. */
+        const bool is_rejected = view->fate == FATE_GONE || view->fate == FATE_PERMANENT;
+        return !is_rejected || channel_problem_is_stored(list, view, channel_problem_notice(view->fate, false));
+}
+
+static NoticeId failing_channel_notice(const ChannelView *view)
+{
+        if (view->fate == FATE_UNTRIED)
+                return NOTICE_DELIVERIES_LATE;
+        return channel_problem_notice(view->fate, view->was_blocking);
+}
+
+/* Returns what the operator should check first for a channel's problem. */
+static const char *channel_problem_culprit(NoticeId notice)
+{
+        if (notice == NOTICE_WEBHOOK_PAGE)
+                return "the channel's url, or a proxy";
+        if (notice == NOTICE_CHANNEL_GONE)
+                return "the receiver, or an address";
+        if (notice == NOTICE_DELIVERY_REFUSED)
+                return "the channel, or an address";
+        if (notice == NOTICE_CHANNEL_BLOCKED)
+                return "the channel's login, or its account's quota";
+        return "the receiver, or the network";
+}
+
 static void channel_problems_add(const Service *s, const ChannelView *view, Problems *list)
 {
         const Waiting *waiting = waiting_deliveries_find(s, view);
-        /* A success for one recipient does not end the failures of another. A rejection is in the database. */
-        const bool is_rejected = view->fate == FATE_GONE || view->fate == FATE_PERMANENT;
-        const bool is_failing =
-                (view->failures > 0 && (waiting || config_channel(s->config, view->name)) &&
-                 (!is_rejected || channel_problem_is_stored(list, view, channel_problem_notice(view->fate, false)))) ||
-                (view->detail.data && waiting && waiting->has_retries);
+        const bool is_failing = channel_is_failing(s, view, waiting, list);
         const bool got_page = view->got_page && config_channel(s->config, view->name) &&
                               !audit_watch_accepts_html(&s->audit, view->name, list->arena);
         if (view->is_used && !is_failing && !got_page)
                 problems_add_recovery(list, NOTICE_WEBHOOK_PAGE, view->name);
         if (is_failing ? host_problem_join(list, waiting) : !got_page)
                 return;
-        const NoticeId notice = !is_failing                  ? NOTICE_WEBHOOK_PAGE
-                                : view->fate == FATE_UNTRIED ? NOTICE_DELIVERIES_LATE
-                                                             : channel_problem_notice(view->fate, view->was_blocking);
-        const char *fault = notice == NOTICE_WEBHOOK_PAGE       ? "the channel's url, or a proxy"
-                            : notice == NOTICE_CHANNEL_GONE     ? "the receiver, or an address"
-                            : notice == NOTICE_DELIVERY_REFUSED ? "the channel, or an address"
-                            : notice == NOTICE_CHANNEL_BLOCKED  ? "the channel's login, or its account's quota"
-                                                                : "the receiver, or the network";
+        const NoticeId notice = is_failing ? failing_channel_notice(view) : NOTICE_WEBHOOK_PAGE;
+        const char *fault = channel_problem_culprit(notice);
         HealthProblem *p =
                 problems_add(list, notice, fault, view->detail, is_failing ? view->failing_since : WALL_NONE);
         p->kind = "channel";
         p->subject = view->name;
         p->waiting = is_failing ? waiting : NULL;
         /* One recipient's temporary failure is recorded by the outbox, when the channel's `patience` timeout ends. */
-        p->is_for_status = is_failing && notice != NOTICE_DELIVERIES_LATE &&
-                           (view->failures == 0 || !config_channel(s->config, view->name) ||
-                            channel_problem_is_stored(list, view, notice));
+        if (is_failing && notice != NOTICE_DELIVERIES_LATE)
+                p->is_for_status = view->failures == 0 || !config_channel(s->config, view->name) ||
+                                   channel_problem_is_stored(list, view, notice);
 }
 
 /* Returns whether the overview is older than the last dismissal. For up to a second, it may then still show

@@ -111,6 +111,22 @@ static void request_refuse_unauthenticated(Webhooks *w, const Source *source, We
         web_answer(r, 401, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), CHALLENGE);
 }
 
+static const char *write_error_reason(int error)
+{
+        switch (error) {
+        case -EACCES:
+                return "not allowed to write to the Kafka topic";
+        case -EBUSY:
+                return "too many webhooks are waiting for Kafka";
+        case -ENOENT:
+                return "the Kafka topic does not exist";
+        case -ETIMEDOUT:
+                return "Kafka did not acknowledge the record in time";
+        default:
+                return "could not write to Kafka";
+        }
+}
+
 static void on_kafka_result(void *userdata, WebhookSender sender, int error)
 {
         Webhooks *w = userdata;
@@ -126,12 +142,7 @@ static void on_kafka_result(void *userdata, WebhookSender sender, int error)
         } else if (error == -EMSGSIZE) {
                 request_refuse(w, c, r, 413, "the body is larger than the topic's max.message.bytes");
         } else {
-                request_refuse(w, c, r, 503,
-                               error == -EACCES      ? "not allowed to write to the Kafka topic"
-                               : error == -EBUSY     ? "too many webhooks are waiting for Kafka"
-                               : error == -ENOENT    ? "the Kafka topic does not exist"
-                               : error == -ETIMEDOUT ? "Kafka did not acknowledge the record in time"
-                                                     : "could not write to Kafka");
+                request_refuse(w, c, r, 503, write_error_reason(error));
         }
 }
 
