@@ -185,8 +185,7 @@ static WallTime audited_until(const SourceFindings *s)
         return wall_later(s->row.audited_at, s->row.configured_at);
 }
 
-/* Adds the problems that follow from one source's audit findings. Missing responses are reported even for a removed
- * source. */
+/* Missing responses and unnotified cases are reported even if the source was removed from the configuration. */
 void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list)
 {
         static const char FAULT[] = "unknown";

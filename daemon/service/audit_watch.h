@@ -48,6 +48,7 @@ void audit_watch_configure(AuditWatch *w); /* records a newly active configurati
 void audit_watch_poll(AuditWatch *w);      /* starts reloading the findings from the database */
 void audit_watch_tick(AuditWatch *w);      /* call it every second */
 
+/* Adds the problems that follow from one source's audit findings to the list. */
 void source_findings_problems(const SourceFindings *s, const Config *config, WallTime now, Problems *list);
 void audit_watch_add_problems(const AuditWatch *w, Problems *list);
 /* Returns an empty list whose `stored` rows are the open problems in the database. The rows are valid until the

@@ -90,8 +90,8 @@ static int load_with_fallbacks(const char *path, const LoadRules *rules, Buffer 
         if (error >= 0)
                 return 0;
 
-        /* The service falls back to the last active configuration, so that it restarts even if the lists of people
-         * are broken. */
+        /* The service falls back to the last active lists of people, so that it restarts even if those files are
+         * broken. */
         int r = error;
         if (rules->is_service)
                 r = config_load_in_force(path, clock_wall(), buffer_text(problems), ret);

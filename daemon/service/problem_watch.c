@@ -5,7 +5,8 @@
 #include "outbox/outbox.h"
 
 #define OVER_AFTER span_times(SPAN_SECOND, 20) /* A problem ends only after it has been absent for this long. */
-/* The same for a stored problem that this process has not seen yet, because a new process takes time to detect it. */
+/* A stored problem that this process has not seen yet must be absent longer, because a new process takes time to
+ * detect it. */
 #define OVER_AFTER_START span_times(SPAN_SECOND, 45)
 #define RETRY_AFTER span_times(SPAN_SECOND, 10)
 

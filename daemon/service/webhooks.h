@@ -28,6 +28,8 @@ void webhooks_stop(Webhooks *w);          /* new requests get 503, and waiting o
 /* Returns whether no request is waiting, and the last HTTP response has had a full tick to be sent. */
 bool webhooks_is_idle(const Webhooks *w);
 
+/* Adds a problem or a hint to the list if the source has refused webhooks since dismissed_at, or else notes its
+ * recovery. */
 void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list);
 /* Adds each source's first refusal in a day to the list, once, even if the next webhook was accepted. Further
  * refusals reach the operators through webhooks_problems() once they have lasted an hour. */

@@ -1,4 +1,4 @@
-/* checks.h - declares the internal functions that the audit's source files call in each other. */
+/* checks.h - declares the internal functions that the audit's source files share. */
 #pragma once
 
 #include "audit/audit.h"

@@ -177,7 +177,7 @@ typedef struct Audit {
         size_t offset_count, offset_capacity;
         int64_t first_offset; /* the first audited offset of the current partition */
         struct {
-                int64_t newly; /* the number of these responses that have is_newly_flagged */
+                int64_t newly; /* how many AUDIT_RULE_CHANGED responses have is_newly_flagged */
                 WallTime oldest;
         } rule_changed;
 

@@ -42,7 +42,7 @@ static void token_set(rd_kafka_t *client, KafkaLogin *login, const OAuthToken *t
         atomic_store(&login->token_hash, text_hash(token->value));
         if (rd_kafka_oauthbearer_set_token(client, token->value.data, expires_ms, "closedloopd", extensions,
                                            2 * kafka->oauth_extension_count, error, sizeof(error)))
-                /* not librdkafka's error, which may quote the token */
+                /* A fixed text is reported, because librdkafka's error may quote the token. */
                 (void)rd_kafka_oauthbearer_set_token_failure(
                         client, "the token or kafka.oauth_extensions is not valid in SASL");
 }
