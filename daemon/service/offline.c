@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "config/channel_usage.h"
 #include "config/compatibility.h"
-#include "config/outbound.h"
 #include "config/team_channel.h"
 #include "engine/change.h"
 #include "engine/in_force.h"

@@ -12,7 +12,7 @@
 #include "expand.h"
 #include "options.h"
 #include "outbox/problem_log.h"
-#include "store/views.h"
+#include "store/schema.h"
 #include "web/metrics.h"
 
 /* Neighbouring columns with the same description share a row. */

@@ -1,5 +1,4 @@
 #include "store/improvements.h"
-#include "store/views.h"
 #include "store_sample.h"
 
 #include <errno.h>

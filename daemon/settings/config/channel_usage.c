@@ -1,6 +1,6 @@
 /* channel_usage.c - defaults and warnings that depend on which people use a channel. */
+#include "config/channel_usage.h"
 #include "config/loader.h"
-#include "config/outbound.h"
 
 /* The configuration is still being built, so the channel may be changed. */
 static Channel *channel_find(const Loader *l, Text name)

@@ -1,4 +1,5 @@
 /* load.c - files in, one configuration out: all that is read, in the order in which one needs the other. */
+#include "config/channel_usage.h"
 #include "config/compatibility.h"
 #include "config/loader.h"
 #include "config/outbound.h"

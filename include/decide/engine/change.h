@@ -67,11 +67,6 @@ int change_check(const Change *change, bool is_meant, Arena *arena, Text *reterr
 void change_put(const Change *change, Buffer *b);
 void change_write(const Change *change, JsonWriter *w);
 
-/* Loads the configuration with the last accepted roster files instead of the current ones. It is the fallback when
- * loading at startup failed with the message `why`, since the roster may be the only fault. Returns -ENOENT if there
- * are no such files, or -EINVAL if loading still fails. */
-int config_load_in_force(const char *path, WallTime now, Text why, Config **ret) MUST_CHECK;
-
 /* Applies the first configuration, like engine_reload(). If a reload would refuse it, the previous roster and
  * policies stay in use until a reload succeeds, and config->rescued says why. This modifies `config`, so nothing
  * else may be using it yet. */

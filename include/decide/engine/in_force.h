@@ -22,3 +22,7 @@ int in_force_write(Store *store, const Config *config) MUST_CHECK;
 Text policies_changed(const Config *config, Store *store, const InForce *files, Arena *arena);
 /* As they were kept. What cannot be read any more stays as it is, and is refused. */
 void policies_restore(Config *config, Store *store);
+/* Loads the configuration with the last accepted roster files instead of the current ones. It is the fallback when
+ * loading at startup failed with the message `why`, since the roster may be the only fault. Returns -ENOENT if there
+ * are no such files, or -EINVAL if loading still fails. */
+int config_load_in_force(const char *path, WallTime now, Text why, Config **ret) MUST_CHECK;

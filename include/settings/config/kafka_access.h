@@ -1,4 +1,4 @@
-/* kafka_access.h - settings for the Schema Registry and for record formats.
+/* kafka_access.h - settings for the Schema Registry and for OAuth with Kafka.
  * Owns:    nothing; all values live in their Config. */
 #pragma once
 
@@ -18,7 +18,3 @@ typedef struct RegistryConfig {
 
 /* Reads kafka.oauth, kafka.oauth_extensions and kafka.schema_registry. Runs before the sources are loaded. */
 void load_kafka_access(struct Loader *l, const struct Setting *kafka);
-/* Reads schema_file, message_type, framing and split. Call it after the source's fields are loaded. */
-void load_source_format(struct Loader *l, const struct Setting *group, Source *source);
-/* Reads a field's default. Call it after the field's scale and labels are loaded. */
-void load_field_default(struct Loader *l, const struct Setting *field, FieldType type, FieldPlace *place);

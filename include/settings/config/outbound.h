@@ -56,8 +56,3 @@ const OAuthClient *loader_oauth(struct Loader *l, const struct Setting *group);
 /* Returns the proxy from the group's "proxy" key (a URL, a group or "none"), or the top-level proxy if there is no
  * such key. */
 const Proxy *loader_proxy(struct Loader *l, const struct Setting *group);
-/* Sets the channel defaults that depend on who uses each channel. Runs after the roster is loaded. */
-void load_channel_usage(struct Loader *l);
-/* Writes a warning for `closedloopd -t` about each channel on which people cannot respond, or would read each
- * other's messages. */
-void channel_warnings_write(const Config *config, Buffer *b);

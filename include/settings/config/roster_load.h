@@ -77,5 +77,7 @@ typedef struct ZoneUse {
 /* Warns if the working hours are probably read in the wrong time zone. */
 void roster_check_zone(ZoneCheck *check, const RosterRow *row, const ZoneUse *use);
 
+/* territory_check.c */
+
 const char *territory_pattern_fault(Text pattern); /* Returns why the pattern is invalid, or NULL if it is valid. */
 void roster_check_territories(Loader *l);

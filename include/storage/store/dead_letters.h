@@ -31,6 +31,9 @@ typedef struct DeadLetterRow {
         DeadLetterState state;
 } DeadLetterRow;
 
+/* Erases, in memory only, the record's bytes and whatever the reason quotes. */
+void dead_letter_erase(DeadLetterRow *row, Arena *arena);
+
 /* The key: (topic, partition, offset, log). */
 int store_dead_letter_add(Store *store, DeadLetterRow *row) MUST_CHECK;
 /* Sets the state. REPLAYED and LEFT may follow any state, and the others only PENDING. Returns 1 if it was set, or 0

@@ -75,8 +75,6 @@ int store_dead_letters_whole(Store *store, int64_t row, size_t limit, Arena *are
 
 /* Erases, in memory only, every text of the event that may be personal, except those of follow-ups. */
 void case_event_erase(CaseEvent *event, Arena *arena);
-/* Erases, in memory only, the record's bytes and whatever the reason quotes. */
-void dead_letter_erase(DeadLetterRow *row, Arena *arena);
 
 /* These two overwrite the stored row's personal data with the values in `row`. */
 int store_response_erase(Store *store, const ResponseRow *row) MUST_CHECK;

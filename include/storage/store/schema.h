@@ -1,4 +1,4 @@
-/* schema.h - private to the store: migrations, views, and the checks made while a store is opened. */
+/* schema.h - private to the store and its tests: migrations, views, and the checks made while a store is opened. */
 #pragma once
 
 #include "store/internal.h"
@@ -13,13 +13,21 @@ int store_backfill(Store *store) MUST_CHECK;
 
 /* Returns the CREATE VIEW statement for a table that has a view. */
 Text view_sql(const Table *t, Arena *arena);
+/* These return the SQL that drops the views before migrations, and that creates them afterwards. */
+Text pgsql_views_drop(Arena *arena);
+Text pgsql_views(Arena *arena);
+
+/* A column of a view. store_view_column() gives the one at `index`, or returns false after the last. */
+typedef struct StoreViewColumn {
+        const char *view, *view_meaning;
+        const char *column, *meaning;
+        bool is_time; /* there is a second column, NAME_us, in microseconds since 1970 */
+} StoreViewColumn;
+bool store_view_column(size_t index, StoreViewColumn *ret);
 
 /* Translates schema_migrations[version - 1] to PostgreSQL statements. They use no sequences: write transactions
  * never overlap, so the next row's number is max(number) + 1, as in SQLite. */
 Text pgsql_migration(int version, Arena *arena);
-/* These return the SQL that drops the views before migrations, and that creates them afterwards. */
-Text pgsql_views_drop(Arena *arena);
-Text pgsql_views(Arena *arena);
 
 /* "CLup": tells our SQLite file from another program's. */
 enum {

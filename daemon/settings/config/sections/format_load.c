@@ -1,5 +1,6 @@
 /* format_load.c - loads the options for how a source's records are encoded and split, and the defaults of its
  * fields. */
+#include "config/format_load.h"
 #include "config/kafka_access.h"
 #include "config/loader.h"
 #include "format/decode.h"

@@ -1,5 +1,5 @@
 /* Sources: which topic, and where in its messages the fields are. */
-#include "config/kafka_access.h"
+#include "config/format_load.h"
 #include "config/loader.h"
 #include "config/source_poll.h"
 #include "config/source_webhook.h"

@@ -2,7 +2,6 @@
  * the meaning of each, from which come the view itself, with the meanings as comments in its text, and the
  * documentation. SQLite 3.40 counts JSON functions as unsafe in views for programs that set trusted_schema = OFF: we do,
  * and read no view; the sqlite3 shell and the usual drivers do not. */
-#include "store/views.h"
 #include "store/schema.h"
 
 static const char *shown_name(const Column *c)
