@@ -1,4 +1,4 @@
-/* The assess command: a survey export's figures, without a daemon or a configuration. */
+/* assess.c - closedloopctl assess: computes statistics for a survey export, without a daemon or a configuration. */
 #include "base/clock.h"
 #include "commands/command.h"
 #include "control/progress.h"
@@ -11,7 +11,7 @@ enum {
         CASE_MINUTES = 30
 };
 
-/* The configuration that init would write for this source, with its 24-hour policy. Nothing is contacted. */
+/* Returns the configuration that init would write for this source, with its 24-hour policy. No server is contacted. */
 static Config *config_make(Request *q, Text source, Text rule)
 {
         const InitAnswers answers = {
@@ -65,7 +65,7 @@ static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
                          request_notation(q, language_find(a->language), TEXT_NONE));
         json_members(&q->json, J_WORD("file", text_is(a->file, "-") ? NULL : basename(a->file.data)));
         json_close(&q->json, '}');
-        file->warnings.count = 0; /* the result has them */
+        file->warnings.count = 0; /* The JSON result already includes the warnings. */
         return true;
 }
 

@@ -30,7 +30,7 @@ typedef struct InitRun {
         InitAnswers answers;
         SourcePlan source;
         InitInput input;
-        Config *config; /* by the answers so far */
+        Config *config; /* The configuration that results from the answers so far. */
         Preview preview;
         bool webhook_has_token;
 } InitRun;
@@ -74,7 +74,8 @@ static const InitQuestion WEBHOOK = { "webhook",
                                       "|none)",
                                       is_signature, "one of " WEBHOOK_SIGNATURES "|none" };
 
-/* For every score but the top fifth of the scale: up to 8 of 0-10, 4 of 1-5. */
+/* Returns the condition for a comment that threatens to leave, or TEXT_NONE if no comment or score is mapped. It
+ * applies to every score but the top fifth of the scale: up to 8 of 0-10, or 4 of 1-5. */
 static Text threat_rule(const Config *config, Text score_rule, Arena *arena)
 {
         Text name = TEXT_NONE;
@@ -87,7 +88,9 @@ static Text threat_rule(const Config *config, Text score_rule, Arena *arena)
                            floor(place->scale_max - (place->scale_max - place->scale_min) / 5), TEXT_ARG(name));
 }
 
-/* The question may only ask for permission, so a yes alone does not make a satisfied customer a case. */
+/* Returns the condition for a customer who wants a call, or TEXT_NONE if it does not apply. The survey may only have
+ * asked for permission to call, so a yes opens a case only if the score is missing or the comment threatens to
+ * leave. */
 static Text wish_rule(const Config *config, Text score_rule, Arena *arena)
 {
         Text score = TEXT_NONE;
@@ -98,6 +101,7 @@ static Text wish_rule(const Config *config, Text score_rule, Arena *arena)
                           config->sources->place_of[FIELD_COMMENT] ? TEXT(" or " THREAT_FIELD ")") : TEXT(")"));
 }
 
+/* Rebuilds x->config, and the rules that depend on it, from the answers so far. */
 static bool config_refresh(InitRun *x)
 {
         x->answers.source_name = text_from(x->source.preset->name);
@@ -185,7 +189,8 @@ static bool window_ask(InitRun *x)
                 return true;
         const WallTime friday = { span_times(SPAN_HOUR, 24 + 15).us }; /* 2 January 1970, 15:00 */
         Hours hours;
-        if (hours_parse(x->answers.hours, &hours, &(size_t){ 0 }, &(const char *){ NULL })) { /* not "always" */
+        /* Parsing fails for "always". */
+        if (hours_parse(x->answers.hours, &hours, &(size_t){ 0 }, &(const char *){ NULL })) {
                 const Civil due = zone_local(&ZONE_UTC, hours_add(&hours, &ZONE_UTC, friday, span_times(SPAN_HOUR, 8)));
                 static const char *const DAYS[] = { "Monday", "Tuesday",  "Wednesday", "Thursday",
                                                     "Friday", "Saturday", "Sunday" };
@@ -200,7 +205,8 @@ static bool window_ask(InitRun *x)
         return prompt_ask(&x->prompt, &WINDOW, TEXT_NONE, &x->answers.window);
 }
 
-/* Asked only where nothing has filled the topic yet. */
+/* Sets up the survey webhook. Prompts only if the source is not polled and the topic may have no producer yet: in a
+ * container, or if the sample is empty. */
 static bool webhook_ask(InitRun *x)
 {
         Arena *arena = x->q->arena;
@@ -251,7 +257,8 @@ static bool warnings_print(InitRun *x)
         return true;
 }
 
-/* Console consumers print a nullable field as {"int": 3}; decoded from binary Avro it is plain 3. */
+/* Returns true if the sample looks like Avro that was printed as JSON. Console consumers print a nullable field as
+ * {"int": 3}, whereas decoding binary Avro gives a plain 3. */
 static bool has_avro_unions(const ResponseSample *s)
 {
         for (size_t i = 0; i < s->leaf_count; i++) {
@@ -332,14 +339,15 @@ static void notes_print(InitRun *x)
 
 static const char RECENT_WILL_ALERT[] = "Responses from the last three days will trigger alerts at startup.\n";
 
-/* Starts at a time, not at "earliest": older responses would only become cases that are too old to alert. */
+/* Decides whether the recent responses already in the topic trigger alerts. If so, the source starts at max_age
+ * before now and not at "earliest", because older responses would only become cases that are too old to alert. */
 static bool recent_ask(InitRun *x)
 {
         const size_t count = x->args->sample.data ? 0 : x->preview.alerted;
         bool alerts = x->args->alert_recent;
         char iso[ISO8601_BYTES];
         if (x->source.polling.data) {
-                fputs(RECENT_WILL_ALERT, x->prompt.out); /* the first poll reads them */
+                fputs(RECENT_WILL_ALERT, x->prompt.out); /* The first poll fetches the recent responses. */
                 return true;
         }
         if (!alerts && count > 0 &&
@@ -356,7 +364,7 @@ static bool recent_ask(InitRun *x)
         return !alerts || config_refresh(x);
 }
 
-/* The first channel of the rep; a staff list may name another one than --notify. */
+/* Returns the name of the rep's first channel, which a staff list may set to something other than --notify. */
 static const char *rep_channel(const InitRun *x)
 {
         const Person *rep = roster_person(&x->config->roster, init_rep_id(x->q->arena, &x->answers), clock_wall());
@@ -463,7 +471,8 @@ static void next_steps_print(const InitRun *x)
                 rep_channel(x), TEXT_ARG(init_rep_id(x->q->arena, &x->answers)));
 }
 
-/* The warnings of closedloopd -t about the team channel, a line each. loop_print() has covered its notices. */
+/* Returns the warnings that closedloopd -t would print about the team channel, one per line. Its notices are left
+ * out, because loop_print() has covered them. */
 static Text team_warnings(const InitRun *x)
 {
         static const char MARK[] = ": warning: ";

@@ -15,7 +15,7 @@
 
 /* ---- Questions ---- */
 
-/* init sets up the types that need only a mail server or a URL. */
+/* Returns true for the channel types that init can set up: those that need only a mail server or a URL. */
 static bool is_offered(const ChannelDriver *driver)
 {
         return driver->is_system || !(driver_takes(driver, TEXT("to")) || driver_takes(driver, TEXT("token")));
@@ -67,7 +67,8 @@ static bool mail_ask(InitPrompt *p, const InitArgs *args, InitAnswers *a)
         return prompt_ask(p, &SENDER, args->from, &a->from);
 }
 
-/* A name that does not resolve yet counts as private: it may be that of a container that starts later. */
+/* Returns true if the URL's host has a private address. A name that does not resolve yet counts as private, because
+ * it may belong to a container that starts later. */
 static bool may_be_private(Text url, Arena *arena)
 {
         struct addrinfo *found;
@@ -81,7 +82,8 @@ static bool may_be_private(Text url, Arena *arena)
         return is_private;
 }
 
-/* A chat's URL contains its key, so the URL is never a flag and is never printed. */
+/* Reads the channel's URL from a file or a hidden prompt. A chat webhook's URL contains its secret, so the URL is
+ * never a flag and is never printed. */
 static bool url_ask(InitPrompt *p, Text file, InitChannel *c)
 {
         const char *prompt = c->driver->is_system  ? "URL that receives the alerts (input hidden)"
@@ -132,7 +134,8 @@ static void on_sent(void *userdata, Delivery *delivery UNUSED)
         *(bool *)userdata = true;
 }
 
-/* Blocks for at most the channel's timeout. Returns NULL if the receiver accepts the test, or else the reason. */
+/* Sends a test notification to the rep, blocking for at most the channel's timeout. Returns NULL if the receiver
+ * accepts it, or else the reason. */
 static const char *test_send(Config *config, const InitAnswers *a, Arena *arena)
 {
         const WallTime now = clock_wall();

@@ -5,5 +5,6 @@
 #include "init_files.h"
 #include "init_prompt.h"
 
-/* Sets the answers' rep, manager, mail settings and HTTP channel. */
+/* Prompts for the channel and the mail settings, and stores them in *a. On a terminal it then offers a test
+ * notification; if the test fails, the user may choose again. */
 bool init_channel_ask(InitPrompt *p, InitAnswers *a);

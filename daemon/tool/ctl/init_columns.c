@@ -9,7 +9,7 @@ typedef struct ColumnQuestion {
         ListId list;
         size_t column;
         const char *content;
-        bool may_share; /* its heading with another column */
+        bool may_share; /* The column may use a heading that another column already uses. */
 } ColumnQuestion;
 
 static const ColumnQuestion QUESTIONS[] = {
@@ -23,9 +23,10 @@ static const ColumnQuestion QUESTIONS[] = {
 
 static const ListId TABLES[] = { LIST_PEOPLE, LIST_TERRITORIES };
 
-/* ---- The option ---- */
+/* ---- The option `columns` ---- */
 
-/* Even an empty one ends the loader's warning of extra columns. */
+/* Returns the group for this list in the option `columns`, and creates it if necessary. Even an empty group stops
+ * the loader's warning about extra columns. */
 static Setting *mapping_of(InitAnswers *a, ListId list, Arena *arena)
 {
         if (!a->columns)
@@ -34,7 +35,7 @@ static Setting *mapping_of(InitAnswers *a, ListId list, Arena *arena)
                        ?: setting_add(arena, a->columns, text_from(list_name(list)), SETTING_GROUP);
 }
 
-/* A further heading for the same column makes a list. */
+/* Maps a heading to a column. A second heading for the same column turns the setting into a list. */
 static void heading_add(InitAnswers *a, ListId list, size_t column, Text heading, Arena *arena)
 {
         const char *name = roster_layout(list).columns[column].name;
@@ -47,7 +48,8 @@ static void heading_add(InitAnswers *a, ListId list, size_t column, Text heading
                 arena_text(arena, heading);
 }
 
-/* Without headings if the file is not given, or cannot be read; the loader reports the latter. */
+/* Reads the header row of the list's file. The result has no headings if the file is not given or cannot be read;
+ * the loader reports the latter. */
 static CsvHeader header_of(const InitAnswers *a, ListId list, Arena *arena)
 {
         const CsvLayout layout = roster_layout(list);
@@ -76,7 +78,7 @@ static Text unused_text(const CsvHeader *header, Arena *arena)
         return buffer_text(&b);
 }
 
-/* By its text or its number; TEXT_NONE: there is none. */
+/* Returns the heading that `given` names by its text or its column number, or TEXT_NONE if there is none. */
 static Text heading_find(const CsvHeader *header, Text given)
 {
         int64_t number;
@@ -122,7 +124,8 @@ static bool flag_take(Request *q, InitAnswers *a, Text flag)
 
 /* ---- Questions ---- */
 
-/* One heading, or several numbers. */
+/* Maps the headings in the user's answer to the question's column. The answer is one heading, or several column
+ * numbers. Returns false, and maps nothing, if any of them is unknown. */
 static bool answer_take(InitAnswers *a, const ColumnQuestion *question, const CsvHeader *header, Text answer,
                         Arena *arena)
 {
@@ -137,7 +140,8 @@ static bool answer_take(InitAnswers *a, const ColumnQuestion *question, const Cs
         return count > 0;
 }
 
-/* *is_listed: the headings of this file have been shown. */
+/* Prompts for a column's heading unless it was recognised. Without a terminal, fails if the column is required.
+ * *is_listed records that the file's headings have been printed. */
 static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *question, bool *is_listed)
 {
         Arena *arena = p->q->arena;
@@ -161,7 +165,8 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
                 fprintf(stderr, "The %s file has these columns:" TEXT_F "\n", layout.name,
                         TEXT_ARG(headings_text(&header, arena)));
         *is_listed = true;
-        (void)mapping_of(a, question->list, arena); /* the user has seen the other columns */
+        /* The user has seen the extra columns, so the loader need not warn about them. */
+        (void)mapping_of(a, question->list, arena);
         const Text none = column->is_required ? TEXT("") : TEXT("none");
         for (Text answer;
              prompt_line(p, arena_textf(arena, "Which column has %s?", question->content).data, none, &answer);) {

@@ -1,16 +1,18 @@
-/* init_columns.h - finds out which column is which in the files of --people and --territories, for the option `columns`.
+/* init_columns.h - maps the headings in the files of --people and --territories to the standard columns. The result
+ * becomes the configuration option `columns`.
  * Errors:  false after request_fail(). */
 #pragma once
 
 #include "init_files.h"
 #include "init_prompt.h"
 
-/* Takes --column, and asks for the main columns whose headings are not recognised. */
+/* Applies the --column flags, and prompts for the main columns whose headings are not recognised. Fills a->columns. */
 bool init_columns_ask(InitPrompt *p, InitAnswers *a);
 
-/* Asks which column of the staff list has the chat names, unless that is known or no column is left.
- * help: what the chat service needs. */
+/* Prompts for the staff list's column with the chat IDs, unless that column is known or no unused column is left.
+ * `help` describes the kind of ID that the chat service needs. */
 bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help);
 
-/* Names the headings that `columns` leaves out, because the loader no longer warns of them. */
+/* Prints the headings that stay unused in each file that has a `columns` mapping, because the configuration loader
+ * does not warn about such a file's extra columns. */
 void init_columns_explain(InitPrompt *p, const InitAnswers *a);

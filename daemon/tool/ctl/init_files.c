@@ -18,7 +18,7 @@
 
 enum {
         IMAGE_USER = 10001
-}; /* see the Containerfile */
+}; /* The service's user ID in the container; see the Containerfile. */
 
 /* ---- Contents ---- */
 
@@ -35,7 +35,7 @@ InitUrl init_url_split(Text url)
 
 static const char SERVICE_GROUP[] = "closedloop";
 
-/* Without systemd nobody copies credentials for the service, so it reads the files itself. */
+/* A container has no systemd to pass credentials to the service, so there the service reads the files itself. */
 const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name)
 {
         return arena_textf(arena, a->is_container ? "{ file = \"credentials/%s\" }" : "{ credential = \"%s\" }", name)
@@ -52,7 +52,8 @@ const char *init_channel_name(const InitAnswers *a)
         return a->http.driver ? a->http.driver->type : "mail";
 }
 
-/* The local part of the address, unless it cannot serve as an id. */
+/* Returns the local part of the email address as a person's ID, or `otherwise` if it is a reserved word or not a
+ * valid ID. */
 static Text person_id(Arena *arena, Text mailbox, Text otherwise)
 {
         static const char *const reserved[] = { "owner",     "manager",       "director",  "delegate", "inform",
@@ -186,11 +187,12 @@ static void service_put(Buffer *b, const InitAnswers *a)
                                       "group = \"" PEER_GROUP "\"; };\n\n");
 }
 
-/* Four working hours, or half of a shorter window in working time. NULL if the window is too short for a reminder. */
+/* Returns the reminder's delay: four working hours, or half the response deadline if that is in working time and the
+ * half is shorter. Returns NULL if the deadline is too short for a reminder. */
 static const char *reminder_delay(Arena *arena, Text window_text)
 {
         Delay window = { DELAY_ELAPSED, SPAN_DAY }, after = { DELAY_WORKING_TIME, span_times(SPAN_HOUR, 4) };
-        (void)delay_parse(window_text, false, true, &window); /* the loader reports an invalid one */
+        (void)delay_parse(window_text, false, true, &window); /* The loader reports an invalid deadline. */
         if (window.kind == DELAY_WORKING_TIME)
                 after.span.us = MIN_OF(after.span.us, window.span.us / 2);
         if (after.span.us < SPAN_HOUR.us || after.span.us >= delay_nominal(window).us)
@@ -198,8 +200,9 @@ static const char *reminder_delay(Arena *arena, Text window_text)
         return delay_text(arena, after).data;
 }
 
-/* With least_notice as long as the reminder's delay, the weekend's complaints do not escalate first thing on Monday. A weekly
- * repeat is enough for unresolved cases, because they also show in every summary that is sent for another reason. */
+/* Writes the default policy. Its least_notice equals the reminder's delay, so that the weekend's complaints do not
+ * escalate first thing on Monday. A weekly repeat is enough for unresolved cases, because they also show in every
+ * summary that is sent for another reason. */
 static void policy_put(Buffer *b, Text window, Text manager)
 {
         const char *reminder = reminder_delay(b->arena, window);
@@ -291,7 +294,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
 typedef struct FileWriter {
         Request *q;
         Text directory;
-        Text *created; /* files and directories, in order */
+        Text *created; /* The paths of the files and directories created so far, in order. */
         size_t count, capacity;
         Buffer names;
 } FileWriter;
@@ -333,6 +336,7 @@ static int file_create(FileWriter *w, Text path, Text content, mode_t mode)
         return close(fd) < 0 ? -errno : r;
 }
 
+/* Creates a file in the directory, with its parents. Does nothing if `content` is absent. */
 static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
 {
         Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
@@ -346,7 +350,7 @@ static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
                request_fail(w->q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path.data, strerror(-r));
 }
 
-/* The user's own file may already be in place. */
+/* Creates a CSV file, unless a file with the same content is already there, as the user's own may be. */
 static bool table_put(FileWriter *w, Text name, Text content)
 {
         const Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
@@ -355,8 +359,9 @@ static bool table_put(FileWriter *w, Text name, Text content)
                file_put(w, name, content, 0644);
 }
 
-/* Sets up a new credentials/ as systemd-tmpfiles does, so that a reload can read its files. If that fails, they stay readable by
- * root alone, and systemd passes them on at the start. */
+/* Gives the service's group access to a new credentials/ directory, as systemd-tmpfiles does, so that a reload can
+ * read its files. If that fails, the files stay readable by root alone, and systemd passes them to the service at
+ * startup. */
 static void credentials_share(const FileWriter *w)
 {
         const Text folder = arena_join(w->q->arena, w->directory, TEXT("/credentials"));
@@ -368,7 +373,7 @@ static void credentials_share(const FileWriter *w)
         }
 }
 
-/* The service reads the secrets itself, also if root has run init. */
+/* If root runs init, makes the credential files readable for the service, which runs as another user. */
 static bool files_hand_over(FileWriter *w, const InitAnswers *a)
 {
         if (!a->is_container && geteuid() == 0)
@@ -392,7 +397,8 @@ void init_table_problems_put(Buffer *b, const Report *report)
         }
 }
 
-/* The loader advises the option `columns`, which init writes. */
+/* Returns a hint to use --column if the loader's messages recommend the option `columns`, which init writes itself.
+ * Otherwise returns "". */
 static const char *columns_advice(Buffer *problems)
 {
         return strstr(buffer_text(problems).data, " columns.")
@@ -400,7 +406,8 @@ static const char *columns_advice(Buffer *problems)
                        : "";
 }
 
-/* NULL after request_fail(), or with errors in the report. */
+/* Writes all files and loads them. Returns NULL after request_fail() if writing fails, or with errors in the report
+ * if loading fails. */
 static Config *write_and_load(FileWriter *w, const InitAnswers *a, Report *report)
 {
         Arena *arena = w->q->arena;
@@ -455,7 +462,8 @@ bool init_directory_is_free(Request *q, Text directory, bool may_have_people)
         return true;
 }
 
-/* The countries in people.csv refer to calendars that are installed in the real directory. */
+/* Links the target directory's holidays/ into the temporary directory, because the countries in people.csv refer to
+ * the calendars that are installed there. */
 static void holidays_link(FileWriter *w, Text directory)
 {
         char target[PATH_MAX];
@@ -509,7 +517,8 @@ bool init_files_refuse_people(Request *q, const InitAnswers *a, Text path)
                             columns_advice(&b));
 }
 
-/* Loaded once more, because other files in the directory may conflict with the new ones. */
+/* The configuration is loaded once more after writing, because other files in the directory may conflict with the
+ * new ones. */
 bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names)
 {
         FileWriter w = { q, a->directory, .names = buffer_in(q->arena) };

@@ -13,32 +13,35 @@ typedef struct InitChannel {
 } InitChannel;
 
 typedef struct InitAnswers {
-        Text directory; /* where the configuration will be; absent: nowhere */
+        Text directory; /* The target directory; absent if the configuration is only loaded on trial. */
         Text brokers, kafka_password;
         Text registry, registry_user, registry_password;
-        Text kafka_properties; /* string literals with commas between them */
+        Text kafka_properties; /* Quoted configuration strings, separated by commas. */
         Text source_name, source_text, rule;
-        Text threat_rule; /* absent: no comment is mapped */
-        Text wish_rule;   /* absent: contact_me is not mapped */
+        Text threat_rule; /* The condition for a threat to leave; absent if no comment is mapped. */
+        Text wish_rule;   /* The condition for a request for a call; absent if contact_me is not mapped. */
         Text rep, manager; /* "Name <address>" */
         Text people, territories; /* the contents of the user's files; absent: not given */
-        Setting *columns; /* that option, as the only child of its parent; NULL: their headings need none */
-        Text rep_chat_name, manager_chat_name; /* both absent: the channel has no mentions, or `people` is given */
-        Text rep_id, manager_id; /* in `people`; absent: made from their addresses */
-        bool lacks_managers; /* nobody in `people` has one, so the policy names the manager */
+        Setting *columns; /* The option `columns`, as the only child of its parent; NULL if no heading needs a mapping. */
+        /* The chat IDs for mentions. Both are absent if the channel has no mentions, or if `people` is given. */
+        Text rep_chat_name, manager_chat_name;
+        Text rep_id, manager_id; /* Their IDs in the `people` file. If absent, the IDs are derived from the email addresses. */
+        bool lacks_managers; /* Nobody in `people` has a manager, so the policy names manager_id explicitly. */
         InitChannel http;
         Text smtp, smtp_user, smtp_password, from;
         Text time_zone, window, hours;
         Text url, listen, link_key;
         Text webhook_secret; /* absent: no webhook */
         Text poll_secret;    /* absent: the source is not polled */
-        Text oauth;          /* the setting that polling needs; may be empty */
+        Text oauth;          /* The text of the `oauth` setting for polling; may be empty. */
         bool has_mail, is_container;
 } InitAnswers;
 
-const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name); /* { credential = "NAME" } */
+/* Returns the configuration syntax that refers to a secret: { credential = "NAME" }, or a file path in a container. */
+const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name);
+/* Returns the listen address for survey webhooks: the address of the web pages, or port 8081 if there are no pages. */
 const char *init_webhook_listen(const InitAnswers *a);
-const char *init_channel_name(const InitAnswers *a); /* of the channel that gets the alerts */
+const char *init_channel_name(const InitAnswers *a); /* Returns the name of the channel that gets the alerts. */
 Text init_rep_id(Arena *arena, const InitAnswers *a);
 
 typedef struct InitUrl {
@@ -46,19 +49,22 @@ typedef struct InitUrl {
         bool is_plain_http, is_loopback;
 } InitUrl;
 
-/* Takes a valid URL or HOST:PORT that ends with a NUL. */
+/* Splits a URL or HOST:PORT into its parts. The text must be valid and NUL-terminated. */
 InitUrl init_url_split(Text url);
 
-/* Fails if the directory already has a configuration. */
+/* Fails the request if the directory has a closedloopd.conf, or a people.csv unless may_have_people is set. */
 bool init_directory_is_free(Request *q, Text directory, bool may_have_people);
 
-/* Loads the configuration from a temporary directory. The caller releases it. */
+/* Writes the files to a temporary directory, loads them and removes them. The caller releases the result. */
 Config *init_files_try(Request *q, const InitAnswers *a);
-Config *init_files_check(Request *q, const InitAnswers *a, Report *report); /* the same, keeping the warnings */
+/* Works like init_files_try(), and also leaves the loader's warnings in `report`. */
+Config *init_files_check(Request *q, const InitAnswers *a, Report *report);
 
-/* Fails with the reasons why a->people, read from this path, yields nobody. */
+/* Fails the request with the reasons why the staff list a->people, which was read from `path`, has no active person.
+ * Always returns false. */
 bool init_files_refuse_people(Request *q, const InitAnswers *a, Text path);
-void init_table_problems_put(Buffer *b, const Report *report); /* one line for each problem in a CSV file */
+/* Appends one line for each problem that the report has about a CSV file. */
+void init_table_problems_put(Buffer *b, const Report *report);
 
-/* *ret_names: the files, separated by line feeds. */
+/* Writes the files to a->directory and checks that they load. *ret_names gets their paths, separated by line feeds. */
 bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names);

@@ -46,7 +46,8 @@ static void fault_count(SampleReader *x, const char *fault)
         x->input.left_out++;
 }
 
-/* split: NULL if a record is one response. */
+/* Builds the sample from the collected records. `split` is the path of each record's array of responses, or NULL if
+ * a record is one response. */
 static void sample_build(SampleReader *x, const Path *split)
 {
         const RecordFormat format = { .split = split, .uses_envelope = true };
@@ -89,7 +90,8 @@ static bool split_ask(SampleReader *x)
                             x->input.left_out > 0 ? x->input.unreadable.data : "the array is empty");
 }
 
-/* Pages, and arrays if there are several, may be what the topic holds, unless they are too large for Kafka. */
+/* Returns true if the file's pages, or its several arrays, may each be one record of the topic. They cannot be if
+ * they are too large for Kafka. */
 static bool has_batches(const ResponseFile *f)
 {
         enum {
@@ -98,7 +100,8 @@ static bool has_batches(const ResponseFile *f)
         return (f->pages > 0 || f->arrays > 1) && f->bytes / f->arrays <= KAFKA_RECORD_BYTES;
 }
 
-/* A long page for which no split path is found is no response either, so its items are the sample. */
+/* Returns true if the pages are long and no split path is found in them. Such a page is not a single response
+ * either, so the caller samples its items instead. */
 static bool is_unsplittable(const ResponseFile *f, const Reservoir *pages, const Reservoir *items)
 {
         ResponseSample s = { f->arena };

@@ -7,9 +7,12 @@
 
 typedef struct InitInput {
         ResponseSample sample;
+        /* The sample is a table whose headings serve as the records' keys. */
         bool has_csv_keys;
-        size_t left_out; /* unreadable records */
-        Text unreadable; /* why the last of them was */
+        size_t left_out; /* The number of unreadable records. */
+        Text unreadable; /* The error message for the last unreadable record. */
 } InitInput;
 
+/* Reads the sample from --sample or from the topic; with a preset and no file, the sample stays empty. May set
+ * source->split and source->preset. */
 bool init_input_read(InitPrompt *prompt, const Config *config, SourcePlan *source, InitInput *ret);

@@ -38,7 +38,8 @@ static bool path_option_read(MappingDialog *x, const char *option, Text given, c
         return !problem || request_fail(x->q, ERROR_REFUSED, "--%s: %s", option, problem);
 }
 
-/* none: the answer that chooses nothing and leaves *ret alone; empty if a choice is required. */
+/* Prompts until the user chooses a field that has values. `none` is the answer that chooses nothing and leaves *ret
+ * unchanged; it is empty if a choice is required. */
 static bool leaf_ask(MappingDialog *x, const char *prompt, Text none, const SampleLeaf **ret)
 {
         for (Text answer; prompt_line(x->prompt, prompt, none, &answer);) {
@@ -83,7 +84,8 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
         return leaf_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
 }
 
-/* A wrong scale alerts for everybody or nobody, so one that the sample speaks against needs --yes. */
+/* Determines the score's scale. A wrong scale alerts for everybody or nobody, so without a terminal a scale that the
+ * sample contradicts needs --scale or --yes. */
 static bool scale_ask(MappingDialog *x, ScoreChoice *score)
 {
         const LeafList comments = source_plan_comments(x->source, x->q->arena);
@@ -151,7 +153,8 @@ static bool preset_rule_take(MappingDialog *x)
         return true;
 }
 
-/* Presets with a numeric score expect NPS, but their platforms run other surveys too. */
+/* Returns true if the sample fits the preset's scale. Presets with a numeric score expect NPS, but their platforms
+ * run other surveys too. */
 static bool preset_scale_fits(MappingDialog *x, const SampleLeaf *leaf)
 {
         const ScoreChoice score = score_detect(x->sample, leaf);
@@ -161,7 +164,7 @@ static bool preset_scale_fits(MappingDialog *x, const SampleLeaf *leaf)
                (!score.doubt || (leaf->filled < 3 && leaf->about.len == 0));
 }
 
-/* The only question that is answered from 0 to 10; NULL if there is none, or several. */
+/* Returns the only NPS question, answered from 0 to 10, or NULL if there is none or several. */
 static const SampleLeaf *nps_question_find(const ResponseSample *s)
 {
         const SampleLeaf *found = NULL;
@@ -179,7 +182,9 @@ static const SampleLeaf *nps_question_find(const ResponseSample *s)
         return found;
 }
 
-/* Some presets assume that the first question is the score. NULL: the sample contradicts that and shows no other. */
+/* Checks the preset's score field against the sample, because some presets assume that the first question is the
+ * score. Returns that field, or an NPS question that fits better, or NULL if the sample contradicts the preset and
+ * shows no alternative. */
 static const SampleLeaf *preset_score_correct(MappingDialog *x, const SampleLeaf *assumed)
 {
         if (x->source->preset->has_one_score || x->prompt->args->scale.data || assumed->filled == 0 ||
@@ -189,7 +194,7 @@ static const SampleLeaf *preset_score_correct(MappingDialog *x, const SampleLeaf
         return found ? found : score_detect(x->sample, assumed).doubt ? NULL : assumed;
 }
 
-/* A file is an export, whose responses need not be recent. */
+/* Detects the fields other than the score. A --sample file is an export, so its times need not be recent. */
 static void fields_find(MappingDialog *x, const SampleLeaf *score)
 {
         x->source->detected =
@@ -199,7 +204,8 @@ static void fields_find(MappingDialog *x, const SampleLeaf *score)
                 found[FIELD_CUSTOMER] = source_plan_leaf(x->source, FIELD_EMAIL);
 }
 
-/* With --yes, the preview warns instead. The presets' records hold whole responses. */
+/* If the score field holds the answers to several questions, has the user choose one. With --yes, the preview only
+ * warns. Presets are skipped, because their records hold whole responses. */
 static bool question_ask(MappingDialog *x, const SampleLeaf *score)
 {
         const InitArgs *a = x->prompt->args;
@@ -290,7 +296,8 @@ static bool territory_ask(MappingDialog *x)
 bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
 {
         MappingDialog x = { prompt->q, prompt, s, source };
-        source->identifies_by_contact = true; /* only now, so that a real id is asked for first */
+        /* This is set only now, so that the user is first asked for a real customer ID. */
+        source->identifies_by_contact = true;
         return (loaded->place_of[FIELD_ID] || missing_field_ask(&x, FIELD_ID, "response ID")) &&
                (loaded->place_of[FIELD_CUSTOMER] || missing_field_ask(&x, FIELD_CUSTOMER, "customer ID")) &&
                (loaded->place_of[FIELD_TERRITORY] || !prompt->args->territories.data || territory_ask(&x));
@@ -312,7 +319,8 @@ static const char *value_problem(const MappingDialog *x, const SampleLeaf *leaf)
                 .data;
 }
 
-/* Scripts for earlier releases send all their answers at once, and have none for this question. */
+/* Returns true if input is already waiting. Scripts that were written for earlier releases send all their answers at
+ * once, and have none for the question about the value. */
 static bool is_answered_ahead(void)
 {
         return poll(&(struct pollfd){ STDIN_FILENO, POLLIN }, 1, 0) > 0;

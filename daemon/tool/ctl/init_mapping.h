@@ -5,11 +5,14 @@
 #include "init_prompt.h"
 #include "setup/source_plan.h"
 
-/* *ret_rule: the condition for a dissatisfied response. */
+/* Chooses the score with its scale and threshold, and detects the other fields. *ret_rule gets the condition for a
+ * dissatisfied response. */
 bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source, Text *ret_rule);
 
-/* Asks for the ids, and with --territories for the territory, that `loaded`, the source as planned so far, does not map. */
+/* Prompts for the response ID, the customer ID and, with --territories, the territory, unless they are already
+ * mapped. `loaded` is the source as planned so far. */
 bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
 
-/* Maps the account's value, with its currency and account, but only if the user chooses one. config: as planned so far. */
+/* Maps the field with the account's revenue, and its currency and account, but only if the user chooses such a
+ * field. `config` is the configuration as planned so far. */
 bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config, Text rule, SourcePlan *source);

@@ -13,7 +13,7 @@ enum {
 
 /* ---- Files ---- */
 
-/* A workbook becomes CSV; anything else is kept as it is. */
+/* Reads a whole file into *ret, converting a workbook to CSV. Without a path, *ret is unchanged. */
 static bool table_read(Request *q, Text path, Text *ret)
 {
         ResponseFile file;
@@ -52,7 +52,7 @@ static bool is_current(const StaffList *s, const Person *person)
         return roster_person(&s->roster, person->id, s->now) == person;
 }
 
-/* Whoever has the most direct reports; NULL if nobody has a manager. */
+/* Returns the person with the most direct reports, or NULL if nobody has a manager. */
 static const Person *manager_propose(const StaffList *s, Arena *arena)
 {
         const Person *all = s->roster.persons, *best = NULL;
@@ -68,7 +68,8 @@ static const Person *manager_propose(const StaffList *s, Arena *arena)
         return best;
 }
 
-/* The catch-all's cases must escalate too, so a manager at the top is the last choice. NULL: nobody is employed. */
+/* Proposes the rep who gets the cases that no territory covers. Those cases must escalate too, so a manager who has
+ * no manager is the last choice. Returns NULL if nobody is active. */
 static const Person *rep_propose(const StaffList *s, const Person *manager)
 {
         const Person *best = manager;
@@ -93,7 +94,7 @@ static const Person *person_find(const StaffList *s, Text written)
         return roster_person(&s->roster, roster_resolve(&s->roster, address), s->now);
 }
 
-/* NULL after request_fail(). */
+/* Prompts for an active person in the staff list. Returns NULL after request_fail(). */
 static const Person *person_ask(InitPrompt *p, const StaffList *s, const InitQuestion *question, Text given,
                                 const Person *proposed)
 {
@@ -157,7 +158,7 @@ bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
 
 /* ---- Mentions ---- */
 
-/* role: "rep" or "manager". */
+/* Gets one person's chat ID, which may be empty, from its flag or the terminal. `role` is "rep" or "manager". */
 static bool chat_name_ask(InitPrompt *p, const ChannelDriver *driver, const char *role, Text given, Text *ret)
 {
         const char *prompt = arena_textf(p->q->arena, "Chat ID of the %s, or press Enter to skip", role).data;
@@ -224,7 +225,7 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
         buffer_put(warnings, buffer_text(&faults));
         for (size_t i = 0; i < config->faults.count; i++)
                 if (text_starts(config->faults.first[i].detail,
-                                TEXT("closedloopd.conf"))) /* an owner without a manager */
+                                TEXT("closedloopd.conf"))) /* This is the warning about an owner without a manager. */
                         buffer_putf(warnings, "%s\n", config->faults.first[i].detail.data);
         if (config_channel(config, text_from(init_channel_name(a)))->person_count == 0)
                 buffer_putf(warnings, "nobody gets alerts by %s. Add it to the \"channels\" column of people.csv\n",

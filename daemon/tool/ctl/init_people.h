@@ -5,11 +5,12 @@
 #include "init_files.h"
 #include "init_prompt.h"
 
-/* config: by the answers so far. */
+/* Reads the files of --people and --territories, and prompts for the rep and the manager. `config` is the
+ * configuration as planned so far. */
 bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a);
 
-/* Once the channel is chosen: asks for the IDs by which it mentions people. */
+/* Prompts for the chat IDs with which alerts mention people. Call it after the channel is chosen. */
 bool init_chat_names_ask(InitPrompt *p, InitAnswers *a);
 
-/* Fails if the territories could route nothing. Otherwise adds a line for each fault in the files. */
+/* Fails if no territory has a known owner. Otherwise appends a line to `warnings` for each problem in the files. */
 bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings);

@@ -24,7 +24,8 @@ static bool is_given(Text text)
 static const InitQuestion SCORE_ID = { "score", "Question ID of the score", is_given, "a question ID or a path" };
 static const InitQuestion COMMENT_ID = { "comment", "Question ID of the comment, or none" };
 
-/* An ID has eight hexadecimal digits; a pre-filled link shows it in decimal, as entry.NUMBER. Anything else is a path. */
+/* Returns the path for a question ID, by filling in `pattern`. An ID has eight hexadecimal digits; a pre-filled link
+ * shows it in decimal, as entry.NUMBER. Any other text is already a path and is returned unchanged. */
 static Text question_path(Arena *arena, Text pattern, Text id)
 {
         const size_t prefix = text_starts(id, TEXT("entry.")) ? strlen("entry.") : 0;
@@ -136,7 +137,8 @@ static bool secret_ask(InitPrompt *p, PresetInput input, Text *ret)
 
 #define FIELD_SETTINGS "# In the fields: "
 
-/* Adds settings that depend on an input, such as a link to the platform, to the field that has the first of them. */
+/* Replaces source->preset with a copy in which one field has further settings, such as a link to the platform. That
+ * field is the one that already contains the first of `settings`. */
 static void field_extend(Arena *arena, Text settings, SourcePlan *source)
 {
         SourcePreset *preset = arena_new_of(arena, SourcePreset);
@@ -148,7 +150,8 @@ static void field_extend(Arena *arena, Text settings, SourcePlan *source)
         source->preset = preset;
 }
 
-/* The preset has its inputs, then any OAuth client, and then the group "source". */
+/* Splits the text of a polling preset into a->oauth and source->polling. The text has the "# --" input lines, then
+ * an optional OAuth client, and then the group "source". */
 static void polling_divide(Arena *arena, Text text, SourcePlan *source, InitAnswers *a)
 {
         Buffer oauth = buffer_in(arena), settings = buffer_in(arena), *part = &oauth;

@@ -7,8 +7,10 @@
 #include "init_prompt.h"
 #include "setup/source_plan.h"
 
-/* If the preset finds answers by question ID: turns the IDs in --score, --comment and --customer into paths. */
+/* Does nothing unless the preset addresses answers by question ID. Without a sample, prompts for the IDs of the
+ * score and the comment. Then replaces the IDs in *args (--score, --comment, --customer and others) with paths. */
 bool init_question_ids_ask(InitPrompt *p, const SourcePreset *preset, InitArgs *args);
 
-/* Sets source->polling and the answers' oauth and poll_secret, unless the source is not to be polled. */
+/* Prompts for the polling settings, and sets source->polling, a->oauth and a->poll_secret. Leaves them unchanged if
+ * the source is not to be polled. */
 bool init_polling_ask(InitPrompt *p, SourcePlan *source, InitAnswers *a);

@@ -57,7 +57,7 @@ bool prompt_confirm(InitPrompt *p, const char *prompt, bool *answer)
         return !p->is_interactive || (prompt_ask(p, &question, TEXT_NONE, &text) && flag_parse(text, answer));
 }
 
-/* getpass() does not tell the end of input from an empty line, so both cancel. */
+/* getpass() does not distinguish the end of input from an empty line, so both cancel. */
 bool prompt_secret(InitPrompt *p, const char *prompt, Text *ret)
 {
         const char *line = getpass(arena_textf(p->q->arena, "%s: ", prompt).data);

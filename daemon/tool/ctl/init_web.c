@@ -16,11 +16,12 @@ enum {
 };
 
 typedef struct HostAddresses {
-        Text private_address; /* the first one; absent if there is none */
+        Text private_address; /* The first private address; absent if there is none. */
         bool has_public;
 } HostAddresses;
 
-/* Colleagues cannot reach the bridges of containers and virtual machines. */
+/* Returns true if other machines may reach the interface: it is running, and is neither loopback nor a bridge for
+ * containers or virtual machines. */
 static bool is_reachable(const struct ifaddrs *interface)
 {
         static const char *const bridges[] = { "docker", "br-", "podman", "cni", "virbr", "lxcbr", "lxdbr" };
@@ -76,7 +77,8 @@ static const InitQuestion PAGE_URL = { "url", "URL of the web pages, or none", i
 static const InitQuestion LISTEN = { "listen", "Listen on", listen_is_good,
                                      "an IP address and port, such as 0.0.0.0:8080" };
 
-/* Never a public address: the links are credentials, and would cross the internet unencrypted. */
+/* Explains the web pages and returns the URL to suggest, or "none". It never suggests a public address, because the
+ * links are credentials and would cross the internet unencrypted. */
 static Text url_propose(HostAddresses host, Text listen, Arena *arena)
 {
         fprintf(stderr, "\nEach alert links to a web page where the rep records the call.\n");
@@ -89,7 +91,8 @@ static Text url_propose(HostAddresses host, Text listen, Arena *arena)
         return arena_textf(arena, "http://%s:%d", host.private_address.data, free_port());
 }
 
-/* The service can serve a plain URL itself, unless the port is privileged. Any other URL is that of a proxy. */
+/* Chooses the listen address. The service can serve an http:// URL itself, unless its port is privileged. Any other
+ * URL belongs to a reverse proxy. */
 static bool listen_ask(InitPrompt *p, HostAddresses host, InitAnswers *a)
 {
         const InitUrl url = init_url_split(a->url);

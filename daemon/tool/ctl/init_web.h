@@ -6,11 +6,11 @@
 #include "init_files.h"
 #include "init_prompt.h"
 
-/* Sets the answers' url, listen and link_key. */
+/* Prompts for the pages' URL and listen address, and sets a->url, a->listen and a->link_key. */
 bool init_web_ask(InitPrompt *p, InitAnswers *a);
 
-/* Whether other machines open the pages without a reverse proxy. */
+/* Returns true if other machines open the pages directly, without a reverse proxy. */
 bool init_web_is_direct(const InitAnswers *a);
 
-/* Says who can open the links, and what remains to be set up. */
+/* Prints who can open the links in alerts, and what remains to be set up. */
 void init_web_explain(const InitPrompt *p, const InitAnswers *a);

@@ -11,7 +11,7 @@
 #include "setup/reservoir.h"
 #include "text/sink.h"
 
-/* A container may have no writable /tmp. */
+/* Opens an unnamed temporary file. Falls back to memory, because a container may have no writable /tmp. */
 static FILE *temporary_open(void)
 {
         FILE *file = tmpfile();
@@ -40,7 +40,8 @@ static bool pipe_copy(ResponseFile *f)
         return is_copied;
 }
 
-/* False with errno set. */
+/* Opens the file or standard input. A pipe is copied to a temporary file if it is read twice or may be a workbook,
+ * which starts with "PK". Returns false with errno set. */
 static bool stream_open(ResponseFile *f, Text path, InputPasses passes)
 {
         struct stat info;
@@ -95,7 +96,8 @@ bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, Resp
         return file_open(q, path, (SheetWanted){ sheet }, passes, ret);
 }
 
-/* A summary has scores too, but they are few, averages or counted. */
+/* Returns true if the sheet has individual responses with a score. `userdata` is the value of --score. A summary
+ * sheet is rejected: it has few rows, averages, or a count for each score. */
 static bool sheet_has_score(const void *userdata, Text csv)
 {
         enum {

@@ -23,7 +23,8 @@ enum {
         FEW_COMMENTS = 300
 };
 
-/* Text in an unknown encoding would validate well, and the model would recognise no real comment. */
+/* Works like input_file_check(), but also fails if the file's encoding is unknown. A model trained on such text
+ * would validate well, and yet recognise no real comment. */
 static bool file_check(Request *q, Text path, ResponseFile *f, const char *fault)
 {
         if (f->has_unknown_encoding)
@@ -32,7 +33,7 @@ static bool file_check(Request *q, Text path, ResponseFile *f, const char *fault
         return input_file_check(q, path, fault);
 }
 
-/* ---- where the labels come from ---- */
+/* ---- Sources of labelled comments ---- */
 
 static void training_file_close(ResponseFile *f, Examples *examples)
 {
@@ -124,7 +125,7 @@ static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_sc
         return true;
 }
 
-/* One piece of `cases --csv`. NULL after request_fail(). */
+/* Fetches one page of `cases --csv`, with closed survey cases, from the daemon. Returns NULL after request_fail(). */
 static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
 {
         const Text request = arena_textf(q->arena,
@@ -207,14 +208,14 @@ static bool output_check(Request *q, const ModelTrainArgs *a)
                request_fail(q, ERROR_CANNOT_CREATE, "\"%s\" is not a regular file", a->output.data);
 }
 
-/* By renaming, so that a reload never sees half a file. */
+/* Writes a temporary file and renames it, so that a reload never sees half a model. */
 static bool output_write(Request *q, Text path, Text bytes)
 {
         Buffer name = buffer_in(q->arena);
         buffer_putf(&name, "%s.XXXXXX", path.data);
         (void)buffer_text(&name);
         const int fd = mkstemp(name.data);
-        errno = fd < 0 ? errno : ENOSPC; /* of a short write */
+        errno = fd < 0 ? errno : ENOSPC; /* A short write sets no errno, and is reported as ENOSPC. */
         const bool is_written = fd >= 0 && write(fd, bytes.data, bytes.len) == (ssize_t)bytes.len &&
                                 fchmod(fd, 0644) == 0 && fsync(fd) == 0 && rename(name.data, path.data) == 0;
         const int error = errno;
