@@ -28,10 +28,10 @@ static Config *config_make(Request *q, Text source, Text rule)
                 .time_zone = TEXT("UTC"),
                 .window = TEXT("24 hours"),
         };
-        return init_files_try(q, &answers);
+        return init_config_try_load(q, &answers);
 }
 
-static bool columns_find(Request *q, const AssessArgs *a, ResponseFile *file, AssessColumns *ret)
+static bool file_sample_and_choose_columns(Request *q, const AssessArgs *a, ResponseFile *file, AssessColumns *ret)
 {
         const ColumnOptions options = { a->score,      a->scale,    a->threshold, a->id,       a->time,
                                         a->customer,   a->comment,  a->unit,      a->value,    a->currency,
@@ -48,7 +48,7 @@ static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
 {
         AssessColumns columns = { 0 };
         Assessment assessment;
-        if (!columns_find(q, a, file, &columns))
+        if (!file_sample_and_choose_columns(q, a, file, &columns))
                 return false;
         CLEANUP(config_unrefp)
         Config *config = config_make(q, source_plan_text(&columns.plan, &columns.sample), columns.rule);

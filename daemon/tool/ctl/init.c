@@ -50,13 +50,13 @@ static bool is_hours(Text text)
                                            hours_parse(text, &(Hours){ 0 }, &(size_t){ 0 }, &(const char *){ NULL }));
 }
 
-static bool is_window(Text text)
+static bool is_deadline_duration(Text text)
 {
         Delay window;
         return delay_parse(text, false, true, &window) && delay_nominal(window).us > 0;
 }
 
-static bool is_signature(Text text)
+static bool is_signature_type(Text text)
 {
         return choices_have(WEBHOOK_SIGNATURES "|none", text);
 }
@@ -67,16 +67,16 @@ static const InitQuestion TOPIC = { "topic", "Topic with the survey responses", 
 static const InitQuestion TIME_ZONE = { "time-zone", "Time zone", is_zone, "a time zone such as Europe/Berlin" };
 static const InitQuestion HOURS = { "hours", "Working hours for sending reminders and escalations", is_hours,
                                     "hours such as \"Mo-Fr 09:00-17:00\", or always" };
-static const InitQuestion WINDOW = { "window", "Deadline for contacting the customer", is_window,
+static const InitQuestion WINDOW = { "window", "Deadline for contacting the customer", is_deadline_duration,
                                      "a duration such as 24 hours or 8 working hours" };
 static const InitQuestion WEBHOOK = { "webhook",
                                       "To receive responses by webhook, choose a signature type (" WEBHOOK_SIGNATURES
                                       "|none)",
-                                      is_signature, "one of " WEBHOOK_SIGNATURES "|none" };
+                                      is_signature_type, "one of " WEBHOOK_SIGNATURES "|none" };
 
 /* Returns the condition for a comment that threatens to leave, or TEXT_NONE if no comment or score is mapped. It
  * applies to every score but the top fifth of the scale: up to 8 of 0-10, or 4 of 1-5. */
-static Text threat_rule(const Config *config, Text score_rule, Arena *arena)
+static Text threat_condition_build(const Config *config, Text score_rule, Arena *arena)
 {
         Text name = TEXT_NONE;
         FieldId score = 0;
@@ -91,7 +91,7 @@ static Text threat_rule(const Config *config, Text score_rule, Arena *arena)
 /* Returns the condition for a customer who wants a call, or TEXT_NONE if it does not apply. The survey may only have
  * asked for permission to call, so a yes opens a case only if the score is missing or the comment threatens to
  * leave. */
-static Text wish_rule(const Config *config, Text score_rule, Arena *arena)
+static Text call_request_condition_build(const Config *config, Text score_rule, Arena *arena)
 {
         Text score = TEXT_NONE;
         if (!config->sources->place_of[FIELD_CONTACT_ME] || !text_split(&score_rule, ' ', &score) ||
@@ -108,11 +108,11 @@ static bool config_refresh(InitRun *x)
         x->answers.source_text = source_plan_text(&x->source, &x->input.sample);
         (void)config_unref(x->config);
         x->answers.threat_rule = x->answers.wish_rule = TEXT_NONE;
-        x->config = init_files_try(x->q, &x->answers);
+        x->config = init_config_try_load(x->q, &x->answers);
         if (!x->config)
                 return false;
-        x->answers.threat_rule = threat_rule(x->config, x->answers.rule, x->q->arena);
-        x->answers.wish_rule = wish_rule(x->config, x->answers.rule, x->q->arena);
+        x->answers.threat_rule = threat_condition_build(x->config, x->answers.rule, x->q->arena);
+        x->answers.wish_rule = call_request_condition_build(x->config, x->answers.rule, x->q->arena);
         return true;
 }
 
@@ -172,7 +172,7 @@ static Text system_zone(Arena *arena)
         return is_zone(name) ? name : TEXT("UTC");
 }
 
-static bool hours_ask(InitRun *x)
+static bool time_zone_and_hours_ask(InitRun *x)
 {
         InitAnswers *a = &x->answers;
         a->hours = x->prompt.is_interactive ? TEXT("Mo-Fr 09:00-17:00") : TEXT("always");
@@ -183,7 +183,7 @@ static bool hours_ask(InitRun *x)
         return true;
 }
 
-static bool window_ask(InitRun *x)
+static bool deadline_ask(InitRun *x)
 {
         if (!x->prompt.is_interactive || x->args->window.data)
                 return true;
@@ -220,13 +220,13 @@ static bool webhook_ask(InitRun *x)
         x->webhook_has_token = text_is(signature, "token");
         x->answers.webhook_secret = init_secret_make(arena, text_is(signature, "standard") ? "whsec_" : NULL);
         x->source.webhook = arena_textf(arena, "signature = \"%s\"; secret = %s;", signature.data,
-                                        init_secret_text(arena, &x->answers, "webhook"));
+                                        init_secret_reference(arena, &x->answers, "webhook"));
         return true;
 }
 
 /* ---- Preview and result ---- */
 
-static bool sample_preview(InitRun *x)
+static bool sample_preview_print(InitRun *x)
 {
         Preview *p = &x->preview;
         *p = preview_make(x->config, &x->source, &x->input.sample, x->answers.rule, clock_wall());
@@ -248,7 +248,7 @@ static void warning_lines_print(const InitRun *x, Text lines)
                         text_ends(line, TEXT("?")) ? "" : ".");
 }
 
-static bool warnings_print(InitRun *x)
+static bool people_check_and_warnings_print(InitRun *x)
 {
         if (!init_people_check(x->q, &x->answers, &x->preview.warnings))
                 return false;
@@ -289,7 +289,7 @@ static void value_notes_print(const InitRun *x)
                         "No account was found (--account), so revenue is counted per customer, not per company.\n");
 }
 
-static void notes_print(InitRun *x)
+static void setup_notes_print(InitRun *x)
 {
         if (x->input.sample.count == 0)
                 fprintf(x->prompt.out, "The mapping was not checked. Try it with closedloopctl map test.\n");
@@ -341,7 +341,7 @@ static const char RECENT_WILL_ALERT[] = "Responses from the last three days will
 
 /* Decides whether the recent responses already in the topic trigger alerts. If so, the source starts at max_age
  * before now and not at "earliest", because older responses would only become cases that are too old to alert. */
-static bool recent_ask(InitRun *x)
+static bool recent_alerts_ask(InitRun *x)
 {
         const size_t count = x->args->sample.data ? 0 : x->preview.alerted;
         bool alerts = x->args->alert_recent;
@@ -365,7 +365,7 @@ static bool recent_ask(InitRun *x)
 }
 
 /* Returns the name of the rep's first channel, which a staff list may set to something other than --notify. */
-static const char *rep_channel(const InitRun *x)
+static const char *rep_channel_name(const InitRun *x)
 {
         const Person *rep = roster_person(&x->config->roster, init_rep_id(x->q->arena, &x->answers), clock_wall());
         return rep && rep->channel_count > 0 ? rep->channels[0].data : init_channel_name(&x->answers);
@@ -379,10 +379,10 @@ static bool has_other_first_channel(const Roster *roster, const char *name)
         return false;
 }
 
-static void loop_print(const InitRun *x)
+static void alert_routing_print(const InitRun *x)
 {
         const InitAnswers *a = &x->answers;
-        const char *channel = rep_channel(x), *label = strcmp(channel, "mail") == 0 ? "email" : channel;
+        const char *channel = rep_channel_name(x), *label = strcmp(channel, "mail") == 0 ? "email" : channel;
         const Channel *chosen = config_channel(x->config, text_from(init_channel_name(a)));
         FILE *out = x->prompt.out;
         if (a->territories.data)
@@ -411,14 +411,14 @@ static void loop_print(const InitRun *x)
         fputc('\n', out);
 }
 
-static bool preview_confirm(InitRun *x)
+static bool preview_print_and_confirm(InitRun *x)
 {
         bool is_confirmed = true;
-        if (!config_refresh(x) || (x->input.sample.count > 0 && !sample_preview(x)) || !warnings_print(x) ||
-            !recent_ask(x))
+        if (!config_refresh(x) || (x->input.sample.count > 0 && !sample_preview_print(x)) ||
+            !people_check_and_warnings_print(x) || !recent_alerts_ask(x))
                 return false;
-        loop_print(x);
-        notes_print(x);
+        alert_routing_print(x);
+        setup_notes_print(x);
         if (!prompt_confirm(&x->prompt, "Write the configuration?", &is_confirmed))
                 return false;
         return is_confirmed || request_fail(x->q, ERROR_NOT_FOUND, "cancelled; nothing was written");
@@ -444,7 +444,7 @@ static void next_steps_print(const InitRun *x)
                         "Webhooks are written to the Kafka topic " TEXT_F ", which must exist.\n\n",
                         webhook_url(x).data, directory.data,
                         x->webhook_has_token ? ",\n          as a bearer token or as ?token=SECRET in the URL" : "",
-                        strrchr(init_webhook_listen(&x->answers), ':') + 1, TEXT_ARG(x->source.topic));
+                        strrchr(init_webhook_listen_address(&x->answers), ':') + 1, TEXT_ARG(x->source.topic));
         if (x->source.polling.data)
                 fprintf(x->prompt.out,
                         "\nPolled responses are written to the Kafka topic " TEXT_F ", which must exist.\n"
@@ -468,12 +468,12 @@ static void next_steps_print(const InitRun *x)
                 fprintf(x->prompt.out,
                         "Next: copy these files to /etc/closedloop, then run systemctl enable --now closedloopd\n");
         fprintf(x->prompt.out, "Then send a test notification: closedloopctl notify test %s " TEXT_F "\n",
-                rep_channel(x), TEXT_ARG(init_rep_id(x->q->arena, &x->answers)));
+                rep_channel_name(x), TEXT_ARG(init_rep_id(x->q->arena, &x->answers)));
 }
 
 /* Returns the warnings that closedloopd -t would print about the team channel, one per line. Its notices are left
- * out, because loop_print() has covered them. */
-static Text team_warnings(const InitRun *x)
+ * out, because alert_routing_print() has covered them. */
+static Text team_channel_warnings_text(const InitRun *x)
 {
         static const char MARK[] = ": warning: ";
         Buffer all = buffer_in(x->q->arena), warnings = buffer_in(x->q->arena);
@@ -491,7 +491,7 @@ static void result_print(InitRun *x, Text files)
 {
         JsonWriter *w = &x->q->json;
         Preview *p = &x->preview;
-        const Text last_warnings = team_warnings(x);
+        const Text last_warnings = team_channel_warnings_text(x);
         buffer_put(&p->warnings, last_warnings);
         json_open(w, '{');
         json_members(w, J_TEXT("source", x->answers.source_name), J_TEXT("rule", x->answers.rule),
@@ -549,8 +549,8 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
         Text files;
         if (init_directory_is_free(q, a->directory, a->people.data != NULL) && kafka_ask(&x) && source_ask(&x) &&
             init_people_ask(&x.prompt, x.config, &x.answers) && init_channel_ask(&x.prompt, &x.answers) &&
-            init_chat_names_ask(&x.prompt, &x.answers) && hours_ask(&x) && window_ask(&x) &&
-            init_web_ask(&x.prompt, &x.answers) && webhook_ask(&x) && preview_confirm(&x) &&
+            init_chat_names_ask(&x.prompt, &x.answers) && time_zone_and_hours_ask(&x) && deadline_ask(&x) &&
+            init_web_ask(&x.prompt, &x.answers) && webhook_ask(&x) && preview_print_and_confirm(&x) &&
             init_files_write(q, &x.answers, &files))
                 result_print(&x, files);
         (void)fflush(x.prompt.out);

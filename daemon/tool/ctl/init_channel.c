@@ -16,7 +16,7 @@
 /* ---- Questions ---- */
 
 /* Returns true for the channel types that init can set up: those that need only a mail server or a URL. */
-static bool is_offered(const ChannelDriver *driver)
+static bool driver_is_offered(const ChannelDriver *driver)
 {
         return driver->is_system || !(driver_takes(driver, TEXT("to")) || driver_takes(driver, TEXT("token")));
 }
@@ -24,12 +24,12 @@ static bool is_offered(const ChannelDriver *driver)
 static const ChannelDriver *driver_find(Text type)
 {
         for (const ChannelDriver *const *driver = CHANNEL_DRIVERS; *driver; driver++)
-                if (is_offered(*driver) && text_is_in_any_case(type, (*driver)->type))
+                if (driver_is_offered(*driver) && text_is_in_any_case(type, (*driver)->type))
                         return *driver;
         return NULL;
 }
 
-static bool is_type(Text text)
+static bool is_offered_channel_type(Text text)
 {
         return driver_find(text) != NULL;
 }
@@ -40,7 +40,7 @@ static bool is_smtp_url(Text text)
         return !url_fault(text, "smtp|smtps", false, scratch);
 }
 
-static const InitQuestion NOTIFY = { "notify", "Send alerts by (" INIT_CHANNEL_TYPES ")", is_type,
+static const InitQuestion NOTIFY = { "notify", "Send alerts by (" INIT_CHANNEL_TYPES ")", is_offered_channel_type,
                                      "one of " INIT_CHANNEL_TYPES };
 static const InitQuestion SMTP = { "smtp", "Mail server", is_smtp_url, "smtp://HOST:PORT or smtps://HOST:PORT" };
 static const InitQuestion SMTP_USER = { "smtp-user", "User name for the mail server, if it needs one" };
@@ -69,7 +69,7 @@ static bool mail_ask(InitPrompt *p, const InitArgs *args, InitAnswers *a)
 
 /* Returns true if the URL's host has a private address. A name that does not resolve yet counts as private, because
  * it may belong to a container that starts later. */
-static bool may_be_private(Text url, Arena *arena)
+static bool url_host_may_be_private(Text url, Arena *arena)
 {
         struct addrinfo *found;
         char text[ADDRESS_BYTES];
@@ -121,7 +121,7 @@ static bool destination_ask(InitPrompt *p, const InitArgs *args, InitAnswers *a)
         if (!driver->is_mail) {
                 if (!url_ask(p, args->notify_url_file, &a->http))
                         return false;
-                a->http.is_private = may_be_private(a->http.url, p->q->arena);
+                a->http.is_private = url_host_may_be_private(a->http.url, p->q->arena);
                 a->http.signing_secret = driver->is_system ? init_secret_make(p->q->arena, "whsec_") : TEXT_NONE;
         }
         return !a->has_mail || mail_ask(p, args, a);
@@ -136,7 +136,7 @@ static void on_sent(void *userdata, Delivery *delivery UNUSED)
 
 /* Sends a test notification to the rep, blocking for at most the channel's timeout. Returns NULL if the receiver
  * accepts it, or else the reason. */
-static const char *test_send(Config *config, const InitAnswers *a, Arena *arena)
+static const char *test_notification_send(Config *config, const InitAnswers *a, Arena *arena)
 {
         const WallTime now = clock_wall();
         const Person *rep = roster_person(&config->roster, init_rep_id(arena, a), now);
@@ -168,7 +168,7 @@ static const char *test_send(Config *config, const InitAnswers *a, Arena *arena)
         return d.fate.kind == FATE_ACCEPTED ? NULL : arena_text(arena, sink_terminal(arena, reason)).data;
 }
 
-static bool test_offer(InitPrompt *p, const InitAnswers *a, bool *ret_asks_again)
+static bool test_notification_offer(InitPrompt *p, const InitAnswers *a, bool *ret_asks_again)
 {
         bool wants_test = p->is_interactive;
         *ret_asks_again = false;
@@ -176,10 +176,10 @@ static bool test_offer(InitPrompt *p, const InitAnswers *a, bool *ret_asks_again
                 return false;
         if (!wants_test)
                 return true;
-        CLEANUP(config_unrefp) Config *config = init_files_try(p->q, a);
+        CLEANUP(config_unrefp) Config *config = init_config_try_load(p->q, a);
         if (!config)
                 return false;
-        const char *reason = test_send(config, a, p->q->arena);
+        const char *reason = test_notification_send(config, a, p->q->arena);
         if (!reason) {
                 fprintf(stderr, "The server accepted the test. Check that a message marked [TEST] has arrived.\n");
                 return true;
@@ -196,7 +196,7 @@ bool init_channel_ask(InitPrompt *p, InitAnswers *a)
         static const InitArgs NO_FLAGS;
         bool asks_again = true;
         for (const InitArgs *args = p->args; asks_again; args = &NO_FLAGS)
-                if (!destination_ask(p, args, a) || !test_offer(p, a, &asks_again))
+                if (!destination_ask(p, args, a) || !test_notification_offer(p, a, &asks_again))
                         return false;
         return true;
 }

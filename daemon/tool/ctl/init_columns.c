@@ -27,7 +27,7 @@ static const ListId TABLES[] = { LIST_PEOPLE, LIST_TERRITORIES };
 
 /* Returns the group for this list in the option `columns`, and creates it if necessary. Even an empty group stops
  * the loader's warning about extra columns. */
-static Setting *mapping_of(InitAnswers *a, ListId list, Arena *arena)
+static Setting *list_mapping_ensure(InitAnswers *a, ListId list, Arena *arena)
 {
         if (!a->columns)
                 a->columns = setting_add(arena, arena_new_of(arena, Setting), TEXT("columns"), SETTING_GROUP);
@@ -36,10 +36,10 @@ static Setting *mapping_of(InitAnswers *a, ListId list, Arena *arena)
 }
 
 /* Maps a heading to a column. A second heading for the same column turns the setting into a list. */
-static void heading_add(InitAnswers *a, ListId list, size_t column, Text heading, Arena *arena)
+static void column_heading_add(InitAnswers *a, ListId list, size_t column, Text heading, Arena *arena)
 {
         const char *name = roster_layout(list).columns[column].name;
-        Setting *mapping = mapping_of(a, list, arena), *given = setting_child(mapping, name);
+        Setting *mapping = list_mapping_ensure(a, list, arena), *given = setting_child(mapping, name);
         if (given && given->type == SETTING_TEXT) {
                 given->type = SETTING_LIST;
                 setting_add(arena, given, TEXT_NONE, SETTING_TEXT)->text = given->text;
@@ -50,7 +50,7 @@ static void heading_add(InitAnswers *a, ListId list, size_t column, Text heading
 
 /* Reads the header row of the list's file. The result has no headings if the file is not given or cannot be read;
  * the loader reports the latter. */
-static CsvHeader header_of(const InitAnswers *a, ListId list, Arena *arena)
+static CsvHeader list_header_read(const InitAnswers *a, ListId list, Arena *arena)
 {
         const CsvLayout layout = roster_layout(list);
         const Text content = list == LIST_PEOPLE ? a->people : a->territories;
@@ -69,7 +69,7 @@ static Text headings_text(const CsvHeader *header, Arena *arena)
         return buffer_text(&b);
 }
 
-static Text unused_text(const CsvHeader *header, Arena *arena)
+static Text unused_headings_text(const CsvHeader *header, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < header->count; i++)
@@ -91,7 +91,7 @@ static Text heading_find(const CsvHeader *header, Text given)
 
 /* ---- Flags ---- */
 
-static bool column_find(Text key, ListId *ret_list, size_t *ret_column, Arena *arena)
+static bool column_find_by_key(Text key, ListId *ret_list, size_t *ret_column, Arena *arena)
 {
         for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
                 const CsvLayout layout = roster_layout(*ret_list = TABLES[i]);
@@ -102,23 +102,23 @@ static bool column_find(Text key, ListId *ret_list, size_t *ret_column, Arena *a
         return false;
 }
 
-static bool flag_take(Request *q, InitAnswers *a, Text flag)
+static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
 {
         Text given = flag, key;
         ListId list;
         size_t column;
-        if (!text_split(&given, '=', &key) || !column_find(key, &list, &column, q->arena))
+        if (!text_split(&given, '=', &key) || !column_find_by_key(key, &list, &column, q->arena))
                 return request_fail(q, ERROR_USAGE,
                                     "--column %s names no column; write it as people.id=HEADING or "
                                     "territories.owner=HEADING, with a column from docs/configuration/people.md",
                                     report_quote(q->arena, flag));
-        const CsvHeader header = header_of(a, list, q->arena);
+        const CsvHeader header = list_header_read(a, list, q->arena);
         const Text heading = text_is(given, "-") && header.count > 0 ? given : heading_find(&header, given);
         if (!heading.data)
                 return request_fail(q, ERROR_USAGE, "--column %s needs --%s with that heading%s" TEXT_F,
                                     report_quote(q->arena, flag), list_name(list), header.count > 0 ? "; it has:" : "",
                                     TEXT_ARG(headings_text(&header, q->arena)));
-        heading_add(a, list, column, heading, q->arena);
+        column_heading_add(a, list, column, heading, q->arena);
         return true;
 }
 
@@ -126,8 +126,8 @@ static bool flag_take(Request *q, InitAnswers *a, Text flag)
 
 /* Maps the headings in the user's answer to the question's column. The answer is one heading, or several column
  * numbers. Returns false, and maps nothing, if any of them is unknown. */
-static bool answer_take(InitAnswers *a, const ColumnQuestion *question, const CsvHeader *header, Text answer,
-                        Arena *arena)
+static bool column_answer_apply(InitAnswers *a, const ColumnQuestion *question, const CsvHeader *header, Text answer,
+                                Arena *arena)
 {
         Text *chosen = arena_array(arena, Text, answer.len + 1);
         size_t count = (chosen[0] = heading_find(header, answer)).data != NULL;
@@ -136,7 +136,7 @@ static bool answer_take(InitAnswers *a, const ColumnQuestion *question, const Cs
                         if (word.len > 0 && !(chosen[count++] = heading_find(header, word)).data)
                                 return false;
         for (size_t i = 0; i < count; i++)
-                heading_add(a, question->list, question->column, chosen[i], arena);
+                column_heading_add(a, question->list, question->column, chosen[i], arena);
         return count > 0;
 }
 
@@ -147,8 +147,8 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
         Arena *arena = p->q->arena;
         const CsvLayout layout = roster_layout(question->list);
         const CsvColumn *column = &layout.columns[question->column];
-        const CsvHeader header = header_of(a, question->list, arena);
-        const bool has_choice = question->may_share || unused_text(&header, arena).len > 0;
+        const CsvHeader header = list_header_read(a, question->list, arena);
+        const bool has_choice = question->may_share || unused_headings_text(&header, arena).len > 0;
         const bool is_open = has_choice && !setting_get(setting_get(a->columns, layout.name), column->name);
         if (header.count == 0 || header.found_columns >> question->column & 1 ||
             (!column->is_required && !(is_open && p->is_interactive)))
@@ -166,11 +166,12 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
                         TEXT_ARG(headings_text(&header, arena)));
         *is_listed = true;
         /* The user has seen the extra columns, so the loader need not warn about them. */
-        (void)mapping_of(a, question->list, arena);
+        (void)list_mapping_ensure(a, question->list, arena);
         const Text none = column->is_required ? TEXT("") : TEXT("none");
         for (Text answer;
              prompt_line(p, arena_textf(arena, "Which column has %s?", question->content).data, none, &answer);) {
-                if ((none.len > 0 && text_equal(answer, none)) || answer_take(a, question, &header, answer, arena))
+                if ((none.len > 0 && text_equal(answer, none)) ||
+                    column_answer_apply(a, question, &header, answer, arena))
                         return true;
                 fprintf(stderr, "Please enter a column's number or heading.\n");
         }
@@ -181,7 +182,7 @@ bool init_columns_ask(InitPrompt *p, InitAnswers *a)
 {
         bool is_listed[LIST_MAX] = { 0 };
         for (size_t i = 0; i < p->args->column.count; i++)
-                if (!flag_take(p->q, a, p->args->column.texts[i]))
+                if (!column_flag_apply(p->q, a, p->args->column.texts[i]))
                         return false;
         for (size_t i = 0; i < COUNT_OF(QUESTIONS); i++)
                 if (!column_ask(p, a, &QUESTIONS[i], &is_listed[QUESTIONS[i].list]))
@@ -199,8 +200,8 @@ void init_columns_explain(InitPrompt *p, const InitAnswers *a)
 {
         for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
                 const char *name = list_name(TABLES[i]);
-                const CsvHeader header = header_of(a, TABLES[i], p->q->arena);
-                const Text unused = unused_text(&header, p->q->arena);
+                const CsvHeader header = list_header_read(a, TABLES[i], p->q->arena);
+                const Text unused = unused_headings_text(&header, p->q->arena);
                 if (unused.len > 0 && setting_get(a->columns, name))
                         fprintf(p->out,
                                 "Unused columns in %s.csv: %s. To use one, add it to columns in closedloopd.conf.\n",

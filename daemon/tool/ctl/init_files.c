@@ -36,13 +36,13 @@ InitUrl init_url_split(Text url)
 static const char SERVICE_GROUP[] = "closedloop";
 
 /* A container has no systemd to pass credentials to the service, so there the service reads the files itself. */
-const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name)
+const char *init_secret_reference(Arena *arena, const InitAnswers *a, const char *name)
 {
         return arena_textf(arena, a->is_container ? "{ file = \"credentials/%s\" }" : "{ credential = \"%s\" }", name)
                 .data;
 }
 
-const char *init_webhook_listen(const InitAnswers *a)
+const char *init_webhook_listen_address(const InitAnswers *a)
 {
         return a->url.len > 0 ? a->listen.data : a->is_container ? "0.0.0.0:8081" : "127.0.0.1:8081";
 }
@@ -54,7 +54,7 @@ const char *init_channel_name(const InitAnswers *a)
 
 /* Returns the local part of the email address as a person's ID, or `otherwise` if it is a reserved word or not a
  * valid ID. */
-static Text person_id(Arena *arena, Text mailbox, Text otherwise)
+static Text person_id_from_mailbox(Arena *arena, Text mailbox, Text otherwise)
 {
         static const char *const reserved[] = { "owner",     "manager",       "director",  "delegate", "inform",
                                                 "territory", "administrator", "team-lead", "none",     "null" };
@@ -67,18 +67,18 @@ static Text person_id(Arena *arena, Text mailbox, Text otherwise)
 
 Text init_rep_id(Arena *arena, const InitAnswers *a)
 {
-        return a->rep_id.data ? a->rep_id : person_id(arena, a->rep, TEXT("rep"));
+        return a->rep_id.data ? a->rep_id : person_id_from_mailbox(arena, a->rep, TEXT("rep"));
 }
 
 static Text manager_id(Arena *arena, const InitAnswers *a)
 {
         if (a->manager_id.data)
                 return a->manager_id;
-        Text id = person_id(arena, a->manager, TEXT("team-lead"));
+        Text id = person_id_from_mailbox(arena, a->manager, TEXT("team-lead"));
         return text_equal(id, init_rep_id(arena, a)) ? TEXT("team-lead") : id;
 }
 
-static void person_put(Buffer *b, Text id, Text mailbox, Text channels, Text manager, Text chat_name)
+static void person_row_put(Buffer *b, Text id, Text mailbox, Text channels, Text manager, Text chat_name)
 {
         Text name, address, part;
         must(mailbox_parse(mailbox, &name, &address));
@@ -89,15 +89,15 @@ static void person_put(Buffer *b, Text id, Text mailbox, Text channels, Text man
                     chat_name.data ? "," : "", TEXT_ARG(chat_name));
 }
 
-static Text people_text(Arena *arena, const InitAnswers *a)
+static Text people_csv_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
         const Text channels =
                 arena_textf(arena, a->http.driver && a->has_mail ? "\"%s, mail\"" : "%s", init_channel_name(a));
         buffer_putf(&b, "id,name,email,channels,manager,time_zone,hours%s\n",
                     a->rep_chat_name.data ? ",chat_name" : "");
-        person_put(&b, init_rep_id(arena, a), a->rep, channels, manager_id(arena, a), a->rep_chat_name);
-        person_put(&b, manager_id(arena, a), a->manager, channels, TEXT_NONE, a->manager_chat_name);
+        person_row_put(&b, init_rep_id(arena, a), a->rep, channels, manager_id(arena, a), a->rep_chat_name);
+        person_row_put(&b, manager_id(arena, a), a->manager, channels, TEXT_NONE, a->manager_chat_name);
         return buffer_text(&b);
 }
 
@@ -108,11 +108,11 @@ static void kafka_put(Buffer *b, const InitAnswers *a)
         if (a->kafka_properties.len > 0)
                 buffer_putf(b, "  properties = [ " TEXT_F " ];\n", TEXT_ARG(a->kafka_properties));
         if (a->kafka_password.data)
-                buffer_putf(b, "  password = %s;\n", init_secret_text(arena, a, "kafka"));
+                buffer_putf(b, "  password = %s;\n", init_secret_reference(arena, a, "kafka"));
         if (a->registry_user.data)
                 buffer_putf(b, "  schema_registry = { url = %s; user = %s; password = %s; };\n",
                             conf_quote(arena, a->registry), conf_quote(arena, a->registry_user),
-                            init_secret_text(arena, a, "registry"));
+                            init_secret_reference(arena, a, "registry"));
         else if (a->registry.data)
                 buffer_putf(b, "  schema_registry = { url = %s; };\n", conf_quote(arena, a->registry));
         buffer_put_literal(b, "};\n\n");
@@ -122,10 +122,10 @@ static void http_channel_put(Buffer *b, const InitAnswers *a)
 {
         const InitChannel *c = &a->http;
         buffer_putf(b, "  name = \"%s\";\n  type = \"%s\";\n  url = %s;\n", init_channel_name(a), c->driver->type,
-                    init_secret_text(b->arena, a, "notify-url"));
+                    init_secret_reference(b->arena, a, "notify-url"));
         if (c->signing_secret.data)
                 buffer_putf(b, "  secret = %s;    # signs each request\n",
-                            init_secret_text(b->arena, a, "notify-secret"));
+                            init_secret_reference(b->arena, a, "notify-secret"));
         if (!c->driver->is_system)
                 buffer_put_literal(b, "  team = true;    # a shared channel, so each message names its recipient\n");
         if (c->is_private)
@@ -141,7 +141,7 @@ static void mail_channel_put(Buffer *b, const InitAnswers *a)
                     conf_quote(arena, a->smtp), conf_quote(arena, a->from));
         if (a->smtp_user.len > 0)
                 buffer_putf(b, "  user = %s;\n  password = %s;\n", conf_quote(arena, a->smtp_user),
-                            init_secret_text(arena, a, "smtp"));
+                            init_secret_reference(arena, a, "smtp"));
         else if (init_url_split(a->smtp).is_loopback && text_starts(a->smtp, TEXT("smtp:")))
                 buffer_put_literal(b, "  tls = \"none\";    # only for a mail server on this host\n");
 }
@@ -169,16 +169,16 @@ static void web_put(Buffer *b, const InitAnswers *a)
                    "# For HTTPS, set url to a reverse proxy that forwards to it. See docs/start/getting-started.md.\n");
         buffer_putf(b, "%sweb = { url = %s; listen = %s; key = %s; };\n\n", a->url.len > 0 ? "" : "# ",
                     conf_quote(arena, a->url.len > 0 ? a->url : TEXT("https://followup.example.com")),
-                    conf_quote(arena, a->listen), init_secret_text(arena, a, "link-key"));
+                    conf_quote(arena, a->listen), init_secret_reference(arena, a, "link-key"));
 }
 
-static void service_put(Buffer *b, const InitAnswers *a)
+static void service_settings_put(Buffer *b, const InitAnswers *a)
 {
         if (a->oauth.len > 0)
                 buffer_putf(b, "# The login for polling the survey platform.\n%s\n", a->oauth.data);
         if (a->webhook_secret.data && a->url.len == 0)
                 buffer_putf(b, "# Receives the survey webhook.\nintake = { listen = \"%s\"; };\n\n",
-                            init_webhook_listen(a));
+                            init_webhook_listen_address(a));
         if (a->is_container)
                 buffer_put_literal(b,
                                    "backup = { every = \"1 day\"; };\nmetrics = { listen = \"0.0.0.0:9464\"; };\n\n");
@@ -238,7 +238,7 @@ static void no_score_rule_put(Buffer *b, const InitAnswers *a)
                                       "  { name = \"no-score\"; when = \"exists comment\"; then = \"review\"; }");
 }
 
-static Text main_text(Arena *arena, const InitAnswers *a)
+static Text main_config_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
         buffer_putf(&b,
@@ -262,7 +262,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
         kafka_put(&b, a);
         channels_put(&b, a);
         web_put(&b, a);
-        service_put(&b, a);
+        service_settings_put(&b, a);
         buffer_putf(&b,
                     "# Which responses open a case.\nrules = (\n  { name = \"dissatisfied\"; when = %s; policy = "
                     "\"default\"; }",
@@ -299,26 +299,26 @@ typedef struct FileWriter {
         Buffer names;
 } FileWriter;
 
-static void created_add(FileWriter *w, Text path)
+static void created_path_record(FileWriter *w, Text path)
 {
         w->created = arena_grow(w->q->arena, w->created, w->count, &w->capacity, sizeof(Text));
         w->created[w->count++] = path;
 }
 
-static void created_remove(FileWriter *w)
+static void created_paths_remove(FileWriter *w)
 {
         while (w->count > 0)
                 (void)remove(w->created[--w->count].data);
 }
 
-static int parents_create(FileWriter *w, Text path)
+static int parent_directories_create(FileWriter *w, Text path)
 {
         for (size_t i = 1; i < path.len; i++) {
                 if (path.data[i] != '/')
                         continue;
                 Text parent = arena_text(w->q->arena, (Text){ path.data, i });
                 if (mkdir(parent.data, text_ends(parent, TEXT("/credentials")) ? 0700 : 0755) == 0)
-                        created_add(w, parent);
+                        created_path_record(w, parent);
                 else if (errno != EEXIST)
                         return -errno;
         }
@@ -330,19 +330,19 @@ static int file_create(FileWriter *w, Text path, Text content, mode_t mode)
         int fd = open(path.data, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
         if (fd < 0)
                 return -errno;
-        created_add(w, path);
+        created_path_record(w, path);
         ssize_t written = write(fd, content.data, content.len);
         int r = written < 0 ? -errno : (size_t)written < content.len ? -ENOSPC : 0;
         return close(fd) < 0 ? -errno : r;
 }
 
 /* Creates a file in the directory, with its parents. Does nothing if `content` is absent. */
-static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
+static bool config_file_create(FileWriter *w, Text name, Text content, mode_t mode)
 {
         Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
         if (!content.data)
                 return true;
-        int r = parents_create(w, path);
+        int r = parent_directories_create(w, path);
         if (r >= 0)
                 r = file_create(w, path, content, mode);
         buffer_putf(&w->names, "%s%s", w->names.len > 0 ? "\n" : "", path.data);
@@ -351,18 +351,18 @@ static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
 }
 
 /* Creates a CSV file, unless a file with the same content is already there, as the user's own may be. */
-static bool table_put(FileWriter *w, Text name, Text content)
+static bool csv_file_ensure(FileWriter *w, Text name, Text content)
 {
         const Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
         Text present;
         return (file_read(w->q->arena, path.data, content.len + 1, &present) >= 0 && text_equal(present, content)) ||
-               file_put(w, name, content, 0644);
+               config_file_create(w, name, content, 0644);
 }
 
 /* Gives the service's group access to a new credentials/ directory, as systemd-tmpfiles does, so that a reload can
  * read its files. If that fails, the files stay readable by root alone, and systemd passes them to the service at
  * startup. */
-static void credentials_share(const FileWriter *w)
+static void credentials_grant_to_group(const FileWriter *w)
 {
         const Text folder = arena_join(w->q->arena, w->directory, TEXT("/credentials"));
         const struct group *group = getgrnam(SERVICE_GROUP);
@@ -374,10 +374,10 @@ static void credentials_share(const FileWriter *w)
 }
 
 /* If root runs init, makes the credential files readable for the service, which runs as another user. */
-static bool files_hand_over(FileWriter *w, const InitAnswers *a)
+static bool credentials_grant_to_service(FileWriter *w, const InitAnswers *a)
 {
         if (!a->is_container && geteuid() == 0)
-                credentials_share(w);
+                credentials_grant_to_group(w);
         for (size_t i = 0; i < w->count && a->is_container && geteuid() == 0; i++)
                 if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
                     chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
@@ -408,23 +408,25 @@ static const char *columns_advice(Buffer *problems)
 
 /* Writes all files and loads them. Returns NULL after request_fail() if writing fails, or with errors in the report
  * if loading fails. */
-static Config *write_and_load(FileWriter *w, const InitAnswers *a, Report *report)
+static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report *report)
 {
         Arena *arena = w->q->arena;
         Config *config;
         (void)umask(0022); /* the daemon runs as another user */
-        if (!file_put(w, TEXT("closedloopd.conf"), main_text(arena, a), 0644) ||
-            !file_put(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text, 0644) ||
-            !table_put(w, TEXT("people.csv"), a->people.data ? a->people : people_text(arena, a)) ||
-            !table_put(w, TEXT("territories.csv"), a->territories) ||
-            !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0440) ||
-            !file_put(w, TEXT("credentials/registry"), a->registry_password, 0440) ||
-            !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0440) ||
-            !file_put(w, TEXT("credentials/notify-url"), a->http.url, 0440) ||
-            !file_put(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0440) ||
-            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0440) ||
-            !file_put(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0440) ||
-            !file_put(w, TEXT("credentials/webhook"), a->webhook_secret, 0440) || !files_hand_over(w, a))
+        if (!config_file_create(w, TEXT("closedloopd.conf"), main_config_text(arena, a), 0644) ||
+            !config_file_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
+                                0644) ||
+            !csv_file_ensure(w, TEXT("people.csv"), a->people.data ? a->people : people_csv_text(arena, a)) ||
+            !csv_file_ensure(w, TEXT("territories.csv"), a->territories) ||
+            !config_file_create(w, TEXT("credentials/kafka"), a->kafka_password, 0440) ||
+            !config_file_create(w, TEXT("credentials/registry"), a->registry_password, 0440) ||
+            !config_file_create(w, TEXT("credentials/smtp"), a->smtp_password, 0440) ||
+            !config_file_create(w, TEXT("credentials/notify-url"), a->http.url, 0440) ||
+            !config_file_create(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0440) ||
+            !config_file_create(w, TEXT("credentials/link-key"), a->link_key, 0440) ||
+            !config_file_create(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0440) ||
+            !config_file_create(w, TEXT("credentials/webhook"), a->webhook_secret, 0440) ||
+            !credentials_grant_to_service(w, a))
                 return NULL;
         (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
         if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,
@@ -433,7 +435,7 @@ static Config *write_and_load(FileWriter *w, const InitAnswers *a, Report *repor
         return NULL;
 }
 
-static void errors_refuse(Request *q, Report *report)
+static void request_fail_with_config_errors(Request *q, Report *report)
 {
         Buffer b = buffer_in(q->arena);
         if (q->error != 0)
@@ -464,16 +466,16 @@ bool init_directory_is_free(Request *q, Text directory, bool may_have_people)
 
 /* Links the target directory's holidays/ into the temporary directory, because the countries in people.csv refer to
  * the calendars that are installed there. */
-static void holidays_link(FileWriter *w, Text directory)
+static void holidays_symlink_create(FileWriter *w, Text directory)
 {
         char target[PATH_MAX];
         const Text link = arena_join(w->q->arena, w->directory, TEXT("/holidays"));
         if (directory.data && realpath(arena_join(w->q->arena, directory, TEXT("/holidays")).data, target) &&
             symlink(target, link.data) == 0)
-                created_add(w, link);
+                created_path_record(w, link);
 }
 
-static Config *temporary_load(Request *q, const InitAnswers *a, Report *report)
+static Config *config_load_from_temporary_files(Request *q, const InitAnswers *a, Report *report)
 {
         char directory[] = P_tmpdir "/closedloop-init-XXXXXX";
         if (!mkdtemp(directory)) {
@@ -482,34 +484,34 @@ static Config *temporary_load(Request *q, const InitAnswers *a, Report *report)
                 return NULL;
         }
         FileWriter w = { q, text_from(directory), .names = buffer_in(q->arena) };
-        created_add(&w, w.directory);
-        holidays_link(&w, a->directory);
-        Config *config = write_and_load(&w, a, report);
-        created_remove(&w);
+        created_path_record(&w, w.directory);
+        holidays_symlink_create(&w, a->directory);
+        Config *config = config_write_and_load(&w, a, report);
+        created_paths_remove(&w);
         return config;
 }
 
-Config *init_files_check(Request *q, const InitAnswers *a, Report *report)
+Config *init_config_try_load_with_report(Request *q, const InitAnswers *a, Report *report)
 {
-        Config *config = temporary_load(q, a, report);
+        Config *config = config_load_from_temporary_files(q, a, report);
         if (!config)
-                errors_refuse(q, report);
+                request_fail_with_config_errors(q, report);
         return config;
 }
 
-Config *init_files_try(Request *q, const InitAnswers *a)
+Config *init_config_try_load(Request *q, const InitAnswers *a)
 {
         CLEANUP(report_freep) Report *report = report_new();
-        return init_files_check(q, a, report);
+        return init_config_try_load_with_report(q, a, report);
 }
 
-bool init_files_refuse_people(Request *q, const InitAnswers *a, Text path)
+bool init_fail_no_active_people(Request *q, const InitAnswers *a, Text path)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Buffer b = buffer_in(q->arena);
         InitAnswers only_people = *a;
         only_people.territories = TEXT_NONE;
-        (void)config_unref(temporary_load(q, &only_people, report));
+        (void)config_unref(config_load_from_temporary_files(q, &only_people, report));
         init_table_problems_put(&b, report);
         return q->error == 0 &&
                request_fail(q, ERROR_CONFIG, "found no active person in \"%s\", so nothing was written%s" TEXT_F "%s",
@@ -523,12 +525,12 @@ bool init_files_write(Request *q, const InitAnswers *a, Text *ret_names)
 {
         FileWriter w = { q, a->directory, .names = buffer_in(q->arena) };
         CLEANUP(report_freep) Report *report = report_new();
-        CLEANUP(config_unrefp) Config *config = write_and_load(&w, a, report);
+        CLEANUP(config_unrefp) Config *config = config_write_and_load(&w, a, report);
         if (config) {
                 *ret_names = buffer_text(&w.names);
         } else {
-                errors_refuse(q, report);
-                created_remove(&w);
+                request_fail_with_config_errors(q, report);
+                created_paths_remove(&w);
         }
         return config != NULL;
 }

@@ -38,9 +38,9 @@ typedef struct InitAnswers {
 } InitAnswers;
 
 /* Returns the configuration syntax that refers to a secret: { credential = "NAME" }, or a file path in a container. */
-const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name);
+const char *init_secret_reference(Arena *arena, const InitAnswers *a, const char *name);
 /* Returns the listen address for survey webhooks: the address of the web pages, or port 8081 if there are no pages. */
-const char *init_webhook_listen(const InitAnswers *a);
+const char *init_webhook_listen_address(const InitAnswers *a);
 const char *init_channel_name(const InitAnswers *a); /* Returns the name of the channel that gets the alerts. */
 Text init_rep_id(Arena *arena, const InitAnswers *a);
 
@@ -56,13 +56,13 @@ InitUrl init_url_split(Text url);
 bool init_directory_is_free(Request *q, Text directory, bool may_have_people);
 
 /* Writes the files to a temporary directory, loads them and removes them. The caller releases the result. */
-Config *init_files_try(Request *q, const InitAnswers *a);
-/* Works like init_files_try(), and also leaves the loader's warnings in `report`. */
-Config *init_files_check(Request *q, const InitAnswers *a, Report *report);
+Config *init_config_try_load(Request *q, const InitAnswers *a);
+/* Works like init_config_try_load(), and also leaves the loader's warnings in `report`. */
+Config *init_config_try_load_with_report(Request *q, const InitAnswers *a, Report *report);
 
 /* Fails the request with the reasons why the staff list a->people, which was read from `path`, has no active person.
  * Always returns false. */
-bool init_files_refuse_people(Request *q, const InitAnswers *a, Text path);
+bool init_fail_no_active_people(Request *q, const InitAnswers *a, Text path);
 /* Appends one line for each problem that the report has about a CSV file. */
 void init_table_problems_put(Buffer *b, const Report *report);
 

@@ -21,7 +21,7 @@ typedef struct SampleReader {
 static const InitQuestion SPLIT = { "split",
                                     "Each record seems to hold several responses. Path to the array, or none" };
 
-static void record_take(void *userdata, const Record *record)
+static void record_decode_and_keep(void *userdata, const Record *record)
 {
         SampleReader *x = userdata;
         if (x->record_count == SAMPLE_RESPONSES_MAX || x->q->error != 0)
@@ -38,7 +38,7 @@ static void record_take(void *userdata, const Record *record)
                 x->records[x->record_count++] = arena_text(x->q->arena, d.json);
 }
 
-static void fault_count(SampleReader *x, const char *fault)
+static void unreadable_record_note(SampleReader *x, const char *fault)
 {
         if (!fault)
                 return;
@@ -57,9 +57,9 @@ static void sample_build(SampleReader *x, const Path *split)
         x->input.sample = (ResponseSample){ x->q->arena, .questions = x->questions };
         for (size_t i = 0; i < x->record_count && x->input.sample.count < SAMPLE_RESPONSES_MAX; i++) {
                 DecodedRecord d = record_decode(&source, x->records[i], (SchemaHeader){ 0 }, x->q->arena);
-                fault_count(x, d.error);
+                unreadable_record_note(x, d.error);
                 for (Text json; decoded_next(&d, &json);)
-                        fault_count(x, sample_add(&x->input.sample, json));
+                        unreadable_record_note(x, sample_add(&x->input.sample, json));
         }
         sample_analyse(&x->input.sample);
         score_number_first(&x->input.sample);
@@ -92,7 +92,7 @@ static bool split_ask(SampleReader *x)
 
 /* Returns true if the file's pages, or its several arrays, may each be one record of the topic. They cannot be if
  * they are too large for Kafka. */
-static bool has_batches(const ResponseFile *f)
+static bool file_may_hold_batched_records(const ResponseFile *f)
 {
         enum {
                 KAFKA_RECORD_BYTES = 1 << 20
@@ -102,7 +102,7 @@ static bool has_batches(const ResponseFile *f)
 
 /* Returns true if the pages are long and no split path is found in them. Such a page is not a single response
  * either, so the caller samples its items instead. */
-static bool is_unsplittable(const ResponseFile *f, const Reservoir *pages, const Reservoir *items)
+static bool pages_are_unsplittable(const ResponseFile *f, const Reservoir *pages, const Reservoir *items)
 {
         ResponseSample s = { f->arena };
         if (pages->seen == 0 || items->seen / pages->seen < RESPONSE_FILE_LARGE_ARRAY)
@@ -113,7 +113,7 @@ static bool is_unsplittable(const ResponseFile *f, const Reservoir *pages, const
         return s.count > 0 && !split_detect(&s).data;
 }
 
-static bool records_sample(SampleReader *x, ResponseFile *f)
+static bool sample_records_from_open_file(SampleReader *x, ResponseFile *f)
 {
         static const Path ROOT, MEMBER = { .count = 1 };
         const InitArgs *a = x->prompt->args;
@@ -122,37 +122,38 @@ static bool records_sample(SampleReader *x, ResponseFile *f)
         if (x->source->preset != &PRESET_GENERIC)
                 f->options = (SurveyOptions){ x->config, x->config->sources };
         const char *fault = response_file_read(f, reservoir_add, &r);
-        if (!fault && f->arrays > 0 && (has_batches(f) || (a->split.data && !text_is(a->split, "none")))) {
+        if (!fault && f->arrays > 0 &&
+            (file_may_hold_batched_records(f) || (a->split.data && !text_is(a->split, "none")))) {
                 f->split = text_is(a->split, ".") || (f->pages == 0 && f->arrays > 1) ? &ROOT : &MEMBER;
                 Reservoir batches = { x->q->arena };
                 fault = response_file_read(f, reservoir_add, &batches);
-                if (a->split.data || !is_unsplittable(f, &batches, &r))
+                if (a->split.data || !pages_are_unsplittable(f, &batches, &r))
                         r = batches;
         }
         x->input.has_csv_keys = f->is_table && !f->options.source;
         x->questions = x->input.has_csv_keys ? f->questions : NULL;
         for (size_t i = 0; i < r.count && !fault; i++)
-                record_take(x, &(Record){ .value = r.records[i] });
+                record_decode_and_keep(x, &(Record){ .value = r.records[i] });
         return input_file_check(x->q, a->sample, fault) && x->q->error == 0;
 }
 
-static bool file_sample(SampleReader *x)
+static bool sample_records_from_file(SampleReader *x)
 {
         const InitArgs *a = x->prompt->args;
         ResponseFile file = { 0 };
         const SheetChoice sheet = { a->sheet, a->score };
-        const bool is_read =
-                input_responses_open(x->q, a->sample, sheet, INPUT_READ_AGAIN, &file) && records_sample(x, &file);
+        const bool is_read = input_responses_open(x->q, a->sample, sheet, INPUT_READ_AGAIN, &file) &&
+                             sample_records_from_open_file(x, &file);
         input_file_close(&file);
         return is_read;
 }
 
-static bool topic_sample(SampleReader *x)
+static bool sample_records_from_topic(SampleReader *x)
 {
         Text why;
         progress_begin("Reading the topic", "");
-        int r = history_sample(&x->config->kafka, x->source->topic, SAMPLE_RESPONSES_MAX, record_take, x, x->q->arena,
-                               &why);
+        int r = history_sample(&x->config->kafka, x->source->topic, SAMPLE_RESPONSES_MAX, record_decode_and_keep, x,
+                               x->q->arena, &why);
         progress_end();
         if (r < 0)
                 return request_fail(x->q, ERROR_UNAVAILABLE,
@@ -168,7 +169,7 @@ static bool sample_read(SampleReader *x)
         const bool has_preset = x->source->preset != &PRESET_GENERIC;
         if (has_preset && !file.data)
                 return split_ask(x);
-        if (!(file.data ? file_sample(x) : topic_sample(x)))
+        if (!(file.data ? sample_records_from_file(x) : sample_records_from_topic(x)))
                 return false;
         sample_build(x, NULL);
         if (x->input.has_csv_keys && !input_file_check(x->q, file, contradiction_headings(&x->input.sample)))

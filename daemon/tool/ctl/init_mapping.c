@@ -40,7 +40,7 @@ static bool path_option_read(MappingDialog *x, const char *option, Text given, c
 
 /* Prompts until the user chooses a field that has values. `none` is the answer that chooses nothing and leaves *ret
  * unchanged; it is empty if a choice is required. */
-static bool leaf_ask(MappingDialog *x, const char *prompt, Text none, const SampleLeaf **ret)
+static bool sample_field_ask(MappingDialog *x, const char *prompt, Text none, const SampleLeaf **ret)
 {
         for (Text answer; prompt_line(x->prompt, prompt, none, &answer);) {
                 const SampleLeaf *leaf = NULL;
@@ -70,7 +70,7 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
-        return leaf_ask(x, "Which field is the score? Enter its number or path", TEXT(""), ret);
+        return sample_field_ask(x, "Which field is the score? Enter its number or path", TEXT(""), ret);
 }
 
 static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
@@ -81,7 +81,7 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
         const LeafList choices = sample_leaves(s);
         fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_text(s->arena, choices));
         Text prompt = arena_textf(s->arena, "Which field is the %s? Enter its number or path", name);
-        return leaf_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
+        return sample_field_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
 }
 
 /* Determines the score's scale. A wrong scale alerts for everybody or nobody, so without a terminal a scale that the
@@ -118,7 +118,7 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
         return true;
 }
 
-static bool rule_ask(MappingDialog *x, const SampleLeaf *leaf)
+static bool scale_and_threshold_ask(MappingDialog *x, const SampleLeaf *leaf)
 {
         ScoreChoice *score = x->source->scores;
         double highest;
@@ -141,7 +141,7 @@ static bool rule_ask(MappingDialog *x, const SampleLeaf *leaf)
                             score_scale_text(score, x->q->arena).data);
 }
 
-static bool preset_rule_take(MappingDialog *x)
+static bool preset_threshold_ask(MappingDialog *x)
 {
         const char *rule = x->source->preset->rule, *number = strrchr(rule, ' ') + 1;
         Text threshold = text_from(number);
@@ -185,7 +185,7 @@ static const SampleLeaf *nps_question_find(const ResponseSample *s)
 /* Checks the preset's score field against the sample, because some presets assume that the first question is the
  * score. Returns that field, or an NPS question that fits better, or NULL if the sample contradicts the preset and
  * shows no alternative. */
-static const SampleLeaf *preset_score_correct(MappingDialog *x, const SampleLeaf *assumed)
+static const SampleLeaf *preset_score_check_or_replace(MappingDialog *x, const SampleLeaf *assumed)
 {
         if (x->source->preset->has_one_score || x->prompt->args->scale.data || assumed->filled == 0 ||
             leaf_is_mostly(assumed, assumed->numbers))
@@ -195,7 +195,7 @@ static const SampleLeaf *preset_score_correct(MappingDialog *x, const SampleLeaf
 }
 
 /* Detects the fields other than the score. A --sample file is an export, so its times need not be recent. */
-static void fields_find(MappingDialog *x, const SampleLeaf *score)
+static void other_fields_detect(MappingDialog *x, const SampleLeaf *score)
 {
         x->source->detected =
                 fields_detect(x->sample, score, x->prompt->args->sample.data ? WALL_NONE : clock_wall(), true);
@@ -206,7 +206,7 @@ static void fields_find(MappingDialog *x, const SampleLeaf *score)
 
 /* If the score field holds the answers to several questions, has the user choose one. With --yes, the preview only
  * warns. Presets are skipped, because their records hold whole responses. */
-static bool question_ask(MappingDialog *x, const SampleLeaf *score)
+static bool score_question_ask(MappingDialog *x, const SampleLeaf *score)
 {
         const InitArgs *a = x->prompt->args;
         if (x->source->preset != &PRESET_GENERIC)
@@ -222,7 +222,7 @@ static bool question_ask(MappingDialog *x, const SampleLeaf *score)
         }
         if (x->source->question.data) {
                 x->source->is_score_guessed = false;
-                fields_find(x, score);
+                other_fields_detect(x, score);
         }
         return true;
 }
@@ -262,15 +262,16 @@ static bool mapping_ask(MappingDialog *x)
         const bool uses_preset = !score && (plan->preset->has_one_score || x->prompt->args->preset.data);
         const SampleLeaf *assumed = uses_preset ? preset_score(plan->preset, x->sample) : NULL;
         if (assumed)
-                score = preset_score_correct(x, assumed);
+                score = preset_score_check_or_replace(x, assumed);
         if (!score && !score_choose(x, &score))
                 return false;
         if (x->prompt->is_interactive && score && score->filled > 0)
                 fprintf(stderr, "The score is read from the field %s.\n", leaf_text(x->q->arena, score));
-        fields_find(x, score);
-        if (!question_ask(x, score))
+        other_fields_detect(x, score);
+        if (!score_question_ask(x, score))
                 return false;
-        return assumed && score == assumed && preset_scale_fits(x, score) ? preset_rule_take(x) : rule_ask(x, score);
+        return assumed && score == assumed && preset_scale_fits(x, score) ? preset_threshold_ask(x)
+                                                                          : scale_and_threshold_ask(x, score);
 }
 
 bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source, Text *ret_rule)
@@ -305,7 +306,7 @@ bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, S
 
 /* ---- The account's value ---- */
 
-static const char *value_problem(const MappingDialog *x, const SampleLeaf *leaf)
+static const char *value_field_problem(const MappingDialog *x, const SampleLeaf *leaf)
 {
         Arena *arena = x->q->arena;
         if (!leaf->path.data || x->sample->count == 0)
@@ -321,12 +322,12 @@ static const char *value_problem(const MappingDialog *x, const SampleLeaf *leaf)
 
 /* Returns true if input is already waiting. Scripts that were written for earlier releases send all their answers at
  * once, and have none for the question about the value. */
-static bool is_answered_ahead(void)
+static bool stdin_has_pending_input(void)
 {
         return poll(&(struct pollfd){ STDIN_FILENO, POLLIN }, 1, 0) > 0;
 }
 
-static bool value_ask(MappingDialog *x, const Config *config, const SampleLeaf **ret)
+static bool value_field_ask(MappingDialog *x, const Config *config, const SampleLeaf **ret)
 {
         const SampleLeaf *candidate = x->source->value.candidate;
         const LeafList unused = preview_make(config, x->source, x->sample, x->rule, clock_wall()).unused;
@@ -334,14 +335,14 @@ static bool value_ask(MappingDialog *x, const Config *config, const SampleLeaf *
         for (size_t i = 0; i < unused.count; i++)
                 if (leaf_holds_amounts(x->sample, unused.items[i]))
                         leaves_add(x->q->arena, &choices, unused.items[i]);
-        if (choices.count == 0 || is_answered_ahead())
+        if (choices.count == 0 || stdin_has_pending_input())
                 return true;
         fprintf(stderr,
                 "Revenue figures need the account's value, such as its annual revenue. These fields are numeric:%s\n",
                 leaves_text(x->q->arena, choices));
         for (Text answer; prompt_line(x->prompt, "Which field has the value? Enter its number or path, or none",
                                       leaves_have(choices, candidate) ? candidate->path : TEXT("none"), &answer);) {
-                if (!sample_choose(x->sample, answer, ret) && !value_problem(x, *ret))
+                if (!sample_choose(x->sample, answer, ret) && !value_field_problem(x, *ret))
                         return true;
                 fprintf(stderr, "Please choose a field with amounts of money, or none.\n");
         }
@@ -357,12 +358,12 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
         value_column_complete(s, source, TEXT_NONE, &found);
         source->value.candidate = found.leaf;
         if (!path_option_read(&x, "value", a->value, &v.leaf) ||
-            (!v.leaf && prompt->is_interactive && !value_ask(&x, config, &v.leaf)))
+            (!v.leaf && prompt->is_interactive && !value_field_ask(&x, config, &v.leaf)))
                 return false;
         if (!v.leaf || !v.leaf->path.data)
                 return !a->currency.data || prompt->is_interactive ||
                        request_fail(x.q, ERROR_USAGE, "--currency needs --value PATH");
-        const char *problem = value_problem(&x, v.leaf);
+        const char *problem = value_field_problem(&x, v.leaf);
         if (problem)
                 return request_fail(x.q, ERROR_REFUSED, "--value: %s", problem);
         value_column_complete(s, source, a->currency, &v);

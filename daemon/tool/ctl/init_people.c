@@ -14,7 +14,7 @@ enum {
 /* ---- Files ---- */
 
 /* Reads a whole file into *ret, converting a workbook to CSV. Without a path, *ret is unchanged. */
-static bool table_read(Request *q, Text path, Text *ret)
+static bool table_file_read(Request *q, Text path, Text *ret)
 {
         ResponseFile file;
         if (!path.data)
@@ -47,7 +47,7 @@ static const Person *manager_of(const StaffList *s, const Person *person)
         return manager == person ? NULL : manager;
 }
 
-static bool is_current(const StaffList *s, const Person *person)
+static bool person_is_active(const StaffList *s, const Person *person)
 {
         return roster_person(&s->roster, person->id, s->now) == person;
 }
@@ -58,7 +58,7 @@ static const Person *manager_propose(const StaffList *s, Arena *arena)
         const Person *all = s->roster.persons, *best = NULL;
         size_t *reports = arena_array(arena, size_t, s->roster.person_count + 1);
         for (size_t i = 0; i < s->roster.person_count; i++) {
-                const Person *manager = is_current(s, &all[i]) ? manager_of(s, &all[i]) : NULL;
+                const Person *manager = person_is_active(s, &all[i]) ? manager_of(s, &all[i]) : NULL;
                 if (!manager)
                         continue;
                 reports[manager - all]++;
@@ -79,7 +79,7 @@ static const Person *rep_propose(const StaffList *s, const Person *manager)
         for (size_t i = 0; i < s->roster.person_count; i++) {
                 const Person *person = &s->roster.persons[i], *above = manager_of(s, person);
                 const int rank = 4 * (person->email.len > 0) + 2 * (above == manager) + (above != NULL);
-                if (person != manager && is_current(s, person) && rank > best_rank) {
+                if (person != manager && person_is_active(s, person) && rank > best_rank) {
                         best = person;
                         best_rank = rank;
                 }
@@ -114,7 +114,7 @@ static const Person *person_ask(InitPrompt *p, const StaffList *s, const InitQue
         return NULL;
 }
 
-static bool listed_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
+static bool rep_and_manager_ask_from_list(InitPrompt *p, const Config *config, InitAnswers *a)
 {
         static const InitQuestion MANAGER = { "manager", "Manager to notify about problems with the service" };
         static const InitQuestion REP = { "rep", "Person who gets the cases that no territory covers" };
@@ -127,7 +127,7 @@ static bool listed_people_ask(InitPrompt *p, const Config *config, InitAnswers *
         const Person *proposed =
                 leader ? leader : rep_propose(&s, p->args->rep.data ? person_find(&s, p->args->rep) : NULL);
         if (!proposed)
-                return init_files_refuse_people(p->q, a, p->args->people);
+                return init_fail_no_active_people(p->q, a, p->args->people);
         const Person *manager = person_ask(p, &s, &MANAGER, p->args->manager, proposed);
         const Person *rep = manager ? person_ask(p, &s, &REP, p->args->rep, rep_propose(&s, manager)) : NULL;
         if (!rep)
@@ -148,11 +148,11 @@ bool init_people_ask(InitPrompt *p, const Config *config, InitAnswers *a)
         };
         static const InitQuestion MANAGER = { "manager", "Email address of their manager", prompt_is_mailbox,
                                               AN_ADDRESS };
-        if (!table_read(p->q, p->args->people, &a->people) ||
-            !table_read(p->q, p->args->territories, &a->territories) || !init_columns_ask(p, a))
+        if (!table_file_read(p->q, p->args->people, &a->people) ||
+            !table_file_read(p->q, p->args->territories, &a->territories) || !init_columns_ask(p, a))
                 return false;
         if (a->people.data)
-                return listed_people_ask(p, config, a);
+                return rep_and_manager_ask_from_list(p, config, a);
         return prompt_ask(p, &REP, p->args->rep, &a->rep) && prompt_ask(p, &MANAGER, p->args->manager, &a->manager);
 }
 
@@ -212,7 +212,7 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
         if (!a->people.data && !a->territories.data)
                 return true;
         CLEANUP(report_freep) Report *report = report_new();
-        CLEANUP(config_unrefp) Config *config = init_files_check(q, a, report);
+        CLEANUP(config_unrefp) Config *config = init_config_try_load_with_report(q, a, report);
         if (!config)
                 return false;
         Buffer faults = buffer_in(q->arena);

@@ -2,7 +2,7 @@
 
 #include "init_secret.h"
 
-static Text replaced(Arena *arena, Text text, Text placeholder, Text value)
+static Text placeholder_replace_all(Arena *arena, Text text, Text placeholder, Text value)
 {
         Buffer b = buffer_in(arena);
         for (const char *at; (at = memmem(text.data, text.len, placeholder.data, placeholder.len));) {
@@ -16,12 +16,13 @@ static Text replaced(Arena *arena, Text text, Text placeholder, Text value)
 
 /* ---- Question IDs ---- */
 
-static bool is_given(Text text)
+static bool is_given_and_not_none(Text text)
 {
         return text.len > 0 && !text_is(text, "none");
 }
 
-static const InitQuestion SCORE_ID = { "score", "Question ID of the score", is_given, "a question ID or a path" };
+static const InitQuestion SCORE_ID = { "score", "Question ID of the score", is_given_and_not_none,
+                                       "a question ID or a path" };
 static const InitQuestion COMMENT_ID = { "comment", "Question ID of the comment, or none" };
 
 /* Returns the path for a question ID, by filling in `pattern`. An ID has eight hexadecimal digits; a pre-filled link
@@ -32,7 +33,9 @@ static Text question_path(Arena *arena, Text pattern, Text id)
         int64_t number;
         if ((prefix > 0 || id.len > 8) && text_integer(text_from_offset(id, prefix), &number))
                 id = arena_textf(arena, "%08llx", (long long)number);
-        return strspn(id.data, "0123456789abcdef") == id.len ? replaced(arena, pattern, TEXT("QUESTION_ID"), id) : id;
+        return strspn(id.data, "0123456789abcdef") == id.len
+                       ? placeholder_replace_all(arena, pattern, TEXT("QUESTION_ID"), id)
+                       : id;
 }
 
 bool init_question_ids_ask(InitPrompt *p, const SourcePreset *preset, InitArgs *args)
@@ -56,7 +59,7 @@ bool init_question_ids_ask(InitPrompt *p, const SourcePreset *preset, InitArgs *
         Text *const paths[] = { &args->score, &args->comment, &args->customer, &args->name,
                                 &args->email, &args->phone,   &args->territory };
         for (size_t i = 0; i < COUNT_OF(paths); i++)
-                if (is_given(*paths[i]))
+                if (is_given_and_not_none(*paths[i]))
                         *paths[i] = question_path(arena, pattern, *paths[i]);
         return true;
 }
@@ -70,7 +73,7 @@ typedef struct PresetInput {
         Text placeholder;
 } PresetInput;
 
-static PresetInput input_find(Arena *arena, const SourcePreset *preset, const char *option)
+static PresetInput preset_input_find(Arena *arena, const SourcePreset *preset, const char *option)
 {
         const Text start = arena_textf(arena, "# --%s ", option);
         PresetInput input = { option };
@@ -89,35 +92,35 @@ static bool is_id(Text text)
         return text.len > 0 && text_is_word(text, "._-");
 }
 
-static bool is_host(Text text)
+static bool is_host_or_none(Text text)
 {
         return text_is(text, "none") || (is_id(text) && memchr(text.data, '.', text.len));
 }
 
-static bool input_ask(InitPrompt *p, PresetInput input, Text given, Text *answer)
+static bool preset_input_ask(InitPrompt *p, PresetInput input, Text given, Text *answer)
 {
         const bool takes_host = text_ends(input.placeholder, TEXT("_HOST")) || strcmp(input.option, "api-host") == 0;
-        const InitQuestion question = { input.option, input.prompt, takes_host ? is_host : is_id,
+        const InitQuestion question = { input.option, input.prompt, takes_host ? is_host_or_none : is_id,
                                         takes_host ? "a full host name, without https:// or a path"
                                                    : "an ID of letters, digits and ._-" };
         return prompt_ask(p, &question, given, answer);
 }
 
-static bool input_missing(InitPrompt *p, PresetInput input)
+static bool preset_input_fail_missing(InitPrompt *p, PresetInput input)
 {
         return request_fail(p->q, ERROR_USAGE, "--poll needs --%s: %s", input.option, input.prompt);
 }
 
-static bool placeholder_fill(InitPrompt *p, PresetInput input, Text given, Text *text)
+static bool placeholder_ask_and_fill(InitPrompt *p, PresetInput input, Text given, Text *text)
 {
         if (!input.prompt)
                 return !given.data || request_fail(p->q, ERROR_USAGE, "this preset takes no --%s", input.option);
         Text value = input.placeholder.data[0] >= 'a' ? arena_text(p->q->arena, input.placeholder) : TEXT_NONE;
-        if (!input_ask(p, input, given, &value))
+        if (!preset_input_ask(p, input, given, &value))
                 return false;
-        if (!is_given(value))
-                return input_missing(p, input);
-        *text = replaced(p->q->arena, *text, input.placeholder, value);
+        if (!is_given_and_not_none(value))
+                return preset_input_fail_missing(p, input);
+        *text = placeholder_replace_all(p->q->arena, *text, input.placeholder, value);
         return true;
 }
 
@@ -132,34 +135,34 @@ static bool secret_ask(InitPrompt *p, PresetInput input, Text *ret)
                 return false;
         if (!path.data && p->is_interactive && !prompt_secret(p, input.prompt, ret))
                 return false;
-        return text_trim(*ret).len > 0 || input_missing(p, input);
+        return text_trim(*ret).len > 0 || preset_input_fail_missing(p, input);
 }
 
 #define FIELD_SETTINGS "# In the fields: "
 
 /* Replaces source->preset with a copy in which one field has further settings, such as a link to the platform. That
  * field is the one that already contains the first of `settings`. */
-static void field_extend(Arena *arena, Text settings, SourcePlan *source)
+static void preset_field_add_settings(Arena *arena, Text settings, SourcePlan *source)
 {
         SourcePreset *preset = arena_new_of(arena, SourcePreset);
         Text rest = settings, first;
         must(text_split(&rest, ';', &first));
         first.len++;
         *preset = *source->preset;
-        preset->text = replaced(arena, text_from(preset->text), first, settings).data;
+        preset->text = placeholder_replace_all(arena, text_from(preset->text), first, settings).data;
         source->preset = preset;
 }
 
 /* Splits the text of a polling preset into a->oauth and source->polling. The text has the "# --" input lines, then
  * an optional OAuth client, and then the group "source". */
-static void polling_divide(Arena *arena, Text text, SourcePlan *source, InitAnswers *a)
+static void polling_preset_split(Arena *arena, Text text, SourcePlan *source, InitAnswers *a)
 {
         Buffer oauth = buffer_in(arena), settings = buffer_in(arena), *part = &oauth;
         for (Text line; text_split(&text, '\n', &line) && !text_is(line, "};");)
                 if (text_is(line, "source = {"))
                         part = &settings;
                 else if (text_starts(line, TEXT(FIELD_SETTINGS)))
-                        field_extend(arena, text_from_offset(line, strlen(FIELD_SETTINGS)), source);
+                        preset_field_add_settings(arena, text_from_offset(line, strlen(FIELD_SETTINGS)), source);
                 else if (!text_starts(line, TEXT("# --")))
                         buffer_putf(part, TEXT_F "\n", TEXT_ARG(line));
         a->oauth = buffer_text(&oauth);
@@ -176,22 +179,22 @@ bool init_polling_ask(InitPrompt *p, SourcePlan *source, InitAnswers *a)
                 return request_fail(p->q, ERROR_USAGE, "--poll needs a --preset that can poll: %s",
                                     preset_names(arena, PRESETS_POLLING).data);
         if (preset->polling && p->is_interactive && !args->poll.data && !args->webhook.data) {
-                PresetInput input = input_find(arena, preset, "poll");
+                PresetInput input = preset_input_find(arena, preset, "poll");
                 input.prompt = arena_textf(arena, "To poll the platform: %s", input.prompt).data;
-                if (!input_ask(p, input, TEXT_NONE, &target))
+                if (!preset_input_ask(p, input, TEXT_NONE, &target))
                         return false;
         }
         if (text_is(target, "none"))
                 return !(args->api_host.data || args->client_id.data || args->token_file.data) ||
                        request_fail(p->q, ERROR_USAGE, "--api-host, --client-id and --token-file need --poll");
-        Text text =
-                replaced(arena, text_from(preset->polling), arena_textf(arena, "{ credential = \"%s\" }", preset->name),
-                         text_from(init_secret_text(arena, a, preset->name)));
-        if (!placeholder_fill(p, input_find(arena, preset, "poll"), target, &text) ||
-            !placeholder_fill(p, input_find(arena, preset, "api-host"), args->api_host, &text) ||
-            !placeholder_fill(p, input_find(arena, preset, "client-id"), args->client_id, &text) ||
-            !secret_ask(p, input_find(arena, preset, "token-file"), &a->poll_secret))
+        Text text = placeholder_replace_all(arena, text_from(preset->polling),
+                                            arena_textf(arena, "{ credential = \"%s\" }", preset->name),
+                                            text_from(init_secret_reference(arena, a, preset->name)));
+        if (!placeholder_ask_and_fill(p, preset_input_find(arena, preset, "poll"), target, &text) ||
+            !placeholder_ask_and_fill(p, preset_input_find(arena, preset, "api-host"), args->api_host, &text) ||
+            !placeholder_ask_and_fill(p, preset_input_find(arena, preset, "client-id"), args->client_id, &text) ||
+            !secret_ask(p, preset_input_find(arena, preset, "token-file"), &a->poll_secret))
                 return false;
-        polling_divide(arena, text, source, a);
+        polling_preset_split(arena, text, source, a);
         return true;
 }

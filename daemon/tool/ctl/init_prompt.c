@@ -45,14 +45,14 @@ bool prompt_ask(InitPrompt *p, const InitQuestion *question, Text given, Text *a
         return false;
 }
 
-static bool is_flag(Text text)
+static bool is_yes_or_no(Text text)
 {
         return flag_parse(text, &(bool){ false });
 }
 
 bool prompt_confirm(InitPrompt *p, const char *prompt, bool *answer)
 {
-        const InitQuestion question = { "yes", prompt, is_flag, "yes or no" };
+        const InitQuestion question = { "yes", prompt, is_yes_or_no, "yes or no" };
         Text text = text_from(*answer ? "yes" : "no");
         return !p->is_interactive || (prompt_ask(p, &question, TEXT_NONE, &text) && flag_parse(text, answer));
 }

@@ -22,7 +22,7 @@ typedef struct HostAddresses {
 
 /* Returns true if other machines may reach the interface: it is running, and is neither loopback nor a bridge for
  * containers or virtual machines. */
-static bool is_reachable(const struct ifaddrs *interface)
+static bool interface_is_reachable(const struct ifaddrs *interface)
 {
         static const char *const bridges[] = { "docker", "br-", "podman", "cni", "virbr", "lxcbr", "lxdbr" };
         for (size_t i = 0; i < COUNT_OF(bridges); i++)
@@ -39,7 +39,8 @@ static HostAddresses host_addresses(Arena *arena)
         if (getifaddrs(&all) < 0)
                 return host;
         for (const struct ifaddrs *interface = all; interface; interface = interface->ifa_next) {
-                if (!interface->ifa_addr || interface->ifa_addr->sa_family != AF_INET || !is_reachable(interface))
+                if (!interface->ifa_addr || interface->ifa_addr->sa_family != AF_INET ||
+                    !interface_is_reachable(interface))
                         continue;
                 if (!address_is_private(interface->ifa_addr, sizeof(struct sockaddr_in), text))
                         host.has_public = true;
@@ -50,7 +51,7 @@ static HostAddresses host_addresses(Arena *arena)
         return host;
 }
 
-static int free_port(void)
+static int unused_port_find(void)
 {
         const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
         if (fd < 0)
@@ -66,13 +67,13 @@ static int free_port(void)
         return port;
 }
 
-static bool is_page_url(Text text)
+static bool is_page_url_or_none(Text text)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(256);
         return text.len == 0 || text_is(text, "none") || !url_fault(text, "https|http", true, scratch);
 }
 
-static const InitQuestion PAGE_URL = { "url", "URL of the web pages, or none", is_page_url,
+static const InitQuestion PAGE_URL = { "url", "URL of the web pages, or none", is_page_url_or_none,
                                        "an https:// or http:// URL, or none" };
 static const InitQuestion LISTEN = { "listen", "Listen on", listen_is_good,
                                      "an IP address and port, such as 0.0.0.0:8080" };
@@ -88,7 +89,7 @@ static Text url_propose(HostAddresses host, Text listen, Arena *arena)
         }
         fprintf(stderr, "The suggested URL opens a port to your company's network, without encryption.\n"
                         "If you have an HTTPS reverse proxy, enter its URL instead.\n");
-        return arena_textf(arena, "http://%s:%d", host.private_address.data, free_port());
+        return arena_textf(arena, "http://%s:%d", host.private_address.data, unused_port_find());
 }
 
 /* Chooses the listen address. The service can serve an http:// URL itself, unless its port is privileged. Any other

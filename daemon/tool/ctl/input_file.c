@@ -12,30 +12,30 @@
 #include "text/sink.h"
 
 /* Opens an unnamed temporary file. Falls back to memory, because a container may have no writable /tmp. */
-static FILE *temporary_open(void)
+static FILE *temporary_file_open(void)
 {
         FILE *file = tmpfile();
         return file ? file : fdopen(memfd_create("closedloop", MFD_CLOEXEC), "w+");
 }
 
-static void file_replace(ResponseFile *f, FILE *with)
+static void file_stream_replace(ResponseFile *f, FILE *with)
 {
         response_file_close(f);
         f->file = with;
         f->bytes = ftell(with);
 }
 
-static bool pipe_copy(ResponseFile *f)
+static bool pipe_copy_to_temporary_file(ResponseFile *f)
 {
         char bytes[BUFSIZ];
-        FILE *copy = temporary_open();
+        FILE *copy = temporary_file_open();
         if (!copy)
                 return false;
         for (size_t got; !ferror(copy) && (got = fread(bytes, 1, sizeof(bytes), f->file)) > 0;)
                 (void)fwrite(bytes, 1, got, copy);
         const bool is_copied = !ferror(f->file) && !ferror(copy) && fflush(copy) == 0;
         const int error = errno;
-        file_replace(f, copy);
+        file_stream_replace(f, copy);
         errno = error;
         return is_copied;
 }
@@ -52,16 +52,17 @@ static bool stream_open(ResponseFile *f, Text path, InputPasses passes)
         const bool may_be_workbook = ungetc(getc(f->file), f->file) == 'P';
         if (ferror(f->file))
                 return false;
-        return S_ISREG(info.st_mode) || (passes == INPUT_READ_ONCE && !may_be_workbook) || pipe_copy(f);
+        return S_ISREG(info.st_mode) || (passes == INPUT_READ_ONCE && !may_be_workbook) ||
+               pipe_copy_to_temporary_file(f);
 }
 
-static bool workbook_open(Request *q, Text path, SheetWanted sheet, ResponseFile *f)
+static bool file_convert_if_workbook(Request *q, Text path, SheetWanted sheet, ResponseFile *f)
 {
         char start[4];
         WorkbookResult result;
         if (pread(fileno(f->file), start, sizeof(start), 0) != sizeof(start) || memcmp(start, "PK\x03\x04", 4) != 0)
                 return !sheet.name.data || request_fail(q, ERROR_USAGE, "--sheet applies only to an .xlsx workbook");
-        FILE *csv = temporary_open();
+        FILE *csv = temporary_file_open();
         if (!csv)
                 return request_fail(q, ERROR_IO, "could not create a temporary file: %s", strerror(errno));
         const char *fault = workbook_convert(fileno(f->file), sheet, csv, q->arena, &result);
@@ -70,7 +71,7 @@ static bool workbook_open(Request *q, Text path, SheetWanted sheet, ResponseFile
                 return result.needs_sheet ? request_fail(q, ERROR_USAGE, "%s", fault)
                                           : input_file_check(q, path, fault);
         }
-        file_replace(f, csv);
+        file_stream_replace(f, csv);
         f->sheet = result.sheet;
         response_file_warn(f, result.other_sheets);
         response_file_warn(f, result.formulas);
@@ -82,7 +83,7 @@ static bool file_open(Request *q, Text path, SheetWanted sheet, InputPasses pass
         ResponseFile f = { q->arena, .progress = progress_set };
         const bool is_open =
                 stream_open(&f, path, passes)
-                        ? workbook_open(q, path, sheet, &f)
+                        ? file_convert_if_workbook(q, path, sheet, &f)
                         : request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data, strerror(errno));
         if (is_open)
                 *ret = f;

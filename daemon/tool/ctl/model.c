@@ -25,7 +25,7 @@ enum {
 
 /* Works like input_file_check(), but also fails if the file's encoding is unknown. A model trained on such text
  * would validate well, and yet recognise no real comment. */
-static bool file_check(Request *q, Text path, ResponseFile *f, const char *fault)
+static bool file_check_fault_and_encoding(Request *q, Text path, ResponseFile *f, const char *fault)
 {
         if (f->has_unknown_encoding)
                 fault = f->warnings.texts[0].data;
@@ -42,22 +42,23 @@ static void training_file_close(ResponseFile *f, Examples *examples)
         response_file_close(f);
 }
 
-static bool columns_collect(Request *q, const ModelTrainArgs *a, ResponseFile *file, double max_score,
-                            Examples *examples)
+static bool examples_collect_from_columns(Request *q, const ModelTrainArgs *a, ResponseFile *file, double max_score,
+                                          Examples *examples)
 {
         CommentFile comments;
-        if (!file_check(q, a->file, file, comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
+        if (!file_check_fault_and_encoding(q, a->file, file,
+                                           comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
                 return false;
         if (!a->label.data && !comments.leaves[COMMENT_SCORE])
                 return request_misused(q, TEXT("name the column of the scores with --score"));
         return input_file_check(q, a->file, comment_file_examples(&comments, a->scale, max_score, examples));
 }
 
-static bool file_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
+static bool examples_collect_from_file(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
 {
         ResponseFile file = { 0 };
         const bool is_read = input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
-                             columns_collect(q, a, &file, max_score, examples);
+                             examples_collect_from_columns(q, a, &file, max_score, examples);
         training_file_close(&file, examples);
         return is_read;
 }
@@ -67,18 +68,19 @@ static void export_record_add(void *userdata, Text value)
         past_responses_add(userdata, &(Record){ .value = value });
 }
 
-static bool export_collect(Request *q, const ModelTrainArgs *a, PastResponses *past)
+static bool responses_collect_from_export(Request *q, const ModelTrainArgs *a, PastResponses *past)
 {
         ResponseFile *file = &past->file;
         if (!input_file_open(q, a->file, a->sheet, INPUT_READ_ONCE, file))
                 return false;
         file->options = (SurveyOptions){ past->config, past->source };
-        const bool is_read = file_check(q, a->file, file, response_file_read(file, export_record_add, past));
+        const bool is_read =
+                file_check_fault_and_encoding(q, a->file, file, response_file_read(file, export_record_add, past));
         training_file_close(file, past->examples);
         return is_read;
 }
 
-static bool topic_collect(Request *q, WallTime since, PastResponses *past)
+static bool responses_collect_from_topic(Request *q, WallTime since, PastResponses *past)
 {
         const Text topic = past->source->topic;
         Text error = TEXT_NONE;
@@ -88,7 +90,7 @@ static bool topic_collect(Request *q, WallTime since, PastResponses *past)
                             TEXT_ARG(topic), TEXT_ARG(error));
 }
 
-static bool sources_collect(Request *q, const ModelTrainArgs *a, PastResponses *past)
+static bool responses_collect_from_sources(Request *q, const ModelTrainArgs *a, PastResponses *past)
 {
         const Config *config = past->config;
         const Source *only = a->source.data ? request_source(q, config, a->source) : NULL;
@@ -98,13 +100,14 @@ static bool sources_collect(Request *q, const ModelTrainArgs *a, PastResponses *
                 return request_fail(q, ERROR_USAGE, "use --source to name the source that the file belongs to");
         for (past->source = config->sources; past->source < config->sources + config->source_count; past->source++)
                 if ((!only || past->source == only) &&
-                    !(a->file.data ? export_collect(q, a, past)
-                                   : topic_collect(q, wall_is_set(a->since) ? a->since : (WallTime){ 1 }, past)))
+                    !(a->file.data ? responses_collect_from_export(q, a, past)
+                                   : responses_collect_from_topic(q, wall_is_set(a->since) ? a->since : (WallTime){ 1 },
+                                                                  past)))
                         return false;
         return !past->error || request_fail(q, ERROR_UNAVAILABLE, "%s", past->error);
 }
 
-static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
+static bool examples_collect_from_responses(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
 {
         CLEANUP(report_freep) Report *report = report_new();
         CLEANUP(config_unrefp) Config *config = NULL;
@@ -117,7 +120,7 @@ static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_sc
         }
         PastResponses past = { .config = config, .max_score = max_score, .examples = examples };
         examples->flagged_by = TEXT("the current rules");
-        if (!sources_collect(q, a, &past))
+        if (!responses_collect_from_sources(q, a, &past))
                 return false;
         if (past.unreadable > 0)
                 examples_warn(examples, "unreadable records left out: %zu; closedloopctl map test shows why",
@@ -126,7 +129,7 @@ static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_sc
 }
 
 /* Fetches one page of `cases --csv`, with closed survey cases, from the daemon. Returns NULL after request_fail(). */
-static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
+static const JsonValue *closed_cases_fetch_page(Request *q, const char *socket, Text next)
 {
         const Text request = arena_textf(q->arena,
                                          "{\"args\":[\"cases\",\"--csv\",\"--state=closed\",\"--source=!" MANUAL_SOURCE
@@ -146,17 +149,17 @@ static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
         return NULL;
 }
 
-static void cause_add(void *examples, const CommentRow *row)
+static void cause_example_add(void *examples, const CommentRow *row)
 {
         examples_add(examples, row->cells[COMMENT_TEXT], row->cells[COMMENT_LABEL], true);
 }
 
-static bool causes_collect(Request *q, const char *socket, Examples *examples)
+static bool examples_collect_from_case_causes(Request *q, const char *socket, Examples *examples)
 {
         const Text headings[COMMENT_COLUMN_MAX] = { TEXT("Comment"), TEXT("Cause") };
         Text next = TEXT_NONE;
         do {
-                const JsonValue *piece = cases_fetch(q, socket, next);
+                const JsonValue *piece = closed_cases_fetch_page(q, socket, next);
                 if (!piece)
                         return false;
                 const Text csv = arena_join(q->arena, text_without_bom(json_text(json_get(piece, TEXT("header")))),
@@ -164,7 +167,7 @@ static bool causes_collect(Request *q, const char *socket, Examples *examples)
                 ResponseFile file = response_file_from_bytes(csv, q->arena);
                 CommentFile comments;
                 const char *error = comment_file_open(&file, headings, &comments);
-                error = error ? error : comment_file_read(&comments, cause_add, examples);
+                error = error ? error : comment_file_read(&comments, cause_example_add, examples);
                 response_file_close(&file);
                 if (error)
                         return request_fail(q, ERROR_MALFORMED, "cannot use the daemon's list of cases: %s", error);
@@ -186,17 +189,18 @@ static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOp
         if (text_is(a->from, "causes"))
                 return has_columns || a->file.data
                                ? request_misused(q, TEXT("--from causes reads the daemon's cases, not a file"))
-                               : causes_collect(q, options->socket ? options->socket : PEER_SOCKET, examples);
+                               : examples_collect_from_case_causes(q, options->socket ? options->socket : PEER_SOCKET,
+                                                                   examples);
         if (a->from.data && !has_columns)
-                return responses_collect(q, a, max_score, examples);
+                return examples_collect_from_responses(q, a, max_score, examples);
         if (!a->file.data || !a->text.data || !(a->label.data || a->score.data || a->from.data))
                 return request_misused(q, TEXT("--file, --text and --label are needed, or --from"));
-        return file_collect(q, a, max_score, examples);
+        return examples_collect_from_file(q, a, max_score, examples);
 }
 
 /* ---- training ---- */
 
-static bool output_check(Request *q, const ModelTrainArgs *a)
+static bool output_path_check(Request *q, const ModelTrainArgs *a)
 {
         struct stat output, input;
         if (stat(a->output.data, &output) < 0)
@@ -209,7 +213,7 @@ static bool output_check(Request *q, const ModelTrainArgs *a)
 }
 
 /* Writes a temporary file and renames it, so that a reload never sees half a model. */
-static bool output_write(Request *q, Text path, Text bytes)
+static bool output_write_atomically(Request *q, Text path, Text bytes)
 {
         Buffer name = buffer_in(q->arena);
         buffer_putf(&name, "%s.XXXXXX", path.data);
@@ -227,7 +231,7 @@ static bool output_write(Request *q, Text path, Text bytes)
                request_fail(q, ERROR_CANNOT_CREATE, "could not write \"%s\": %s", path.data, strerror(error));
 }
 
-static void model_train(Request *q, const ModelTrainArgs *a, Examples *examples)
+static void model_train_and_save(Request *q, const ModelTrainArgs *a, Examples *examples)
 {
         Training training;
         const char *error = examples_prepare(examples);
@@ -242,7 +246,7 @@ static void model_train(Request *q, const ModelTrainArgs *a, Examples *examples)
                 return;
         }
         const Text bytes = model_encode(&training.model, q->arena);
-        if (!output_write(q, a->output, bytes))
+        if (!output_write_atomically(q, a->output, bytes))
                 return;
         if (examples->count < FEW_COMMENTS)
                 examples_warn(examples, "with fewer than %d comments, the model and these figures are unreliable",
@@ -261,8 +265,8 @@ void command_model_train(Request *q, const ModelTrainArgs *a, const ClientOption
 {
         Examples examples = { .arena = q->arena };
         progress_begin("Reading comments", "");
-        if (output_check(q, a) && examples_collect(q, a, options, &examples))
-                model_train(q, a, &examples);
+        if (output_path_check(q, a) && examples_collect(q, a, options, &examples))
+                model_train_and_save(q, a, &examples);
         progress_end();
         for (size_t i = 0; q->error && i < examples.warnings.count; i++)
                 fprintf(stderr, "closedloopctl: warning: " TEXT_F "\n",
@@ -328,7 +332,8 @@ void command_model_predict(Request *q, const ModelPredictArgs *a, const ClientOp
                 return;
         }
         if (input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
-            file_check(q, a->file, &file, comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &comments)))
+            file_check_fault_and_encoding(q, a->file, &file,
+                                          comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &comments)))
                 (void)input_file_check(q, a->file, comment_file_read(&comments, prediction_print, &p));
         input_file_close(&file);
 }
