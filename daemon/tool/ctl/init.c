@@ -145,9 +145,14 @@ static bool kafka_ask(InitRun *x)
         x->answers.kafka_properties = buffer_text(&properties);
         x->answers.rule = text_from(x->source.preset->rule);
         x->answers.window = window.data ? window : TEXT("24 hours");
-        return registry_options_read(x) && prompt_ask(&x->prompt, &BROKERS, x->args->brokers, &x->answers.brokers) &&
-               prompt_ask(&x->prompt, &TOPIC, x->args->topic, &x->source.topic) &&
-               init_secret_read(x->q, x->args->kafka_password_file, &x->answers.kafka_password) && config_refresh(x);
+        if (!registry_options_read(x))
+                return false;
+        if (!prompt_ask(&x->prompt, &BROKERS, x->args->brokers, &x->answers.brokers) ||
+            !prompt_ask(&x->prompt, &TOPIC, x->args->topic, &x->source.topic))
+                return false;
+        if (!init_secret_read(x->q, x->args->kafka_password_file, &x->answers.kafka_password))
+                return false;
+        return config_refresh(x);
 }
 
 static bool source_ask(InitRun *x)
@@ -158,10 +163,13 @@ static bool source_ask(InitRun *x)
                 return false;
         if (x->source.polling.data)
                 x->source.split = TEXT_NONE; /* a sample may be a whole page, but the poller produces single items */
-        return init_mapping_ask(&x->prompt, &x->input.sample, &x->source, &x->answers.rule) && config_refresh(x) &&
-               init_ids_ask(&x->prompt, &x->input.sample, x->config->sources, &x->source) && config_refresh(x) &&
-               init_value_ask(&x->prompt, &x->input.sample, x->config, x->answers.rule, &x->source) &&
-               config_refresh(x);
+        if (!init_mapping_ask(&x->prompt, &x->input.sample, &x->source, &x->answers.rule) || !config_refresh(x))
+                return false;
+        if (!init_ids_ask(&x->prompt, &x->input.sample, x->config->sources, &x->source) || !config_refresh(x))
+                return false;
+        if (!init_value_ask(&x->prompt, &x->input.sample, x->config, x->answers.rule, &x->source))
+                return false;
+        return config_refresh(x);
 }
 
 static Text system_zone(Arena *arena)
@@ -211,9 +219,9 @@ static bool webhook_ask(InitRun *x)
 {
         Arena *arena = x->q->arena;
         Text signature = x->args->webhook.data ? x->args->webhook : TEXT("none");
-        if (!x->args->webhook.data && x->prompt.is_interactive && !x->source.polling.data &&
-            (x->answers.is_container || x->input.sample.count == 0) &&
-            !prompt_ask(&x->prompt, &WEBHOOK, TEXT_NONE, &signature))
+        const bool may_prompt = !x->args->webhook.data && x->prompt.is_interactive && !x->source.polling.data;
+        const bool may_lack_producer = x->answers.is_container || x->input.sample.count == 0;
+        if (may_prompt && may_lack_producer && !prompt_ask(&x->prompt, &WEBHOOK, TEXT_NONE, &signature))
                 return false;
         if (text_is(signature, "none"))
                 return true;
@@ -414,8 +422,11 @@ static void alert_routing_print(const InitRun *x)
 static bool preview_print_and_confirm(InitRun *x)
 {
         bool is_confirmed = true;
-        if (!config_refresh(x) || (x->input.sample.count > 0 && !sample_preview_print(x)) ||
-            !people_check_and_warnings_print(x) || !recent_alerts_ask(x))
+        if (!config_refresh(x))
+                return false;
+        if (x->input.sample.count > 0 && !sample_preview_print(x))
+                return false;
+        if (!people_check_and_warnings_print(x) || !recent_alerts_ask(x))
                 return false;
         alert_routing_print(x);
         setup_notes_print(x);
@@ -522,6 +533,19 @@ static void result_print(InitRun *x, Text files)
         warning_lines_print(x, last_warnings);
 }
 
+static bool all_questions_ask(InitRun *x)
+{
+        if (!kafka_ask(x) || !source_ask(x))
+                return false;
+        if (!init_people_ask(&x->prompt, x->config, &x->answers))
+                return false;
+        if (!init_channel_ask(&x->prompt, &x->answers) || !init_chat_names_ask(&x->prompt, &x->answers))
+                return false;
+        if (!time_zone_and_hours_ask(x) || !deadline_ask(x))
+                return false;
+        return init_web_ask(&x->prompt, &x->answers) && webhook_ask(x);
+}
+
 void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
 {
         Arena *arena = q->arena;
@@ -547,11 +571,8 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                 .preview.warnings = buffer_in(arena),
         };
         Text files;
-        if (init_directory_is_free(q, a->directory, a->people.data != NULL) && kafka_ask(&x) && source_ask(&x) &&
-            init_people_ask(&x.prompt, x.config, &x.answers) && init_channel_ask(&x.prompt, &x.answers) &&
-            init_chat_names_ask(&x.prompt, &x.answers) && time_zone_and_hours_ask(&x) && deadline_ask(&x) &&
-            init_web_ask(&x.prompt, &x.answers) && webhook_ask(&x) && preview_print_and_confirm(&x) &&
-            init_files_write(q, &x.answers, &files))
+        if (init_directory_is_free(q, a->directory, a->people.data != NULL) && all_questions_ask(&x) &&
+            preview_print_and_confirm(&x) && init_files_write(q, &x.answers, &files))
                 result_print(&x, files);
         (void)fflush(x.prompt.out);
         (void)config_unref(x.config);

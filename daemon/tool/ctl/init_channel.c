@@ -157,13 +157,18 @@ static const char *test_notification_send(Config *config, const InitAnswers *a, 
         bool is_done = false;
         (void)signal(SIGPIPE, SIG_IGN);
         int r = sd_event_new(&event);
-        if (r >= 0)
-                r = notifier_new(event, on_sent, &is_done, &notifier);
-        if (r >= 0 && notifier_send(notifier, &d, now))
-                while (!is_done && r >= 0)
-                        r = sd_event_run(event, UINT64_MAX);
         if (r < 0)
                 return strerror(-r);
+        r = notifier_new(event, on_sent, &is_done, &notifier);
+        if (r < 0)
+                return strerror(-r);
+        if (notifier_send(notifier, &d, now)) {
+                while (!is_done) {
+                        r = sd_event_run(event, UINT64_MAX);
+                        if (r < 0)
+                                return strerror(-r);
+                }
+        }
         const Text reason = text_from(d.fate.said[0] && !d.fate.is_page ? d.fate.said : d.fate.detail);
         return d.fate.kind == FATE_ACCEPTED ? NULL : arena_text(arena, sink_terminal(arena, reason)).data;
 }

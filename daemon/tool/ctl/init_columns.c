@@ -150,8 +150,10 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
         const CsvHeader header = list_header_read(a, question->list, arena);
         const bool has_choice = question->may_share || unused_headings_text(&header, arena).len > 0;
         const bool is_open = has_choice && !setting_get(setting_get(a->columns, layout.name), column->name);
-        if (header.count == 0 || header.found_columns >> question->column & 1 ||
-            (!column->is_required && !(is_open && p->is_interactive)))
+        if (header.count == 0 || header.found_columns >> question->column & 1)
+                return true;
+        const bool may_prompt = is_open && p->is_interactive;
+        if (!column->is_required && !may_prompt)
                 return true;
         if (!p->is_interactive)
                 return request_fail(p->q, ERROR_CONFIG,

@@ -17,8 +17,8 @@
 #include "setup/source_plan.h"
 
 enum {
-        IMAGE_USER = 10001
-}; /* The service's user ID in the container; see the Containerfile. */
+        IMAGE_USER = 10001 /* The service's user ID in the container; see the Containerfile. */
+};
 
 /* ---- Contents ---- */
 
@@ -275,7 +275,7 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
         if (a->wish_rule.data)
                 buffer_putf(&b, ",\n  { name = \"wants-a-call\"; when = %s; policy = \"default\"; }",
                             conf_quote(arena, a->wish_rule));
-        if (a->threat_rule.data) /* the source has a comment */
+        if (a->threat_rule.data) /* This rule exists only if the source maps a comment. */
                 no_score_rule_put(&b, a);
         buffer_putf(&b,
                     "\n);\n\n"
@@ -406,6 +406,26 @@ static const char *columns_advice(Buffer *problems)
                        : "";
 }
 
+static bool credential_files_create(FileWriter *w, const InitAnswers *a)
+{
+        const struct {
+                Text name, secret;
+        } files[] = {
+                { TEXT("credentials/kafka"), a->kafka_password },
+                { TEXT("credentials/registry"), a->registry_password },
+                { TEXT("credentials/smtp"), a->smtp_password },
+                { TEXT("credentials/notify-url"), a->http.url },
+                { TEXT("credentials/notify-secret"), a->http.signing_secret },
+                { TEXT("credentials/link-key"), a->link_key },
+                { arena_join(w->q->arena, TEXT("credentials/"), a->source_name), a->poll_secret },
+                { TEXT("credentials/webhook"), a->webhook_secret },
+        };
+        for (size_t i = 0; i < COUNT_OF(files); i++)
+                if (!config_file_create(w, files[i].name, files[i].secret, 0440))
+                        return false;
+        return true;
+}
+
 /* Writes all files and loads them. Returns NULL after request_fail() if writing fails, or with errors in the report
  * if loading fails. */
 static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report *report)
@@ -417,16 +437,9 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
             !config_file_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
                                 0644) ||
             !csv_file_ensure(w, TEXT("people.csv"), a->people.data ? a->people : people_csv_text(arena, a)) ||
-            !csv_file_ensure(w, TEXT("territories.csv"), a->territories) ||
-            !config_file_create(w, TEXT("credentials/kafka"), a->kafka_password, 0440) ||
-            !config_file_create(w, TEXT("credentials/registry"), a->registry_password, 0440) ||
-            !config_file_create(w, TEXT("credentials/smtp"), a->smtp_password, 0440) ||
-            !config_file_create(w, TEXT("credentials/notify-url"), a->http.url, 0440) ||
-            !config_file_create(w, TEXT("credentials/notify-secret"), a->http.signing_secret, 0440) ||
-            !config_file_create(w, TEXT("credentials/link-key"), a->link_key, 0440) ||
-            !config_file_create(w, arena_join(arena, TEXT("credentials/"), a->source_name), a->poll_secret, 0440) ||
-            !config_file_create(w, TEXT("credentials/webhook"), a->webhook_secret, 0440) ||
-            !credentials_grant_to_service(w, a))
+            !csv_file_ensure(w, TEXT("territories.csv"), a->territories))
+                return NULL;
+        if (!credential_files_create(w, a) || !credentials_grant_to_service(w, a))
                 return NULL;
         (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
         if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,

@@ -122,8 +122,8 @@ static bool sample_records_from_open_file(SampleReader *x, ResponseFile *f)
         if (x->source->preset != &PRESET_GENERIC)
                 f->options = (SurveyOptions){ x->config, x->config->sources };
         const char *fault = response_file_read(f, reservoir_add, &r);
-        if (!fault && f->arrays > 0 &&
-            (file_may_hold_batched_records(f) || (a->split.data && !text_is(a->split, "none")))) {
+        const bool has_split_path = a->split.data && !text_is(a->split, "none");
+        if (!fault && f->arrays > 0 && (file_may_hold_batched_records(f) || has_split_path)) {
                 f->split = text_is(a->split, ".") || (f->pages == 0 && f->arrays > 1) ? &ROOT : &MEMBER;
                 Reservoir batches = { x->q->arena };
                 fault = response_file_read(f, reservoir_add, &batches);

@@ -160,8 +160,9 @@ static bool preset_scale_fits(MappingDialog *x, const SampleLeaf *leaf)
         const ScoreChoice score = score_detect(x->sample, leaf);
         if (x->source->preset->score_words || leaf->filled == 0)
                 return true;
-        return score.field == FIELD_NPS && score.max == 10 && !score.is_reversed &&
-               (!score.doubt || (leaf->filled < 3 && leaf->about.len == 0));
+        const bool has_nps_scale = score.field == FIELD_NPS && score.max == 10 && !score.is_reversed;
+        const bool has_little_evidence = leaf->filled < 3 && leaf->about.len == 0;
+        return has_nps_scale && (!score.doubt || has_little_evidence);
 }
 
 /* Returns the only NPS question, answered from 0 to 10, or NULL if there is none or several. */
@@ -191,7 +192,9 @@ static const SampleLeaf *preset_score_check_or_replace(MappingDialog *x, const S
             leaf_is_mostly(assumed, assumed->numbers))
                 return assumed;
         const SampleLeaf *found = nps_question_find(x->sample);
-        return found ? found : score_detect(x->sample, assumed).doubt ? NULL : assumed;
+        if (found)
+                return found;
+        return score_detect(x->sample, assumed).doubt ? NULL : assumed;
 }
 
 /* Detects the fields other than the score. A --sample file is an export, so its times need not be recent. */
@@ -299,9 +302,12 @@ bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, S
         MappingDialog x = { prompt->q, prompt, s, source };
         /* This is set only now, so that the user is first asked for a real customer ID. */
         source->identifies_by_contact = true;
-        return (loaded->place_of[FIELD_ID] || missing_field_ask(&x, FIELD_ID, "response ID")) &&
-               (loaded->place_of[FIELD_CUSTOMER] || missing_field_ask(&x, FIELD_CUSTOMER, "customer ID")) &&
-               (loaded->place_of[FIELD_TERRITORY] || !prompt->args->territories.data || territory_ask(&x));
+        if (!loaded->place_of[FIELD_ID] && !missing_field_ask(&x, FIELD_ID, "response ID"))
+                return false;
+        if (!loaded->place_of[FIELD_CUSTOMER] && !missing_field_ask(&x, FIELD_CUSTOMER, "customer ID"))
+                return false;
+        const bool needs_territory = !loaded->place_of[FIELD_TERRITORY] && prompt->args->territories.data;
+        return !needs_territory || territory_ask(&x);
 }
 
 /* ---- The account's value ---- */

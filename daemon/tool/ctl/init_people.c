@@ -181,7 +181,8 @@ bool init_chat_names_ask(InitPrompt *p, InitAnswers *a)
         const ChannelDriver *driver = a->http.driver;
         const Text rep = p->args->rep_chat_name, manager = p->args->manager_chat_name;
         const bool has_mentions = driver && driver->can_mention;
-        if ((rep.data || manager.data) && (!has_mentions || a->people.data))
+        const bool has_chat_name_flag = rep.data || manager.data;
+        if (has_chat_name_flag && (!has_mentions || a->people.data))
                 return request_fail(p->q, ERROR_USAGE, "--rep-chat-name and --manager-chat-name %s",
                                     has_mentions ? "do not change a staff list; use --column people.chat_name=HEADING"
                                                  : "need --notify with a chat service");
@@ -223,9 +224,9 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
                         "no row of --territories has an owner who is in --people, so nothing was written%s" TEXT_F,
                         faults.len > 0 ? ":\n" : "", TEXT_ARG(text_trim(buffer_text(&faults))));
         buffer_put(warnings, buffer_text(&faults));
+        /* The faults that name closedloopd.conf are about owners without a manager. */
         for (size_t i = 0; i < config->faults.count; i++)
-                if (text_starts(config->faults.first[i].detail,
-                                TEXT("closedloopd.conf"))) /* This is the warning about an owner without a manager. */
+                if (text_starts(config->faults.first[i].detail, TEXT("closedloopd.conf")))
                         buffer_putf(warnings, "%s\n", config->faults.first[i].detail.data);
         if (config_channel(config, text_from(init_channel_name(a)))->person_count == 0)
                 buffer_putf(warnings, "nobody gets alerts by %s. Add it to the \"channels\" column of people.csv\n",

@@ -98,12 +98,15 @@ static bool responses_collect_from_sources(Request *q, const ModelTrainArgs *a, 
                 return false;
         if (a->file.data && !only && config->source_count > 1)
                 return request_fail(q, ERROR_USAGE, "use --source to name the source that the file belongs to");
-        for (past->source = config->sources; past->source < config->sources + config->source_count; past->source++)
-                if ((!only || past->source == only) &&
-                    !(a->file.data ? responses_collect_from_export(q, a, past)
-                                   : responses_collect_from_topic(q, wall_is_set(a->since) ? a->since : (WallTime){ 1 },
-                                                                  past)))
+        for (past->source = config->sources; past->source < config->sources + config->source_count; past->source++) {
+                if (only && past->source != only)
+                        continue;
+                const WallTime since = wall_is_set(a->since) ? a->since : (WallTime){ 1 };
+                const bool is_read = a->file.data ? responses_collect_from_export(q, a, past)
+                                                  : responses_collect_from_topic(q, since, past);
+                if (!is_read)
                         return false;
+        }
         return !past->error || request_fail(q, ERROR_UNAVAILABLE, "%s", past->error);
 }
 
@@ -193,7 +196,8 @@ static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOp
                                                                    examples);
         if (a->from.data && !has_columns)
                 return examples_collect_from_responses(q, a, max_score, examples);
-        if (!a->file.data || !a->text.data || !(a->label.data || a->score.data || a->from.data))
+        const bool has_label_source = a->label.data || a->score.data || a->from.data;
+        if (!a->file.data || !a->text.data || !has_label_source)
                 return request_misused(q, TEXT("--file, --text and --label are needed, or --from"));
         return examples_collect_from_file(q, a, max_score, examples);
 }
@@ -219,16 +223,17 @@ static bool output_write_atomically(Request *q, Text path, Text bytes)
         buffer_putf(&name, "%s.XXXXXX", path.data);
         (void)buffer_text(&name);
         const int fd = mkstemp(name.data);
-        errno = fd < 0 ? errno : ENOSPC; /* A short write sets no errno, and is reported as ENOSPC. */
-        const bool is_written = fd >= 0 && write(fd, bytes.data, bytes.len) == (ssize_t)bytes.len &&
-                                fchmod(fd, 0644) == 0 && fsync(fd) == 0 && rename(name.data, path.data) == 0;
+        if (fd < 0)
+                return request_fail(q, ERROR_CANNOT_CREATE, "could not write \"%s\": %s", path.data, strerror(errno));
+        errno = ENOSPC; /* A short write sets no errno, and is reported as ENOSPC. */
+        const bool is_written = write(fd, bytes.data, bytes.len) == (ssize_t)bytes.len && fchmod(fd, 0644) == 0 &&
+                                fsync(fd) == 0 && rename(name.data, path.data) == 0;
         const int error = errno;
-        if (fd >= 0)
-                (void)close(fd);
-        if (fd >= 0 && !is_written)
-                (void)unlink(name.data);
-        return is_written ||
-               request_fail(q, ERROR_CANNOT_CREATE, "could not write \"%s\": %s", path.data, strerror(error));
+        (void)close(fd);
+        if (is_written)
+                return true;
+        (void)unlink(name.data);
+        return request_fail(q, ERROR_CANNOT_CREATE, "could not write \"%s\": %s", path.data, strerror(error));
 }
 
 static void model_train_and_save(Request *q, const ModelTrainArgs *a, Examples *examples)
