@@ -24,7 +24,7 @@ static bool is_first_of_its_value(const SampleLeaf *leaf, size_t row)
         return leaf->values[row].len > 0 && !text_is_among(leaf->values[row], leaf->values, row);
 }
 
-/* As an argument for a shell. */
+/* Returns the text quoted as a shell argument. */
 static const char *argument_quote(Arena *arena, Text text)
 {
         Buffer b = buffer_in(arena);
@@ -38,13 +38,13 @@ static const char *argument_quote(Arena *arena, Text text)
 /* ---- Headings that are data ---- */
 
 typedef enum HeadingLikeness {
-        LIKENESS_UNKNOWN, /* as with text */
+        LIKENESS_UNKNOWN, /* The values are text, so the heading proves nothing. */
         LIKENESS_UNLIKE,
         LIKENESS_ALIKE,
-        LIKENESS_CERTAIN, /* no column is named by a time or an address */
+        LIKENESS_CERTAIN, /* The heading is a time or an email address, which no real heading is. */
 } HeadingLikeness;
 
-/* Of a heading and the values below it. */
+/* Rates how much a heading resembles the values below it, which would mean that it is data. */
 static HeadingLikeness heading_likeness(const ResponseSample *s, const SampleLeaf *leaf)
 {
         Text heading = leaf->name;
@@ -60,7 +60,8 @@ static HeadingLikeness heading_likeness(const ResponseSample *s, const SampleLea
         if (text_is_among(heading, leaf->values, s->count) && scale_is_worded_answer(heading) &&
             !leaf_is_mostly(leaf, leaf->numbers))
                 return LIKENESS_ALIKE;
-        const char *bracket = memmem(heading.data, heading.len, " (", 2); /* a repeated one has its column's number */
+        /* The CSV reader appends the column number to a repeated heading, as in "5 (3)". */
+        const char *bracket = memmem(heading.data, heading.len, " (", 2);
         heading.len = bracket ? (size_t)(bracket - heading.data) : heading.len;
         const bool is_number = text_number(heading, &number) || amount_parse(heading, &number);
         if (leaf_is_mostly(leaf, leaf->numbers))
@@ -112,7 +113,8 @@ static bool names_count(const SampleLeaf *leaf)
                  !words_have(leaf->words, "response number|response id")));
 }
 
-/* The largest of its counts or percentages; negative if it holds anything else, or numbers the rows. */
+/* Returns the largest count or percentage in the column, or -1 if the column holds anything else or merely numbers
+ * the rows. */
 static double largest_count(const ResponseSample *s, const SampleLeaf *leaf)
 {
         double largest = -1, previous = 0;
@@ -142,7 +144,8 @@ static bool is_in_scale_order(const ResponseSample *s, const ScoreChoice *score)
         return MAX_OF(rises, falls) + 1 >= SUMMARY_ROWS_MIN && MIN_OF(rises, falls) == 0;
 }
 
-/* In a summary, the other columns divide the rows into groups, each of which has a score once. */
+/* Returns true if no score repeats within a group of rows that agree in the other columns, apart from counts.
+ * Summary tables look like that. */
 static bool has_each_score_once(const ResponseSample *s, const SampleLeaf *score)
 {
         Text *keys = arena_array(s->arena, Text, s->count + 1);
@@ -161,7 +164,7 @@ static bool has_each_score_once(const ResponseSample *s, const SampleLeaf *score
         return true;
 }
 
-/* A total or a quantity may as well be that of an order. */
+/* Works like heading_names_count(), but rejects a bare "total" or "quantity", which may belong to an order. */
 static bool names_count_clearly(const SampleLeaf *leaf)
 {
         return text_is(leaf->name, "%") ||
@@ -180,7 +183,8 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
                 const double largest = leaf == score ? -1 : largest_count(s, leaf);
                 if (largest <= 0 || (largest == 1 && leaf->distinct == 1))
                         continue;
-                if (has_details && !lists_scale) { /* a plain "Count" may be of anything */
+                /* A plain "Count" may count anything, so the heading must mention responses. */
+                if (has_details && !lists_scale) {
                         if (names_count(leaf) && largest > 1 &&
                             words_have(leaf->words, "responses|respondents|antworten|nennungen|respuestas|reponses|"
                                                     "repondants|respostas|الردود|المستجيبين"))
@@ -249,8 +253,9 @@ static bool names_questions(const SampleLeaf *leaf)
                                                          "number|nummer|libelle|intitule|de|la|da|نص");
 }
 
-/* One group gives mostly 4 and 5, and never more, while another uses the whole scale up to 10. Detractors, as a group of
- * their own, would leave no low scores to the others. */
+/* Returns true if one question gets mostly 4 and 5, and never more, while another uses the whole scale up to 10. A
+ * column that merely groups the rows into detractors and others does not match, because the others would have no low
+ * scores. */
 static bool has_two_scales(const QuestionList *list)
 {
         bool has_short = false, has_long = false;
@@ -262,7 +267,7 @@ static bool has_two_scales(const QuestionList *list)
         return has_short && has_long;
 }
 
-/* The rows have one response ID, or one customer and time. */
+/* Returns true if rows a and b have the same response ID or, without an ID column, the same customer and time. */
 static bool is_same_response(const SampleLeaf *id, const Detection *d, size_t a, size_t b)
 {
         const SampleLeaf *keys[] = { id ? id : d->fields[FIELD_CUSTOMER], id ? id : d->fields[FIELD_SUBMITTED] };
@@ -272,7 +277,7 @@ static bool is_same_response(const SampleLeaf *id, const Detection *d, size_t a,
         return true;
 }
 
-/* Many responses have several rows with different scores, which the column tells apart. */
+/* Returns true if many responses have several rows with different scores, and the column distinguishes those rows. */
 static bool divides_responses(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *answers,
                               const Detection *d)
 {
@@ -293,8 +298,9 @@ static bool divides_responses(const ResponseSample *s, const SampleLeaf *column,
         return further >= GROUP_SCORES_MIN && further * 4 >= s->count;
 }
 
-/* Translations of one question are no contradiction: they ask for the same score, or each respondent has one row.
- * Comments also speak of recommending and of satisfaction, but do not ask. */
+/* Returns true if the listed texts read like different questions. Translations of one question do not count: they
+ * ask for the same kind of score, or each respondent has one row. Neither do comments, which also mention
+ * recommending and satisfaction but have no question mark. */
 static bool reads_as_questions(const QuestionList *list, bool is_named, bool is_comment, bool has_one_row_each)
 {
         size_t nps = 0, other_kinds = 0, asking = 0, short_scales = 0, long_scales = 0;
@@ -349,7 +355,7 @@ static const char *questions_text(const ResponseSample *s, const QuestionList *l
                 .data;
 }
 
-/* The question itself, or the only one that contains the text. */
+/* Returns the question that equals `given`, or else the only one that contains it, or TEXT_NONE. */
 static Text question_meant(const ResponseSample *s, const QuestionList *list, Text given)
 {
         const Text key = name_key(s->arena, given);
@@ -375,7 +381,7 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
                 const bool has_given = given.len > 0 && leaf != answers && text_is_among(given, leaf->values, s->count);
                 const bool fits =
                         (given.data && names_questions(leaf)) || holds_questions(s, leaf, answers, &plan->detected);
-                /* The text of a question says more than its ID. */
+                /* A column with the questions' texts is preferred to one with their IDs. */
                 if (fits ? !column || has_given || (column->sentences == 0 && leaf->sentences > 0)
                          : has_given && !column)
                         column = leaf;
@@ -451,7 +457,7 @@ static void words_put(Buffer *b, const UnreadWords *words, int sign, const char 
                         item_put(b, separator, words->items[i]);
 }
 
-/* The words that the sample has for the point, or else its number. */
+/* Appends the words that the sample uses for this point of the scale, or else the point's number. */
 static void point_put(Buffer *b, const ResponseSample *s, const ScoreChoice *score, int64_t point)
 {
         const size_t before = b->len;
@@ -463,7 +469,8 @@ static void point_put(Buffer *b, const ResponseSample *s, const ScoreChoice *sco
                 item_put(b, ",", number_written((double)point, b->arena));
 }
 
-/* A word that does not praise starts at the worst point: if the user leaves it there, no dissatisfied customer is missed. */
+/* Returns a value for --scale that includes the unread words, or TEXT_NONE. A word that does not praise is put at
+ * the worst point, so that no dissatisfied customer is missed if the user leaves it there. */
 static Text scale_with(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words)
 {
         Buffer b = buffer_in(s->arena);

@@ -8,7 +8,7 @@
 #include "values/spelling.h"
 
 enum {
-        TIER = 100000, /* a rank is a multiple of this, plus what breaks ties */
+        TIER = 100000, /* A rank is a multiple of TIER, plus a tie-breaker. */
         STEP = 200,
         RECENT_DAYS = 30,
 };
@@ -24,7 +24,8 @@ typedef struct Detector {
         Detection found;
 } Detector;
 
-typedef int LeafRank(const Detector *d, const SampleLeaf *leaf, FieldId field); /* 0: it is not the field */
+/* Rates how well the leaf fits the field. Higher is better, and 0 means that it does not fit. */
+typedef int LeafRank(const Detector *d, const SampleLeaf *leaf, FieldId field);
 
 static const SampleLeaf *best_leaf(const Detector *d, LeafRank *rank_of, FieldId field, int *ret_rank)
 {
@@ -33,7 +34,7 @@ static const SampleLeaf *best_leaf(const Detector *d, LeafRank *rank_of, FieldId
         for (const SampleLeaf *leaf = d->sample->leaves; leaf < d->sample->leaves + d->sample->leaf_count; leaf++) {
                 const size_t filled = leaf->filled + (field == FIELD_TERRITORY ? leaf->na_count : 0);
                 int rank = leaf->is_label || filled == 0 || leaf == d->score ? 0 : rank_of(d, leaf, field);
-                /* What all responses of a record share is the last resort. */
+                /* A value that all responses of a record share is the last resort. */
                 if (rank > 0 && leaf_is_in_envelope(leaf))
                         rank = 1 + rank / TIER;
                 if (rank > *ret_rank) {
@@ -49,7 +50,8 @@ static bool is_top_level(const SampleLeaf *leaf)
         return spelling_is_one_of(leaf->parent, "|data|payload|after|result|event_data|hidden|values");
 }
 
-/* Positive if the leaf's object also holds the score, and higher the closer it is. It outweighs field_guess(). */
+/* Returns a rank bonus that is positive if the leaf's object also contains the score, and higher the closer the two
+ * are. The bonus outweighs field_guess(). */
 static int closeness(const Detector *d, const SampleLeaf *leaf)
 {
         const size_t len = leaf->holder.len;
@@ -75,7 +77,8 @@ static bool is_bare_id(const SampleLeaf *leaf)
                (words_count(leaf->words) == 1 && words_have(leaf->words, ID_WORDS));
 }
 
-/* What "member_no", "member.id" or "ID du client" identifies; REFERENT_MAX if the name is not that of an id. */
+/* Returns the kind of thing that an ID such as "member_no", "member.id" or "ID du client" identifies, or
+ * REFERENT_MAX if the name does not look like an ID. */
 static Referent identified(const Detector *d, const SampleLeaf *leaf)
 {
         const Text words = leaf->words;
@@ -99,13 +102,14 @@ static bool is_external_id(const SampleLeaf *leaf)
         return words_have(leaf->words, "external|remote|crm") && words_have(words_last(leaf->words), ID_WORDS);
 }
 
-/* SurveyMonkey's export has this name for the id of the response. */
+/* SurveyMonkey's export calls the response ID "Respondent ID". */
 static bool is_monkey_id(const Detector *d, const SampleLeaf *leaf)
 {
         return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_named(d->sample, "collector id");
 }
 
-/* A record may be sent again, but one response has one customer. */
+/* Returns true if the values are distinct enough for a response ID. An ID may repeat, because a record may be sent
+ * again, but never with different customers. */
 static bool is_unique_enough(const Detector *d, const SampleLeaf *id)
 {
         const SampleLeaf *customer = d->found.fields[FIELD_CUSTOMER];
@@ -167,7 +171,8 @@ static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
         return named > 0 || leaf->distinct * 2 > leaf->filled ? TIER + named : 0;
 }
 
-/* The company's own account and the kind of client are the same for many people. */
+/* Returns true if the values vary enough to describe individual people. The surveying company's own account, or a
+ * type of client, is the same for many. */
 static bool varies_by_person(const Detector *d, const SampleLeaf *leaf)
 {
         const SampleLeaf *email = d->found.fields[FIELD_EMAIL];
@@ -226,7 +231,8 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
                 "heure|et|und|y|de";
         const Referent referent = leaf_referent(leaf);
         const bool is_own = leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && closeness(d, leaf) > 0);
-        /* Beside a response's ID, as in Qualtrics' exports, it is not the start of a contract or a job. */
+        /* Beside a response ID, as in Qualtrics exports, "start date" is when the survey was started, not a contract
+         * or a job. */
         if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
             sample_named(d->sample, "response id"))
                 return TIME_UNNAMED;
@@ -300,7 +306,8 @@ static bool holds_phone_numbers(const Detector *d, const SampleLeaf *leaf)
         return leaf_is_mostly(leaf, count) && leaf->times <= leaf->numbers;
 }
 
-/* "Your name" or "Mobile (optional)", but not "Store phone" or a question that is answered with yes or no. */
+/* Returns true if the heading asks for the customer's name or phone number, like "Your name" or "Mobile (optional)".
+ * "Store phone" and yes/no questions do not count. */
 static bool asks_for_contact(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Text words = arena_join(d->arena, leaf->words, leaf->about);
@@ -342,7 +349,7 @@ static bool is_mapped(const Detector *d, const SampleLeaf *leaf)
         "toelichting|تحسين*|*اقتراح*"
 #define REASON_WORDS WHY_WORDS "|reason|reasons|motivo"
 
-/* The words of its heading and question, without the French "comment", which means "how". */
+/* Returns the words of the leaf's heading and question, without the French "comment", which means "how". */
 static Text heading_words(const Detector *d, const SampleLeaf *leaf)
 {
         const Text words = arena_join(d->arena, leaf->words, leaf->about);
@@ -353,7 +360,8 @@ static Text heading_words(const Detector *d, const SampleLeaf *leaf)
         return arena_join(d->arena, (Text){ words.data, at }, text_from_offset(words, at + strlen(" comment")));
 }
 
-/* A long question that asks why must be about the score, and not about why the customer came. */
+/* Returns true if the heading asks for a comment. A long question that asks why counts only if it is about the
+ * score, and not about why the customer came. */
 static bool asks_for_comments(const SampleLeaf *leaf, Text words)
 {
         static const char ASKING[] = COMMENT_WORDS "|" OPEN_WORDS "|feedback|complaint*|like least|dislike*|not like|"
@@ -367,7 +375,8 @@ static bool asks_for_comments(const SampleLeaf *leaf, Text words)
         return words_have(words, REASON_WORDS) && (words_have(words, SCORE) || score_kind(leaf) != FIELD_KNOWN_MAX);
 }
 
-/* Hardly any response has a part of its own; several choices are separated by commas or semicolons. */
+/* Returns true if the values look like multiple choice: fewer than a tenth contain a part that no other value has.
+ * Parts are separated by commas, semicolons or '|'. */
 static bool has_only_choices(const ResponseSample *s, const SampleLeaf *leaf)
 {
         enum {
@@ -389,8 +398,9 @@ static bool has_only_choices(const ResponseSample *s, const SampleLeaf *leaf)
         return leaf->filled >= FILLED_MIN && unique * 10 < leaf->filled;
 }
 
-/* A column that is called a comment is believed, and so is one that asks openly and gets a few recurring sentences.
- * The rows of a grid, "Question [row]", are not. */
+/* Returns true if the column holds choices or categories instead of free text. A column that is called a comment
+ * counts as free text, and so does an open question with a few recurring sentences. Neither exception applies to a
+ * row of a grid, "Question [row]". */
 static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text words)
 {
         enum {
@@ -400,8 +410,9 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
                              words_are_all(leaf->words, "reason|feedback|text|customer");
         const bool is_called_comment =
                 words_have(words, COMMENT_WORDS) && (leaf->sentences > 0 || !words_are_question(leaf->words));
+        /* Such a column holds categories that an analyst has assigned. */
         if (!text_ends(leaf->name, TEXT("?")) &&
-            words_have(words_last(leaf->words), "insight|label|category|theme|tags")) /* an analyst's coding */
+            words_have(words_last(leaf->words), "insight|label|category|theme|tags"))
                 return true;
         if (!text_ends(leaf->name, TEXT("]")) &&
             (is_called_comment ||
@@ -412,7 +423,8 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
 
 static const char COMMENT_NAMES[] = COMMENT_WORDS "|" OPEN_WORDS "|" REASON_WORDS "|feedback|complaint";
 
-/* A fifth of the answers praise or complain. A bare negation counts half, because of "prefer not to say". */
+/* Returns true if at least a fifth of the values praise or complain. A bare negation counts half, because of "prefer
+ * not to say". */
 static bool holds_opinions(const ResponseSample *s, const SampleLeaf *leaf)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -424,7 +436,7 @@ static bool holds_opinions(const ResponseSample *s, const SampleLeaf *leaf)
         return halves > 0 && halves * 5 >= leaf->filled * 2;
 }
 
-/* A fifth of the answers threaten to leave. */
+/* Returns true if at least a fifth of the values threaten to leave. */
 static bool holds_threats(const ResponseSample *s, const SampleLeaf *leaf)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -440,7 +452,8 @@ bool leaf_holds_labels(const ResponseSample *s, const SampleLeaf *leaf)
         return leaf->filled >= 3 && leaf->sentences * 3 < leaf->filled && !holds_opinions(s, leaf);
 }
 
-/* Exports name a write-in box after its question: "Q3" and "Q3_4_TEXT". The box of a score or a reason does not count. */
+/* Returns true if the leaf is the write-in box of another question, as "Q3_4_TEXT" is for "Q3". The box of a score
+ * or of a question for comments does not count. */
 static bool is_write_in(const Detector *d, const SampleLeaf *leaf)
 {
         for (const SampleLeaf *q = d->sample->leaves; q < d->sample->leaves + d->sample->leaf_count; q++)
@@ -457,7 +470,8 @@ static bool is_for_complaints(const Detector *d, const SampleLeaf *leaf, Text wo
         return !is_staffs && !words_ask_for_praise(words) && !is_closed_question(d, leaf, words);
 }
 
-/* "Tell us about yourself" asks for no comment, unlike "Tell us why". */
+/* Returns true if "tell us" is the only sign that the heading asks for a comment, as in "Tell us about yourself" but
+ * not in "Tell us why". */
 static bool only_says_tell_us(const Detector *d, const SampleLeaf *leaf, Text words)
 {
         const char *at = strstr(words.data, " tell us ");
@@ -466,7 +480,8 @@ static bool only_says_tell_us(const Detector *d, const SampleLeaf *leaf, Text wo
                                                    text_from(at + strlen(" tell us"))));
 }
 
-/* "To help us improve" also introduces questions about the customer, so the answers must agree. */
+/* Returns true if the heading asks for a comment and the values fit that. The values matter because "To help us
+ * improve" also introduces questions about the customer. */
 static bool is_asked_comment(const Detector *d, const SampleLeaf *leaf)
 {
         const Text words = heading_words(d, leaf);
@@ -478,7 +493,8 @@ static bool is_asked_comment(const Detector *d, const SampleLeaf *leaf)
                !leaf_holds_labels(d->sample, leaf);
 }
 
-/* If a question asks for comments, no other text counts unless it threatens to leave. */
+/* Returns true if the values read like comments, whatever the heading says. If another question asks for comments
+ * (has_asked), only threats to leave count. */
 static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf, bool has_asked)
 {
         return is_for_complaints(d, leaf, heading_words(d, leaf)) && !is_write_in(d, leaf) &&
@@ -513,7 +529,8 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
                          words_have(words_last(leaf->words), "id|uuid|type|tags|topics|url|link|status|at|date|count|"
                                                              "code|category|sentiment|language|source|channel")))
                 return false;
-        if (sample_named(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data)) /* chosen from a list */
+        /* A text that has a matching ID field was chosen from a list. */
+        if (sample_named(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
                 return false;
         if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES) ||
             words_have(leaf->about, "long text|long answer|textarea|essay|open ended") ||
@@ -530,8 +547,8 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
                   words_have(leaf->words, "name|title|subject|address|street|city|description")));
 }
 
-/* "Not responded" may also say that the company has not replied to a review, so it counts only if 0 stands in for the
- * score of all such rows. */
+/* Returns true if the status marks unanswered surveys. "Not responded" may also mean that the company has not
+ * replied to a review, so the status counts only if its rows have 0 as a placeholder for the score. */
 static bool marks_unanswered(const Detector *d, const SampleLeaf *column, Text status)
 {
         enum {
@@ -605,7 +622,8 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
 
 /* ---- Records with several responses ---- */
 
-/* Whether the records name a customer outside of any array. An account may be that of the survey's owner. */
+/* Returns true if the records name a customer outside of any array. An account ID does not count, because it may
+ * belong to the survey's owner. */
 static bool has_own_customer(const ResponseSample *s)
 {
         const Detector d = { s, s->arena };
@@ -621,7 +639,8 @@ static bool is_in_most(const ResponseSample *s, const SampleLeaf *leaf)
         return leaf && leaf->filled * 2 > s->count;
 }
 
-/* The answers of one response also have ids and scores, but they name a question and no customer. */
+/* Returns true if the array's items are whole responses. The answers within one response also have IDs and scores,
+ * but they name a question and no customer. */
 static bool holds_responses(const ResponseSample *records, const JsonValue *array)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);

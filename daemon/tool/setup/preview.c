@@ -95,7 +95,8 @@ static void fields_put(Buffer *b, Response *r)
         }
 }
 
-/* Paths that are spelt differently may lead to the same value. */
+/* Returns true if the source maps the leaf to any field. It compares the JSON nodes, because differently spelt paths
+ * may lead to the same node. */
 static bool source_reads(const Previewer *x, const SampleLeaf *leaf)
 {
         const Path path = leaf_path(x->sample->arena, leaf);

@@ -3,10 +3,11 @@
 #include "detect/score_detect.h"
 
 enum {
-        RESERVOIR_BYTES_MAX = 16 << 20 /* parsed, they need ten times as much */
+        RESERVOIR_BYTES_MAX = 16 << 20 /* Parsed records need ten times as much memory. */
 };
 
-/* A longer record is not parsed. */
+/* Returns the bytes that a record counts towards the limit. A record beyond SAMPLE_RECORD_BYTES_MAX is never parsed,
+ * so the excess does not count. */
 static size_t weight_of(Text record)
 {
         return MIN_OF(record.len, (size_t)SAMPLE_RECORD_BYTES_MAX);

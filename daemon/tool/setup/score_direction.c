@@ -5,7 +5,8 @@
 #include "detect/scale_wording.h"
 #include "detect/tone.h"
 
-/* 1: in the good half of the scale, -1: in the bad one, 0: in the middle or missing. */
+/* Returns 1 if the response's score is in the good half of the scale, -1 if in the bad half, and 0 if it is in the
+ * middle or missing. */
 static int score_side(const ScoreChoice *score, size_t response)
 {
         const double middle = (double)(score->min + score->max) / 2,
@@ -24,8 +25,8 @@ static int response_mood(LeafList comments, const ScoreChoice *other, size_t res
         return (mood > 0) - (mood < 0);
 }
 
-/* The z statistic of the two-by-two table of score and mood. An association, unlike a count of agreements, is not
- * misled by a question that asks everybody for criticism. */
+/* Returns the z statistic of the two-by-two table of score and sentiment, or 0 if the association is weak. An
+ * association, unlike a count of agreements, is not misled by a question that asks everybody for criticism. */
 static double mood_agreement(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
                              const ScoreChoice *score)
 {
@@ -42,7 +43,8 @@ static double mood_agreement(const ResponseSample *s, LeafList comments, const S
         return fabs(phi) < 0.25 ? 0 : phi * sqrt(total);
 }
 
-/* Most customers of most companies are satisfied. */
+/* Returns true if high scores clearly outnumber low ones, or if there are too few to tell. That supports the assumed
+ * direction, because most customers of most companies are satisfied. */
 static bool leans_high(const ResponseSample *s, const ScoreChoice *score)
 {
         enum {

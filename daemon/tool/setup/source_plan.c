@@ -79,7 +79,7 @@ const char *conf_quote(Arena *arena, Text text)
         return buffer_text(&b).data;
 }
 
-/* The standard field that a line of a preset maps; FIELD_KNOWN_MAX for any other line. */
+/* Returns the standard field that a line of a preset maps, or FIELD_KNOWN_MAX for any other line. */
 static FieldId line_field(Text line)
 {
         const FieldTable known = field_table_known();
@@ -95,7 +95,7 @@ static bool is_score(FieldId field)
         return field >= FIELD_NPS && field <= FIELD_CES;
 }
 
-/* A line's paths are the strings before its first semicolon. */
+/* Returns the leaves for a preset line's paths, which are the quoted strings before its first semicolon. */
 static LeafList line_leaves(Text line, const ResponseSample *s)
 {
         LeafList list = { 0 };
@@ -106,7 +106,7 @@ static LeafList line_leaves(Text line, const ResponseSample *s)
         return list;
 }
 
-/* The first of the line's paths that the sample has. */
+/* Returns the first of the line's paths that the sample has, or simply the first if the sample is empty. */
 static Text line_path(Text line, const ResponseSample *s)
 {
         const LeafList all = line_leaves(line, s);
@@ -184,7 +184,8 @@ static void value_put(Buffer *b, const SourcePlan *plan)
         buffer_put_literal(b, " };\n");
 }
 
-/* join: NULL if the first path that is present counts. */
+/* Writes one field's mapping. Several paths are joined with the separator `join`; if that is NULL, the first path
+ * that has a value is used. */
 static void field_put(Buffer *b, FieldId field, LeafList leaves, const char *join)
 {
         buffer_putf(b, "    %-9s = %s", field_known(field)->name, leaves.count > 1 ? "{ at = [ " : "");
@@ -227,7 +228,8 @@ static void customer_put(Buffer *b, const SourcePlan *plan, LeafList paths)
                 field_put(b, FIELD_CUSTOMER, paths, NULL);
 }
 
-/* Returns the condition for previews and tests, or NULL. */
+/* Maps the field that marks previews and tests. Returns the condition that selects them, or NULL if there is no such
+ * field. */
 static const char *test_field_put(Buffer *b, const Detection *d)
 {
         if (d->test_flag) {
@@ -242,7 +244,8 @@ static const char *test_field_put(Buffer *b, const Detection *d)
         return "distribution in ['preview', 'test']";
 }
 
-/* Returns the condition for the rows that are no responses by their status, and for what `ignore` selects. */
+/* Maps the status field. Returns the condition `ignore`, which may be NULL, extended to the rows whose status says
+ * that they are not responses. */
 static const char *status_field_put(Buffer *b, const Detection *d, const char *ignore)
 {
         buffer_putf(b, "    response_status = { at = %s; default = \"unknown\"; };\n",
@@ -252,7 +255,8 @@ static const char *status_field_put(Buffer *b, const Detection *d, const char *i
                 .data;
 }
 
-/* Returns the condition for the answers to other questions, and for what `ignore` selects. */
+/* Maps the question field. Returns the condition `ignore`, which may be NULL, extended to the answers to other
+ * questions. */
 static const char *question_field_put(Buffer *b, const SourcePlan *plan, const char *ignore)
 {
         Buffer literal = buffer_in(b->arena);
@@ -265,7 +269,8 @@ static const char *question_field_put(Buffer *b, const SourcePlan *plan, const c
                 .data;
 }
 
-/* The fields that the preset has not mapped, and the end of the group. */
+/* Writes the fields that the preset has not mapped, closes the group `fields`, and adds the source's remaining
+ * settings. */
 static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s, bool *is_mapped)
 {
         const SampleLeaf *id = source_plan_leaf(plan, FIELD_ID);
@@ -305,7 +310,8 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
                     plan->start.data ? plan->start.data : "latest");
 }
 
-/* Detection has turned down this answer to a question, perhaps under another path. */
+/* Returns true if the leaf is the answer to a question and detection has rejected it as a comment, perhaps under
+ * another path. */
 static bool is_other_answer(const SourcePlan *plan, const SampleLeaf *leaf)
 {
         const LeafList others = plan->detected.other_texts;
@@ -315,7 +321,8 @@ static bool is_other_answer(const SourcePlan *plan, const SampleLeaf *leaf)
         return false;
 }
 
-/* Some presets assume which question is the comment. A position also shifts when the customer skips a question. */
+/* Returns true if the preset's line for the comment agrees with the sample. Some presets only assume which question
+ * is the comment, and a path by position shifts when the customer skips a question. */
 static bool comment_line_fits(const SourcePlan *plan, const ResponseSample *s, Text line)
 {
         const LeafList found = plan->detected.comments;

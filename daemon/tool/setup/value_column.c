@@ -19,7 +19,7 @@ static const struct {
         { "CHF", "CHF", "chf|kchf|tchf|mchf" },
 };
 
-/* The text ends with a NUL. */
+/* Returns the currency sign or code that the NUL-terminated text mentions, or TEXT_NONE. */
 static Text currency_in(Arena *arena, Text text)
 {
         const Text words = words_from(arena, text);
@@ -45,7 +45,7 @@ bool currency_equal(Text a, Text b)
         return text_equal(a, b) || names_match(currency_code(a), currency_code(b));
 }
 
-/* What stands before or after the digits of an amount; empty if nothing. */
+/* Returns the text before or after the digits of an amount, which is its currency. The result may be empty. */
 static Text currency_beside(Text amount, Arena *arena)
 {
         char buffer[PLAIN_BYTES];
@@ -54,7 +54,8 @@ static Text currency_beside(Text amount, Arena *arena)
         return arena_text(arena, text_trim((Text){ rest.data, strcspn(rest.data, "0123456789+-()") }));
 }
 
-/* 1,000 for "kEUR", "(000)" or "in Tsd."; but "12M" are months, and "mil" is a million only in English. */
+/* Returns the multiplier that a heading states, such as 1,000 for "kEUR", "(000)" or "in Tsd.", or else 1. "12M"
+ * means months, and "mil" means a million only in English. */
 static double factor_in(Arena *arena, Text heading)
 {
         const Text words = words_from(arena, heading);
@@ -102,7 +103,8 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
         "order|invoice|contract|deal|purchase|transaction|booking|basket|subscription|customer|account|client|" \
         "cliente|pedido|compra|contrato|factura|fatura|commande|contrat|facture|achat|الطلب|العقد|الفاتوره"
 
-/* The words of a heading without its year and currency; absent if they name no amount of money. */
+/* Returns the words of a heading without its trailing year and currency, or TEXT_NONE if they name no amount of
+ * money. */
 static Text money_words(const SampleLeaf *leaf)
 {
         Text words = leaf->words;
@@ -121,7 +123,8 @@ static Text money_words(const SampleLeaf *leaf)
         return is_amount || words_have(words, REVENUE_WORDS) ? words : TEXT_NONE;
 }
 
-/* Words such as "sales" and "amount" are also used for people and counts, so every word beside them must fit money. */
+/* Rates how clearly the heading names revenue, from 0 to 3. Words such as "sales" and "amount" are also used for
+ * people and counts, so they need a currency, or else every other word must fit money. */
 static int money_rank(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const Text words = money_words(leaf);
@@ -164,7 +167,8 @@ static char last_separator(Text text)
         return 0;
 }
 
-/* "12,5" or "1.200,50" shows how to read "1.200" in the same column. */
+/* Returns the column's decimal mark, or 0 if no value shows it. "12,5" or "1.200,50" shows how to read "1.200" in
+ * the same column. */
 static char decimal_mark_find(const ResponseSample *s, const SampleLeaf *leaf)
 {
         for (size_t i = 0; i < s->count; i++) {
@@ -175,7 +179,7 @@ static char decimal_mark_find(const ResponseSample *s, const SampleLeaf *leaf)
         return 0;
 }
 
-/* ---- The columns beside it ---- */
+/* ---- The currency and account columns ---- */
 
 static const SampleLeaf *currencies_find(const ResponseSample *s)
 {
@@ -192,7 +196,8 @@ static const SampleLeaf *currencies_find(const ResponseSample *s)
         return NULL;
 }
 
-/* An account that every row has is the survey's owner. An ID is better than a name, which people spell differently. */
+/* Returns the column that names the customer's account, or NULL. A constant column is skipped, because it names the
+ * survey's owner. An ID is preferred to a name, which people spell differently. */
 static const SampleLeaf *account_find(const ResponseSample *s, const SourcePlan *plan)
 {
 #define ACCOUNT_WORDS                                                                                            \
@@ -214,7 +219,7 @@ static const SampleLeaf *account_find(const ResponseSample *s, const SourcePlan 
         return found;
 }
 
-/* Different customers with the same entry in the column have the same amount, with few exceptions. */
+/* Returns true if different customers with the same entry in the column have the same amount, with few exceptions. */
 static bool determines_amount(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *amounts,
                               const SampleLeaf *customer)
 {
@@ -236,8 +241,9 @@ static bool determines_amount(const ResponseSample *s, const SampleLeaf *column,
         return same >= REPEATS_MIN && same >= 4 * different;
 }
 
-/* A plan, a product or a number of seats also determines an amount, and any column determines a constant one. So a column
- * needs the name of a customer, or else many different amounts. */
+/* Returns a column that determines the amount and so may be the account, or NULL. A plan, a product or a number of
+ * seats also determines an amount, and any column determines a constant one. So the heading must refer to a customer
+ * or an account, or else there must be many different amounts. */
 static const SampleLeaf *possible_account_find(const ResponseSample *s, const SourcePlan *plan,
                                                const SampleLeaf *amounts)
 {
@@ -289,7 +295,8 @@ bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena
         if (number_parse(text, &n)) {
                 amount.value = last_separator(text) == v->decimal_mark ? n.decimal : n.grouped;
                 amount.currency = currency_beside(text, arena);
-        } else if (!json_number(cell, &amount.value) && !text_number(text, &amount.value)) { /* 1.2E+07 */
+                /* text_number() also reads exponents, such as 1.2E+07. */
+        } else if (!json_number(cell, &amount.value) && !text_number(text, &amount.value)) {
                 return false;
         }
         amount.value *= v->factor;
@@ -325,5 +332,6 @@ void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan 
         }
         const Text unit = v->label.data ? v->label : plan->value.mixes_currencies ? TEXT_NONE : currency_code(found);
         const char *multiple = v->factor == 1e3 ? "k" : v->factor == 1e6 ? "M" : v->factor == 1e9 ? "bn" : "";
-        plan->value.unit = arena_join(s->arena, text_from(multiple), unit); /* a mapping cannot multiply */
+        /* A field mapping cannot multiply, so the factor becomes part of the unit. */
+        plan->value.unit = arena_join(s->arena, text_from(multiple), unit);
 }

@@ -1,30 +1,35 @@
-/* contradiction.h - looks for what contradicts the way a sample is read, before `assess` or `init` states a result: headings
- * that are data, counts in place of responses, several questions in one column, and answers that are not on the scale.
+/* contradiction.h - checks for signs that a sample is being misread, before `assess` or `init` states a result: a
+ * missing header row, counts in place of responses, several questions in one column, and answers that are not on the
+ * scale.
  * Owns:    nothing; messages are in the sample's arena.
- * Errors:  a message that names the cause and the remedy; NULL if nothing contradicts. */
+ * Errors:  a message that names the cause and the remedy; NULL if the check finds nothing. */
 #pragma once
 
 #include "setup/source_plan.h"
 #include "text/phrase.h"
 
-/* For a table. The message quotes nothing of it. */
+/* Checks whether a table's first row holds data instead of headings. The message quotes nothing from the table. */
 const char *contradiction_headings(const ResponseSample *s);
 
-/* The plan has its first score and the detected fields. If the rows may be responses after all, this only sets plan->counts. */
+/* Checks whether the table is a summary, with a count for each score. The plan must have its first score and the
+ * detected fields. If the rows may still be single responses, returns NULL and only sets plan->counts. */
 const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan);
 #define COUNTS_WARNING PHRASE("“%column%” may contain response counts. If the rows are not individual responses, these results are wrong")
 
-/* The plan has the detected fields. given: a question, a part of one, "all", or absent. Sets plan->questions if the answers
- * are to several; once one is chosen, sets plan->question and narrows the sample to it. */
+/* Checks whether the column `answers` mixes several questions, and if so sets plan->questions. `given` is the user's
+ * choice: a question, a part of one, "all", or absent. If it selects one question, sets plan->question and narrows
+ * the sample to it. The plan must have the detected fields. */
 const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan);
 
-/* A column that has scores only where the first score is missing, as with one column per language; NULL: none. */
+/* Returns a column that has scores only where the first score is missing, as with one column per language, or NULL. */
 const SampleLeaf *contradiction_twin(const ResponseSample *s, const SourcePlan *plan);
 #define TWIN_WARNING PHRASE("Some responses only have a score in “%column%” and are not counted. If it is the same question, merge the two columns")
 
 typedef struct UnreadAnswers {
         const char *message;
-        Text scale; /* a value for --scale that includes them; absent if the scale cannot be written as a list */
+        Text scale; /* A value for --scale that includes those answers; absent if the scale cannot be written as a list. */
 } UnreadAnswers;
 
+/* Checks the score column for answers in words that are not on its scale. The result's message is NULL if there are
+ * too few to matter. */
 UnreadAnswers contradiction_unread(const ResponseSample *s, const ScoreChoice *score);

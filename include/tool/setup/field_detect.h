@@ -6,24 +6,28 @@
 #include "detect/sample.h"
 
 typedef struct Detection {
-        const SampleLeaf *fields[FIELD_KNOWN_MAX]; /* NULL: not found. Without the comment and the scores */
-        const char *doubts[FIELD_KNOWN_MAX];       /* why a field may be wrong; NULL: it is certain */
+        const SampleLeaf *fields[FIELD_KNOWN_MAX]; /* NULL if not found. The comment and the scores are not set here. */
+        const char *doubts[FIELD_KNOWN_MAX];       /* The reason why a field may be wrong; NULL if it is certain. */
         const SampleLeaf *first_name, *last_name;
-        const SampleLeaf *other_time; /* without a time of the response: the one that would do for a trend */
+        const SampleLeaf *other_time; /* If no submission time was found, another time field that would do for a trend. */
         LeafList comments;
-        LeafList guessed_comments; /* those of them whose headings do not ask for comments */
-        LeafList other_texts; /* like comments, but praise, choices or unrelated */
-        const SampleLeaf *test_flag, *channel; /* these tell previews from real responses */
-        const SampleLeaf *status; /* if it marks rows of the sample as no responses */
-        Text ignored_statuses;    /* its values that do, in lower case, separated by '|' */
+        /* The subset of `comments` that was chosen by content, because the heading asks for no comment. */
+        LeafList guessed_comments;
+        LeafList other_texts; /* Text fields that are not used as comments: praise, multiple choice or unrelated text. */
+        const SampleLeaf *test_flag, *channel; /* Fields that distinguish survey previews from real responses. */
+        const SampleLeaf *status; /* A status field that marks some sampled rows as tests, spam or unanswered; may be NULL. */
+        Text ignored_statuses;    /* The status values that mark such rows, in lower case, separated by '|'. */
 } Detection;
 
-/* score: NULL if it is not known. now: unset for an export of past responses, whose times need not be recent.
- * is_for_alerts: the time of an order or a visit does not stand in for that of the response, which would seem too old. */
+/* Detects the standard fields. `score` is NULL if it is not known. `now` is unset for an export of past responses,
+ * whose times need not be recent. With is_for_alerts, the time of an order or a visit is not accepted as the
+ * submission time, because the response would seem too old. */
 Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now, bool is_for_alerts);
 
-/* Several answers, mostly of a word or two and without praise or complaints: a gender, a job title, a town. */
+/* Returns true if the field has at least three values, mostly of a word or two and without praise or complaints,
+ * such as a gender, a job title or a town. */
 bool leaf_holds_labels(const ResponseSample *s, const SampleLeaf *leaf);
 
-/* The path of the array of responses in records that hold several; absent if each record is one response. */
+/* Returns the path of the array of responses in records that hold several, or TEXT_NONE if each record is one
+ * response. */
 Text split_detect(const ResponseSample *s);

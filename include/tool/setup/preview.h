@@ -1,4 +1,4 @@
-/* preview.h - what a configuration would do with a sample, for the administrator who is about to write it.
+/* preview.h - shows what a configuration would do with a sample, for the administrator who is about to write it.
  * Owns:    nothing; everything is in the sample's arena. */
 #pragma once
 
@@ -7,10 +7,10 @@
 
 typedef struct Preview {
         size_t ignored, judged, flagged, repeated, undated;
-        size_t anonymous, too_old, alerted; /* of the flagged */
+        size_t anonymous, too_old, alerted; /* The flagged responses that are not repeats, by outcome. */
         LeafList unused;                    /* fields with values that the source does not read */
-        Buffer text;                        /* the mapping with an example, and these counts */
-        Buffer warnings;                    /* one in each line */
+        Buffer text;                        /* The printable preview: the mapping with example values, and the counts. */
+        Buffer warnings;                    /* The warnings, one per line. */
 } Preview;
 
 Preview preview_make(const Config *config, const SourcePlan *plan, const ResponseSample *s, Text rule, WallTime now);

@@ -5,11 +5,12 @@
 #include "detect/score_detect.h"
 #include "text/phrase.h"
 
-/* Sets score->evidence. If the direction was only assumed and the comments speak against it, it is reversed, with a
- * doubt that needs an answer. other: a score of the same responses; may be NULL. */
+/* Checks the scale's direction against the comments and `other`, an optional second score of the same responses, and
+ * sets score->evidence. If the direction was only assumed and they contradict it, reverses the scale and sets a
+ * doubt that the user must resolve. */
 void score_direction_check(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score);
 
-/* What the user must check about the scale, as a phrase; NULL: nothing. */
+/* Returns a warning about the scale, as an English template for score_phrase(), or NULL if there is none. */
 const char *score_warning(const ScoreChoice *score);
-/* With the phrase's %question%, %scale% and %reversed% filled in; absent for NULL. */
+/* Translates the template and fills in %question%, %scale% and %reversed%. Returns TEXT_NONE if `english` is NULL. */
 Text score_phrase(const ScoreChoice *score, Text question, const char *english, const Language *language, Arena *arena);

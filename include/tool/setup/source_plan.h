@@ -1,5 +1,6 @@
-/* source_plan.h - the source file that init writes: a preset of conf/presets, adapted to the sample and the answers.
- * Presets have one field per line, so that lines can be replaced and the comments stay.
+/* source_plan.h - builds the source configuration that init writes: a preset from conf/presets, adapted to the
+ * sample and the user's answers. Presets have one field per line, so that lines can be replaced and the comments
+ * stay.
  * Owns:    nothing; texts are in the arena. */
 #pragma once
 
@@ -8,11 +9,15 @@
 
 typedef struct SourcePreset {
         const char *name, *text;
-        const char *signatures; /* paths that identify its records, separated by '|'; NULL: only chosen by name */
+        /* Paths that identify the platform's records, separated by '|'. If NULL, the preset can only be chosen by
+         * name. */
+        const char *signatures;
         const char *rule;
-        bool has_one_score; /* the platform fixes where the score is */
-        const char *score_words; /* if the signatures are common: the values of its "score", separated by '|' */
-        const char *polling;     /* its file in conf/presets/polling; NULL: none */
+        bool has_one_score; /* The platform always puts the score at the same path. */
+        /* The values that the field "score" must have for the preset to match, separated by '|'; NULL accepts any.
+         * This is needed where other platforms use the same paths. */
+        const char *score_words;
+        const char *polling;     /* The text of the preset's file in conf/presets/polling; NULL if there is none. */
 } SourcePreset;
 
 typedef enum PresetKind {
@@ -23,39 +28,45 @@ typedef enum PresetKind {
 typedef struct SourcePlan {
         const SourcePreset *preset;
         Text topic;
-        Text start;   /* absent: "latest" */
-        Text webhook; /* the settings of that group; absent: none */
-        Text polling; /* lines to add to the source; absent: it is not polled */
-        Text split; /* absent: a record is one response */
-        const SampleLeaf *chosen[FIELD_KNOWN_MAX]; /* by the user; a leaf without a path unmaps the field */
-        ScoreChoice scores[2];                     /* without a leaf in the first: the preset's */
+        Text start;   /* The source's `start` setting; absent means "latest". */
+        Text webhook; /* The settings inside the source's `webhook` group; absent if there is no webhook. */
+        Text polling; /* The polling settings to add to the source; absent if it is not polled. */
+        Text split; /* The path of each record's array of responses; absent if a record is one response. */
+        /* The fields that the user chose. A leaf without a path leaves the field unmapped. */
+        const SampleLeaf *chosen[FIELD_KNOWN_MAX];
+        /* The score and an optional second one. If the first has no leaf, the preset's score is used. */
+        ScoreChoice scores[2];
         bool identifies_by_contact; /* without a customer id, the email address or phone number serves as one */
-        bool is_score_guessed;                     /* from its values alone */
-        const SampleLeaf *questions;               /* if a record is one answer: the field that names its question */
-        Text question;                             /* the one whose answers count; absent: all of them */
-        const SampleLeaf *counts;                  /* a column that may hold numbers of responses */
+        bool is_score_guessed;                     /* The score field was chosen without clear evidence from its name. */
+        const SampleLeaf *questions;               /* If each record is one answer, the field that names its question. */
+        Text question;                             /* The question whose answers count; absent if all do. */
+        const SampleLeaf *counts;                  /* A column that may hold response counts, as in a summary table. */
         struct {
-                const SampleLeaf *leaf, *candidate; /* what is mapped, and otherwise what looks like it; NULL: nothing */
-                Text unit;                          /* empty: unknown */
+                /* The mapped field, and the detected field to suggest if none is mapped. Either may be NULL. */
+                const SampleLeaf *leaf, *candidate;
+                Text unit;                          /* The currency, with any multiple ("kEUR"); empty if unknown. */
                 char decimal_mark;                  /* 0: the sample does not need one */
                 bool mixes_currencies;
-        } value; /* of the account */
+        } value; /* The mapping of the account's monetary value. */
         Detection detected;
 } SourcePlan;
 
 extern const SourcePreset PRESET_GENERIC;
 
-const SourcePreset *preset_find(Text name);                 /* NULL: none */
-const SourcePreset *preset_detect(const ResponseSample *s); /* the generic one if none fits */
+const SourcePreset *preset_find(Text name);                 /* Returns NULL if no preset has this name. */
+const SourcePreset *preset_detect(const ResponseSample *s); /* Returns PRESET_GENERIC if no preset fits. */
 Text preset_names(Arena *arena, PresetKind kind);
-/* NULL if the sample has none of the preset's paths for the score. */
+/* Returns the leaf at the preset's score path, or NULL if the sample has none of those paths. */
 const SampleLeaf *preset_score(const SourcePreset *preset, const ResponseSample *s);
 
-/* What the user chose, or else what was detected; NULL: nothing. */
+/* Returns the leaf that the user chose for the field, or else the detected one, or NULL. */
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field);
-bool source_plan_has_spare(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf); /* no score or person */
+/* Returns true if the leaf is free for another role: it is not a score, the customer, a question's label or a field
+ * about staff. */
+bool source_plan_has_spare(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf);
 LeafList source_plan_comments(const SourcePlan *plan, Arena *arena);
+/* Returns the text of the source's configuration file. */
 Text source_plan_text(const SourcePlan *plan, const ResponseSample *s);
 
-/* A string literal of the configuration syntax. */
+/* Returns the text as a quoted and escaped string in the configuration syntax. */
 const char *conf_quote(Arena *arena, Text text);
