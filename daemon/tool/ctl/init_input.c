@@ -72,7 +72,8 @@ static bool is_array(Text json)
 
 static bool split_ask(SampleReader *x)
 {
-        Text split = x->input.sample.count == 0 && is_array(x->records[0]) ? TEXT(".") : split_detect(&x->input.sample);
+        Text split =
+                x->input.sample.count == 0 && is_array(x->records[0]) ? TEXT(".") : split_path_detect(&x->input.sample);
         Path path = { 0 };
         TextFault fault;
         if (!split.data && !x->prompt->args->split.data)
@@ -110,7 +111,7 @@ static bool pages_are_unsplittable(const ResponseFile *f, const Reservoir *pages
         for (size_t i = 0; i < pages->count; i++)
                 (void)sample_add(&s, pages->records[i]);
         sample_analyse(&s);
-        return s.count > 0 && !split_detect(&s).data;
+        return s.count > 0 && !split_path_detect(&s).data;
 }
 
 static bool sample_records_from_open_file(SampleReader *x, ResponseFile *f)
@@ -172,7 +173,8 @@ static bool sample_read(SampleReader *x)
         if (!(file.data ? sample_records_from_file(x) : sample_records_from_topic(x)))
                 return false;
         sample_build(x, NULL);
-        if (x->input.has_csv_keys && !input_file_check(x->q, file, contradiction_headings(&x->input.sample)))
+        if (x->input.has_csv_keys &&
+            !input_file_check(x->q, file, contradiction_check_missing_headings(&x->input.sample)))
                 return false;
         if (!split_ask(x))
                 return false;

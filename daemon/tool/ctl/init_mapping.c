@@ -95,7 +95,7 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
         Text scale = proposed;
         const bool is_answered = x->prompt->is_interactive || x->prompt->args->scale.data;
         const char *doubt = x->sample->count > 0 ? score->doubt : NULL;
-        const UnreadAnswers unread = contradiction_unread(x->sample, score);
+        const UnreadAnswers unread = contradiction_check_off_scale_words(x->sample, score);
         if (unread.scale.data && !is_answered && !x->prompt->args->yes)
                 return request_fail(x->q, ERROR_USAGE, "%s", unread.message);
         if (unread.scale.data && x->prompt->is_interactive && !x->prompt->args->scale.data) {
@@ -123,7 +123,7 @@ static bool scale_and_threshold_ask(MappingDialog *x, const SampleLeaf *leaf)
         ScoreChoice *score = x->source->scores;
         double highest;
         *score = score_detect(x->sample, leaf);
-        const char *summary = contradiction_summary(x->sample, x->source);
+        const char *summary = contradiction_check_summary_table(x->sample, x->source);
         if (summary)
                 return request_fail(x->q, ERROR_REFUSED, "cannot use the sample: %s", summary);
         if (!scale_ask(x, score))
@@ -263,7 +263,7 @@ static bool mapping_ask(MappingDialog *x)
         if (score && !score->path.data)
                 return request_fail(x->q, ERROR_USAGE, "--score takes a path");
         const bool uses_preset = !score && (plan->preset->has_one_score || x->prompt->args->preset.data);
-        const SampleLeaf *assumed = uses_preset ? preset_score(plan->preset, x->sample) : NULL;
+        const SampleLeaf *assumed = uses_preset ? preset_score_leaf(plan->preset, x->sample) : NULL;
         if (assumed)
                 score = preset_score_check_or_replace(x, assumed);
         if (!score && !score_choose(x, &score))

@@ -41,7 +41,7 @@ static Text question_path(Arena *arena, Text pattern, Text id)
 bool init_question_ids_ask(InitPrompt *p, const SourcePreset *preset, InitArgs *args)
 {
         Arena *arena = p->q->arena;
-        const Text pattern = preset_score(preset, &(ResponseSample){ arena })->path;
+        const Text pattern = preset_score_leaf(preset, &(ResponseSample){ arena })->path;
         if (!memmem(pattern.data, pattern.len, "QUESTION_ID", strlen("QUESTION_ID")))
                 return true;
         Text score = args->score, comment = args->comment.data ? args->comment : TEXT("none");

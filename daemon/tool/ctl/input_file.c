@@ -121,7 +121,7 @@ static bool sheet_has_score(const void *userdata, Text csv)
         leaf = found.leaves.items[0];
         SourcePlan plan = { .scores = { score_detect(&s, leaf) },
                             .detected = fields_detect(&s, leaf, WALL_NONE, false) };
-        return !plan.scores->may_be_summary && !contradiction_summary(&s, &plan);
+        return !plan.scores->may_be_summary && !contradiction_check_summary_table(&s, &plan);
 }
 
 bool input_responses_open(Request *q, Text path, SheetChoice choice, InputPasses passes, ResponseFile *ret)

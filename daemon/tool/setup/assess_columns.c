@@ -118,14 +118,14 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
                 c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
         }
         scores[0] = score_detect(&c->sample, leaf);
-        if ((fault = contradiction_summary(&c->sample, &c->plan))) {
+        if ((fault = contradiction_check_summary_table(&c->sample, &c->plan))) {
                 c->is_refused = true;
                 return fault;
         }
         if (o->scale.data && !score_scale_set(scores, o->scale))
                 return "--scale takes " SCALE_FORMS;
         score_direction_check(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
-        const UnreadAnswers unread = contradiction_unread(&c->sample, scores);
+        const UnreadAnswers unread = contradiction_check_off_scale_words(&c->sample, scores);
         if (unread.scale.data && !o->scale.data)
                 return unread.message;
         if (scores[0].doubt)
@@ -134,7 +134,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         if (scores[1].leaf)
                 score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
         if (scores[1].leaf && (scores[0].field != FIELD_NPS || scores[1].doubt || score_warning(&scores[1]) ||
-                               contradiction_unread(&c->sample, &scores[1]).message)) {
+                               contradiction_check_off_scale_words(&c->sample, &scores[1]).message)) {
                 c->unused_score = scores[1].leaf;
                 scores[1].leaf = NULL;
         }
@@ -203,7 +203,7 @@ static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
                                        UNIT_NAMES[i]) &&
                             (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)) &&
                             leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || names_unit(leaf)) &&
-                            !words_are_question(leaf->words) && source_plan_has_spare(&c->plan, s, leaf))
+                            !words_are_question(leaf->words) && source_plan_leaf_is_available(&c->plan, s, leaf))
                                 found = leaf;
                 }
                 if (found)
@@ -369,7 +369,7 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
                 { "account", o->account, &c->value.account },
         };
         c->plan = (SourcePlan){ &PRESET_GENERIC, TEXT("export") };
-        const char *fault = file->is_table ? contradiction_headings(&c->sample) : NULL;
+        const char *fault = file->is_table ? contradiction_check_missing_headings(&c->sample) : NULL;
         c->is_refused = fault != NULL;
         for (size_t i = 0; i < COUNT_OF(columns) && !fault; i++)
                 fault = option_read(c, columns[i].option, columns[i].given, columns[i].leaf);

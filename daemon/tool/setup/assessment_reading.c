@@ -115,10 +115,10 @@ static void guess_write(const Writer *x, const char *option, const char *english
                         const SampleLeaf *leaf)
 {
         if (english)
-                json_object(
-                        x->w, J_WORD("option", option),
-                        J_TEXT("text", score_phrase(score, text_from(sample_example_text(x->arena, leaf_title(leaf))),
-                                                    english, x->notation.language, x->arena)));
+                json_object(x->w, J_WORD("option", option),
+                            J_TEXT("text", score_phrase_format(
+                                                   score, text_from(sample_example_text(x->arena, leaf_title(leaf))),
+                                                   english, x->notation.language, x->arena)));
 }
 
 static void guesses_write(const Writer *x)
@@ -187,7 +187,7 @@ static void column_warnings_write(const Writer *x)
         const Assessment *a = x->a;
         if (x->plan->counts)
                 json_put_text(x->w, say(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
-        const SampleLeaf *twin = contradiction_twin(&a->columns->sample, x->plan);
+        const SampleLeaf *twin = contradiction_find_twin_score_column(&a->columns->sample, x->plan);
         if (twin)
                 json_put_text(x->w, say(x, TWIN_WARNING, { "column", leaf_title(twin) }));
         if (a->columns->unused_score)
@@ -298,8 +298,8 @@ static void warnings_write(const Writer *x)
                 };
                 for (size_t j = 0; j < COUNT_OF(phrases); j++)
                         if (phrases[j])
-                                json_put_text(x->w, score_phrase(score, leaf_title(score->leaf), phrases[j],
-                                                                 x->notation.language, x->arena));
+                                json_put_text(x->w, score_phrase_format(score, leaf_title(score->leaf), phrases[j],
+                                                                        x->notation.language, x->arena));
         }
         const struct {
                 bool applies;

@@ -19,13 +19,13 @@ enum {
         SUMMARY_ROWS_MIN = 4,
 };
 
-static bool is_first_of_its_value(const SampleLeaf *leaf, size_t row)
+static bool is_first_row_with_value(const SampleLeaf *leaf, size_t row)
 {
         return leaf->values[row].len > 0 && !text_is_among(leaf->values[row], leaf->values, row);
 }
 
 /* Returns the text quoted as a shell argument. */
-static const char *argument_quote(Arena *arena, Text text)
+static const char *shell_argument_quote(Arena *arena, Text text)
 {
         Buffer b = buffer_in(arena);
         text = arena_text(arena, sink_log(arena, text));
@@ -45,7 +45,7 @@ typedef enum HeadingLikeness {
 } HeadingLikeness;
 
 /* Rates how much a heading resembles the values below it, which would mean that it is data. */
-static HeadingLikeness heading_likeness(const ResponseSample *s, const SampleLeaf *leaf)
+static HeadingLikeness heading_likeness_to_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         Text heading = leaf->name;
         DateTime t;
@@ -77,13 +77,13 @@ static bool is_known_heading(Text heading)
         return false;
 }
 
-const char *contradiction_headings(const ResponseSample *s)
+const char *contradiction_check_missing_headings(const ResponseSample *s)
 {
         size_t counts[LIKENESS_CERTAIN + 1] = { 0 };
         int64_t next = -1, numbered = 0; /* questions may be headed 1, 2, 3 */
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                 int64_t number;
-                counts[is_known_heading(leaf->name) ? LIKENESS_UNLIKE : heading_likeness(s, leaf)]++;
+                counts[is_known_heading(leaf->name) ? LIKENESS_UNLIKE : heading_likeness_to_values(s, leaf)]++;
                 if (text_integer(leaf->name, &number) && (numbered > 0 ? number == next : number == 0 || number == 1)) {
                         next = number + 1;
                         numbered++;
@@ -98,7 +98,7 @@ const char *contradiction_headings(const ResponseSample *s)
 
 /* ---- Counts in place of responses ---- */
 
-static bool names_count(const SampleLeaf *leaf)
+static bool heading_names_count(const SampleLeaf *leaf)
 {
 #define COUNT_WORDS                                                                                                \
         "count|counts|n|freq*|responses|respondents|answers|votes|reviews|ratings|customers|people|number|total|"  \
@@ -132,7 +132,7 @@ static double largest_count(const ResponseSample *s, const SampleLeaf *leaf)
         return leaf->filled == 0 || (steps + 1 == s->count && steps > 1) ? -1 : largest;
 }
 
-static bool is_in_scale_order(const ResponseSample *s, const ScoreChoice *score)
+static bool rows_are_sorted_by_score(const ResponseSample *s, const ScoreChoice *score)
 {
         size_t rises = 0, falls = 0;
         for (size_t i = 1; i < s->count; i++) {
@@ -151,7 +151,7 @@ static bool has_each_score_once(const ResponseSample *s, const SampleLeaf *score
         Text *keys = arena_array(s->arena, Text, s->count + 1);
         memcpy(keys, score->values, s->count * sizeof(Text));
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (leaf == score || names_count(leaf))
+                if (leaf == score || heading_names_count(leaf))
                         continue;
                 if (leaf->distinct * 2 > leaf->filled && score->distinct < score->filled)
                         return false;
@@ -165,18 +165,19 @@ static bool has_each_score_once(const ResponseSample *s, const SampleLeaf *score
 }
 
 /* Works like heading_names_count(), but rejects a bare "total" or "quantity", which may belong to an order. */
-static bool names_count_clearly(const SampleLeaf *leaf)
+static bool heading_clearly_names_count(const SampleLeaf *leaf)
 {
         return text_is(leaf->name, "%") ||
-               (names_count(leaf) && !words_are_all(leaf->words, "total|number|cantidad|quantidade|qtd*|people"));
+               (heading_names_count(leaf) &&
+                !words_are_all(leaf->words, "total|number|cantidad|quantidade|qtd*|people"));
 }
 
-const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
+const char *contradiction_check_summary_table(const ResponseSample *s, SourcePlan *plan)
 {
         const SampleLeaf *score = plan->scores->leaf;
         const bool has_details = source_plan_leaf(plan, FIELD_ID) || source_plan_leaf(plan, FIELD_CUSTOMER) ||
                                  source_plan_comments(plan, s->arena).count > 0;
-        const bool lists_scale = score->distinct == score->filled && is_in_scale_order(s, plan->scores);
+        const bool lists_scale = score->distinct == score->filled && rows_are_sorted_by_score(s, plan->scores);
         if (s->count < 2)
                 return NULL;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
@@ -185,14 +186,14 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
                         continue;
                 /* A plain "Count" may count anything, so the heading must mention responses. */
                 if (has_details && !lists_scale) {
-                        if (names_count(leaf) && largest > 1 &&
+                        if (heading_names_count(leaf) && largest > 1 &&
                             words_have(leaf->words, "responses|respondents|antworten|nennungen|respuestas|reponses|"
                                                     "repondants|respostas|الردود|المستجيبين"))
                                 plan->counts = leaf;
                         continue;
                 }
-                const bool is_named =
-                        names_count_clearly(leaf) || (names_count(leaf) && s->count >= 2 * SUMMARY_ROWS_MIN);
+                const bool is_named = heading_clearly_names_count(leaf) ||
+                                      (heading_names_count(leaf) && s->count >= 2 * SUMMARY_ROWS_MIN);
                 const bool is_beside_scale = lists_scale && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED) &&
                                              (largest > 10 || !score_is_named(s, leaf));
                 if (is_named ? has_each_score_once(s, score) : is_beside_scale && largest > 10)
@@ -202,7 +203,7 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
                                            "responses, remove that column",
                                            sample_example_text(s->arena, leaf_title(leaf)))
                                 .data;
-                plan->counts = is_beside_scale || names_count_clearly(leaf) ? leaf : plan->counts;
+                plan->counts = is_beside_scale || heading_clearly_names_count(leaf) ? leaf : plan->counts;
         }
         return NULL;
 }
@@ -225,7 +226,7 @@ static QuestionList questions_list(const ResponseSample *s, const SampleLeaf *co
 {
         QuestionList list = { 0 };
         for (size_t row = 0; row < s->count && list.count < QUESTIONS_MAX; row++) {
-                if (!is_first_of_its_value(column, row))
+                if (!is_first_row_with_value(column, row))
                         continue;
                 SurveyQuestion q = { column->values[row], score_kind_in(words_from(s->arena, column->values[row])),
                                      .lowest = INFINITY, .highest = -INFINITY };
@@ -243,7 +244,7 @@ static QuestionList questions_list(const ResponseSample *s, const SampleLeaf *co
         return list;
 }
 
-static bool names_questions(const SampleLeaf *leaf)
+static bool heading_names_questions(const SampleLeaf *leaf)
 {
 #define QUESTION_WORDS                                                                                                \
         "question|questions|frage|fragen*|fragetext|pregunta|pergunta|questao|*سوال|metric|kpi|variable|aspect*|" \
@@ -278,8 +279,8 @@ static bool is_same_response(const SampleLeaf *id, const Detection *d, size_t a,
 }
 
 /* Returns true if many responses have several rows with different scores, and the column distinguishes those rows. */
-static bool divides_responses(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *answers,
-                              const Detection *d)
+static bool column_distinguishes_rows_of_response(const ResponseSample *s, const SampleLeaf *column,
+                                                  const SampleLeaf *answers, const Detection *d)
 {
         const SampleLeaf *id =
                 d->fields[FIELD_ID] ? d->fields[FIELD_ID] : sample_named(s, "response id|submission id|id");
@@ -301,7 +302,8 @@ static bool divides_responses(const ResponseSample *s, const SampleLeaf *column,
 /* Returns true if the listed texts read like different questions. Translations of one question do not count: they
  * ask for the same kind of score, or each respondent has one row. Neither do comments, which also mention
  * recommending and satisfaction but have no question mark. */
-static bool reads_as_questions(const QuestionList *list, bool is_named, bool is_comment, bool has_one_row_each)
+static bool texts_read_as_different_questions(const QuestionList *list, bool is_named, bool is_comment,
+                                              bool has_one_row_each)
 {
         size_t nps = 0, other_kinds = 0, asking = 0, short_scales = 0, long_scales = 0;
         for (const SurveyQuestion *q = list->items; q < list->items + list->count; q++) {
@@ -318,11 +320,11 @@ static bool reads_as_questions(const QuestionList *list, bool is_named, bool is_
         return !has_one_row_each && (is_named || (asking > 1 && nps + other_kinds > 0));
 }
 
-static bool holds_questions(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *answers,
-                            const Detection *d)
+static bool column_holds_questions(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *answers,
+                                   const Detection *d)
 {
         const SampleLeaf *respondent = d->fields[FIELD_CUSTOMER] ? d->fields[FIELD_CUSTOMER] : d->fields[FIELD_ID];
-        const bool is_named = names_questions(column);
+        const bool is_named = heading_names_questions(column);
         if (column == answers || !text_equal(column->holder, answers->holder) || column->distinct < 2 ||
             column->filled * 10 < s->count * 9)
                 return false;
@@ -336,11 +338,11 @@ static bool holds_questions(const ResponseSample *s, const SampleLeaf *column, c
         /* Under a heading such as "NPS", only the values can show that there are other questions. */
         const bool is_one_kind = score_kind_in(answers->words) != FIELD_KNOWN_MAX;
         const bool is_comment = leaves_have(d->comments, column) || leaves_have(d->other_texts, column);
-        return has_two_scales(&list) || divides_responses(s, column, answers, d) ||
-               (!is_one_kind && reads_as_questions(&list, is_named, is_comment, has_one_row_each));
+        return has_two_scales(&list) || column_distinguishes_rows_of_response(s, column, answers, d) ||
+               (!is_one_kind && texts_read_as_different_questions(&list, is_named, is_comment, has_one_row_each));
 }
 
-static const char *questions_text(const ResponseSample *s, const QuestionList *list)
+static const char *question_choices_text(const ResponseSample *s, const QuestionList *list)
 {
         Buffer b = buffer_in(s->arena);
         const SurveyQuestion *example = list->items;
@@ -351,12 +353,12 @@ static const char *questions_text(const ResponseSample *s, const QuestionList *l
                         buffer_putf(&b, "  (answers from %g to %g)", q->lowest, q->highest);
         }
         return arena_textf(s->arena, "Choose one, as with --question %s; \"all\" pools them:%s",
-                           argument_quote(s->arena, example->text), buffer_text(&b).data)
+                           shell_argument_quote(s->arena, example->text), buffer_text(&b).data)
                 .data;
 }
 
 /* Returns the question that equals `given`, or else the only one that contains it, or TEXT_NONE. */
-static Text question_meant(const ResponseSample *s, const QuestionList *list, Text given)
+static Text question_find_by_text(const ResponseSample *s, const QuestionList *list, Text given)
 {
         const Text key = name_key(s->arena, given);
         Text found = TEXT_NONE;
@@ -379,8 +381,8 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
                 return NULL;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                 const bool has_given = given.len > 0 && leaf != answers && text_is_among(given, leaf->values, s->count);
-                const bool fits =
-                        (given.data && names_questions(leaf)) || holds_questions(s, leaf, answers, &plan->detected);
+                const bool fits = (given.data && heading_names_questions(leaf)) ||
+                                  column_holds_questions(s, leaf, answers, &plan->detected);
                 /* A column with the questions' texts is preferred to one with their IDs. */
                 if (fits ? !column || has_given || (column->sentences == 0 && leaf->sentences > 0)
                          : has_given && !column)
@@ -390,11 +392,12 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
                 return given.data ? "--question: no column of the sample names such a question" : NULL;
         const QuestionList list = questions_list(s, column, answers);
         plan->questions = column;
-        plan->question = given.data ? question_meant(s, &list, given) : TEXT_NONE;
+        plan->question = given.data ? question_find_by_text(s, &list, given) : TEXT_NONE;
         if (!plan->question.data)
                 return arena_textf(s->arena, "%s holds the answers to different kinds of question (see %s)%s. %s",
                                    answers->path.data, column->path.data,
-                                   given.data ? ", and --question fits none or several" : "", questions_text(s, &list))
+                                   given.data ? ", and --question fits none or several" : "",
+                                   question_choices_text(s, &list))
                         .data;
         sample_narrow(s, column, plan->question, answers);
         return NULL;
@@ -402,7 +405,7 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
 
 /* ---- Scores in two columns ---- */
 
-const SampleLeaf *contradiction_twin(const ResponseSample *s, const SourcePlan *plan)
+const SampleLeaf *contradiction_find_twin_score_column(const ResponseSample *s, const SourcePlan *plan)
 {
         const ScoreChoice *score = plan->scores;
         for (const SampleLeaf *leaf = s->leaves; score->leaf && leaf < s->leaves + s->leaf_count; leaf++) {
@@ -425,7 +428,7 @@ typedef struct UnreadWords {
         size_t count, answers;
 } UnreadWords;
 
-static UnreadWords unread_list(const ResponseSample *s, const ScoreChoice *score)
+static UnreadWords off_scale_words_collect(const ResponseSample *s, const ScoreChoice *score)
 {
         const SampleLeaf *leaf = score->leaf;
         UnreadWords words = { 0 };
@@ -445,60 +448,60 @@ static UnreadWords unread_list(const ResponseSample *s, const ScoreChoice *score
         return words;
 }
 
-static void item_put(Buffer *b, const char *separator, Text item)
+static void list_item_put(Buffer *b, const char *separator, Text item)
 {
         buffer_putf(b, "%s" TEXT_F, b->len > 0 && b->data[b->len - 1] != '|' ? separator : "", TEXT_ARG(item));
 }
 
-static void words_put(Buffer *b, const UnreadWords *words, int sign, const char *separator)
+static void words_with_tone_put(Buffer *b, const UnreadWords *words, int sign, const char *separator)
 {
         for (size_t i = 0; i < words->count; i++)
                 if (tone_sign(tone_of(words->items[i], b->arena)) == sign)
-                        item_put(b, separator, words->items[i]);
+                        list_item_put(b, separator, words->items[i]);
 }
 
 /* Appends the words that the sample uses for this point of the scale, or else the point's number. */
-static void point_put(Buffer *b, const ResponseSample *s, const ScoreChoice *score, int64_t point)
+static void scale_point_put(Buffer *b, const ResponseSample *s, const ScoreChoice *score, int64_t point)
 {
         const size_t before = b->len;
         for (size_t i = 0; i < s->count; i++)
-                if (is_first_of_its_value(score->leaf, i) && scale_is_worded_answer(score->leaf->values[i]) &&
+                if (is_first_row_with_value(score->leaf, i) && scale_is_worded_answer(score->leaf->values[i]) &&
                     score_value(score, score->leaf->values[i]) == (double)point)
-                        item_put(b, ",", score->leaf->values[i]);
+                        list_item_put(b, ",", score->leaf->values[i]);
         if (b->len == before)
-                item_put(b, ",", number_written((double)point, b->arena));
+                list_item_put(b, ",", number_written((double)point, b->arena));
 }
 
 /* Returns a value for --scale that includes the unread words, or TEXT_NONE. A word that does not praise is put at
  * the worst point, so that no dissatisfied customer is missed if the user leaves it there. */
-static Text scale_with(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words)
+static Text scale_text_with_words(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words)
 {
         Buffer b = buffer_in(s->arena);
         if (score->leaf->numbers == 0 && !score->labels) {
                 for (int sign = -1; sign <= 1; sign++)
-                        words_put(&b, words, sign, "|");
+                        words_with_tone_put(&b, words, sign, "|");
                 return words->count > 1 ? buffer_text(&b) : TEXT_NONE;
         }
         if (score->is_reversed || score->max > 10 || (score->min != 1 && !(score->min == 0 && score->max == 10)))
                 return TEXT_NONE;
-        words_put(&b, words, -1, ",");
-        words_put(&b, words, 0, ",");
+        words_with_tone_put(&b, words, -1, ",");
+        words_with_tone_put(&b, words, 0, ",");
         for (int64_t point = score->min; point <= score->max; point++) {
                 buffer_put(&b, point > score->min ? TEXT("|") : TEXT(""));
-                point_put(&b, s, score, point);
+                scale_point_put(&b, s, score, point);
         }
-        words_put(&b, words, 1, ",");
+        words_with_tone_put(&b, words, 1, ",");
         return buffer_text(&b);
 }
 
-UnreadAnswers contradiction_unread(const ResponseSample *s, const ScoreChoice *score)
+UnreadAnswers contradiction_check_off_scale_words(const ResponseSample *s, const ScoreChoice *score)
 {
-        const UnreadWords words = unread_list(s, score);
+        const UnreadWords words = off_scale_words_collect(s, score);
         Buffer b = buffer_in(s->arena);
         /* Among numbers, a word that occurs once is a typing error. Among words, it is a rare answer. */
         if (words.answers < 2 || (words.answers == words.count && !score->labels))
                 return (UnreadAnswers){ 0 };
-        const Text scale = scale_with(s, score, &words);
+        const Text scale = scale_text_with_words(s, score, &words);
         buffer_putf(&b, "%s has answers that are not numbers and not on its scale:", score->leaf->path.data);
         for (size_t i = 0; i < words.count; i++)
                 buffer_putf(&b, "%s \"%s\"", i > 0 ? "," : "", sample_example_text(s->arena, words.items[i]));
@@ -506,6 +509,6 @@ UnreadAnswers contradiction_unread(const ResponseSample *s, const ScoreChoice *s
                 buffer_putf(&b,
                             ". Move each to its place, from worst to best, or delete it if it means no answer, and add "
                             "the answers that nobody chose: --scale %s",
-                            argument_quote(s->arena, scale));
+                            shell_argument_quote(s->arena, scale));
         return (UnreadAnswers){ buffer_text(&b).data, scale };
 }

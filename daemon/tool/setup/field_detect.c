@@ -27,7 +27,7 @@ typedef struct Detector {
 /* Rates how well the leaf fits the field. Higher is better, and 0 means that it does not fit. */
 typedef int LeafRank(const Detector *d, const SampleLeaf *leaf, FieldId field);
 
-static const SampleLeaf *best_leaf(const Detector *d, LeafRank *rank_of, FieldId field, int *ret_rank)
+static const SampleLeaf *best_ranked_leaf(const Detector *d, LeafRank *rank_of, FieldId field, int *ret_rank)
 {
         const SampleLeaf *found = NULL;
         *ret_rank = 0;
@@ -52,7 +52,7 @@ static bool is_top_level(const SampleLeaf *leaf)
 
 /* Returns a rank bonus that is positive if the leaf's object also contains the score, and higher the closer the two
  * are. The bonus outweighs field_guess(). */
-static int closeness(const Detector *d, const SampleLeaf *leaf)
+static int score_proximity_bonus(const Detector *d, const SampleLeaf *leaf)
 {
         const size_t len = leaf->holder.len;
         if (len == 0 || !d->score)
@@ -71,7 +71,7 @@ static int name_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 
 /* ---- Ids ---- */
 
-static bool is_bare_id(const SampleLeaf *leaf)
+static bool is_unqualified_id_name(const SampleLeaf *leaf)
 {
         return text_is(leaf->words, " unique id ") ||
                (words_count(leaf->words) == 1 && words_have(leaf->words, ID_WORDS));
@@ -79,12 +79,12 @@ static bool is_bare_id(const SampleLeaf *leaf)
 
 /* Returns the kind of thing that an ID such as "member_no", "member.id" or "ID du client" identifies, or
  * REFERENT_MAX if the name does not look like an ID. */
-static Referent identified(const Detector *d, const SampleLeaf *leaf)
+static Referent id_referent(const Detector *d, const SampleLeaf *leaf)
 {
         const Text words = leaf->words;
         if (words_are_question(words) || words_have(words, "contact number|contact no"))
                 return REFERENT_MAX;
-        if (is_bare_id(leaf)) {
+        if (is_unqualified_id_name(leaf)) {
                 const Text parent = words_from(d->arena, leaf->parent);
                 return words_have(parent, "author")               ? REFERENT_MAX
                        : text_ends(parent, TEXT(" team member ")) ? REFERENT_STAFF
@@ -103,14 +103,14 @@ static bool is_external_id(const SampleLeaf *leaf)
 }
 
 /* SurveyMonkey's export calls the response ID "Respondent ID". */
-static bool is_monkey_id(const Detector *d, const SampleLeaf *leaf)
+static bool is_surveymonkey_response_id(const Detector *d, const SampleLeaf *leaf)
 {
         return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_named(d->sample, "collector id");
 }
 
 /* Returns true if the values are distinct enough for a response ID. An ID may repeat, because a record may be sent
  * again, but never with different customers. */
-static bool is_unique_enough(const Detector *d, const SampleLeaf *id)
+static bool is_unique_enough_for_id(const Detector *d, const SampleLeaf *id)
 {
         const SampleLeaf *customer = d->found.fields[FIELD_CUSTOMER];
         for (size_t i = 0; customer && i < d->sample->count; i++)
@@ -122,18 +122,18 @@ static bool is_unique_enough(const Detector *d, const SampleLeaf *id)
         return id->distinct * (customer ? 4 : 2) >= id->filled;
 }
 
-static int id_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+static int response_id_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
-        const Referent referent = is_monkey_id(d, leaf) ? REFERENT_RESPONSE : identified(d, leaf);
+        const Referent referent = is_surveymonkey_response_id(d, leaf) ? REFERENT_RESPONSE : id_referent(d, leaf);
         const bool is_unique = leaf->distinct == leaf->filled;
-        const int close = closeness(d, leaf), tie = close + field_guess(field, leaf->name);
+        const int close = score_proximity_bonus(d, leaf), tie = close + field_guess(field, leaf->name);
         if (referent == REFERENT_MAX || leaf->filled * 10 < d->sample->count * 9 || leaf->addresses > 0 ||
             leaf->sentences > 0 || leaf_is_in_envelope(leaf) || strchr(leaf->holder.data, '[') ||
-            leaf == d->found.fields[FIELD_CUSTOMER] || !is_unique_enough(d, leaf))
+            leaf == d->found.fields[FIELD_CUSTOMER] || !is_unique_enough_for_id(d, leaf))
                 return 0;
         if (referent == REFERENT_RESPONSE && leaf->owner != REFERENT_PERSON)
                 return 5 * TIER + tie;
-        if (is_bare_id(leaf) && close > 0 && (referent <= REFERENT_EVENT || referent == REFERENT_OTHER))
+        if (is_unqualified_id_name(leaf) && close > 0 && (referent <= REFERENT_EVENT || referent == REFERENT_OTHER))
                 return (is_unique ? 4 : 3) * TIER + tie;
         if (referent == REFERENT_EVENT && is_unique)
                 return 2 * TIER + tie;
@@ -141,10 +141,10 @@ static int id_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
         return referent == REFERENT_UNKNOWN && close > 0 && is_proven && d->found.fields[FIELD_CUSTOMER] ? TIER : 0;
 }
 
-static void id_detect(Detector *d)
+static void response_id_detect(Detector *d)
 {
         int rank;
-        const SampleLeaf *id = d->found.fields[FIELD_ID] = best_leaf(d, id_rank, FIELD_ID, &rank);
+        const SampleLeaf *id = d->found.fields[FIELD_ID] = best_ranked_leaf(d, response_id_rank, FIELD_ID, &rank);
         if (id && rank < 2 * TIER)
                 d->found.doubts[FIELD_ID] = "it is unique in the sample, but its name does not say what it identifies";
         else if (id && rank < 5 * TIER && id->distinct < id->filled)
@@ -153,7 +153,7 @@ static void id_detect(Detector *d)
 
 /* ---- The customer ---- */
 
-static bool is_about_others(const SampleLeaf *leaf)
+static bool is_about_staff_or_survey(const SampleLeaf *leaf)
 {
         const Referent referent = leaf_referent(leaf);
         return referent == REFERENT_STAFF || leaf->owner == REFERENT_STAFF || referent == REFERENT_SURVEY;
@@ -163,7 +163,7 @@ static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Referent referent = leaf_referent(leaf);
         const int named = name_rank(d, leaf, field);
-        if (!leaf_is_mostly(leaf, leaf->addresses) || is_about_others(leaf) || leaf_is_constant(leaf) ||
+        if (!leaf_is_mostly(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf) ||
             words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
                 return 0;
         if (referent == REFERENT_PERSON || (named > 0 && referent <= REFERENT_EVENT))
@@ -184,9 +184,9 @@ static bool varies_by_person(const Detector *d, const SampleLeaf *leaf)
 
 static int customer_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
-        const Referent referent = identified(d, leaf);
+        const Referent referent = id_referent(d, leaf);
         const int named = name_rank(d, leaf, field);
-        if (leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_SURVEY || is_monkey_id(d, leaf) ||
+        if (leaf->owner == REFERENT_STAFF || leaf->owner == REFERENT_SURVEY || is_surveymonkey_response_id(d, leaf) ||
             !varies_by_person(d, leaf))
                 return 0;
         if (referent == REFERENT_ACCOUNT)
@@ -197,19 +197,19 @@ static int customer_rank(const Detector *d, const SampleLeaf *leaf, FieldId fiel
              (words_have(leaf->words, "user") && !words_have(words_first(leaf->words), "user|end|external|id"))))
                 return 2 * TIER;
         if (referent == REFERENT_PERSON || named > 1 || (is_external_id(leaf) && leaf->owner == REFERENT_PERSON))
-                return 4 * TIER + named + (leaf->owner == REFERENT_PERSON && !is_bare_id(leaf));
+                return 4 * TIER + named + (leaf->owner == REFERENT_PERSON && !is_unqualified_id_name(leaf));
         if (leaf == d->found.fields[FIELD_EMAIL])
                 return 3 * TIER;
         return is_external_id(leaf) && leaf->owner == REFERENT_UNKNOWN ? 2 * TIER : 0;
 }
 
-static void customer_detect(Detector *d)
+static void customer_and_email_detect(Detector *d)
 {
         int rank;
-        d->found.fields[FIELD_EMAIL] = best_leaf(d, email_rank, FIELD_EMAIL, &rank);
+        d->found.fields[FIELD_EMAIL] = best_ranked_leaf(d, email_rank, FIELD_EMAIL, &rank);
         const SampleLeaf *customer = d->found.fields[FIELD_CUSTOMER] =
-                best_leaf(d, customer_rank, FIELD_CUSTOMER, &rank);
-        if (customer && identified(d, customer) == REFERENT_ACCOUNT && customer->distinct < 2)
+                best_ranked_leaf(d, customer_rank, FIELD_CUSTOMER, &rank);
+        if (customer && id_referent(d, customer) == REFERENT_ACCOUNT && customer->distinct < 2)
                 d->found.doubts[FIELD_CUSTOMER] = "it may be your own account, which would put everybody in one case";
 }
 
@@ -230,7 +230,8 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
                 "unix|iso|survey|event|record|of|datum|zeit|uhrzeit|erstellt|am|fecha|data|hora|"
                 "heure|et|und|y|de";
         const Referent referent = leaf_referent(leaf);
-        const bool is_own = leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && closeness(d, leaf) > 0);
+        const bool is_own =
+                leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && score_proximity_bonus(d, leaf) > 0);
         /* Beside a response ID, as in Qualtrics exports, "start date" is when the survey was started, not a contract
          * or a job. */
         if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
@@ -254,23 +255,23 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
         return words_have(leaf->words, "update*|modifi*|changed") ? TIME_OF_CHANGE : TIME_UNNAMED;
 }
 
-static int time_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+static int submission_time_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const TimeTier tier = leaf_is_mostly(leaf, leaf->times) ? time_tier(d, leaf) : TIME_NONE;
         if (tier == TIME_NONE)
                 return 0;
         if (tier > TIME_UNNAMED)
-                return (leaf_is_constant(leaf) ? TIME_OF_CHANGE : (int)tier + 1) * TIER + closeness(d, leaf) +
-                       field_guess(field, leaf->name);
+                return (leaf_is_constant(leaf) ? TIME_OF_CHANGE : (int)tier + 1) * TIER +
+                       score_proximity_bonus(d, leaf) + field_guess(field, leaf->name);
         /* Phone numbers look like epoch times, and postcodes like a spreadsheet's day numbers. */
         const bool is_old = wall_is_set(d->now) && leaf->mean_day < (double)(zone_day(&ZONE_UTC, d->now) - RECENT_DAYS);
         return leaf->numbers > 0 || leaf_is_constant(leaf) || is_old || words_have(leaf->words, "last") ? 0 : TIER;
 }
 
-static void time_detect(Detector *d)
+static void submission_time_detect(Detector *d)
 {
         int rank;
-        const SampleLeaf *best = best_leaf(d, time_rank, FIELD_SUBMITTED, &rank);
+        const SampleLeaf *best = best_ranked_leaf(d, submission_time_rank, FIELD_SUBMITTED, &rank);
         const char **doubt = &d->found.doubts[FIELD_SUBMITTED];
         d->found.fields[FIELD_SUBMITTED] = best;
         if (!best || time_tier(d, best) == TIME_OF_RESPONSE)
@@ -281,7 +282,7 @@ static void time_detect(Detector *d)
         for (const SampleLeaf *leaf = d->sample->leaves; leaf < d->sample->leaves + d->sample->leaf_count; leaf++) {
                 const double days_later = leaf->mean_day - best->mean_day;
                 if (days_later < 1 || leaf_is_constant(leaf) || leaf_is_in_envelope(leaf) ||
-                    time_rank(d, leaf, FIELD_SUBMITTED) == 0)
+                    submission_time_rank(d, leaf, FIELD_SUBMITTED) == 0)
                         continue;
                 const SampleLeaf *other = days_later > RECENT_DAYS ? best : leaf;
                 *doubt = arena_textf(d->arena, "%s might be the time of the response", other->path.data).data;
@@ -308,7 +309,7 @@ static bool holds_phone_numbers(const Detector *d, const SampleLeaf *leaf)
 
 /* Returns true if the heading asks for the customer's name or phone number, like "Your name" or "Mobile (optional)".
  * "Store phone" and yes/no questions do not count. */
-static bool asks_for_contact(const Detector *d, const SampleLeaf *leaf, FieldId field)
+static bool asks_for_name_or_phone(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Text words = arena_join(d->arena, leaf->words, leaf->about);
         if (field == FIELD_NAME)
@@ -321,14 +322,15 @@ static bool asks_for_contact(const Detector *d, const SampleLeaf *leaf, FieldId 
         return false;
 }
 
-static int plain_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
+static int simple_field_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const bool is_personal = field == FIELD_NAME || field == FIELD_PHONE;
-        if (leaf->owner == REFERENT_STAFF || (is_personal && (is_about_others(leaf) || leaf_is_constant(leaf))))
+        if (leaf->owner == REFERENT_STAFF ||
+            (is_personal && (is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))))
                 return 0;
         int rank = name_rank(d, leaf, field);
         if (rank == 0 && is_personal)
-                rank = asks_for_contact(d, leaf, field);
+                rank = asks_for_name_or_phone(d, leaf, field);
         return rank > 0 ? TIER + rank : 0;
 }
 
@@ -447,7 +449,7 @@ static bool holds_threats(const ResponseSample *s, const SampleLeaf *leaf)
         return threats > 0 && threats * 5 >= leaf->filled;
 }
 
-bool leaf_holds_labels(const ResponseSample *s, const SampleLeaf *leaf)
+bool leaf_holds_short_labels(const ResponseSample *s, const SampleLeaf *leaf)
 {
         return leaf->filled >= 3 && leaf->sentences * 3 < leaf->filled && !holds_opinions(s, leaf);
 }
@@ -464,7 +466,7 @@ static bool is_write_in(const Detector *d, const SampleLeaf *leaf)
         return false;
 }
 
-static bool is_for_complaints(const Detector *d, const SampleLeaf *leaf, Text words)
+static bool may_hold_complaints(const Detector *d, const SampleLeaf *leaf, Text words)
 {
         const bool is_staffs = !words_are_question(words) && words_have(words, "reply|replies|internal");
         return !is_staffs && !words_ask_for_praise(words) && !is_closed_question(d, leaf, words);
@@ -482,33 +484,33 @@ static bool only_says_tell_us(const Detector *d, const SampleLeaf *leaf, Text wo
 
 /* Returns true if the heading asks for a comment and the values fit that. The values matter because "To help us
  * improve" also introduces questions about the customer. */
-static bool is_asked_comment(const Detector *d, const SampleLeaf *leaf)
+static bool is_explicit_comment(const Detector *d, const SampleLeaf *leaf)
 {
         const Text words = heading_words(d, leaf);
-        if (!asks_for_comments(leaf, words) || !is_for_complaints(d, leaf, words))
+        if (!asks_for_comments(leaf, words) || !may_hold_complaints(d, leaf, words))
                 return false;
         if (is_write_in(d, leaf) || only_says_tell_us(d, leaf, words))
                 return holds_opinions(d->sample, leaf);
         return words_have(words, COMMENT_WORDS) || field_guess(FIELD_COMMENT, leaf->name) > 1 ||
-               !leaf_holds_labels(d->sample, leaf);
+               !leaf_holds_short_labels(d->sample, leaf);
 }
 
 /* Returns true if the values read like comments, whatever the heading says. If another question asks for comments
  * (has_asked), only threats to leave count. */
 static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf, bool has_asked)
 {
-        return is_for_complaints(d, leaf, heading_words(d, leaf)) && !is_write_in(d, leaf) &&
+        return may_hold_complaints(d, leaf, heading_words(d, leaf)) && !is_write_in(d, leaf) &&
                ((!has_asked && holds_opinions(d->sample, leaf)) || holds_threats(d->sample, leaf));
 }
 
-static void comments_sort(Detector *d, LeafList texts)
+static void texts_split_into_comments_and_others(Detector *d, LeafList texts)
 {
         bool has_asked = false;
         for (size_t i = 0; i < texts.count && !has_asked; i++)
-                has_asked = texts.items[i]->filled > 0 && is_asked_comment(d, texts.items[i]);
+                has_asked = texts.items[i]->filled > 0 && is_explicit_comment(d, texts.items[i]);
         for (size_t i = 0; i < texts.count; i++) {
                 const SampleLeaf *leaf = texts.items[i];
-                const bool is_asked = is_asked_comment(d, leaf);
+                const bool is_asked = is_explicit_comment(d, leaf);
                 const bool is_guessed = !is_asked && is_likely_comment(d, leaf, has_asked);
                 leaves_add(d->arena, is_asked || is_guessed ? &d->found.comments : &d->found.other_texts, leaf);
                 if (is_guessed)
@@ -516,11 +518,11 @@ static void comments_sort(Detector *d, LeafList texts)
         }
 }
 
-static bool is_comment(const Detector *d, const SampleLeaf *leaf)
+static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
 {
         const bool is_short = !words_are_question(leaf->words);
         if (leaf->is_label || leaf_is_in_envelope(leaf) || is_mapped(d, leaf) ||
-            (leaf->owner >= REFERENT_ACCOUNT && closeness(d, leaf) == 0 && !leaf->is_question) ||
+            (leaf->owner >= REFERENT_ACCOUNT && score_proximity_bonus(d, leaf) == 0 && !leaf->is_question) ||
             leaf_is_mostly(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
             spelling_is_one_of(leaf->example, "true|false") ||
             words_have(leaf->about, "*choice*|radio|dropdown|checkbox*"))
@@ -549,7 +551,7 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
 
 /* Returns true if the status marks unanswered surveys. "Not responded" may also mean that the company has not
  * replied to a review, so the status counts only if its rows have 0 as a placeholder for the score. */
-static bool marks_unanswered(const Detector *d, const SampleLeaf *column, Text status)
+static bool status_marks_unanswered(const Detector *d, const SampleLeaf *column, Text status)
 {
         enum {
                 ZEROS_MIN = 3
@@ -566,7 +568,7 @@ static bool marks_unanswered(const Detector *d, const SampleLeaf *column, Text s
         return zeros >= ZEROS_MIN;
 }
 
-static bool marks_any(const Detector *d, const SampleLeaf *column, Text status)
+static bool status_occurs(const Detector *d, const SampleLeaf *column, Text status)
 {
         for (size_t i = 0; i < d->sample->count; i++)
                 if (text_is_in_any_case(column->values[i], status.data))
@@ -580,9 +582,9 @@ static void status_detect(Detector *d)
                 const char *statuses;
                 bool (*applies)(const Detector *d, const SampleLeaf *column, Text status);
         } KINDS[] = {
-                { "survey preview|survey test|preview|test|spam", marks_any },
+                { "survey preview|survey test|preview|test|spam", status_occurs },
                 { "not responded|no response|not answered|unanswered|not started|sent|invited|pending|bounced|expired",
-                  marks_unanswered },
+                  status_marks_unanswered },
         };
         const SampleLeaf *column = sample_named(d->sample, "response type|response status|survey status|status");
         Buffer b = buffer_in(d->arena);
@@ -599,14 +601,14 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
         static const FieldId PLAIN[] = { FIELD_NAME,       FIELD_PHONE,    FIELD_ACCOUNT,    FIELD_TERRITORY,
                                          FIELD_DEPARTMENT, FIELD_LANGUAGE, FIELD_TOUCHPOINT, FIELD_CONTACT_ME };
         Detector d = { s, s->arena, score, now, is_for_alerts };
-        customer_detect(&d);
-        id_detect(&d);
-        time_detect(&d);
+        customer_and_email_detect(&d);
+        response_id_detect(&d);
+        submission_time_detect(&d);
         if (!d.found.fields[FIELD_SUBMITTED])
-                d.found.other_time =
-                        best_leaf(&(Detector){ s, s->arena, score }, time_rank, FIELD_SUBMITTED, &(int){ 0 });
+                d.found.other_time = best_ranked_leaf(&(Detector){ s, s->arena, score }, submission_time_rank,
+                                                      FIELD_SUBMITTED, &(int){ 0 });
         for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
-                d.found.fields[PLAIN[i]] = best_leaf(&d, plain_rank, PLAIN[i], &(int){ 0 });
+                d.found.fields[PLAIN[i]] = best_ranked_leaf(&d, simple_field_rank, PLAIN[i], &(int){ 0 });
         d.found.first_name = sample_named(s, "first name|given name|recipient first name|vorname|prénom|first");
         d.found.last_name = sample_named(s, "last name|family name|surname|recipient last name|nachname|nom|last");
         d.found.test_flag = sample_named(s, "is test|is test data|test mode|is preview");
@@ -614,9 +616,9 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
         status_detect(&d);
         LeafList texts = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
-                if (is_comment(&d, leaf))
+                if (is_comment_candidate(&d, leaf))
                         leaves_add(s->arena, &texts, leaf);
-        comments_sort(&d, texts);
+        texts_split_into_comments_and_others(&d, texts);
         return d.found;
 }
 
@@ -624,7 +626,7 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
 
 /* Returns true if the records name a customer outside of any array. An account ID does not count, because it may
  * belong to the survey's owner. */
-static bool has_own_customer(const ResponseSample *s)
+static bool has_record_level_customer(const ResponseSample *s)
 {
         const Detector d = { s, s->arena };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
@@ -634,14 +636,14 @@ static bool has_own_customer(const ResponseSample *s)
         return false;
 }
 
-static bool is_in_most(const ResponseSample *s, const SampleLeaf *leaf)
+static bool is_filled_in_most_responses(const ResponseSample *s, const SampleLeaf *leaf)
 {
         return leaf && leaf->filled * 2 > s->count;
 }
 
 /* Returns true if the array's items are whole responses. The answers within one response also have IDs and scores,
  * but they name a question and no customer. */
-static bool holds_responses(const ResponseSample *records, const JsonValue *array)
+static bool array_holds_responses(const ResponseSample *records, const JsonValue *array)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         ResponseSample items = { scratch };
@@ -657,30 +659,30 @@ static bool holds_responses(const ResponseSample *records, const JsonValue *arra
         const bool has_known_score = scores.count > 0 && score_kind(scores.items[0]) != FIELD_KNOWN_MAX;
         const SampleLeaf *question = sample_named(&items, "question|question id");
         const Detection found = fields_detect(&items, scores.count > 0 ? scores.items[0] : NULL, WALL_NONE, false);
-        if (!has_known_score && has_own_customer(records))
+        if (!has_known_score && has_record_level_customer(records))
                 return false;
-        if (is_in_most(&items, found.fields[FIELD_CUSTOMER]))
+        if (is_filled_in_most_responses(&items, found.fields[FIELD_CUSTOMER]))
                 return true;
-        return (!question || question->parent.data) && is_in_most(&items, found.fields[FIELD_ID]) &&
-               (is_in_most(&items, found.fields[FIELD_SUBMITTED]) ||
+        return (!question || question->parent.data) && is_filled_in_most_responses(&items, found.fields[FIELD_ID]) &&
+               (is_filled_in_most_responses(&items, found.fields[FIELD_SUBMITTED]) ||
                 (has_known_score && !scores.items[0]->is_question && scores.items[0]->about.len == 0));
 }
 
-static Text responses_find(const ResponseSample *s, Text at, const JsonValue *value)
+static Text response_array_path_find(const ResponseSample *s, Text at, const JsonValue *value)
 {
         Text path = TEXT_NONE;
         if (json_type(value) == JSON_ARRAY)
-                return holds_responses(s, value) ? at : TEXT_NONE;
+                return array_holds_responses(s, value) ? at : TEXT_NONE;
         for (JsonWalk w = json_walk(value); !path.data && json_next(&w);)
-                path = responses_find(s, path_member(s->arena, at, w.key), w.value);
+                path = response_array_path_find(s, path_member(s->arena, at, w.key), w.value);
         return path;
 }
 
-Text split_detect(const ResponseSample *s)
+Text split_path_detect(const ResponseSample *s)
 {
         Text path = TEXT_NONE;
         for (size_t i = 0; i < s->count && !path.data; i++)
-                path = responses_find(s, TEXT(""), s->responses[i]);
+                path = response_array_path_find(s, TEXT(""), s->responses[i]);
         /* A record with a score of its own is a response, whatever else it lists. */
         for (size_t i = 0; i < s->leaf_count && path.data; i++)
                 if (!text_starts(s->leaves[i].path, path) && score_is_named(s, &s->leaves[i]))

@@ -17,7 +17,7 @@ typedef struct Previewer {
         Text unknown_territory;
 } Previewer;
 
-static void flagged_count(Previewer *x, Response *r)
+static void flagged_response_tally(Previewer *x, Response *r)
 {
         Preview *p = &x->p;
         if (text_is_among(r->id, x->flagged_ids, p->flagged))
@@ -31,7 +31,7 @@ static void flagged_count(Previewer *x, Response *r)
         x->flagged_ids[p->flagged++] = r->id;
 }
 
-static void territory_count(Previewer *x, Response *r)
+static void unknown_territory_tally(Previewer *x, Response *r)
 {
         const Text territory = response_text(r, FIELD_TERRITORY);
         if (x->config->roster.territory_count == 0 || roster_territory(&x->config->roster, territory, x->now))
@@ -41,7 +41,7 @@ static void territory_count(Previewer *x, Response *r)
                 x->unknown_territory = territory;
 }
 
-static void response_count(Previewer *x, size_t index)
+static void response_classify_and_tally(Previewer *x, size_t index)
 {
         const Config *config = x->config;
         const Place place = { config->sources->topic, .offset = (int64_t)index, .record_time = x->now };
@@ -55,7 +55,7 @@ static void response_count(Previewer *x, size_t index)
         }
         rules_judge(&config->rules, &r, x->sample->arena, &verdict);
         response_date(&r);
-        territory_count(x, &r);
+        unknown_territory_tally(x, &r);
         if (!x->shown.root || (verdict.kind == VERDICT_CALL && x->p.flagged == 0))
                 x->shown = r;
         const Text customer = response_text(&r, FIELD_CUSTOMER);
@@ -65,10 +65,10 @@ static void response_count(Previewer *x, size_t index)
         x->p.undated += r.submitted_note == SUBMITTED_UNREADABLE;
         x->p.judged += verdict.kind != VERDICT_UNJUDGEABLE;
         if (verdict.kind == VERDICT_CALL)
-                flagged_count(x, &r);
+                flagged_response_tally(x, &r);
 }
 
-static void fields_put(Buffer *b, Response *r)
+static void field_mapping_put(Buffer *b, Response *r)
 {
         Arena *arena = b->arena;
         buffer_putf(b, "\nField mapping (source \"" TEXT_F "\"), with example values from one response:\n",
@@ -97,7 +97,7 @@ static void fields_put(Buffer *b, Response *r)
 
 /* Returns true if the source maps the leaf to any field. It compares the JSON nodes, because differently spelt paths
  * may lead to the same node. */
-static bool source_reads(const Previewer *x, const SampleLeaf *leaf)
+static bool source_maps_leaf(const Previewer *x, const SampleLeaf *leaf)
 {
         const Path path = leaf_path(x->sample->arena, leaf);
         size_t row = 0;
@@ -115,12 +115,12 @@ static bool source_reads(const Previewer *x, const SampleLeaf *leaf)
         return false;
 }
 
-static void unused_put(Previewer *x, const SourcePlan *plan)
+static void unused_fields_list(Previewer *x, const SourcePlan *plan)
 {
         const ResponseSample *s = x->sample;
         Buffer *b = &x->p.text;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (leaf->is_label || leaf->filled == 0 || source_reads(x, leaf))
+                if (leaf->is_label || leaf->filled == 0 || source_maps_leaf(x, leaf))
                         continue;
                 if (x->p.unused.count == 0)
                         buffer_putf(b,
@@ -136,7 +136,7 @@ static void unused_put(Previewer *x, const SourcePlan *plan)
         }
 }
 
-static void count_put(Buffer *b, const char *indent, size_t count, const char *predicate)
+static void count_line_put(Buffer *b, const char *indent, size_t count, const char *predicate)
 {
         if (count > 0)
                 buffer_putf(b, "%s%zu response%s %s.\n", indent, count, count == 1 ? "" : "s", predicate);
@@ -147,16 +147,16 @@ static void counts_put(Preview *p, size_t count, Text rule)
         Buffer *b = &p->text;
         buffer_putf(b, "\nDissatisfied (%s): %zu of %zu sampled response%s.\n", rule.data, p->flagged,
                     count - p->ignored, count - p->ignored == 1 ? "" : "s");
-        count_put(b, "  ", p->alerted, "would trigger an alert if received today");
-        count_put(b, "  ", p->too_old, "would be too old for an alert (source.max_age)");
-        count_put(b, "  ", p->anonymous, "had no customer ID or contact details and would only be counted");
-        count_put(b, "  ", p->repeated, "repeated an earlier response ID");
-        count_put(b, "", p->ignored, "came from previews or tests and would be ignored");
-        count_put(b, "", count - p->ignored - p->judged, "had no ID or no valid score");
-        count_put(b, "", p->undated, "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
+        count_line_put(b, "  ", p->alerted, "would trigger an alert if received today");
+        count_line_put(b, "  ", p->too_old, "would be too old for an alert (source.max_age)");
+        count_line_put(b, "  ", p->anonymous, "had no customer ID or contact details and would only be counted");
+        count_line_put(b, "  ", p->repeated, "repeated an earlier response ID");
+        count_line_put(b, "", p->ignored, "came from previews or tests and would be ignored");
+        count_line_put(b, "", count - p->ignored - p->judged, "had no ID or no valid score");
+        count_line_put(b, "", p->undated, "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
 }
 
-static const char *why_nobody(const Preview *p)
+static const char *no_alerts_reason(const Preview *p)
 {
         if (p->flagged == 0)
                 return p->judged == 0 ? "all responses are previews or tests"
@@ -169,7 +169,7 @@ static void outcome_warn(Previewer *x)
 {
         Preview *p = &x->p;
         if (p->alerted == 0)
-                buffer_putf(&p->warnings, "the sample would trigger no alerts because %s\n", why_nobody(p));
+                buffer_putf(&p->warnings, "the sample would trigger no alerts because %s\n", no_alerts_reason(p));
         if (p->judged > 0 && p->flagged == p->judged)
                 buffer_put_literal(&p->warnings,
                                    "every scored response is dissatisfied, so everybody who responds from now on "
@@ -212,26 +212,27 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (plan->counts)
                 buffer_putf(b, "%s\n",
                             phrase_with(b->arena, NULL, COUNTS_WARNING, { "column", leaf_title(plan->counts) }).data);
-        const SampleLeaf *twin = contradiction_twin(x->sample, plan);
+        const SampleLeaf *twin = contradiction_find_twin_score_column(x->sample, plan);
         if (twin)
                 buffer_putf(b, "%s\n", phrase_with(b->arena, NULL, TWIN_WARNING, { "column", leaf_title(twin) }).data);
-        const char *unread = score->leaf ? contradiction_unread(x->sample, score).message : NULL;
+        const char *unread = score->leaf ? contradiction_check_off_scale_words(x->sample, score).message : NULL;
         if (unread)
                 buffer_putf(b, "%s\n", unread);
         if (score->doubt)
                 buffer_putf(b, "unsure about --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
         else if (score->leaf && x->sample->count > 0 && score_warning(score))
-                buffer_putf(b, "%s\n",
-                            score_phrase(score, leaf_title(score->leaf), score_warning(score), NULL, b->arena).data);
+                buffer_putf(
+                        b, "%s\n",
+                        score_phrase_format(score, leaf_title(score->leaf), score_warning(score), NULL, b->arena).data);
 }
 
 Preview preview_make(const Config *config, const SourcePlan *plan, const ResponseSample *s, Text rule, WallTime now)
 {
         Previewer x = { config, s, now, { .text = buffer_in(s->arena), .warnings = buffer_in(s->arena) } };
         for (size_t i = 0; i < s->count; i++)
-                response_count(&x, i);
+                response_classify_and_tally(&x, i);
         if (x.shown.root)
-                fields_put(&x.p.text, &x.shown);
+                field_mapping_put(&x.p.text, &x.shown);
         if (plan->scores->is_reversed)
                 buffer_putf(&x.p.text,
                             "The scale runs %s, from worst to best. Scores are reversed so that higher is better.\n",
@@ -239,7 +240,7 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
         for (size_t i = 0; i < plan->detected.guessed_comments.count && !plan->chosen[FIELD_COMMENT]; i++)
                 buffer_putf(&x.p.text, "Used as a comment, based on its content (see --comment): " TEXT_F "\n",
                             TEXT_ARG(sink_terminal(s->arena, plan->detected.guessed_comments.items[i]->path)));
-        unused_put(&x, plan);
+        unused_fields_list(&x, plan);
         if (x.p.judged + x.p.ignored > 0) {
                 counts_put(&x.p, s->count, rule);
                 outcome_warn(&x);

@@ -8,7 +8,7 @@ enum {
 
 /* Returns the bytes that a record counts towards the limit. A record beyond SAMPLE_RECORD_BYTES_MAX is never parsed,
  * so the excess does not count. */
-static size_t weight_of(Text record)
+static size_t record_counted_bytes(Text record)
 {
         return MIN_OF(record.len, (size_t)SAMPLE_RECORD_BYTES_MAX);
 }
@@ -21,13 +21,13 @@ void reservoir_add(void *reservoir, Text record)
                 return;
         const uint64_t slot = r->is_full ? luck % (r->seen + 1) : r->count++;
         if (slot < r->count) {
-                r->bytes += weight_of(record) - weight_of(r->records[slot]);
+                r->bytes += record_counted_bytes(record) - record_counted_bytes(r->records[slot]);
                 r->records[slot] = arena_text(r->arena, record);
         }
         r->is_full |= r->count == SAMPLE_RESPONSES_MAX || r->bytes > RESERVOIR_BYTES_MAX;
         while (r->bytes > RESERVOIR_BYTES_MAX) {
                 Text *dropped = &r->records[(luck >> 24) % r->count];
-                r->bytes -= weight_of(*dropped);
+                r->bytes -= record_counted_bytes(*dropped);
                 *dropped = r->records[--r->count];
         }
         r->seen++;

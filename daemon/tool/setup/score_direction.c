@@ -7,16 +7,16 @@
 
 /* Returns 1 if the response's score is in the good half of the scale, -1 if in the bad half, and 0 if it is in the
  * middle or missing. */
-static int score_side(const ScoreChoice *score, size_t response)
+static int score_half_sign(const ScoreChoice *score, size_t response)
 {
         const double middle = (double)(score->min + score->max) / 2,
                      value = score_value(score, score->leaf->values[response]);
         return (value > middle) - (value < middle);
 }
 
-static int response_mood(LeafList comments, const ScoreChoice *other, size_t response, Arena *scratch)
+static int response_sentiment_sign(LeafList comments, const ScoreChoice *other, size_t response, Arena *scratch)
 {
-        int mood = other ? score_side(other, response) : 0;
+        int mood = other ? score_half_sign(other, response) : 0;
         for (size_t i = 0; i < comments.count; i++) {
                 const Tone t = tone_of(comments.items[i]->values[response], scratch);
                 mood += tone_sign(t) != 0 ? tone_sign(t)
@@ -27,14 +27,14 @@ static int response_mood(LeafList comments, const ScoreChoice *other, size_t res
 
 /* Returns the z statistic of the two-by-two table of score and sentiment, or 0 if the association is weak. An
  * association, unlike a count of agreements, is not misled by a question that asks everybody for criticism. */
-static double mood_agreement(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
-                             const ScoreChoice *score)
+static double sentiment_agreement_z_score(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
+                                          const ScoreChoice *score)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         double n[2][2] = { 0 };
         for (size_t i = 0; i < s->count; i++, arena_reset(scratch)) {
-                const int side = score_side(score, i),
-                          mood = side == 0 ? 0 : response_mood(comments, other, i, scratch);
+                const int side = score_half_sign(score, i),
+                          mood = side == 0 ? 0 : response_sentiment_sign(comments, other, i, scratch);
                 n[side > 0][mood > 0] += mood != 0;
         }
         const double margins = (n[0][0] + n[0][1]) * (n[1][0] + n[1][1]) * (n[0][0] + n[1][0]) * (n[0][1] + n[1][1]);
@@ -45,22 +45,22 @@ static double mood_agreement(const ResponseSample *s, LeafList comments, const S
 
 /* Returns true if high scores clearly outnumber low ones, or if there are too few to tell. That supports the assumed
  * direction, because most customers of most companies are satisfied. */
-static bool leans_high(const ResponseSample *s, const ScoreChoice *score)
+static bool scores_lean_high(const ResponseSample *s, const ScoreChoice *score)
 {
         enum {
                 FEW = 5
         };
         int low = 0, high = 0;
         for (size_t i = 0; i < s->count; i++) {
-                low += score_side(score, i) < 0;
-                high += score_side(score, i) > 0;
+                low += score_half_sign(score, i) < 0;
+                high += score_half_sign(score, i) > 0;
         }
         return low + high < FEW || low * 3 <= high * 2;
 }
 
 void score_direction_check(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score)
 {
-        const double agreement = mood_agreement(s, comments, other, score);
+        const double agreement = sentiment_agreement_z_score(s, comments, other, score);
         const bool is_assumed = score->evidence == EVIDENCE_NONE;
         if (agreement <= -2.5 && is_assumed && !score->needs_answer) {
                 score->is_reversed = score->needs_answer = true;
@@ -71,7 +71,7 @@ void score_direction_check(const ResponseSample *s, LeafList comments, const Sco
                 score->evidence = EVIDENCE_AGAINST;
         } else if (is_assumed && agreement >= 2) {
                 score->evidence = EVIDENCE_COMMENTS;
-        } else if (is_assumed && leans_high(s, score) && !scale_measures_trouble(score->leaf)) {
+        } else if (is_assumed && scores_lean_high(s, score) && !scale_measures_trouble(score->leaf)) {
                 score->evidence = EVIDENCE_VALUES;
         }
 }
@@ -96,7 +96,8 @@ const char *score_warning(const ScoreChoice *score)
         return NULL;
 }
 
-Text score_phrase(const ScoreChoice *score, Text question, const char *english, const Language *language, Arena *arena)
+Text score_phrase_format(const ScoreChoice *score, Text question, const char *english, const Language *language,
+                         Arena *arena)
 {
         ScoreChoice reversed = *score;
         reversed.is_reversed = !score->is_reversed;

@@ -80,7 +80,7 @@ const char *conf_quote(Arena *arena, Text text)
 }
 
 /* Returns the standard field that a line of a preset maps, or FIELD_KNOWN_MAX for any other line. */
-static FieldId line_field(Text line)
+static FieldId preset_line_field(Text line)
 {
         const FieldTable known = field_table_known();
         FieldId field;
@@ -90,13 +90,13 @@ static FieldId line_field(Text line)
                        : FIELD_KNOWN_MAX;
 }
 
-static bool is_score(FieldId field)
+static bool field_is_score(FieldId field)
 {
         return field >= FIELD_NPS && field <= FIELD_CES;
 }
 
 /* Returns the leaves for a preset line's paths, which are the quoted strings before its first semicolon. */
-static LeafList line_leaves(Text line, const ResponseSample *s)
+static LeafList preset_line_leaves(Text line, const ResponseSample *s)
 {
         LeafList list = { 0 };
         Text rest, before, path;
@@ -107,20 +107,20 @@ static LeafList line_leaves(Text line, const ResponseSample *s)
 }
 
 /* Returns the first of the line's paths that the sample has, or simply the first if the sample is empty. */
-static Text line_path(Text line, const ResponseSample *s)
+static Text preset_line_path(Text line, const ResponseSample *s)
 {
-        const LeafList all = line_leaves(line, s);
+        const LeafList all = preset_line_leaves(line, s);
         for (size_t i = 0; i < all.count; i++)
                 if (s->count == 0 || sample_has_path(s, all.items[i]->path))
                         return all.items[i]->path;
         return TEXT_NONE;
 }
 
-const SampleLeaf *preset_score(const SourcePreset *preset, const ResponseSample *s)
+const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSample *s)
 {
         for (Text rest = text_from(preset->text), line; text_split(&rest, '\n', &line);)
-                if (is_score(line_field(line)) && line_path(line, s).data)
-                        return sample_leaf(s, line_path(line, s));
+                if (field_is_score(preset_line_field(line)) && preset_line_path(line, s).data)
+                        return sample_leaf(s, preset_line_path(line, s));
         return NULL;
 }
 
@@ -134,7 +134,7 @@ const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
         return leaf && leaf->path.data ? leaf : NULL;
 }
 
-bool source_plan_has_spare(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf)
+bool source_plan_leaf_is_available(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf)
 {
         return !leaf->is_label && leaf->owner != REFERENT_STAFF && leaf != plan->scores[0].leaf &&
                leaf != plan->scores[1].leaf && leaf != source_plan_leaf(plan, FIELD_CUSTOMER) &&
@@ -149,7 +149,7 @@ LeafList source_plan_comments(const SourcePlan *plan, Arena *arena)
         return plan->chosen[FIELD_COMMENT] ? list : plan->detected.comments;
 }
 
-static void label_put(Buffer *b, Text label, double number, size_t *count)
+static void scale_label_put(Buffer *b, Text label, double number, size_t *count)
 {
         buffer_putf(b, "%s\n      { label = %s; number = %.0f; }", (*count)++ > 0 ? "," : " labels = (",
                     conf_quote(b->arena, label), number);
@@ -166,11 +166,11 @@ static void score_put(Buffer *b, const ScoreChoice *score)
                 buffer_put_literal(b, " reversed = true;");
         for (int number = !score->labels_start_at_0; text_split(&rest, '|', &labels); number++)
                 while (text_split(&labels, ',', &label))
-                        label_put(b, label, number, &count);
+                        scale_label_put(b, label, number, &count);
         for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
                 if (score->end_words[i].data)
-                        label_put(b, score->end_words[i],
-                                  score_mirror(score, (double)(i == 0 ? score->min : score->max)), &count);
+                        scale_label_put(b, score->end_words[i],
+                                        score_mirror(score, (double)(i == 0 ? score->min : score->max)), &count);
         buffer_putf(b, "%s };\n", count > 0 ? " );" : "");
 }
 
@@ -271,7 +271,8 @@ static const char *question_field_put(Buffer *b, const SourcePlan *plan, const c
 
 /* Writes the fields that the preset has not mapped, closes the group `fields`, and adds the source's remaining
  * settings. */
-static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s, bool *is_mapped)
+static void remaining_fields_and_settings_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s,
+                                              bool *is_mapped)
 {
         const SampleLeaf *id = source_plan_leaf(plan, FIELD_ID);
         const bool is_generic = plan->preset == &PRESET_GENERIC;
@@ -312,7 +313,7 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
 
 /* Returns true if the leaf is the answer to a question and detection has rejected it as a comment, perhaps under
  * another path. */
-static bool is_other_answer(const SourcePlan *plan, const SampleLeaf *leaf)
+static bool is_rejected_as_comment(const SourcePlan *plan, const SampleLeaf *leaf)
 {
         const LeafList others = plan->detected.other_texts;
         for (size_t i = 0; i < others.count && leaf->filled > 0; i++)
@@ -326,32 +327,32 @@ static bool is_other_answer(const SourcePlan *plan, const SampleLeaf *leaf)
 static bool comment_line_fits(const SourcePlan *plan, const ResponseSample *s, Text line)
 {
         const LeafList found = plan->detected.comments;
-        const Text path = line_path(line, s);
+        const Text path = preset_line_path(line, s);
         if (!path.data || found.count > 1)
                 return found.count == 0; /* a small sample may well have no comment */
         const SampleLeaf *assumed = sample_leaf(s, path);
         if (found.count == 0)
                 return plan->preset->has_one_score ||
-                       !(leaf_holds_labels(s, assumed) || is_other_answer(plan, assumed));
+                       !(leaf_holds_short_labels(s, assumed) || is_rejected_as_comment(plan, assumed));
         for (size_t i = 0; i < s->count; i++)
                 if (!text_equal(assumed->values[i], found.items[0]->values[i]))
                         return false;
         return assumed == found.items[0] || !strstr(assumed->path.data, "[0].");
 }
 
-static bool line_has_values(Text line, const ResponseSample *s)
+static bool preset_line_has_values(Text line, const ResponseSample *s)
 {
-        const LeafList all = line_leaves(line, s);
+        const LeafList all = preset_line_leaves(line, s);
         for (size_t i = 0; i < all.count; i++)
                 if (all.items[i]->filled > 0)
                         return true;
         return false;
 }
 
-static bool line_is_kept(const SourcePlan *plan, const ResponseSample *s, Text line)
+static bool preset_line_is_kept(const SourcePlan *plan, const ResponseSample *s, Text line)
 {
-        const FieldId field = line_field(line);
-        if (field == FIELD_KNOWN_MAX || is_score(field))
+        const FieldId field = preset_line_field(line);
+        if (field == FIELD_KNOWN_MAX || field_is_score(field))
                 return field == FIELD_KNOWN_MAX || !plan->scores[0].leaf;
         if (plan->chosen[field])
                 return false;
@@ -359,8 +360,8 @@ static bool line_is_kept(const SourcePlan *plan, const ResponseSample *s, Text l
                 return comment_line_fits(plan, s, line);
         /* A platform sends empty contact fields if the survey itself asks for the details. */
         if ((field == FIELD_NAME || field == FIELD_EMAIL || field == FIELD_PHONE) && source_plan_leaf(plan, field))
-                return line_has_values(line, s);
-        return line_path(line, s).data != NULL;
+                return preset_line_has_values(line, s);
+        return preset_line_path(line, s).data != NULL;
 }
 
 Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
@@ -368,8 +369,8 @@ Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
         Buffer b = buffer_in(s->arena);
         bool is_mapped[FIELD_KNOWN_MAX + 1] = { 0 };
         for (Text rest = text_trim(text_from(plan->preset->text)), line; text_split(&rest, '\n', &line);) {
-                const FieldId field = line_field(line);
-                const bool is_kept = line_is_kept(plan, s, line);
+                const FieldId field = preset_line_field(line);
+                const bool is_kept = preset_line_is_kept(plan, s, line);
                 if (plan->split.data && text_is(line, "  fields = {"))
                         buffer_putf(&b, "  split = %s;    # the array of responses; paths are relative to each item\n",
                                     conf_quote(s->arena, plan->split));
@@ -378,9 +379,9 @@ Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
                 if (text_starts(line, TEXT("  topic =")))
                         buffer_putf(&b, "  topic = %s;\n", conf_quote(s->arena, plan->topic));
                 else if (text_is(line, "  };"))
-                        other_fields_put(&b, plan, s, is_mapped);
+                        remaining_fields_and_settings_put(&b, plan, s, is_mapped);
                 else if (is_kept && field == FIELD_CUSTOMER && (plan->chosen[FIELD_EMAIL] || plan->chosen[FIELD_PHONE]))
-                        customer_put(&b, plan, line_leaves(line, s));
+                        customer_put(&b, plan, preset_line_leaves(line, s));
                 else if (is_kept)
                         buffer_putf(&b, TEXT_F "\n", TEXT_ARG(line));
                 is_mapped[field] |= is_kept;

@@ -20,7 +20,7 @@ static const struct {
 };
 
 /* Returns the currency sign or code that the NUL-terminated text mentions, or TEXT_NONE. */
-static Text currency_in(Arena *arena, Text text)
+static Text currency_find_in_text(Arena *arena, Text text)
 {
         const Text words = words_from(arena, text);
         for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++) {
@@ -46,7 +46,7 @@ bool currency_equal(Text a, Text b)
 }
 
 /* Returns the text before or after the digits of an amount, which is its currency. The result may be empty. */
-static Text currency_beside(Text amount, Arena *arena)
+static Text currency_from_amount(Text amount, Arena *arena)
 {
         char buffer[PLAIN_BYTES];
         Text rest = spelling_plain(amount, buffer);
@@ -56,12 +56,12 @@ static Text currency_beside(Text amount, Arena *arena)
 
 /* Returns the multiplier that a heading states, such as 1,000 for "kEUR", "(000)" or "in Tsd.", or else 1. "12M"
  * means months, and "mil" means a million only in English. */
-static double factor_in(Arena *arena, Text heading)
+static double multiplier_from_heading(Arena *arena, Text heading)
 {
         const Text words = words_from(arena, heading);
         const bool is_months = words_have(words, "3 m|6 m|12 m|24 m|36 m|per m") || strchr(heading.data, '/');
         const bool has_m = words_have(words, "m|mm|m€|€m|m£|£m") && !is_months &&
-                           (currency_in(arena, heading).data || strchr(heading.data, '('));
+                           (currency_find_in_text(arena, heading).data || strchr(heading.data, '('));
         if (words_have(words, "bn|billion*|mrd|milliard*|*مليار*"))
                 return 1e9;
         if (has_m || words_have(words, "mio*|mn|mln|million*|millon*|milho*|meur|musd|mgbp|mchf|*مليون|*ملايين") ||
@@ -75,9 +75,9 @@ static double factor_in(Arena *arena, Text heading)
 
 /* ---- The column with the amounts ---- */
 
-static Text currency_of(Arena *arena, const SampleLeaf *leaf)
+static Text column_currency(Arena *arena, const SampleLeaf *leaf)
 {
-        return currency_in(arena, arena_join(arena, leaf->name, TEXT(" "), leaf->example));
+        return currency_find_in_text(arena, arena_join(arena, leaf->name, TEXT(" "), leaf->example));
 }
 
 bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
@@ -92,7 +92,7 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
                 years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
         }
         return leaf_is_mostly(leaf, count) &&
-               (currency_of(s->arena, leaf).data || (small < count && (years < count || leaf->distinct == 1)));
+               (column_currency(s->arena, leaf).data || (small < count && (years < count || leaf->distinct == 1)));
 }
 
 #define REVENUE_WORDS "revenue*|*umsatz|affaires|facturacion|faturamento|*ايرادات"
@@ -105,7 +105,7 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
 
 /* Returns the words of a heading without its trailing year and currency, or TEXT_NONE if they name no amount of
  * money. */
-static Text money_words(const SampleLeaf *leaf)
+static Text money_heading_words(const SampleLeaf *leaf)
 {
         Text words = leaf->words;
         while (words.len > 1 && (char_is_digit(words_last(words).data[1]) ||
@@ -125,9 +125,9 @@ static Text money_words(const SampleLeaf *leaf)
 
 /* Rates how clearly the heading names revenue, from 0 to 3. Words such as "sales" and "amount" are also used for
  * people and counts, so they need a currency, or else every other word must fit money. */
-static int money_rank(const ResponseSample *s, const SampleLeaf *leaf)
+static int money_heading_rank(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const Text words = money_words(leaf);
+        const Text words = money_heading_words(leaf);
         if (!words.data || words_are_question(leaf->words))
                 return 0;
         if (words_have(words, REVENUE_WORDS))
@@ -136,19 +136,20 @@ static int money_rank(const ResponseSample *s, const SampleLeaf *leaf)
                 words, AMOUNT_WORDS
                 "|" SUBJECT_WORDS "|annual*|anual*|annuel*|yearly|monthly|mensu*|mensal|lifetime|total*|net|gross|paid|"
                 "ytd|last|per|this|year|month|of|de|del|du|do|da|la|السنوي*|اجمالي");
-        return !fits && !currency_of(s->arena, leaf).data          ? 0
+        return !fits && !column_currency(s->arena, leaf).data      ? 0
                : words_have(words, "arr|acv|turnover|mrr|ltv|clv") ? 2
                                                                    : 1;
 }
 
-static void amounts_detect(const ResponseSample *s, const SourcePlan *plan, ValueColumn *v)
+static void value_column_detect(const ResponseSample *s, const SourcePlan *plan, ValueColumn *v)
 {
         LeafList all = { 0 };
         int best = 0;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (!money_words(leaf).data || !source_plan_has_spare(plan, s, leaf) || !leaf_holds_amounts(s, leaf))
+                if (!money_heading_words(leaf).data || !source_plan_leaf_is_available(plan, s, leaf) ||
+                    !leaf_holds_amounts(s, leaf))
                         continue;
-                const int rank = money_rank(s, leaf);
+                const int rank = money_heading_rank(s, leaf);
                 leaves_add(s->arena, &all, leaf);
                 v->leaf = rank > best ? leaf : v->leaf;
                 best = MAX_OF(best, rank);
@@ -156,7 +157,7 @@ static void amounts_detect(const ResponseSample *s, const SourcePlan *plan, Valu
         for (size_t i = 0; i < all.count && v->leaf; i++)
                 if (all.items[i] != v->leaf)
                         leaves_add(s->arena, &v->rivals, all.items[i]);
-        v->is_guessed = v->rivals.count > 0 || (v->leaf && best == 1 && !currency_of(s->arena, v->leaf).data);
+        v->is_guessed = v->rivals.count > 0 || (v->leaf && best == 1 && !column_currency(s->arena, v->leaf).data);
 }
 
 static char last_separator(Text text)
@@ -181,7 +182,7 @@ static char decimal_mark_find(const ResponseSample *s, const SampleLeaf *leaf)
 
 /* ---- The currency and account columns ---- */
 
-static const SampleLeaf *currencies_find(const ResponseSample *s)
+static const SampleLeaf *currency_column_find(const ResponseSample *s)
 {
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                 size_t codes = 0;
@@ -198,7 +199,7 @@ static const SampleLeaf *currencies_find(const ResponseSample *s)
 
 /* Returns the column that names the customer's account, or NULL. A constant column is skipped, because it names the
  * survey's owner. An ID is preferred to a name, which people spell differently. */
-static const SampleLeaf *account_find(const ResponseSample *s, const SourcePlan *plan)
+static const SampleLeaf *account_column_find(const ResponseSample *s, const SourcePlan *plan)
 {
 #define ACCOUNT_WORDS                                                                                            \
         "account|company|organi*|org|firma|firmen*|unternehmen*|konto|cuenta|empresa|compte|entreprise|societe|" \
@@ -244,8 +245,8 @@ static bool determines_amount(const ResponseSample *s, const SampleLeaf *column,
 /* Returns a column that determines the amount and so may be the account, or NULL. A plan, a product or a number of
  * seats also determines an amount, and any column determines a constant one. So the heading must refer to a customer
  * or an account, or else there must be many different amounts. */
-static const SampleLeaf *possible_account_find(const ResponseSample *s, const SourcePlan *plan,
-                                               const SampleLeaf *amounts)
+static const SampleLeaf *possible_account_column_find(const ResponseSample *s, const SourcePlan *plan,
+                                                      const SampleLeaf *amounts)
 {
         enum {
                 AMOUNTS_MIN = 8
@@ -257,10 +258,10 @@ static const SampleLeaf *possible_account_find(const ResponseSample *s, const So
                         words_referent(words_last(has_suffix ? words_without_last(leaf->words) : leaf->words));
                 const bool is_named = referent == REFERENT_PERSON || referent == REFERENT_ACCOUNT;
                 const bool may_be = referent == REFERENT_UNKNOWN && amounts->distinct >= AMOUNTS_MIN &&
-                                    (is_id || leaf->numbers + leaf->times == 0) && !money_words(leaf).data &&
+                                    (is_id || leaf->numbers + leaf->times == 0) && !money_heading_words(leaf).data &&
                                     !words_have(leaf->words, "produ*|item|sku|arti*|model*|tari*|package|tier");
                 if ((is_named || may_be) && leaf != amounts && leaf->distinct > 2 &&
-                    source_plan_has_spare(plan, s, leaf) &&
+                    source_plan_leaf_is_available(plan, s, leaf) &&
                     determines_amount(s, leaf, amounts, source_plan_leaf(plan, FIELD_CUSTOMER)))
                         return leaf;
         }
@@ -270,20 +271,22 @@ static const SampleLeaf *possible_account_find(const ResponseSample *s, const So
 void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v)
 {
         if (!v->leaf)
-                amounts_detect(s, plan, v);
+                value_column_detect(s, plan, v);
         if (!v->leaf || !v->leaf->path.data) {
                 *v = (ValueColumn){ 0 };
                 return;
         }
         const Text heading = arena_join(s->arena, v->leaf->name, TEXT(" "), sample_question(s, v->leaf));
-        v->account = v->account ? v->account : account_find(s, plan);
-        v->possible_account = v->account || v->is_per_case ? NULL : possible_account_find(s, plan, v->leaf);
+        v->account = v->account ? v->account : account_column_find(s, plan);
+        v->possible_account = v->account || v->is_per_case ? NULL : possible_account_column_find(s, plan, v->leaf);
         v->account = v->account && v->account->path.data && !v->is_per_case ? v->account : NULL;
         v->label = currency;
-        v->currency = currency_in(s->arena, heading);
+        v->currency = currency_find_in_text(s->arena, heading);
         /* A heading that names the currency says that the amounts were converted. */
-        v->currencies = v->currency.data ? NULL : currencies_find(s);
-        v->factor = currency.data && factor_in(s->arena, currency) > 1 ? 1 : factor_in(s->arena, heading);
+        v->currencies = v->currency.data ? NULL : currency_column_find(s);
+        v->factor = currency.data && multiplier_from_heading(s->arena, currency) > 1
+                            ? 1
+                            : multiplier_from_heading(s->arena, heading);
         v->decimal_mark = decimal_mark_find(s, v->leaf);
 }
 
@@ -294,7 +297,7 @@ bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena
         Number n;
         if (number_parse(text, &n)) {
                 amount.value = last_separator(text) == v->decimal_mark ? n.decimal : n.grouped;
-                amount.currency = currency_beside(text, arena);
+                amount.currency = currency_from_amount(text, arena);
                 /* text_number() also reads exponents, such as 1.2E+07. */
         } else if (!json_number(cell, &amount.value) && !text_number(text, &amount.value)) {
                 return false;
@@ -326,7 +329,7 @@ void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan 
                         continue;
                 if (!plan->value.decimal_mark && n.decimal != n.grouped) /* "1.200" is 1200 */
                         plan->value.decimal_mark = last_separator(amount) == '.' ? ',' : '.';
-                const Text currency = v->currencies ? v->currencies->values[i] : currency_beside(amount, s->arena);
+                const Text currency = v->currencies ? v->currencies->values[i] : currency_from_amount(amount, s->arena);
                 plan->value.mixes_currencies |= found.len > 0 && currency.len > 0 && !currency_equal(found, currency);
                 found = found.len > 0 ? found : currency;
         }

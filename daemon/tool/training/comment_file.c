@@ -117,7 +117,7 @@ static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
                               score->doubt);
         else if (score_warning(score))
                 examples_warn(l->examples, "%s",
-                              score_phrase(score, leaf_title(leaf), score_warning(score), NULL, arena).data);
+                              score_phrase_format(score, leaf_title(leaf), score_warning(score), NULL, arena).data);
         const bool is_given = !isnan(l->max_score);
         l->max_score =
                 is_given ? score_mirror(score, l->max_score) : floor((double)(2 * score->min + 3 * score->max) / 5);

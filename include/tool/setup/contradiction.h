@@ -9,11 +9,11 @@
 #include "text/phrase.h"
 
 /* Checks whether a table's first row holds data instead of headings. The message quotes nothing from the table. */
-const char *contradiction_headings(const ResponseSample *s);
+const char *contradiction_check_missing_headings(const ResponseSample *s);
 
 /* Checks whether the table is a summary, with a count for each score. The plan must have its first score and the
  * detected fields. If the rows may still be single responses, returns NULL and only sets plan->counts. */
-const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan);
+const char *contradiction_check_summary_table(const ResponseSample *s, SourcePlan *plan);
 #define COUNTS_WARNING PHRASE("“%column%” may contain response counts. If the rows are not individual responses, these results are wrong")
 
 /* Checks whether the column `answers` mixes several questions, and if so sets plan->questions. `given` is the user's
@@ -22,7 +22,7 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan);
 const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan);
 
 /* Returns a column that has scores only where the first score is missing, as with one column per language, or NULL. */
-const SampleLeaf *contradiction_twin(const ResponseSample *s, const SourcePlan *plan);
+const SampleLeaf *contradiction_find_twin_score_column(const ResponseSample *s, const SourcePlan *plan);
 #define TWIN_WARNING PHRASE("Some responses only have a score in “%column%” and are not counted. If it is the same question, merge the two columns")
 
 typedef struct UnreadAnswers {
@@ -32,4 +32,4 @@ typedef struct UnreadAnswers {
 
 /* Checks the score column for answers in words that are not on its scale. The result's message is NULL if there are
  * too few to matter. */
-UnreadAnswers contradiction_unread(const ResponseSample *s, const ScoreChoice *score);
+UnreadAnswers contradiction_check_off_scale_words(const ResponseSample *s, const ScoreChoice *score);

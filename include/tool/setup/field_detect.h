@@ -26,8 +26,8 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
 
 /* Returns true if the field has at least three values, mostly of a word or two and without praise or complaints,
  * such as a gender, a job title or a town. */
-bool leaf_holds_labels(const ResponseSample *s, const SampleLeaf *leaf);
+bool leaf_holds_short_labels(const ResponseSample *s, const SampleLeaf *leaf);
 
 /* Returns the path of the array of responses in records that hold several, or TEXT_NONE if each record is one
  * response. */
-Text split_detect(const ResponseSample *s);
+Text split_path_detect(const ResponseSample *s);

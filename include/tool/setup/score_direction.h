@@ -10,7 +10,7 @@
  * doubt that the user must resolve. */
 void score_direction_check(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score);
 
-/* Returns a warning about the scale, as an English template for score_phrase(), or NULL if there is none. */
+/* Returns a warning about the scale, as an English template for score_phrase_format(), or NULL if there is none. */
 const char *score_warning(const ScoreChoice *score);
 /* Translates the template and fills in %question%, %scale% and %reversed%. Returns TEXT_NONE if `english` is NULL. */
-Text score_phrase(const ScoreChoice *score, Text question, const char *english, const Language *language, Arena *arena);
+Text score_phrase_format(const ScoreChoice *score, Text question, const char *english, const Language *language, Arena *arena);

@@ -57,13 +57,13 @@ const SourcePreset *preset_find(Text name);                 /* Returns NULL if n
 const SourcePreset *preset_detect(const ResponseSample *s); /* Returns PRESET_GENERIC if no preset fits. */
 Text preset_names(Arena *arena, PresetKind kind);
 /* Returns the leaf at the preset's score path, or NULL if the sample has none of those paths. */
-const SampleLeaf *preset_score(const SourcePreset *preset, const ResponseSample *s);
+const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSample *s);
 
 /* Returns the leaf that the user chose for the field, or else the detected one, or NULL. */
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field);
 /* Returns true if the leaf is free for another role: it is not a score, the customer, a question's label or a field
  * about staff. */
-bool source_plan_has_spare(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf);
+bool source_plan_leaf_is_available(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf);
 LeafList source_plan_comments(const SourcePlan *plan, Arena *arena);
 /* Returns the text of the source's configuration file. */
 Text source_plan_text(const SourcePlan *plan, const ResponseSample *s);
