@@ -16,7 +16,8 @@ static const char *option_read(AssessColumns *c, const char *option, Text given,
         return problem ? arena_textf(c->sample.arena, "--%s: %s", option, problem).data : NULL;
 }
 
-/* The one overall satisfaction that a survey may ask for beside NPS; NULL if there is none, or several. */
+/* Returns the column for overall satisfaction, which a survey may ask for beside NPS, or NULL if there is none or
+ * several. */
 static const SampleLeaf *second_score(const ResponseSample *s)
 {
         const SampleLeaf *found = NULL;
@@ -54,7 +55,8 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
         return NULL;
 }
 
-/* People also rate their own knowledge, health or pain. Without other evidence, every word must fit a service. */
+/* Returns true if the score seems to measure satisfaction, as opposed to people's own knowledge, health or pain.
+ * Without other evidence, every word of the question must fit the rating of a service. */
 static bool measures_satisfaction(const ResponseSample *s, const ScoreChoice *score)
 {
         static const char WORDS[] =
@@ -89,7 +91,8 @@ static const char *rule_make(AssessColumns *c, Text threshold)
         return NULL;
 }
 
-/* Giving --scale silences the warning about the direction, so a guess without evidence names both directions. */
+/* Returns the error message for an uncertain scale. Giving --scale silences the warning about the direction, so a
+ * guess without evidence names both directions. */
 static const char *scale_question(const ScoreChoice *score, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -152,7 +155,8 @@ static bool holds_ratings(const ResponseSample *s, const SampleLeaf *leaf)
         return count == leaf->filled && leaf->distinct > 2;
 }
 
-/* "Service" or "Location" may be one of several things that were rated. */
+/* Returns true if the column is one of several rating columns. A heading such as "Service" or "Location" then names
+ * what was rated, not a unit. */
 static bool is_rated_subject(const AssessColumns *c, const SampleLeaf *subject)
 {
         const ResponseSample *s = &c->sample;
@@ -175,7 +179,8 @@ static bool has_name_suffix(const SampleLeaf *leaf)
         return words_have(words_last(leaf->words), "name|id|code|no|nr|number");
 }
 
-/* "Distance to store" and "qualité service" are questions about a unit, so every word must fit the name of one. */
+/* Returns true if the heading names a unit. Unless it ends in a word such as "name" or "ID", every word must fit,
+ * because "Distance to store" and "qualité service" are questions about a unit. */
 static bool names_unit(const SampleLeaf *leaf)
 {
         for (Text words = leaf->words; words.len > 1 && !has_name_suffix(leaf); words = words_without_last(words)) {
@@ -269,8 +274,8 @@ static const char *date_order_choose(ResponseFile *file, Text given, AssessColum
                 .data;
 }
 
-/* Dates that can be read in only one order show the period. Several others lie far outside it, and all of those fall
- * into it once day and month are swapped. */
+/* Returns true if some dates seem to have day and month swapped. The unambiguous dates give the survey's period.
+ * Several other dates must lie far outside it, and all of those must fall into it once swapped. */
 static bool dates_seem_swapped(const AssessColumns *c)
 {
         enum {

@@ -16,7 +16,8 @@ enum {
         EXCERPT_BYTES_BEST = 90,
         EXCERPT_BYTES_MAX = 200,
         TELLING_COMMENT_BYTES = 60,
-        OFFERS_MAX = 1000, /* for each topic; weighing a comment is slow */
+        /* The most comments per topic that are considered as its quote, because rating one is slow. */
+        OFFERS_MAX = 1000,
         ON_SCALE_MAX = 2001,
         OFF_SCALE_MAX = 50,
         KEYWORDS_MAX = 500,
@@ -27,7 +28,7 @@ const char ASSESS_SIMULATED_SOURCE[] =
         "  nps = { at = \"nps\"; type = \"number\"; scale = [0, 10]; }; }; };\n";
 
 typedef struct Complaint {
-        uint64_t customer; /* a hash */
+        uint64_t customer; /* A hash that identifies the customer. */
         WallTime at;
 } Complaint;
 
@@ -40,19 +41,20 @@ typedef struct Counter {
         size_t name_count, comment_count;
         NumberSet ids, versions, customers;
         char (*quotes)[EXCERPT_BYTES_MAX];
-        /* All complaints of the customers whose hash ends with these zero bits. */
+        /* The sample for the simulation: all complaints of the customers whose hash has none of sampled_bits set. */
         Complaint *complaints;
         size_t complaint_count;
         uint64_t sampled_bits;
 } Counter;
 
-/* FNV's low bits are weak. */
+/* Returns the text's hash with its bits mixed further, because FNV's low bits are weak. */
 static uint64_t hash_of(Text text)
 {
         const uint64_t hash = text_hash(text) * UINT64_C(0x9e3779b97f4a7c15);
         return hash ^ hash >> 32;
 }
 
+/* Adds the hash to the set, and returns true if it is new. A full set is emptied first. */
 static bool is_first(Counter *x, NumberSet *seen, uint64_t hash)
 {
         const int64_t number = (int64_t)(hash >> 1 | 1);
@@ -73,7 +75,7 @@ static Text cell_text(const Counter *x, const Path *path, const Response *r)
 
 /* ---- Groups ---- */
 
-/* NULL if the key is new and the list is full. */
+/* Returns the group with this key, and adds it if necessary. Returns NULL if the key is new and the list is full. */
 static GroupCount *group_find(Arena *arena, GroupList *list, int64_t key)
 {
         size_t low = 0;
@@ -94,7 +96,8 @@ static GroupCount *group_find(Arena *arena, GroupList *list, int64_t key)
         return &list->items[low];
 }
 
-/* "Nord" and "NORD " are one unit. */
+/* Returns the group for the response's unit, or other_units. Names are normalised, so "Nord" and "NORD " are one
+ * unit. */
 static GroupCount *unit_find(Counter *x, Response *r)
 {
         const bool is_na = x->unit.count > 0 && sample_is_na(path_find(&x->unit, r->root));
@@ -106,7 +109,8 @@ static GroupCount *unit_find(Counter *x, Response *r)
         return unit ? unit : &x->a.other_units;
 }
 
-/* Spreadsheets write 1899 or 1970 for an empty date. */
+/* Returns the group for the response's day, or counts the response as undated and returns NULL. Implausible years
+ * count as undated, because spreadsheets write 1899 or 1970 for an empty date. */
 static GroupCount *day_find(Counter *x, Response *r, WallTime *ret)
 {
         int64_t day;
@@ -118,7 +122,8 @@ static GroupCount *day_find(Counter *x, Response *r, WallTime *ret)
 
 /* ---- Dissatisfied responses ---- */
 
-/* A full sample is halved by customer, which keeps each remaining customer's responses together. */
+/* Adds the complaint to the simulation's sample if its customer is sampled. A full sample is halved by customer,
+ * which keeps each remaining customer's responses together. */
 static void complaint_keep(Counter *x, Complaint c)
 {
         while (x->complaint_count == SIMULATED_MAX && x->sampled_bits != UINT64_MAX) {
@@ -132,7 +137,8 @@ static void complaint_keep(Counter *x, Complaint c)
                 x->complaints[x->complaint_count++] = c;
 }
 
-/* Lower is better: a plain complaint of medium length. SIZE_MAX: it praises something, or is private. */
+/* Rates a comment as a quote. Lower is better, and a plain complaint of medium length is best. Returns SIZE_MAX if
+ * the comment praises something or has private content. */
 static size_t quote_misfit(Counter *x, Text text)
 {
         const Tone tone = tone_of(text, x->scratch);
@@ -145,7 +151,8 @@ static size_t quote_misfit(Counter *x, Text text)
                        EXCERPT_BYTES_MAX;
 }
 
-/* False if this comment is no better than the topic's quote. */
+/* Makes the comment, with names masked, the topic's quote, unless a topic already quotes it. Returns false if the
+ * comment is no better than the current quote. */
 static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
 {
         AssessedTopic *t = &x->a.topics[topic];
@@ -168,7 +175,8 @@ static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
         return true;
 }
 
-/* Replaces the response's comment, in which a source would keep "NA", "." and the like. */
+/* Joins the comment columns, stores the result as the response's comment and returns it. Unlike a source's mapping,
+ * this drops fillers such as "NA" and ".". */
 static Text comment_join(Counter *x, Response *r)
 {
         Text all = TEXT_NONE;
@@ -182,7 +190,8 @@ static Text comment_join(Counter *x, Response *r)
         return all;
 }
 
-/* Patterns match the beginning of a word, so the match is extended to its end. */
+/* Counts the word by which the comment matched the topic. Patterns match the beginning of a word, so the match is
+ * extended to the word's end. */
 static void keyword_count(Counter *x, AssessedTopic *t, Text comment)
 {
         Text word = expr_match(t->topic->when, comment, x->scratch);
@@ -221,7 +230,8 @@ static void unit_share(void *userdata, int64_t key, double value)
         (key != 0 ? group_find(x->arena, &x->a.units, key) : &x->a.other_units)->value += value;
 }
 
-/* A value belongs to the account, else to the customer, else to the response. */
+/* Adds the response's value to the revenue at risk. The value belongs to the account, or else to the customer, or
+ * else to the response. */
 static void value_count(Counter *x, Response *r, Text customer, RevenueEntry entry)
 {
         const ValueColumn *column = &x->a.columns->value;
@@ -235,7 +245,7 @@ static void value_count(Counter *x, Response *r, Text customer, RevenueEntry ent
         if (!value_column_read(column, path_find(&x->value, r->root), x->scratch, &amount))
                 x->a.revenue.unreadable += cell_text(x, &x->value, r).len > 0;
         entry.value = amount.value;
-        /* The column tells which dollar a "$" is. */
+        /* The currency column takes precedence, because a "$" in the amount does not say which dollar it is. */
         const Text named = text_cut(cell_text(x, &x->currency, r), UNIT_BYTES_MAX);
         if (revenue_add(&x->a.revenue, entry,
                         named.len > 0             ? named
@@ -246,7 +256,7 @@ static void value_count(Counter *x, Response *r, Text customer, RevenueEntry ent
         }
 }
 
-/* at: unset if the response has no time. */
+/* Counts a dissatisfied response: its topics, customer and revenue. `at` is unset if the response has no time. */
 static void flagged_count(Counter *x, Response *r, Text customer, WallTime at, const GroupCount *unit)
 {
         const bool is_anonymous = !customer.data && r->source->place_of[FIELD_CUSTOMER];
@@ -269,7 +279,8 @@ static void score_count_in(ScoreHistogram *h, Response *r, const ScoreChoice *sc
                 score_add(h, value->number, (double)score->min, (double)score->max);
 }
 
-/* Also true if the list is full. */
+/* Returns true if `label` is among the labels, which are separated by '/', or if the list is too long to take
+ * another. */
 static bool label_is_listed(Text labels, Text label)
 {
         if (labels.len > UNIT_BYTES_MAX || names_match(labels, label))
@@ -291,7 +302,7 @@ static void tally_add(Counter *x, Response *r, size_t index)
         const bool is_scored = value->type == VALUE_NUMBER;
         GroupCount *g = is_scored ? group_find(x->arena, &t->on_scale, llround(1000 * value->number))
                                   : group_find(x->arena, &t->off_scale, (int64_t)hash_of(cell));
-        /* Beyond the limit, a fraction counts with the next whole score. */
+        /* If the list is full, a fractional score is counted with the next whole score. */
         g = g || !is_scored ? g : group_find(x->arena, &t->on_scale, 1000 * llround(ceil(value->number)));
         double number;
         t->exceeds_scale |= !is_scored && text_number(cell, &number) && number == (double)score->max + 1;
@@ -303,7 +314,7 @@ static void tally_add(Counter *x, Response *r, size_t index)
                 g->name = arena_join(x->arena, g->name, TEXT(" / "), cell);
 }
 
-/* Every whole score is listed, also if nobody gave it. */
+/* Initialises the tally with every whole score, so that scores that nobody gave are listed too. */
 static void tally_begin(Counter *x, size_t index)
 {
         const ScoreChoice *score = &x->a.columns->plan.scores[index];
@@ -330,7 +341,8 @@ static void scored_count(Counter *x, Response *r, Text customer, bool is_flagged
         score_count_in(&x->a.second_scores, r, &scores[1]);
 }
 
-/* Short comments such as "Good" recur by chance. */
+/* Remembers the row, and returns true if an earlier row had the same comment, score, time and customer. Only long
+ * comments count, because short ones such as "Good" recur by chance. */
 static bool is_lookalike(Counter *x, Response *r, Text customer)
 {
         const Text comment = comment_join(x, r);
@@ -340,7 +352,7 @@ static bool is_lookalike(Counter *x, Response *r, Text customer)
                                             cell_text(x, &x->time, r), customer)));
 }
 
-/* Returns whether an earlier row has this ID and customer. */
+/* Remembers the row. If an earlier row has this ID and customer, counts a duplicate and returns true. */
 static bool duplicate_count(Counter *x, const Response *r, Text id, Text customer)
 {
         const Text key = arena_join(x->scratch, id, TEXT("\n"), customer);
@@ -357,7 +369,7 @@ static void row_count(void *userdata, Text json)
         Counter *x = userdata;
         const Source *source = x->config->sources;
         const Place place = { source->topic, .offset = x->a.responses, .record_time = x->now };
-        Source without_id = *source; /* a row needs none to be counted */
+        Source without_id = *source; /* A row needs no ID to be counted. */
         const JsonValue *root;
         Response r;
         Verdict verdict;
@@ -394,7 +406,8 @@ static void row_count(void *userdata, Text json)
 
 /* ---- The simulation ---- */
 
-/* Several responses of a customer share a case while it is open, so there can be fewer cases than responses. */
+/* Estimates the number of cases by simulating the policy on the sampled complaints. A customer's responses share a
+ * case while it is open, so there can be fewer cases than responses. */
 static const char *cases_simulate(Counter *x, Rehearsal *play)
 {
         const Source *source = play->stage.config->sources;
@@ -417,7 +430,7 @@ static const char *cases_simulate(Counter *x, Rehearsal *play)
         return NULL;
 }
 
-/* Quotes lose the names of the customer and of anybody else whom the row names. */
+/* Collects the columns whose values are masked in quotes: those that name the customer or anybody else. */
 static void names_find(Counter *x, const AssessColumns *c)
 {
         const ResponseSample *s = &c->sample;

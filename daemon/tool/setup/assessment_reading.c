@@ -59,7 +59,8 @@ static void value_write(const Writer *x, Text value, int64_t n)
         json_object(x->w, J_TEXT("value", value), J_INTEGER("count", n), J_TEXT("count_text", count(x, n)));
 }
 
-/* From worst to best, as the file writes them. A long scale is shown as a range. */
+/* Writes the scores with their counts, from worst to best and spelt as in the file. A long scale is shown as one
+ * range. */
 static void values_write(const Writer *x, const char *key, size_t index, const GroupCount *from, const GroupCount *end)
 {
         const ScoreChoice *score = &x->plan->scores[index];
@@ -154,7 +155,8 @@ static void guesses_write(const Writer *x)
         titles_write(x, "not_comments", others);
 }
 
-/* The sample may have missed it, or --scale may have left it out. */
+/* Returns true if an answer in words recurs and is not on the scale. The sample may have missed it, or --scale may
+ * have left it out. */
 static bool has_unread_answer(const ScoreTally *t)
 {
         for (const GroupCount *g = t->off_scale.items; g < t->off_scale.items + t->off_scale.count; g++)
@@ -163,7 +165,8 @@ static bool has_unread_answer(const ScoreTally *t)
         return false;
 }
 
-/* The label of a row of averages cannot identify it: "Average" is also an answer. NULL: no warning. */
+/* Returns a warning about fractional scores, or NULL. A row of averages is detected by its fractions and not by its
+ * label, because "Average" is also an answer. */
 static const char *fraction_warning(const ScoreTally *t, const ScoreChoice *score, double threshold)
 {
         int64_t all = 0, fractions = 0;
@@ -287,7 +290,7 @@ static void warnings_write(const Writer *x)
                                 ? PHRASE("“%question%” may not measure satisfaction. If it does not, these results are "
                                          "wrong: use --score")
                                 : NULL,
-                        /* An unknown label may be the one that the dissatisfied chose. */
+                        /* An unknown label may be the very one that dissatisfied customers chose. */
                         a->tallies[i].unknown_count * 10 > (score->labels ? a->all.flagged : a->all.scored) ||
                                         has_unread_answer(&a->tallies[i]) ||
                                         (a->tallies[i].exceeds_scale &&

@@ -7,7 +7,7 @@
 #include "stats/pilot.h"
 
 enum {
-        GROUP_MIN = 5, /* responses of a unit or a period that is shown */
+        GROUP_MIN = 5, /* The fewest responses that a unit or a period needs to be shown. */
         UNITS_SHOWN = 8,
         QUOTES_SHOWN = 3,
         PILOT_WEEKS_MAX = 52,
@@ -18,7 +18,7 @@ static Text amount(const Writer *x, Quantity quantity, double value)
         return quantity_text(quantity, value, &x->notation, x->arena);
 }
 
-/* Estimates get no more digits than they deserve. */
+/* Formats an estimate with about `digits` significant digits. A small fractional value keeps its decimals. */
 static Text rounded(const Writer *x, double value, int digits)
 {
         const double step = fmax(1, pow(10, ceil(log10(fabs(value) + 1)) - digits));
@@ -50,7 +50,8 @@ static const struct {
 } MEASURES[] = { { "NPS", QUANTITY_POINTS }, { "CSAT", QUANTITY_PERCENT }, { "CES", QUANTITY_SCORE } };
 #define MEASURE(score) (MEASURES[(score)->field - FIELD_NPS])
 
-/* A mean is in the numbers of the file. */
+/* Returns the NPS, the share of satisfied customers or the mean CES, with its confidence interval. A mean is on the
+ * file's own scale, not mirrored. */
 static Estimate measure_of(const ScoreChoice *score, const ScoreHistogram *h)
 {
         if (score->field != FIELD_CES)
@@ -77,8 +78,8 @@ static void measures_write(const Writer *x)
         }
 }
 
-/* Compares the earlier half of the responses with the later one. Absent if there are too few, or if the
- * change must be clear and is not. */
+/* Returns a sentence that compares the earlier half of the responses with the later half. Returns TEXT_NONE if there
+ * are too few, or if must_be_clear is set and the change is not significant. */
 static Text change_text(const Writer *x, bool must_be_clear)
 {
         const ScoreChoice *score = x->plan->scores;
@@ -105,14 +106,15 @@ static Text change_text(const Writer *x, bool must_be_clear)
 
 typedef struct TrendStep {
         int64_t span_days_max;
-        int days, months; /* one of them is 0 */
+        int days, months; /* The length of a step, in days or in months; the other is 0. */
         const char *title;
 } TrendStep;
 
 static int64_t step_index(const TrendStep *step, int64_t day)
 {
         const Civil c = civil_from_days(day);
-        return step->days > 0 ? (day + 3) / step->days : (c.year * 12 + c.month - 1) / step->months; /* from Mondays */
+        /* Adding 3 makes weeks start on Monday, because day 0 was a Thursday. */
+        return step->days > 0 ? (day + 3) / step->days : (c.year * 12 + c.month - 1) / step->months;
 }
 
 static Text step_label(const Writer *x, const TrendStep *step, int64_t index)
@@ -162,7 +164,8 @@ static void trend_write(const Writer *x)
 
 /* ---- Workload and pilot ---- */
 
-/* NAN if the dates only name months, or if no calendar week reaches the usual number, as in a file with only partial weeks. */
+/* Returns the number of calls in the busiest calendar week. Returns NAN if the dates only name months, or if no week
+ * reaches `usual`, as in a file with only partial weeks. */
 static double busiest_week(const Assessment *a, double usual)
 {
         const TrendStep week = { .days = 7 };
@@ -205,10 +208,12 @@ static void workload_write(const Writer *x, int64_t minutes)
         json_close(x->w, '}');
 }
 
-/* By the method of `baseline`, whose detectable effect falls with the root of the number of customers. */
+/* Writes how many customers and weeks a pilot needs to detect a gain in retention. It uses the method of the
+ * `baseline` command: the detectable effect falls with the square root of the number of customers. */
 static void pilot_write(const Writer *x)
 {
-        static const Moments ASSUMED = { 100000, 80000, 80000 }; /* four in five stay anyway */
+        /* Assume that four in five customers stay without a call. */
+        static const Moments ASSUMED = { 100000, 80000, 80000 };
         static const int GAINS[] = { 10, 5 };
         bool is_feasible = false;
         json_field_open(x->w, "pilot", '[');
@@ -327,7 +332,7 @@ static int unit_order(const void *left, const void *right)
         return a->flagged != b->flagged ? (a->flagged > b->flagged ? -1 : 1) : text_compare(a->name, b->name);
 }
 
-/* most: the count whose bar is full; 0: no bar. */
+/* Writes the JSON members for one row of a bar chart. `most` is the count that fills the bar, or 0 for no bar. */
 static void rank_members(const Writer *x, Text name, int64_t n, int64_t most)
 {
         json_members(x->w, J_TEXT("name", name), J_TEXT("count_text", count(x, n)),

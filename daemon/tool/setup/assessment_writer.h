@@ -1,4 +1,4 @@
-/* assessment_writer.h - what the parts of an assessment's JSON are written with. */
+/* assessment_writer.h - holds the context and the text formatters that the writers of an assessment's JSON share. */
 #pragma once
 
 #include "message/wording.h"
@@ -15,7 +15,7 @@ typedef struct Writer {
         Notation notation;
         Volume volume;
         CurrencySum revenue;
-        bool has_revenue; /* there are values, in one currency */
+        bool has_revenue; /* The file has a value column, and its amounts are in one currency. */
 } Writer;
 
 #define say(x, english, ...) phrase_with((x)->arena, (x)->notation.language, english, __VA_ARGS__)
@@ -48,5 +48,6 @@ static inline Text money(const Writer *x, double value, Text currency)
         return localize_money(value, MONEY_ROUNDED, &notation, x->arena);
 }
 
-/* How the file was read: the scores with their values, the columns, guesses and warnings, and what was left out. */
+/* Writes how the file was interpreted: the scores with their values, the columns, guesses and warnings, and what was
+ * left out. */
 void reading_write(const Writer *x);

@@ -4,7 +4,7 @@
 
 enum {
         PAUSE_DAYS = 35,
-        FEW_ONE_IN = 20, /* so few of the responses are no round of the survey */
+        FEW_ONE_IN = 20, /* One response in this many, or fewer, is too little to be a round of the survey. */
         STRAGGLING_DAYS_MIN = 14,
         STRAGGLING_SLOWDOWN = 10,
 };
@@ -13,15 +13,15 @@ typedef struct Stretch {
         double days, flagged;
 } Stretch;
 
-/* From a day to the next one with responses. A yearly survey would look like little work if the months between its rounds
- * counted, so a long pause counts as a week. */
+/* Returns the days from this day to the next one with responses. A long pause counts as a week, because a yearly
+ * survey would look like little work if the months between its rounds counted. */
 static double gap_counted(const GroupCount *day)
 {
         const int64_t gap = day[1].key - day->key;
         return (double)(gap > PAUSE_DAYS ? 7 : gap);
 }
 
-/* The last days of the file. */
+/* Returns the length and the dissatisfied responses of the file's final stretch of at most days_max days. */
 static Stretch stretch_last(const GroupList *days, double days_max)
 {
         Stretch s = { 0 };
@@ -34,7 +34,8 @@ static Stretch stretch_last(const GroupList *days, double days_max)
         return s;
 }
 
-/* By half as much again, and by three standard deviations of the count that an even rate would give. */
+/* Returns true if the part's count differs from what an even rate would give, both by a factor of 1.5 and by three
+ * standard deviations. */
 static bool clearly_differs(Stretch part, Stretch whole)
 {
         const double share = part.days / whole.days, expected = whole.flagged * share;
@@ -42,7 +43,8 @@ static bool clearly_differs(Stretch part, Stretch whole)
                fabs(part.flagged - expected) > 3 * sqrt(expected * (1 - share));
 }
 
-/* Notes the long pauses, and returns the days without a long, thin tail of late responses. */
+/* Records long pauses and stragglers in *v. Returns the days without the stragglers, which are a long, thin tail of
+ * late responses. */
 static GroupList rounds_find(const GroupList *days, double all_days, Volume *v)
 {
         GroupList running = *days;

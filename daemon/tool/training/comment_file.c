@@ -6,7 +6,8 @@
 #include "setup/reservoir.h"
 #include "setup/score_direction.h"
 
-/* The reader puts the number of the column behind a heading that repeats. */
+/* Returns true if another column has the same heading. The CSV reader appends the column number to a repeat, as in
+ * "Comment (7)". */
 static bool is_repeated(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const Text start = arena_join(s->arena, leaf->name, TEXT(" ("));
@@ -88,7 +89,7 @@ const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void 
 typedef struct Labeller {
         const CommentFile *file;
         ScoreChoice score;
-        double max_score; /* mirrored */
+        double max_score; /* The highest dissatisfied score, mirrored so that higher is better. */
         Examples *examples;
 } Labeller;
 
@@ -123,7 +124,8 @@ static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
                 is_given ? score_mirror(score, l->max_score) : floor((double)(2 * score->min + 3 * score->max) / 5);
         l->examples->flagged_by = arena_textf(l->examples->arena, TEXT_F " %s %g", TEXT_ARG(leaf_title(leaf)),
                                               score->is_reversed ? ">=" : "<=", score_mirror(score, l->max_score));
-        if (score->doubt && !score->is_reversed) { /* then no number is taken for a code */
+        /* Widen an uncertain scale, so that no score is mistaken for a code and discarded. */
+        if (score->doubt && !score->is_reversed) {
                 score->min = INT32_MIN;
                 score->max = is_given ? INT32_MAX : score->max;
         }

@@ -6,10 +6,11 @@
 
 typedef struct Confusion {
         size_t actual, predicted, correct;
-        size_t more_cases; /* predicted, and not flagged before */
+        size_t more_cases; /* The predicted examples that are not already flagged. */
 } Confusion;
 
-/* threshold NAN: the labels that the model chooses. */
+/* Adds one label's cross-validation results to *c. The label is predicted if its probability reaches `threshold` or,
+ * if that is NAN, if the model chooses it. */
 static void confusion_add(const Examples *examples, const Training *t, size_t label, double threshold, Confusion *c)
 {
         for (size_t i = 0; i < examples->count; i++) {
@@ -24,7 +25,7 @@ static void confusion_add(const Examples *examples, const Training *t, size_t la
         }
 }
 
-/* Null if it is undefined. */
+/* Writes the ratio rounded to two decimals, or null if `whole` is 0. */
 static void ratio_write(JsonWriter *w, const char *key, size_t part, size_t whole)
 {
         json_field_number(w, key, whole > 0 ? round((double)part / (double)whole * 100) / 100 : NAN);
@@ -37,8 +38,8 @@ static void ratios_write(const Confusion *c, JsonWriter *w)
         ratio_write(w, "f1", 2 * c->correct, c->predicted + c->actual);
 }
 
-/* The label that a rule would use: the one that goes most with flagged responses, or else by its name, or else the rarer
- * of two. */
+/* Returns the label that a rule would use: the one most associated with flagged responses, or else one named like
+ * "yes" or "negative", or else the rarer of two. */
 static size_t main_label(const Examples *examples)
 {
         size_t best = examples->label_count == 2 ? 1 : 0, flagged = 0;
@@ -55,7 +56,8 @@ static size_t main_label(const Examples *examples)
                 for (size_t i = 0; i < examples->count; i++)
                         if (examples->items[i].labels >> label & 1)
                                 excess += examples->items[i].has_case - (double)flagged / (double)examples->count;
-                if (excess > MAX_OF(highest, sqrt((double)flagged))) { /* more than chance */
+                /* The excess must be larger than chance would explain. */
+                if (excess > MAX_OF(highest, sqrt((double)flagged))) {
                         highest = excess;
                         best = label;
                 }

@@ -10,17 +10,18 @@
 #include "values/spelling.h"
 
 enum {
-        NAMED_MAX = 6,         /* labels in one message */
-        MEMORY_PER_BYTE = 128, /* of text; its features take about 70 bytes, and the libraries need room too */
+        NAMED_MAX = 6, /* The most labels that one message lists. */
+        /* Bytes of memory per byte of text. The features take about 70, and the libraries need room too. */
+        MEMORY_PER_BYTE = 128,
 };
 
-/* One label in one cell. */
+/* One occurrence of a label in an example's cell. */
 typedef struct LabelUse {
         Text key, written;
         size_t example;
 } LabelUse;
 
-/* All uses of one key. */
+/* All occurrences of one label, in any spelling. */
 typedef struct LabelGroup {
         const LabelUse *uses;
         size_t count;
@@ -28,13 +29,14 @@ typedef struct LabelGroup {
         Text other_spelling;
 } LabelGroup;
 
-/* Bounds the time and memory of training. */
+/* Returns the most text, in bytes, that training reads. The limit bounds its time and memory. */
 static size_t text_bytes_max(void)
 {
         return (size_t)memory_share(MEMORY_PER_BYTE, 64 << 10, EXAMPLES_BYTES_MAX);
 }
 
-/* Drops an eighth of the sample. It stays evenly spread, because the input may be sorted. */
+/* Drops about an eighth of the sample. The examples are chosen by rank and not by position, because the input may be
+ * sorted. */
 static void examples_thin(Examples *examples)
 {
         size_t kept = 0;
@@ -57,7 +59,8 @@ void examples_add(Examples *examples, Text text, Text cell, bool has_case)
         examples->without_label += has_text && text_trim(cell).len == 0;
         if (!has_text || text_trim(cell).len == 0)
                 return;
-        const uint32_t rank = (uint32_t)(examples->seen++ * 2654435769U); /* multiples of the golden ratio */
+        /* Multiples of the golden ratio spread the ranks evenly. */
+        const uint32_t rank = (uint32_t)(examples->seen++ * 2654435769U);
         if (examples->rank_limit > 0 && rank >= examples->rank_limit)
                 return;
         examples->items = arena_grow(arena, examples->items, examples->count, &examples->capacity, sizeof(Example));
@@ -85,7 +88,8 @@ void examples_warn(Examples *examples, const char *format, ...)
 
 /* ---- labels ---- */
 
-/* In a column of yes and no, "Y", "true" and "1" are the same; among other labels they are not. */
+/* Merges spellings such as "Y", "true" and "1" into "yes" and "no", but only if at least 90 % of the labels are of
+ * that kind. */
 static void flags_merge(LabelUse *uses, size_t count)
 {
         size_t flags = 0;
@@ -145,7 +149,7 @@ static int group_order(const void *a, const void *b)
         return x->count != y->count ? (x->count > y->count ? -1 : 1) : text_compare(x->name, y->name);
 }
 
-/* Most frequent first. */
+/* Sets *ret to the distinct labels, most frequent first, and returns their number. */
 static size_t groups_collect(const Examples *examples, LabelGroup **ret)
 {
         LabelUse *uses = NULL;
@@ -159,7 +163,7 @@ static size_t groups_collect(const Examples *examples, LabelGroup **ret)
         return count;
 }
 
-/* '"yes" (200), "no" (3)' */
+/* Lists the labels with their counts: "yes" (200), "no" (3). */
 static const char *groups_text(const LabelGroup *groups, size_t count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -194,7 +198,7 @@ static void unlabelled_remove(Examples *examples)
         examples->count = kept;
 }
 
-/* Whether some label has enough comments with it and without it. */
+/* Returns true if some label has enough comments with it and enough without it. */
 static bool has_both_sides(const Examples *examples)
 {
         for (size_t label = 0; label < examples->label_count; label++) {

@@ -3,7 +3,7 @@
 #include <dlfcn.h>
 #include <stdlib.h>
 
-#ifndef LIBLINEAR_SONAME /* the Makefile finds it */
+#ifndef LIBLINEAR_SONAME /* The Makefile normally defines the installed library's name. */
 #define LIBLINEAR_SONAME "liblinear.so"
 #endif
 

@@ -7,9 +7,10 @@
 #include "regression.h"
 
 enum {
-        /* A feature of a single comment predicts nothing, and may be someone's name. */
+        /* A feature that occurs in only one comment predicts nothing, and may be someone's name. */
         FEATURE_COMMENTS_MIN = 2,
-        /* Shorter texts, such as "Nothing.", recur in real responses; longer ones are duplicates. */
+        /* Equal texts of at least this length are duplicates. Shorter ones, such as "Nothing.", recur in real
+         * responses. */
         DUPLICATE_BYTES_MIN = 40
 };
 
@@ -17,8 +18,8 @@ typedef struct Trainer {
         const Examples *examples;
         Arena *arena, *scratch;
         Model model;
-        struct feature_node **vectors; /* of each example */
-        uint8_t *folds;                /* likewise */
+        struct feature_node **vectors; /* Each example's feature vector. */
+        uint8_t *folds;                /* Each example's cross-validation fold. */
         double *scores;
 } Trainer;
 
@@ -40,7 +41,8 @@ static int frequency_order(const void *a, const void *b)
         return x->comments != y->comments ? hash_order(&y->comments, &x->comments) : hash_order(a, b);
 }
 
-/* Each comment's features once, sorted. */
+/* Sets *ret to the sorted feature hashes, with one entry for each comment that has the feature. Returns their
+ * number. */
 static size_t hashes_collect(Trainer *t, Arena *arena, uint32_t **ret)
 {
         size_t count = 0, capacity = 0;
@@ -91,7 +93,8 @@ static void vocabulary_build(Trainer *t)
         }
 }
 
-/* As LIBLINEAR takes it: indexes from 1, the bias as a last feature, and -1 at the end. */
+/* Returns the text's feature vector in LIBLINEAR's format: indexes start at 1, the bias is the last feature, and the
+ * index -1 ends it. */
 static struct feature_node *vector_build(Trainer *t, Text text, Arena *arena)
 {
         arena_reset(t->scratch);
@@ -117,7 +120,8 @@ static int example_order(const void *a, const void *b)
         return of_x != of_y ? (of_x < of_y ? -1 : 1) : (x > y) - (x < y);
 }
 
-/* Stratified by label. Duplicates share a fold, or they would flatter the result. */
+/* Assigns each example to a fold, stratified by label. Duplicates share a fold, because they would otherwise inflate
+ * the measured accuracy. */
 static void folds_assign(Trainer *t, Arena *arena)
 {
         const Example *items = t->examples->items, **sorted = arena_array(arena, const Example *, t->examples->count);
@@ -133,7 +137,8 @@ static void folds_assign(Trainer *t, Arena *arena)
 
 /* ---- fitting ---- */
 
-/* To all examples outside that fold. The weights are in the scratch arena. */
+/* Fits one label's regression to all examples outside `fold`; TRAINING_FOLDS excludes none. Returns the weights,
+ * which are in the scratch arena. */
 static const double *label_fit(Trainer *t, size_t label, int fold)
 {
         arena_reset(t->scratch);
@@ -141,7 +146,7 @@ static const double *label_fit(Trainer *t, size_t label, int fold)
                 .n = (int)t->model.feature_count + 1,
                 .y = arena_array(t->scratch, double, t->examples->count),
                 .x = arena_array(t->scratch, struct feature_node *, t->examples->count),
-                .bias = -1, /* the vectors have their own */
+                .bias = -1, /* The vectors already contain a bias feature. */
         };
         for (size_t i = 0; i < t->examples->count; i++) {
                 if (t->folds[i] == fold)
@@ -168,7 +173,7 @@ static void label_train(Trainer *t, size_t label)
                 t->model.weights[i * stride + label] = fixed_point(weights[i]);
 }
 
-/* Of two labels that exclude each other, the second is the opposite of the first. */
+/* Derives the second of two mutually exclusive labels by negating the scores and weights of the first. */
 static void label_mirror(Trainer *t)
 {
         for (size_t i = 0; i < t->examples->count; i++)

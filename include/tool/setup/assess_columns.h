@@ -6,7 +6,7 @@
 #include "setup/value_column.h"
 #include "values/datetime.h"
 
-/* As the user typed them; absent: detect it. */
+/* The command's options, as the user typed them. An absent one is detected from the file. */
 typedef struct ColumnOptions {
         Text score, scale, threshold, id, time, customer, comment, unit, value, currency, date_order;
         Text question, account, value_per;
@@ -15,21 +15,24 @@ typedef struct ColumnOptions {
 typedef struct AssessColumns {
         ResponseSample sample; /* drawn evenly from the whole file */
         SourcePlan plan;
-        double thresholds[2]; /* of the plan's scores, mirrored */
+        double thresholds[2]; /* The highest dissatisfied value of each score in the plan, mirrored so that higher is better. */
         Text rule;
         ValueColumn value;
-        const SampleLeaf *unit;         /* NULL: there is none */
-        const SampleLeaf *unused_score; /* a second one, whose scale is in doubt */
-        LeafList unused, unused_ratings; /* columns with values; without the plan's other_texts */
+        const SampleLeaf *unit;         /* The column with the business unit; NULL if there is none. */
+        const SampleLeaf *unused_score; /* A second score column that is ignored because its scale is in doubt. */
+        /* Unused columns that have values, with ratings listed separately. Detection.other_texts are not included. */
+        LeafList unused, unused_ratings;
         bool is_subject_unclear;        /* nothing shows that the detected score measures satisfaction */
         bool is_unit_guessed;
-        bool has_swapped_dates; /* some seem to have day and month in the other order */
-        bool is_refused; /* no option settles what columns_choose() has returned */
+        bool has_swapped_dates; /* Some dates seem to have day and month in the other order. */
+        bool is_refused; /* No option can resolve the problem that columns_choose() returned. */
         DateOrder date_order;
 } AssessColumns;
 
-/* c has the sample. Returns NULL, or what is ambiguous and which option settles it. */
+/* Fills *c, whose sample must already be read. Returns NULL, or a message that says what is ambiguous and which
+ * option resolves it. */
 const char *columns_choose(ResponseFile *file, const ColumnOptions *options, AssessColumns *c);
 
-/* *ret_day is the day as it is written. */
+/* Parses a date, a time or an epoch number; returns false if the text is none of these. *ret_day gets the date as
+ * written, without time zone conversion, in days since 1970. */
 bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day);

@@ -12,17 +12,18 @@
 
 enum {
         ASSESS_UNITS_MAX = 2000,
-        ASSESS_REMEMBERED_MAX = 250000, /* response ids, and dissatisfied customers */
+        /* The most response IDs, or dissatisfied customers, that are remembered to detect repeats. */
+        ASSESS_REMEMBERED_MAX = 250000,
         ASSESS_REACT_PERCENT = 60,
         ASSESS_REACT_HOURS = 4,
 };
 
 typedef struct GroupCount {
         int64_t key; /* a day, or the hash of a unit */
-        Text name;   /* of a unit */
+        Text name;   /* The unit's name, or the text that was counted. */
         int64_t scored, flagged;
-        double value; /* of a unit: its share of the revenue at risk */
-        ScoreHistogram scores; /* of the first score */
+        double value; /* For a unit, its share of the revenue at risk. */
+        ScoreHistogram scores; /* The distribution of the first score. */
 } GroupCount;
 
 typedef struct GroupList {
@@ -33,17 +34,17 @@ typedef struct GroupList {
 typedef struct AssessedTopic {
         const Category *topic;
         int64_t count;
-        GroupList keywords; /* that matched, by their hashes; `scored` is how often */
-        Text quote;         /* masked; absent: none was suitable */
-        size_t misfit, offers; /* of that quote; the comments that were weighed */
+        GroupList keywords; /* The words that matched the topic, keyed by hash; `scored` counts each word's matches. */
+        Text quote;         /* An example comment with personal data masked; absent if none was suitable. */
+        size_t misfit, offers; /* The quote's penalty (lower is better), and the number of comments considered for it. */
 } AssessedTopic;
 
 /* The values of a score column. `scored` is how often each occurs. */
 typedef struct ScoreTally {
-        GroupList on_scale;  /* by the mirrored score in thousandths */
-        GroupList off_scale; /* by their hashes; only the first few */
-        int64_t off_scale_count, unknown_count; /* the latter: without those that mean "no answer" */
-        bool exceeds_scale;                     /* the score after the highest occurs */
+        GroupList on_scale;  /* The valid scores, keyed by the mirrored score in thousandths. */
+        GroupList off_scale; /* The first few distinct invalid values, keyed by hash. */
+        int64_t off_scale_count, unknown_count; /* The number of invalid values. unknown_count omits those that mean "no answer". */
+        bool exceeds_scale;                     /* The value one above the scale's maximum occurs. */
 } ScoreTally;
 
 typedef struct Assessment {
@@ -51,27 +52,32 @@ typedef struct Assessment {
         const AssessColumns *columns;
         int64_t responses, unreadable, ignored, other_answers, duplicates, undated, anonymous;
         int64_t conflicts;  /* the duplicates whose time or score is new for their ID */
-        int64_t lookalikes; /* rows without an ID that repeat another's comment, score, time and customer; they count */
-        GroupCount all, other_units; /* the latter: without a unit, or beyond the limit */
+        /* Rows without an ID that repeat another row's comment, score, time and customer. They still count as
+         * responses. */
+        int64_t lookalikes;
+        /* The totals of all responses, and of those that have no unit or whose unit exceeds ASSESS_UNITS_MAX. */
+        GroupCount all, other_units;
         ScoreHistogram second_scores;
         ScoreTally tallies[2];
         GroupList days, units; /* sorted by key */
-        int64_t customers;     /* the dissatisfied */
+        int64_t customers;     /* The number of dissatisfied customers. */
         Revenue revenue;
-        int64_t comments, unmatched; /* of dissatisfied responses */
+        int64_t comments, unmatched; /* The number of comments in dissatisfied responses, and how many of them match no topic. */
         AssessedTopic *topics;
         size_t topic_count;
-        double cases;       /* that the policy would open or reopen */
-        bool has_forgotten; /* ASSESS_REMEMBERED_MAX was reached */
-        bool omits_quotes;  /* the caller may set it */
+        double cases;       /* The estimated number of cases that the policy would open or reopen. */
+        bool has_forgotten; /* A table of IDs or accounts filled up and was emptied, so some repeats may count twice. */
+        bool omits_quotes;  /* The caller sets this to keep customers' quotes out of the output. */
 } Assessment;
 
-/* The source of `simulated`, whose rule is "nps <= 6". */
+/* The source configuration for the `simulated` argument of assessment_make(). Its rule must be "nps <= 6". */
 extern const char ASSESS_SIMULATED_SOURCE[];
 
-/* config has the columns' source and rule, and must outlive the result. `simulated` is taken over. */
+/* Counts every row of the file and runs the simulation. `config` has the source and rule for the columns, and must
+ * outlive the result. Takes ownership of `simulated`. */
 const char *assessment_make(ResponseFile *file, const AssessColumns *columns, const Config *config, Config *simulated,
                             WallTime now, Assessment *ret);
 
-/* The members of the JSON object from which the text and the page are made. minutes: of work for each case. */
+/* Writes the assessment as members of an open JSON object, from which the text and the HTML page are rendered.
+ * `minutes` is the working time per case. */
 void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, Notation notation);

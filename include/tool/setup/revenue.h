@@ -5,16 +5,16 @@
 #include "setup/value_column.h"
 
 enum {
-        REVENUE_CURRENCIES_MAX = 50, /* the values in any others count as unreadable */
+        REVENUE_CURRENCIES_MAX = 50, /* Values in further currencies count as unreadable. */
         REVENUE_ENTRIES_MAX = 250000,
 };
 
 /* One dissatisfied response. */
 typedef struct RevenueEntry {
-        uint64_t account; /* a hash */
-        WallTime at;      /* unset: earlier than any time. Among equals, the later row is the latest */
+        uint64_t account; /* A hash that identifies the account. */
+        WallTime at;      /* The submission time; unset sorts first. Among equal times, the later row is the latest. */
         int64_t unit;
-        double value; /* NAN: it has none */
+        double value; /* NAN if the response has no value. */
         uint32_t row, currency;
 } RevenueEntry;
 
@@ -33,12 +33,17 @@ typedef struct Revenue {
         int64_t unreadable;
 } Revenue;
 
-/* An account's value is split evenly among its responses, so that the units add up to the total. */
+/* Receives one response's share of its account's value. The value is split evenly among the account's responses, so
+ * that the units add up to the total. */
 typedef void RevenueShare(void *userdata, int64_t unit, double value);
 
-/* Sets the entry's row and currency. Returns true if the entries must now be settled. */
+/* Stores the entry, and sets its row and currency. Returns true if the table is now full, so that the caller must
+ * call revenue_settle(). */
 bool revenue_add(Revenue *r, RevenueEntry entry, Text currency);
+/* Adds each account's latest value to its currency's sum, calls `share` for each of that account's responses, and
+ * frees the entries. */
 void revenue_settle(Revenue *r, RevenueShare *share, void *userdata);
 
-/* The sum of all values; false if they are in several currencies. Values without one join the only stated currency. */
+/* Sets *ret to the sum of all values, or returns false if they are in several currencies. Values without a currency
+ * join the only stated one. */
 bool revenue_total(const Revenue *r, CurrencySum *ret);

@@ -1,15 +1,19 @@
-/* volume.h - how many of an export's dissatisfied responses arrive in a week. Pure. */
+/* volume.h - estimates how many of an export's dissatisfied responses arrive in a week. Pure. */
 #pragma once
 
 #include "setup/assessment.h"
 
 typedef struct Volume {
-        double weeks;        /* that the file covers; NAN without dates, or if it is less than one */
-        double weekly_share; /* of the file's dissatisfied responses, at the current rate; NAN like weeks */
-        int recent_weeks;    /* that show the current rate, as it clearly differs; 0: the average does */
+        double weeks;        /* The weeks that the file covers; NAN without dates, or if it covers less than a week. */
+        /* The fraction of the file's dissatisfied responses that arrives in a week at the current rate; NAN if
+         * `weeks` is. */
+        double weekly_share;
+        /* The number of final weeks on which the current rate is based, because they clearly differ from the
+         * average; 0 if the average is used. */
+        int recent_weeks;
         int64_t stragglers;  /* responses after the survey ended, which the current rate leaves out */
-        int64_t last_day;    /* before them */
-        double paused_weeks; /* between rounds, and not among the weeks; 0 if they make little difference */
+        int64_t last_day;    /* The last day before the stragglers. */
+        double paused_weeks; /* The weeks between survey rounds, which `weeks` excludes; 0 if they make little difference. */
 } Volume;
 
 Volume volume_of(const GroupList *days);

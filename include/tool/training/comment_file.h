@@ -16,7 +16,7 @@ typedef enum CommentColumn {
 
 typedef struct CommentRow {
         Text cells[COMMENT_COLUMN_MAX];
-        bool is_shifted; /* it has more cells than the header, so they may be in the wrong columns */
+        bool is_shifted; /* The row has more cells than the header, so they may be in the wrong columns. */
 } CommentRow;
 
 typedef struct CommentFile {
@@ -27,11 +27,14 @@ typedef struct CommentFile {
 
 typedef void CommentVisitor(void *userdata, const CommentRow *row);
 
-/* If no score column is named, one with a customary name is read. */
+/* Samples the file and finds the columns with these headings. If no score column is named, a column with a customary
+ * name such as "nps" is used. */
 const char *comment_file_open(ResponseFile *file, const Text headings[static COMMENT_COLUMN_MAX],
                               CommentFile *ret) MUST_CHECK;
-const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void *userdata) MUST_CHECK; /* also empty rows */
+/* Calls `visit` for every row, including rows whose cells are empty. */
+const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void *userdata) MUST_CHECK;
 
-/* Without a label column, "yes" stands for a score of max_score or worse; NAN: the lower 60 % of the scale.
- * scale: as the user gave it; absent: it is detected. */
+/* Adds the file's rows to `examples`. Without a label column, a row gets the label "yes" if its score is max_score
+ * or worse; NAN selects the lower 60 % of the scale. `scale` is the value of --scale; if it is absent, the scale is
+ * detected. */
 const char *comment_file_examples(const CommentFile *f, Text scale, double max_score, Examples *examples) MUST_CHECK;

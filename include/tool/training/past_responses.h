@@ -1,5 +1,5 @@
-/* past_responses.h - makes examples of survey responses, labelled by their scores. They come from Kafka or an export,
- * because satisfied responses are not stored.
+/* past_responses.h - turns survey responses into training examples, labelled by their scores. The responses come
+ * from Kafka or an export, because the database does not store satisfied ones.
  * Errors:  unreadable records are counted; `error` is set if the schema registry is unavailable. */
 #pragma once
 
@@ -10,12 +10,12 @@
 typedef struct PastResponses {
         const Config *config;
         const Source *source;
-        ResponseFile file; /* if the records come from one */
-        double max_score;  /* of a dissatisfied customer; NAN: the lower 60 % of the scale */
+        ResponseFile file; /* The export file; unused if the records come from Kafka. */
+        double max_score;  /* The highest score of a dissatisfied customer; NAN selects the lower 60 % of the scale. */
         Examples *examples;
         size_t unreadable;
         const char *error;
 } PastResponses;
 
-/* userdata: PastResponses */
+/* Decodes a record and adds its responses as examples. `userdata` is a PastResponses. */
 void past_responses_add(void *userdata, const Record *record);

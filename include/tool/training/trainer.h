@@ -11,9 +11,12 @@ enum {
 
 typedef struct Training {
         Model model;
-        double *probabilities; /* label_count for each example, from a model that was fitted without it */
+        /* The cross-validated predictions: label_count values per example, from a model that was fitted without that
+         * example. */
+        double *probabilities;
 } Training;
 
-/* The examples are prepared. progress may be NULL. Returns NULL, or why it failed. */
+/* Trains and cross-validates a model. examples_prepare() must have succeeded, and `progress` may be NULL. Returns
+ * NULL, or an error message. */
 const char *trainer_run(const Examples *examples, void (*progress)(int64_t done, int64_t total), Arena *arena,
                         Training *ret) MUST_CHECK;
