@@ -51,7 +51,7 @@ static bool examples_collect_from_columns(Request *q, const ModelTrainArgs *a, R
                 return false;
         if (!a->label.data && !comments.leaves[COMMENT_SCORE])
                 return request_misused(q, TEXT("name the column of the scores with --score"));
-        return input_file_check(q, a->file, comment_file_examples(&comments, a->scale, max_score, examples));
+        return input_file_check(q, a->file, comment_file_add_examples(&comments, a->scale, max_score, examples));
 }
 
 static bool examples_collect_from_file(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)

@@ -10,7 +10,7 @@
 
 /* ---- Scores ---- */
 
-static const char *option_read(AssessColumns *c, const char *option, Text given, const SampleLeaf **ret)
+static const char *column_option_read(AssessColumns *c, const char *option, Text given, const SampleLeaf **ret)
 {
         const char *problem = given.data ? sample_choose(&c->sample, given, ret) : NULL;
         return problem ? arena_textf(c->sample.arena, "--%s: %s", option, problem).data : NULL;
@@ -18,7 +18,7 @@ static const char *option_read(AssessColumns *c, const char *option, Text given,
 
 /* Returns the column for overall satisfaction, which a survey may ask for beside NPS, or NULL if there is none or
  * several. */
-static const SampleLeaf *second_score(const ResponseSample *s)
+static const SampleLeaf *overall_satisfaction_column_find(const ResponseSample *s)
 {
         const SampleLeaf *found = NULL;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
@@ -38,7 +38,7 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
 {
         const ResponseSample *s = &c->sample;
         const ScoreCandidates found = score_candidates(s);
-        const SampleLeaf *second = second_score(s);
+        const SampleLeaf *second = overall_satisfaction_column_find(s);
         LeafList others = { 0 };
         for (size_t i = 0; i < found.leaves.count; i++)
                 if (found.leaves.items[i] != second)
@@ -93,7 +93,7 @@ static const char *rule_make(AssessColumns *c, Text threshold)
 
 /* Returns the error message for an uncertain scale. Giving --scale silences the warning about the direction, so a
  * guess without evidence names both directions. */
-static const char *scale_question(const ScoreChoice *score, Arena *arena)
+static const char *uncertain_scale_message(const ScoreChoice *score, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         buffer_putf(&b,
@@ -110,7 +110,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         Arena *arena = c->sample.arena;
         ScoreChoice *scores = c->plan.scores;
         const SampleLeaf *leaf = NULL;
-        const char *fault = o->score.data ? option_read(c, "score", o->score, &leaf) : scores_detect(c, &leaf);
+        const char *fault = o->score.data ? column_option_read(c, "score", o->score, &leaf) : scores_detect(c, &leaf);
         if (fault || !leaf || !leaf->path.data)
                 return fault ? fault : "--score takes a column";
         c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
@@ -132,7 +132,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         if (unread.scale.data && !o->scale.data)
                 return unread.message;
         if (scores[0].doubt)
-                return scale_question(scores, arena);
+                return uncertain_scale_message(scores, arena);
         c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
                 score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
@@ -157,7 +157,7 @@ static bool holds_ratings(const ResponseSample *s, const SampleLeaf *leaf)
 
 /* Returns true if the column is one of several rating columns. A heading such as "Service" or "Location" then names
  * what was rated, not a unit. */
-static bool is_rated_subject(const AssessColumns *c, const SampleLeaf *subject)
+static bool is_one_of_several_ratings(const AssessColumns *c, const SampleLeaf *subject)
 {
         const ResponseSample *s = &c->sample;
         size_t ratings = 0;
@@ -181,7 +181,7 @@ static bool has_name_suffix(const SampleLeaf *leaf)
 
 /* Returns true if the heading names a unit. Unless it ends in a word such as "name" or "ID", every word must fit,
  * because "Distance to store" and "qualité service" are questions about a unit. */
-static bool names_unit(const SampleLeaf *leaf)
+static bool heading_names_unit(const SampleLeaf *leaf)
 {
         for (Text words = leaf->words; words.len > 1 && !has_name_suffix(leaf); words = words_without_last(words)) {
                 bool fits = words_have(words_last(words), "business|sales|support|account|customer|hospital|home|"
@@ -194,7 +194,7 @@ static bool names_unit(const SampleLeaf *leaf)
         return true;
 }
 
-static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
+static const SampleLeaf *unit_column_find(const AssessColumns *c, bool may_guess)
 {
         const ResponseSample *s = &c->sample;
         for (size_t i = 0; i < COUNT_OF(UNIT_NAMES); i++) {
@@ -206,8 +206,9 @@ static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
                             (leaf->filled + leaf->na_count) * 2 > s->count &&
                             words_have(name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent),
                                        UNIT_NAMES[i]) &&
-                            (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)) &&
-                            leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || names_unit(leaf)) &&
+                            (!found || words_have(leaf->words, "name")) &&
+                            (has_suffix || !is_one_of_several_ratings(c, leaf)) &&
+                            leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || heading_names_unit(leaf)) &&
                             !words_are_question(leaf->words) && source_plan_leaf_is_available(&c->plan, s, leaf))
                                 found = leaf;
                 }
@@ -217,9 +218,9 @@ static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
         return NULL;
 }
 
-static const SampleLeaf *unit_detect(AssessColumns *c)
+static const SampleLeaf *unit_column_detect(AssessColumns *c)
 {
-        const SampleLeaf *named = unit_find(c, false), *found = named ? named : unit_find(c, true);
+        const SampleLeaf *named = unit_column_find(c, false), *found = named ? named : unit_column_find(c, true);
         c->is_unit_guessed = found != named;
         return found;
 }
@@ -232,7 +233,7 @@ typedef struct OrderScan {
         DateOrder order;
 } OrderScan;
 
-static void order_scan(void *userdata, Text json)
+static void date_order_scan_record(void *userdata, Text json)
 {
         OrderScan *scan = userdata;
         const JsonValue *root;
@@ -260,7 +261,7 @@ static const char *date_order_choose(ResponseFile *file, Text given, AssessColum
         }
         if (ambiguous.data && scan.order == DATE_ORDER_UNKNOWN &&
             path_parse(c->sample.arena, time->path, &scan.path, &(TextFault){ 0 }) == 0) {
-                const char *fault = response_file_read(file, order_scan, &scan);
+                const char *fault = response_file_read(file, date_order_scan_record, &scan);
                 if (fault)
                         return fault;
         }
@@ -305,7 +306,7 @@ static bool dates_seem_swapped(const AssessColumns *c)
         return outliers >= OUTLIERS_MIN;
 }
 
-bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day)
+bool columns_parse_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day)
 {
         DateTime t;
         int64_t count;
@@ -326,7 +327,7 @@ bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret
 
 /* ---- What is left out ---- */
 
-static bool is_accounted_for(const AssessColumns *c, const SampleLeaf *leaf)
+static bool column_is_accounted_for(const AssessColumns *c, const SampleLeaf *leaf)
 {
         const SourcePlan *plan = &c->plan;
         const Detection *d = &plan->detected;
@@ -349,11 +350,11 @@ static bool is_accounted_for(const AssessColumns *c, const SampleLeaf *leaf)
                (!plan->chosen[FIELD_COMMENT] && (leaves_have(d->comments, leaf) || leaves_have(d->other_texts, leaf)));
 }
 
-static void unused_find(AssessColumns *c)
+static void unused_columns_collect(AssessColumns *c)
 {
         const ResponseSample *s = &c->sample;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
-                if (!leaf->is_label && leaf->filled > 0 && !is_accounted_for(c, leaf))
+                if (!leaf->is_label && leaf->filled > 0 && !column_is_accounted_for(c, leaf))
                         leaves_add(s->arena, score_is_rating(s, leaf) ? &c->unused_ratings : &c->unused, leaf);
 }
 
@@ -377,14 +378,14 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
         const char *fault = file->is_table ? contradiction_check_missing_headings(&c->sample) : NULL;
         c->is_refused = fault != NULL;
         for (size_t i = 0; i < COUNT_OF(columns) && !fault; i++)
-                fault = option_read(c, columns[i].option, columns[i].given, columns[i].leaf);
+                fault = column_option_read(c, columns[i].option, columns[i].given, columns[i].leaf);
         fault = fault ? fault : scores_choose(c, o);
         if (fault)
                 return fault;
-        c->unit = !c->unit ? unit_detect(c) : c->unit->path.data ? c->unit : NULL;
+        c->unit = !c->unit ? unit_column_detect(c) : c->unit->path.data ? c->unit : NULL;
         c->value.is_per_case = text_is(o->value_per, "case");
         value_column_complete(&c->sample, &c->plan, o->currency, &c->value);
-        unused_find(c);
+        unused_columns_collect(c);
         c->plan.is_score_guessed |=
                 !o->score.data && c->unused_ratings.count > 0 && score_kind(c->plan.scores->leaf) != FIELD_NPS;
         fault = date_order_choose(file, o->date_order, c);

@@ -48,14 +48,14 @@ typedef struct Counter {
 } Counter;
 
 /* Returns the text's hash with its bits mixed further, because FNV's low bits are weak. */
-static uint64_t hash_of(Text text)
+static uint64_t mixed_hash(Text text)
 {
         const uint64_t hash = text_hash(text) * UINT64_C(0x9e3779b97f4a7c15);
         return hash ^ hash >> 32;
 }
 
 /* Adds the hash to the set, and returns true if it is new. A full set is emptied first. */
-static bool is_first(Counter *x, NumberSet *seen, uint64_t hash)
+static bool hash_remember_if_new(Counter *x, NumberSet *seen, uint64_t hash)
 {
         const int64_t number = (int64_t)(hash >> 1 | 1);
         if (number_set_has(seen, number))
@@ -76,7 +76,7 @@ static Text cell_text(const Counter *x, const Path *path, const Response *r)
 /* ---- Groups ---- */
 
 /* Returns the group with this key, and adds it if necessary. Returns NULL if the key is new and the list is full. */
-static GroupCount *group_find(Arena *arena, GroupList *list, int64_t key)
+static GroupCount *group_find_or_add(Arena *arena, GroupList *list, int64_t key)
 {
         size_t low = 0;
         for (size_t high = list->count; low < high;) {
@@ -98,12 +98,13 @@ static GroupCount *group_find(Arena *arena, GroupList *list, int64_t key)
 
 /* Returns the group for the response's unit, or other_units. Names are normalised, so "Nord" and "NORD " are one
  * unit. */
-static GroupCount *unit_find(Counter *x, Response *r)
+static GroupCount *unit_group_find_or_add(Counter *x, Response *r)
 {
         const bool is_na = x->unit.count > 0 && sample_is_na(path_find(&x->unit, r->root));
         const Text name = is_na ? TEXT("NA") : text_cut(cell_text(x, &x->unit, r), UNIT_BYTES_MAX);
         GroupCount *unit =
-                name.len > 0 ? group_find(x->arena, &x->a.units, (int64_t)hash_of(name_key(x->scratch, name))) : NULL;
+                name.len > 0 ? group_find_or_add(x->arena, &x->a.units, (int64_t)mixed_hash(name_key(x->scratch, name)))
+                             : NULL;
         if (unit && !unit->name.data)
                 unit->name = arena_text(x->arena, name);
         return unit ? unit : &x->a.other_units;
@@ -111,20 +112,20 @@ static GroupCount *unit_find(Counter *x, Response *r)
 
 /* Returns the group for the response's day, or counts the response as undated and returns NULL. Implausible years
  * count as undated, because spreadsheets write 1899 or 1970 for an empty date. */
-static GroupCount *day_find(Counter *x, Response *r, WallTime *ret)
+static GroupCount *day_group_find_or_add(Counter *x, Response *r, WallTime *ret)
 {
         int64_t day;
-        const bool is_dated = columns_time(x->a.columns, cell_text(x, &x->time, r), ret, &day) &&
+        const bool is_dated = columns_parse_time(x->a.columns, cell_text(x, &x->time, r), ret, &day) &&
                               day > civil_days(2001, 12, 31) && day < zone_day(&ZONE_UTC, x->now) + 366;
         x->a.undated += !is_dated;
-        return is_dated ? group_find(x->arena, &x->a.days, day) : NULL;
+        return is_dated ? group_find_or_add(x->arena, &x->a.days, day) : NULL;
 }
 
 /* ---- Dissatisfied responses ---- */
 
 /* Adds the complaint to the simulation's sample if its customer is sampled. A full sample is halved by customer,
  * which keeps each remaining customer's responses together. */
-static void complaint_keep(Counter *x, Complaint c)
+static void complaint_add_to_sample(Counter *x, Complaint c)
 {
         while (x->complaint_count == SIMULATED_MAX && x->sampled_bits != UINT64_MAX) {
                 x->sampled_bits = x->sampled_bits << 1 | 1;
@@ -139,7 +140,7 @@ static void complaint_keep(Counter *x, Complaint c)
 
 /* Rates a comment as a quote. Lower is better, and a plain complaint of medium length is best. Returns SIZE_MAX if
  * the comment praises something or has private content. */
-static size_t quote_misfit(Counter *x, Text text)
+static size_t quote_penalty(Counter *x, Text text)
 {
         const Tone tone = tone_of(text, x->scratch);
         if (tone.praise > 0 || words_are_private(words_from(x->scratch, text)))
@@ -153,12 +154,12 @@ static size_t quote_misfit(Counter *x, Text text)
 
 /* Makes the comment, with names masked, the topic's quote, unless a topic already quotes it. Returns false if the
  * comment is no better than the current quote. */
-static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
+static bool topic_quote_replace_if_better(Counter *x, size_t topic, Response *r, Text comment)
 {
         AssessedTopic *t = &x->a.topics[topic];
         Mask mask = { 0 };
         const size_t misfit =
-                comment.len > EXCERPT_BYTES_MAX || t->offers++ > OFFERS_MAX ? SIZE_MAX : quote_misfit(x, comment);
+                comment.len > EXCERPT_BYTES_MAX || t->offers++ > OFFERS_MAX ? SIZE_MAX : quote_penalty(x, comment);
         if (misfit >= (t->quote.data ? t->misfit : SIZE_MAX))
                 return false;
         for (size_t i = 0; i < x->name_count; i++) {
@@ -177,7 +178,7 @@ static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
 
 /* Joins the comment columns, stores the result as the response's comment and returns it. Unlike a source's mapping,
  * this drops fillers such as "NA" and ".". */
-static Text comment_join(Counter *x, Response *r)
+static Text comment_columns_join(Counter *x, Response *r)
 {
         Text all = TEXT_NONE;
         for (size_t i = 0; i < x->comment_count; i++) {
@@ -192,7 +193,7 @@ static Text comment_join(Counter *x, Response *r)
 
 /* Counts the word by which the comment matched the topic. Patterns match the beginning of a word, so the match is
  * extended to the word's end. */
-static void keyword_count(Counter *x, AssessedTopic *t, Text comment)
+static void matched_keyword_tally(Counter *x, AssessedTopic *t, Text comment)
 {
         Text word = expr_match(t->topic->when, comment, x->scratch);
         if (word.len == 0)
@@ -201,14 +202,14 @@ static void keyword_count(Counter *x, AssessedTopic *t, Text comment)
              rest.len > 0 && character_is_of_word(rest.data);)
                 word.len += text_next(&rest).bytes.len;
         word = arena_lower(x->scratch, text_cut(word, UNIT_BYTES_MAX));
-        GroupCount *g = group_find(x->arena, &t->keywords, (int64_t)hash_of(word));
+        GroupCount *g = group_find_or_add(x->arena, &t->keywords, (int64_t)mixed_hash(word));
         if (g && g->scored++ == 0)
                 g->name = arena_text(x->arena, word);
 }
 
-static void topics_count(Counter *x, Response *r)
+static void comment_topics_tally(Counter *x, Response *r)
 {
-        const Text comment = comment_join(x, r);
+        const Text comment = comment_columns_join(x, r);
         bool is_matched = false, is_quoted = false;
         if (!comment.data)
                 return;
@@ -216,32 +217,32 @@ static void topics_count(Counter *x, Response *r)
                 if (expr_eval(x->a.topics[i].topic->when, r, x->scratch) != TRUTH_TRUE)
                         continue;
                 x->a.topics[i].count++;
-                keyword_count(x, &x->a.topics[i], comment);
+                matched_keyword_tally(x, &x->a.topics[i], comment);
                 is_matched = true;
-                is_quoted = is_quoted || quote_offer(x, i, r, comment);
+                is_quoted = is_quoted || topic_quote_replace_if_better(x, i, r, comment);
         }
         x->a.comments++;
         x->a.unmatched += !is_matched;
 }
 
-static void unit_share(void *userdata, int64_t key, double value)
+static void unit_add_revenue_share(void *userdata, int64_t key, double value)
 {
         Counter *x = userdata;
-        (key != 0 ? group_find(x->arena, &x->a.units, key) : &x->a.other_units)->value += value;
+        (key != 0 ? group_find_or_add(x->arena, &x->a.units, key) : &x->a.other_units)->value += value;
 }
 
 /* Adds the response's value to the revenue at risk. The value belongs to the account, or else to the customer, or
  * else to the response. */
-static void value_count(Counter *x, Response *r, Text customer, RevenueEntry entry)
+static void response_revenue_add(Counter *x, Response *r, Text customer, RevenueEntry entry)
 {
         const ValueColumn *column = &x->a.columns->value;
         const Text account = cell_text(x, &x->account, r);
         Amount amount = { NAN };
         if (account.len > 0 && !placeholder_is_identity(account))
-                entry.account = ~hash_of(name_key(x->scratch, account));
+                entry.account = ~mixed_hash(name_key(x->scratch, account));
         else
-                entry.account =
-                        hash_of(customer.data && !column->is_per_case ? customer : place_text(&r->place, x->scratch));
+                entry.account = mixed_hash(customer.data && !column->is_per_case ? customer
+                                                                                 : place_text(&r->place, x->scratch));
         if (!value_column_read(column, path_find(&x->value, r->root), x->scratch, &amount))
                 x->a.revenue.unreadable += cell_text(x, &x->value, r).len > 0;
         entry.value = amount.value;
@@ -251,28 +252,28 @@ static void value_count(Counter *x, Response *r, Text customer, RevenueEntry ent
                         named.len > 0             ? named
                         : amount.currency.len > 0 ? amount.currency
                                                   : column->currency)) {
-                revenue_settle(&x->a.revenue, unit_share, x);
+                revenue_settle(&x->a.revenue, unit_add_revenue_share, x);
                 x->a.has_forgotten = true;
         }
 }
 
 /* Counts a dissatisfied response: its topics, customer and revenue. `at` is unset if the response has no time. */
-static void flagged_count(Counter *x, Response *r, Text customer, WallTime at, const GroupCount *unit)
+static void flagged_response_tally(Counter *x, Response *r, Text customer, WallTime at, const GroupCount *unit)
 {
         const bool is_anonymous = !customer.data && r->source->place_of[FIELD_CUSTOMER];
-        const uint64_t hash = hash_of(customer.data ? customer : place_text(&r->place, x->scratch));
-        topics_count(x, r);
+        const uint64_t hash = mixed_hash(customer.data ? customer : place_text(&r->place, x->scratch));
+        comment_topics_tally(x, r);
         x->a.anonymous += is_anonymous;
         if (wall_is_set(at) && !is_anonymous)
-                complaint_keep(x, (Complaint){ hash, at });
-        x->a.customers += !customer.data || is_first(x, &x->customers, hash);
+                complaint_add_to_sample(x, (Complaint){ hash, at });
+        x->a.customers += !customer.data || hash_remember_if_new(x, &x->customers, hash);
         if (x->value.count > 0)
-                value_count(x, r, customer, (RevenueEntry){ .at = at, .unit = unit->key });
+                response_revenue_add(x, r, customer, (RevenueEntry){ .at = at, .unit = unit->key });
 }
 
 /* ---- Rows ---- */
 
-static void score_count_in(ScoreHistogram *h, Response *r, const ScoreChoice *score)
+static void histogram_add_score(ScoreHistogram *h, Response *r, const ScoreChoice *score)
 {
         const Value *value = score->leaf ? response_value(r, score->field) : NULL;
         if (value && value->type == VALUE_NUMBER)
@@ -281,7 +282,7 @@ static void score_count_in(ScoreHistogram *h, Response *r, const ScoreChoice *sc
 
 /* Returns true if `label` is among the labels, which are separated by '/', or if the list is too long to take
  * another. */
-static bool label_is_listed(Text labels, Text label)
+static bool label_is_listed_or_list_full(Text labels, Text label)
 {
         if (labels.len > UNIT_BYTES_MAX || names_match(labels, label))
                 return true;
@@ -291,7 +292,7 @@ static bool label_is_listed(Text labels, Text label)
         return false;
 }
 
-static void tally_add(Counter *x, Response *r, size_t index)
+static void score_tally_add(Counter *x, Response *r, size_t index)
 {
         const ScoreChoice *score = &x->a.columns->plan.scores[index];
         const Text cell = text_cut(cell_text(x, &x->scores[index], r), UNIT_BYTES_MAX);
@@ -300,71 +301,71 @@ static void tally_add(Counter *x, Response *r, size_t index)
                 return;
         const Value *value = response_value(r, score->field);
         const bool is_scored = value->type == VALUE_NUMBER;
-        GroupCount *g = is_scored ? group_find(x->arena, &t->on_scale, llround(1000 * value->number))
-                                  : group_find(x->arena, &t->off_scale, (int64_t)hash_of(cell));
+        GroupCount *g = is_scored ? group_find_or_add(x->arena, &t->on_scale, llround(1000 * value->number))
+                                  : group_find_or_add(x->arena, &t->off_scale, (int64_t)mixed_hash(cell));
         /* If the list is full, a fractional score is counted with the next whole score. */
-        g = g || !is_scored ? g : group_find(x->arena, &t->on_scale, 1000 * llround(ceil(value->number)));
+        g = g || !is_scored ? g : group_find_or_add(x->arena, &t->on_scale, 1000 * llround(ceil(value->number)));
         double number;
         t->exceeds_scale |= !is_scored && text_number(cell, &number) && number == (double)score->max + 1;
         t->off_scale_count += !is_scored;
         t->unknown_count += !is_scored && value->why != WHY_NULL;
         if (g && g->scored++ == 0)
                 g->name = arena_text(x->arena, cell);
-        else if (g && is_scored && score->labels && !label_is_listed(g->name, cell))
+        else if (g && is_scored && score->labels && !label_is_listed_or_list_full(g->name, cell))
                 g->name = arena_join(x->arena, g->name, TEXT(" / "), cell);
 }
 
 /* Initialises the tally with every whole score, so that scores that nobody gave are listed too. */
-static void tally_begin(Counter *x, size_t index)
+static void score_tally_init(Counter *x, size_t index)
 {
         const ScoreChoice *score = &x->a.columns->plan.scores[index];
         ScoreTally *t = &x->a.tallies[index];
         *t = (ScoreTally){ .on_scale.limit = ON_SCALE_MAX, .off_scale.limit = OFF_SCALE_MAX };
         x->scores[index] = leaf_path(x->arena, score->leaf);
         for (int64_t point = score->min; score->leaf && point <= score->max; point++)
-                (void)group_find(x->arena, &t->on_scale, 1000 * point);
+                (void)group_find_or_add(x->arena, &t->on_scale, 1000 * point);
 }
 
-static void scored_count(Counter *x, Response *r, Text customer, bool is_flagged)
+static void scored_response_tally(Counter *x, Response *r, Text customer, bool is_flagged)
 {
         const ScoreChoice *scores = x->a.columns->plan.scores;
         WallTime at = WALL_NONE;
-        GroupCount *day = x->time.count > 0 ? day_find(x, r, &at) : NULL,
-                   *groups[] = { &x->a.all, unit_find(x, r), day };
+        GroupCount *day = x->time.count > 0 ? day_group_find_or_add(x, r, &at) : NULL,
+                   *groups[] = { &x->a.all, unit_group_find_or_add(x, r), day };
         if (is_flagged)
-                flagged_count(x, r, customer, day ? at : WALL_NONE, groups[1]);
+                flagged_response_tally(x, r, customer, day ? at : WALL_NONE, groups[1]);
         for (size_t i = 0; i < COUNT_OF(groups) && groups[i]; i++) {
                 groups[i]->scored++;
                 groups[i]->flagged += is_flagged;
-                score_count_in(&groups[i]->scores, r, &scores[0]);
+                histogram_add_score(&groups[i]->scores, r, &scores[0]);
         }
-        score_count_in(&x->a.second_scores, r, &scores[1]);
+        histogram_add_score(&x->a.second_scores, r, &scores[1]);
 }
 
 /* Remembers the row, and returns true if an earlier row had the same comment, score, time and customer. Only long
  * comments count, because short ones such as "Good" recur by chance. */
-static bool is_lookalike(Counter *x, Response *r, Text customer)
+static bool lookalike_check_and_remember(Counter *x, Response *r, Text customer)
 {
-        const Text comment = comment_join(x, r);
+        const Text comment = comment_columns_join(x, r);
         return comment.len >= TELLING_COMMENT_BYTES &&
-               !is_first(x, &x->ids,
-                         hash_of(arena_join(x->scratch, comment, cell_text(x, &x->scores[0], r),
-                                            cell_text(x, &x->time, r), customer)));
+               !hash_remember_if_new(x, &x->ids,
+                                     mixed_hash(arena_join(x->scratch, comment, cell_text(x, &x->scores[0], r),
+                                                           cell_text(x, &x->time, r), customer)));
 }
 
 /* Remembers the row. If an earlier row has this ID and customer, counts a duplicate and returns true. */
-static bool duplicate_count(Counter *x, const Response *r, Text id, Text customer)
+static bool duplicate_check_and_tally(Counter *x, const Response *r, Text id, Text customer)
 {
         const Text key = arena_join(x->scratch, id, TEXT("\n"), customer);
         const Text version = arena_join(x->scratch, key, TEXT("\n"), cell_text(x, &x->time, r), TEXT("\n"),
                                         cell_text(x, &x->scores[0], r));
-        const bool is_duplicate = !is_first(x, &x->ids, hash_of(key));
-        x->a.conflicts += is_first(x, &x->versions, hash_of(version)) && is_duplicate;
+        const bool is_duplicate = !hash_remember_if_new(x, &x->ids, mixed_hash(key));
+        x->a.conflicts += hash_remember_if_new(x, &x->versions, mixed_hash(version)) && is_duplicate;
         x->a.duplicates += is_duplicate;
         return is_duplicate;
 }
 
-static void row_count(void *userdata, Text json)
+static void row_classify_and_tally(void *userdata, Text json)
 {
         Counter *x = userdata;
         const Source *source = x->config->sources;
@@ -393,15 +394,15 @@ static void row_count(void *userdata, Text json)
         r.id = id.len > 0 ? id : r.id; /* a customer without an ID is named after the response */
         const Text written = response_text(&r, FIELD_CUSTOMER);
         const Text customer = written.data ? customer_key(x->scratch, written) : TEXT_NONE;
-        if (id.len > 0 && duplicate_count(x, &r, id, customer))
+        if (id.len > 0 && duplicate_check_and_tally(x, &r, id, customer))
                 return;
         x->a.responses++;
-        x->a.lookalikes += !source->place_of[FIELD_ID] && is_lookalike(x, &r, customer);
+        x->a.lookalikes += !source->place_of[FIELD_ID] && lookalike_check_and_remember(x, &r, customer);
         for (size_t i = 0; i < COUNT_OF(x->scores); i++)
-                tally_add(x, &r, i);
+                score_tally_add(x, &r, i);
         rules_judge(&x->config->rules, &r, x->scratch, &verdict);
         if (verdict.kind != VERDICT_UNJUDGEABLE)
-                scored_count(x, &r, customer, verdict.kind == VERDICT_CALL);
+                scored_response_tally(x, &r, customer, verdict.kind == VERDICT_CALL);
 }
 
 /* ---- The simulation ---- */
@@ -431,7 +432,7 @@ static const char *cases_simulate(Counter *x, Rehearsal *play)
 }
 
 /* Collects the columns whose values are masked in quotes: those that name the customer or anybody else. */
-static void names_find(Counter *x, const AssessColumns *c)
+static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
 {
         const ResponseSample *s = &c->sample;
         const Detection *d = &c->plan.detected;
@@ -477,15 +478,15 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
         };
         for (size_t i = 0; i < taxonomy->topic_count; i++)
                 x.a.topics[i] = (AssessedTopic){ &taxonomy->topics[i], .keywords.limit = KEYWORDS_MAX };
-        names_find(&x, columns);
+        columns_to_mask_collect(&x, columns);
         const LeafList comments = source_plan_comments(&columns->plan, arena);
         x.comments = arena_array(arena, Path, comments.count + 1);
         for (; x.comment_count < comments.count; x.comment_count++)
                 x.comments[x.comment_count] = leaf_path(arena, comments.items[x.comment_count]);
         for (size_t i = 0; i < COUNT_OF(x.scores); i++)
-                tally_begin(&x, i);
-        const char *fault = response_file_read(file, row_count, &x);
-        revenue_settle(&x.a.revenue, unit_share, &x);
+                score_tally_init(&x, i);
+        const char *fault = response_file_read(file, row_classify_and_tally, &x);
+        revenue_settle(&x.a.revenue, unit_add_revenue_share, &x);
         number_set_done(&x.ids);
         number_set_done(&x.versions);
         number_set_done(&x.customers);

@@ -12,7 +12,7 @@ enum {
         JOINED_COMMENTS_MAX = 2,
 };
 
-static void titles_write(const Writer *x, const char *key, LeafList columns)
+static void column_titles_write(const Writer *x, const char *key, LeafList columns)
 {
         json_field_open(x->w, key, '[');
         for (size_t i = 0; i < columns.count; i++)
@@ -20,7 +20,7 @@ static void titles_write(const Writer *x, const char *key, LeafList columns)
         json_close(x->w, ']');
 }
 
-static Text titles_join(const Writer *x, LeafList columns)
+static Text column_titles_join(const Writer *x, LeafList columns)
 {
         Buffer b = buffer_in(x->arena);
         for (size_t i = 0; i < columns.count; i++)
@@ -30,13 +30,13 @@ static Text titles_join(const Writer *x, LeafList columns)
 
 /* ---- Scores ---- */
 
-static Text score_question(const Writer *x, const SampleLeaf *leaf)
+static Text score_question_text(const Writer *x, const SampleLeaf *leaf)
 {
         const Text question = sample_question(&x->a->columns->sample, leaf);
         return leaf->question.data || question.len > leaf_title(leaf).len ? question : leaf_title(leaf);
 }
 
-static Text file_number(const Writer *x, const ScoreChoice *score, double mirrored)
+static Text unmirrored_score_text(const Writer *x, const ScoreChoice *score, double mirrored)
 {
         return number_written(score_mirror(score, mirrored), x->arena);
 }
@@ -51,17 +51,18 @@ static Text score_title(const Writer *x, size_t index)
                                       : PHRASE("%score% (%min% to %max%; %threshold% or below counts as dissatisfied)"),
                    { "score", text_from(NAMES[score->field - FIELD_NPS]) }, { "min", count(x, score->min) },
                    { "max", count(x, score->max) },
-                   { "threshold", file_number(x, score, x->a->columns->thresholds[index]) });
+                   { "threshold", unmirrored_score_text(x, score, x->a->columns->thresholds[index]) });
 }
 
-static void value_write(const Writer *x, Text value, int64_t n)
+static void score_count_write(const Writer *x, Text value, int64_t n)
 {
         json_object(x->w, J_TEXT("value", value), J_INTEGER("count", n), J_TEXT("count_text", count(x, n)));
 }
 
 /* Writes the scores with their counts, from worst to best and spelt as in the file. A long scale is shown as one
  * range. */
-static void values_write(const Writer *x, const char *key, size_t index, const GroupCount *from, const GroupCount *end)
+static void score_counts_write(const Writer *x, const char *key, size_t index, const GroupCount *from,
+                               const GroupCount *end)
 {
         const ScoreChoice *score = &x->plan->scores[index];
         const bool is_long = x->a->tallies[index].on_scale.count > VALUES_SHOWN;
@@ -69,13 +70,14 @@ static void values_write(const Writer *x, const char *key, size_t index, const G
         json_field_open(x->w, key, '[');
         for (const GroupCount *g = from; g < end; sum += g++->scored)
                 if (!is_long && (g->name.data || !score->labels))
-                        value_write(x, g->name.data ? g->name : file_number(x, score, (double)g->key / 1000),
-                                    g->scored);
+                        score_count_write(
+                                x, g->name.data ? g->name : unmirrored_score_text(x, score, (double)g->key / 1000),
+                                g->scored);
         if (is_long && from < end)
-                value_write(x,
-                            arena_join(x->arena, file_number(x, score, (double)from->key / 1000), TEXT("–"),
-                                       file_number(x, score, (double)end[-1].key / 1000)),
-                            sum);
+                score_count_write(x,
+                                  arena_join(x->arena, unmirrored_score_text(x, score, (double)from->key / 1000),
+                                             TEXT("–"), unmirrored_score_text(x, score, (double)end[-1].key / 1000)),
+                                  sum);
         json_close(x->w, ']');
 }
 
@@ -94,18 +96,18 @@ static void score_write(const Writer *x, size_t index)
         while (middle < end && (double)middle->key / 1000 <= x->a->columns->thresholds[index])
                 middle++;
         json_open(x->w, '{');
-        json_members(x->w, J_TEXT("question", score_question(x, score->leaf)), J_TEXT("title", score_title(x, index)),
-                     J_TEXT("scale", score_scale_text(score, x->arena)));
-        values_write(x, "dissatisfied", index, first, middle);
-        values_write(x, "others", index, middle, end);
+        json_members(x->w, J_TEXT("question", score_question_text(x, score->leaf)),
+                     J_TEXT("title", score_title(x, index)), J_TEXT("scale", score_scale_text(score, x->arena)));
+        score_counts_write(x, "dissatisfied", index, first, middle);
+        score_counts_write(x, "others", index, middle, end);
         if (t->off_scale.count > 0)
                 qsort(t->off_scale.items, t->off_scale.count, sizeof(GroupCount), frequency_order);
         json_field_open(x->w, "not_counted", '[');
         for (size_t i = 0; i < MIN_OF(t->off_scale.count, (size_t)OFF_SCALE_SHOWN);
              rest -= t->off_scale.items[i++].scored)
-                value_write(x, t->off_scale.items[i].name, t->off_scale.items[i].scored);
+                score_count_write(x, t->off_scale.items[i].name, t->off_scale.items[i].scored);
         if (rest > 0)
-                value_write(x, TEXT("…"), rest);
+                score_count_write(x, TEXT("…"), rest);
         json_close(x->w, ']');
         json_close(x->w, '}');
 }
@@ -152,12 +154,12 @@ static void guesses_write(const Writer *x)
                                                { "column", leaf_title(x->a->columns->value.leaf) },
                                                { "n", count(x, (int64_t)x->a->columns->value.factor) })));
         json_close(x->w, ']');
-        titles_write(x, "not_comments", others);
+        column_titles_write(x, "not_comments", others);
 }
 
 /* Returns true if an answer in words recurs and is not on the scale. The sample may have missed it, or --scale may
  * have left it out. */
-static bool has_unread_answer(const ScoreTally *t)
+static bool has_recurring_off_scale_word(const ScoreTally *t)
 {
         for (const GroupCount *g = t->off_scale.items; g < t->off_scale.items + t->off_scale.count; g++)
                 if (g->scored > 1 && scale_is_worded_answer(g->name))
@@ -201,7 +203,7 @@ static void column_warnings_write(const Writer *x)
                                   { "column", leaf_title(a->columns->unused_score) }));
 }
 
-static void value_warnings_write(const Writer *x)
+static void revenue_warnings_write(const Writer *x)
 {
         const ValueColumn *column = &x->a->columns->value;
         const Revenue *r = &x->a->revenue;
@@ -211,7 +213,7 @@ static void value_warnings_write(const Writer *x)
                                         PHRASE("Revenue at risk is based on “%column%”, but the file also has "
                                                "%others%. Use --value to choose a column"),
                                         { "column", leaf_title(column->leaf) },
-                                        { "others", titles_join(x, column->rivals) }));
+                                        { "others", column_titles_join(x, column->rivals) }));
         if (column->possible_account)
                 json_put_text(x->w, say(x,
                                         PHRASE("Rows with the same “%other%” have the same “%column%”. If they belong "
@@ -292,7 +294,7 @@ static void warnings_write(const Writer *x)
                                 : NULL,
                         /* An unknown label may be the very one that dissatisfied customers chose. */
                         a->tallies[i].unknown_count * 10 > (score->labels ? a->all.flagged : a->all.scored) ||
-                                        has_unread_answer(&a->tallies[i]) ||
+                                        has_recurring_off_scale_word(&a->tallies[i]) ||
                                         (a->tallies[i].exceeds_scale &&
                                          (score->is_range_guessed || score->field == FIELD_NPS))
                                 ? PHRASE("Some values of “%question%” are not on the scale and are not counted; check "
@@ -327,7 +329,7 @@ static void warnings_write(const Writer *x)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
                         json_put_text(x->w, words(x, doubts[i].text));
         column_warnings_write(x);
-        value_warnings_write(x);
+        revenue_warnings_write(x);
         volume_warnings_write(x);
         if (a->columns->is_unit_guessed)
                 json_put_text(x->w,
@@ -339,17 +341,17 @@ static void warnings_write(const Writer *x)
 
 /* ---- What was used, and what was left out ---- */
 
-static void column_write(const Writer *x, const char *option, Text title, const SampleLeaf *leaf, bool is_guess)
+static void column_role_write(const Writer *x, const char *option, Text title, const SampleLeaf *leaf, bool is_guess)
 {
         if (leaf)
                 json_object(x->w, J_WORD("role", option), J_TEXT("title", title), J_TEXT("column", leaf_title(leaf)),
                             J_BOOL("is_guess", is_guess));
 }
 
-static void field_write(const Writer *x, const char *option, const char *title, FieldId field)
+static void field_column_write(const Writer *x, const char *option, const char *title, FieldId field)
 {
-        column_write(x, option, words(x, title), source_plan_leaf(x->plan, field),
-                     !x->plan->chosen[field] && x->plan->detected.doubts[field]);
+        column_role_write(x, option, words(x, title), source_plan_leaf(x->plan, field),
+                          !x->plan->chosen[field] && x->plan->detected.doubts[field]);
 }
 
 static void columns_write(const Writer *x)
@@ -357,18 +359,18 @@ static void columns_write(const Writer *x)
         const LeafList comments = source_plan_comments(x->plan, x->arena);
         json_field_open(x->w, "columns", '[');
         for (size_t i = 0; i < COUNT_OF(x->plan->scores) && x->plan->scores[i].leaf; i++)
-                column_write(x, "score", score_title(x, i), x->plan->scores[i].leaf, x->plan->is_score_guessed);
-        field_write(x, "id", PHRASE("Response ID"), FIELD_ID);
-        field_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
-        field_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
-        column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, x->a->columns->is_unit_guessed);
-        column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value.leaf,
-                     x->a->columns->value.is_guessed);
-        column_write(x, "account", words(x, PHRASE("Account")), x->a->columns->value.account, false);
+                column_role_write(x, "score", score_title(x, i), x->plan->scores[i].leaf, x->plan->is_score_guessed);
+        field_column_write(x, "id", PHRASE("Response ID"), FIELD_ID);
+        field_column_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
+        field_column_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
+        column_role_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, x->a->columns->is_unit_guessed);
+        column_role_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value.leaf,
+                          x->a->columns->value.is_guessed);
+        column_role_write(x, "account", words(x, PHRASE("Account")), x->a->columns->value.account, false);
         for (size_t i = 0; i < comments.count; i++)
-                column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i],
-                             !x->plan->chosen[FIELD_COMMENT] &&
-                                     leaves_have(x->plan->detected.guessed_comments, comments.items[i]));
+                column_role_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i],
+                                  !x->plan->chosen[FIELD_COMMENT] &&
+                                          leaves_have(x->plan->detected.guessed_comments, comments.items[i]));
         json_close(x->w, ']');
 }
 
@@ -417,7 +419,7 @@ static void omissions_write(const Writer *x)
         if (a->columns->unused_ratings.count > 0)
                 json_object(x->w, J_WORD("option", "score"),
                             J_TEXT("text", say(x, PHRASE("These other ratings were not counted: %others%."),
-                                               { "others", titles_join(x, a->columns->unused_ratings) })));
+                                               { "others", column_titles_join(x, a->columns->unused_ratings) })));
         for (size_t i = 0; i < COUNT_OF(omissions); i++)
                 if (omissions[i].count > 0)
                         json_object(
@@ -426,7 +428,7 @@ static void omissions_write(const Writer *x)
         json_close(x->w, ']');
 }
 
-void reading_write(const Writer *x)
+void file_interpretation_write(const Writer *x)
 {
         json_field_text(x->w, "sheet", x->a->file->sheet);
         json_field_open(x->w, "scores", '[');
@@ -437,5 +439,5 @@ void reading_write(const Writer *x)
         guesses_write(x);
         warnings_write(x);
         omissions_write(x);
-        titles_write(x, "unused_columns", x->a->columns->unused);
+        column_titles_write(x, "unused_columns", x->a->columns->unused);
 }

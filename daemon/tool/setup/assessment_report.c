@@ -13,18 +13,18 @@ enum {
         PILOT_WEEKS_MAX = 52,
 };
 
-static Text amount(const Writer *x, Quantity quantity, double value)
+static Text quantity_format(const Writer *x, Quantity quantity, double value)
 {
         return quantity_text(quantity, value, &x->notation, x->arena);
 }
 
 /* Formats an estimate with about `digits` significant digits. A small fractional value keeps its decimals. */
-static Text rounded(const Writer *x, double value, int digits)
+static Text estimate_format(const Writer *x, double value, int digits)
 {
         const double step = fmax(1, pow(10, ceil(log10(fabs(value) + 1)) - digits));
         return fabs(value) < 9.5 && fabs(value - round(value)) >= 0.05
-                       ? amount(x, QUANTITY_SCORE, value)
-                       : amount(x, QUANTITY_COUNT, round(value / step) * step);
+                       ? quantity_format(x, QUANTITY_SCORE, value)
+                       : quantity_format(x, QUANTITY_COUNT, round(value / step) * step);
 }
 
 static double flagged_share(const GroupCount *g)
@@ -32,7 +32,7 @@ static double flagged_share(const GroupCount *g)
         return (double)g->flagged / (double)g->scored;
 }
 
-static void group_join(GroupCount *to, const GroupCount *more)
+static void group_add_counts(GroupCount *to, const GroupCount *more)
 {
         ScoreCounts sum = { .of = { to->scores } };
         score_counts_join(&sum, &(ScoreCounts){ .of = { more->scores } });
@@ -52,7 +52,7 @@ static const struct {
 
 /* Returns the NPS, the share of satisfied customers or the mean CES, with its confidence interval. A mean is on the
  * file's own scale, not mirrored. */
-static Estimate measure_of(const ScoreChoice *score, const ScoreHistogram *h)
+static Estimate score_metric_estimate(const ScoreChoice *score, const ScoreHistogram *h)
 {
         if (score->field != FIELD_CES)
                 return score->field == FIELD_NPS ? score_nps(h) : score_satisfied(h);
@@ -62,14 +62,14 @@ static Estimate measure_of(const ScoreChoice *score, const ScoreHistogram *h)
                                   : e;
 }
 
-static void measures_write(const Writer *x)
+static void score_metrics_write(const Writer *x)
 {
         const ScoreHistogram *histograms[] = { &x->a->all.scores, &x->a->second_scores };
         for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++) {
                 double value = NAN;
                 for (size_t i = 0; i < COUNT_OF(histograms); i++)
                         if (x->plan->scores[i].leaf && x->plan->scores[i].field == field)
-                                value = measure_of(&x->plan->scores[i], histograms[i]).value;
+                                value = score_metric_estimate(&x->plan->scores[i], histograms[i]).value;
                 json_key(x->w, field_known(field)->name);
                 if (field == FIELD_CES || isnan(value))
                         json_put_number(x->w, round(10 * value) / 10);
@@ -80,14 +80,15 @@ static void measures_write(const Writer *x)
 
 /* Returns a sentence that compares the earlier half of the responses with the later half. Returns TEXT_NONE if there
  * are too few, or if must_be_clear is set and the change is not significant. */
-static Text change_text(const Writer *x, bool must_be_clear)
+static Text score_change_text(const Writer *x, bool must_be_clear)
 {
         const ScoreChoice *score = x->plan->scores;
         const GroupList *days = &x->a->days;
         GroupCount halves[2] = { 0 };
         for (size_t i = 0; i < days->count; i++)
-                group_join(&halves[2 * halves[0].scored >= x->a->all.scored - x->a->undated], &days->items[i]);
-        const Estimate early = measure_of(score, &halves[0].scores), late = measure_of(score, &halves[1].scores);
+                group_add_counts(&halves[2 * halves[0].scored >= x->a->all.scored - x->a->undated], &days->items[i]);
+        const Estimate early = score_metric_estimate(score, &halves[0].scores),
+                       late = score_metric_estimate(score, &halves[1].scores);
         if (MIN_OF(early.n, late.n) < GROUP_MIN)
                 return TEXT_NONE;
         /* Newcombe's method: of each interval, only the side towards the other value counts. */
@@ -100,8 +101,8 @@ static Text change_text(const Writer *x, bool must_be_clear)
                 change > margin    ? PHRASE("Up from %early% in the first half of the period to %late% in the second")
                 : change < -margin ? PHRASE("Down from %early% in the first half of the period to %late% in the second")
                                    : PHRASE("No significant change between the first and second half of the period");
-        return say(x, english, { "early", amount(x, MEASURE(score).quantity, early.value) },
-                   { "late", amount(x, MEASURE(score).quantity, late.value) });
+        return say(x, english, { "early", quantity_format(x, MEASURE(score).quantity, early.value) },
+                   { "late", quantity_format(x, MEASURE(score).quantity, late.value) });
 }
 
 typedef struct TrendStep {
@@ -110,14 +111,14 @@ typedef struct TrendStep {
         const char *title;
 } TrendStep;
 
-static int64_t step_index(const TrendStep *step, int64_t day)
+static int64_t trend_step_index(const TrendStep *step, int64_t day)
 {
         const Civil c = civil_from_days(day);
         /* Adding 3 makes weeks start on Monday, because day 0 was a Thursday. */
         return step->days > 0 ? (day + 3) / step->days : (c.year * 12 + c.month - 1) / step->months;
 }
 
-static Text step_label(const Writer *x, const TrendStep *step, int64_t index)
+static Text trend_step_label(const Writer *x, const TrendStep *step, int64_t index)
 {
         if (step->days > 0)
                 return wording_date(x->arena, x->notation.language, civil_from_days(index * step->days - 3));
@@ -140,17 +141,17 @@ static void trend_write(const Writer *x)
         const TrendStep *step = STEPS;
         while (end[-1].key - day->key > step->span_days_max)
                 step++;
-        const int64_t first = step_index(step, day->key);
-        const size_t steps = (size_t)(step_index(step, end[-1].key) - first + 1);
+        const int64_t first = trend_step_index(step, day->key);
+        const size_t steps = (size_t)(trend_step_index(step, end[-1].key) - first + 1);
         PlotPoint *points = arena_array(x->arena, PlotPoint, steps);
         bool has_points = false;
         for (size_t i = 0; i < steps; i++) {
                 GroupCount sum = { 0 };
-                for (; day < end && step_index(step, day->key) == first + (int64_t)i; day++)
-                        group_join(&sum, day);
-                const Estimate e = measure_of(score, &sum.scores);
+                for (; day < end && trend_step_index(step, day->key) == first + (int64_t)i; day++)
+                        group_add_counts(&sum, day);
+                const Estimate e = score_metric_estimate(score, &sum.scores);
                 has_points |= e.n >= GROUP_MIN;
-                points[i] = (PlotPoint){ step_label(x, step, first + (int64_t)i), e.n < GROUP_MIN ? NAN : e.value,
+                points[i] = (PlotPoint){ trend_step_label(x, step, first + (int64_t)i), e.n < GROUP_MIN ? NAN : e.value,
                                          e.low, e.high, e.n };
         }
         json_field_bool(x->w, "has_trend", has_points);
@@ -159,20 +160,20 @@ static void trend_write(const Writer *x)
                    &(Plot){ PLOT_LINE, say(x, step->title, { "score", text_from(MEASURE(score).name) }),
                             MEASURE(score).quantity, points, steps, .has_gaps = true },
                    &x->notation);
-        json_field_text(x->w, "change", change_text(x, false));
+        json_field_text(x->w, "change", score_change_text(x, false));
 }
 
 /* ---- Workload and pilot ---- */
 
 /* Returns the number of calls in the busiest calendar week. Returns NAN if the dates only name months, or if no week
  * reaches `usual`, as in a file with only partial weeks. */
-static double busiest_week(const Assessment *a, double usual)
+static double busiest_week_calls(const Assessment *a, double usual)
 {
         const TrendStep week = { .days = 7 };
         int64_t most = 0, sum = 0;
         bool has_days = a->days.count == 1;
         for (const GroupCount *day = a->days.items; day < a->days.items + a->days.count; day++) {
-                if (day > a->days.items && step_index(&week, day->key) != step_index(&week, day[-1].key))
+                if (day > a->days.items && trend_step_index(&week, day->key) != trend_step_index(&week, day[-1].key))
                         sum = 0;
                 sum += day->flagged;
                 most = MAX_OF(most, sum);
@@ -186,20 +187,21 @@ static void workload_write(const Writer *x, int64_t minutes)
 {
         const Volume *v = &x->volume;
         const double calls = x->a->cases * v->weekly_share, average = x->a->cases / v->weeks,
-                     busiest = busiest_week(x->a, calls);
+                     busiest = busiest_week_calls(x->a, calls);
         json_field_open(x->w, "workload", '{');
         json_members(x->w, J_INTEGER("calls", lround(x->a->cases)), J_INTEGER("minutes", minutes),
                      J_INTEGER("react", ASSESS_REACT_PERCENT), J_INTEGER("within_hours", ASSESS_REACT_HOURS),
-                     J_TEXT("calls_text", rounded(x, round(x->a->cases), 3)),
-                     J_TEXT("weeks_text", rounded(x, v->weeks, 3)),
-                     J_TEXT("busiest_text", rounded(x, round(busiest), 2)));
+                     J_TEXT("calls_text", estimate_format(x, round(x->a->cases), 3)),
+                     J_TEXT("weeks_text", estimate_format(x, v->weeks, 3)),
+                     J_TEXT("busiest_text", estimate_format(x, round(busiest), 2)));
         json_field_text(x->w, "rate_note",
                         v->recent_weeks == 0
                                 ? TEXT_NONE
                                 : say(x,
                                       PHRASE("Weekly figures are based on the last %weeks% weeks. Across the whole "
                                              "file, the weekly average is %average%."),
-                                      { "weeks", count(x, v->recent_weeks) }, { "average", rounded(x, average, 2) }));
+                                      { "weeks", count(x, v->recent_weeks) },
+                                      { "average", estimate_format(x, average, 2) }));
         json_field_number(x->w, "weeks", v->weeks);
         json_field_number(x->w, "average_calls_per_week", average);
         json_field_number(x->w, "calls_per_week", calls);
@@ -210,7 +212,7 @@ static void workload_write(const Writer *x, int64_t minutes)
 
 /* Writes how many customers and weeks a pilot needs to detect a gain in retention. It uses the method of the
  * `baseline` command: the detectable effect falls with the square root of the number of customers. */
-static void pilot_write(const Writer *x)
+static void pilot_sizes_write(const Writer *x)
 {
         /* Assume that four in five customers stay without a call. */
         static const Moments ASSUMED = { 100000, 80000, 80000 };
@@ -224,10 +226,10 @@ static void pilot_write(const Writer *x)
                              weeks = ceil(customers / (callable * x->volume.weekly_share));
                 json_open(x->w, '{');
                 json_members(x->w, J_INTEGER("gain", GAINS[i]), J_INTEGER("customers", customers),
-                             J_TEXT("customers_text", rounded(x, customers, 2)),
+                             J_TEXT("customers_text", estimate_format(x, customers, 2)),
                              J_TEXT("weeks_text", weeks > PILOT_WEEKS_MAX
                                                           ? arena_join(x->arena, TEXT("> "), count(x, PILOT_WEEKS_MAX))
-                                                          : rounded(x, weeks, 2)));
+                                                          : estimate_format(x, weeks, 2)));
                 json_field_number(x->w, "weeks", weeks);
                 json_close(x->w, '}');
                 is_feasible |= isnan(x->volume.weeks) || weeks <= PILOT_WEEKS_MAX;
@@ -287,19 +289,21 @@ static void cards_write(const Writer *x, Text hours)
         json_field_open(x->w, "figures", '[');
         for (size_t i = 0; i < COUNT_OF(histograms) && x->plan->scores[i].leaf; i++) {
                 const ScoreChoice *score = &x->plan->scores[i];
-                const Estimate e = measure_of(score, histograms[i]);
+                const Estimate e = score_metric_estimate(score, histograms[i]);
                 const Text range = quantity_range(MEASURE(score).quantity, e.low, e.high, &x->notation, x->arena);
                 if (e.n > 0)
-                        card_write(x, text_from(MEASURE(score).name), amount(x, MEASURE(score).quantity, e.value),
+                        card_write(x, text_from(MEASURE(score).name),
+                                   quantity_format(x, MEASURE(score).quantity, e.value),
                                    range.data ? say(x, PHRASE("likely range: %range%"), { "range", range }) : range,
-                                   i == 0 ? change_text(x, true) : TEXT_NONE);
+                                   i == 0 ? score_change_text(x, true) : TEXT_NONE);
         }
         card_write(x, words(x, PHRASE("Dissatisfied")), count(x, a->all.flagged),
                    counted(x, PHRASES("out of %n% response with a score", "out of %n% responses with a score"),
                            a->all.scored),
                    TEXT_NONE);
         if (!isnan(x->volume.weeks))
-                card_write(x, words(x, PHRASE("Calls per week")), rounded(x, a->cases * x->volume.weekly_share, 2),
+                card_write(x, words(x, PHRASE("Calls per week")),
+                           estimate_format(x, a->cases * x->volume.weekly_share, 2),
                            say(x, PHRASE("%n% h of work"), { "n", hours }), TEXT_NONE);
         if (x->has_revenue)
                 card_write(x, words(x, PHRASE("Revenue at risk")), money(x, x->revenue.value, x->notation.currency),
@@ -307,11 +311,11 @@ static void cards_write(const Writer *x, Text hours)
         json_close(x->w, ']');
 }
 
-static void finding_write(const Writer *x, int64_t minutes)
+static void headline_and_cards_write(const Writer *x, int64_t minutes)
 {
         const Assessment *a = x->a;
         const double share = flagged_share(&a->all), weekly = isnan(x->volume.weeks) ? 1 : x->volume.weekly_share;
-        const Text hours = rounded(x, a->cases * (double)minutes / 60 * weekly, 2);
+        const Text hours = estimate_format(x, a->cases * (double)minutes / 60 * weekly, 2);
         const char *english =
                 a->all.flagged == 0 && a->tallies[0].unknown_count > 0
                         ? PHRASE("No dissatisfied responses were found, but some answers are not on the scale")
@@ -319,7 +323,7 @@ static void finding_write(const Writer *x, int64_t minutes)
                 : isnan(x->volume.weeks)
                         ? PHRASE("%share% are dissatisfied; calling them back would take about %hours% h")
                         : PHRASE("%share% are dissatisfied; calling them back would take about %hours% h a week");
-        const Text percent = share < 0.005 ? TEXT("< 1 %") : amount(x, QUANTITY_SHARE, share);
+        const Text percent = share < 0.005 ? TEXT("< 1 %") : quantity_format(x, QUANTITY_SHARE, share);
         json_field_text(x->w, "finding", say(x, english, { "share", percent }, { "hours", hours }));
         cards_write(x, hours);
 }
@@ -333,7 +337,7 @@ static int unit_order(const void *left, const void *right)
 }
 
 /* Writes the JSON members for one row of a bar chart. `most` is the count that fills the bar, or 0 for no bar. */
-static void rank_members(const Writer *x, Text name, int64_t n, int64_t most)
+static void bar_row_members_write(const Writer *x, Text name, int64_t n, int64_t most)
 {
         json_members(x->w, J_TEXT("name", name), J_TEXT("count_text", count(x, n)),
                      J_INTEGER("bar", most > 0 ? (100 * n + most - 1) / most : 0));
@@ -342,12 +346,12 @@ static void rank_members(const Writer *x, Text name, int64_t n, int64_t most)
 static void unit_write(const Writer *x, const GroupCount *unit, int64_t most)
 {
         const ScoreChoice *score = x->plan->scores;
-        const Estimate e = measure_of(score, &unit->scores);
+        const Estimate e = score_metric_estimate(score, &unit->scores);
         json_open(x->w, '{');
-        rank_members(x, unit->name, unit->flagged, most);
+        bar_row_members_write(x, unit->name, unit->flagged, most);
         json_members(x->w, J_INTEGER("scored", unit->scored), J_INTEGER("flagged", unit->flagged),
-                     J_TEXT("share_text", amount(x, QUANTITY_SHARE, flagged_share(unit))),
-                     J_TEXT("score_text", amount(x, MEASURE(score).quantity, e.value)));
+                     J_TEXT("share_text", quantity_format(x, QUANTITY_SHARE, flagged_share(unit))),
+                     J_TEXT("score_text", quantity_format(x, MEASURE(score).quantity, e.value)));
         json_field_number(x->w, "score", e.value);
         if (x->has_revenue) {
                 json_field_number(x->w, "revenue_at_risk", unit->value);
@@ -373,7 +377,7 @@ static void units_write(const Writer *x)
                 if (units[i].scored >= GROUP_MIN && shown++ < UNITS_SHOWN)
                         unit_write(x, &units[i], units->flagged);
                 else
-                        group_join(&others, &units[i]);
+                        group_add_counts(&others, &units[i]);
         others.name = words(x, PHRASE("Other or none"));
         if (shown > 0 && others.scored > 0)
                 unit_write(x, &others, 0);
@@ -405,8 +409,8 @@ static void topics_write(const Writer *x)
         json_field_open(x->w, "topics", '[');
         for (size_t i = 0; i < a->topic_count && topics[i].count > 0; i++) {
                 json_open(x->w, '{');
-                rank_members(x, arena_capital(x->arena, topic_label(topics[i].topic, x->notation.language)),
-                             topics[i].count, topics->count);
+                bar_row_members_write(x, arena_capital(x->arena, topic_label(topics[i].topic, x->notation.language)),
+                                      topics[i].count, topics->count);
                 json_members(x->w, J_TEXT("topic", topics[i].topic->name), J_INTEGER("count", topics[i].count),
                              J_TEXT("word", keyword_most_frequent(&topics[i].keywords)),
                              J_TEXT("quote", i < QUOTES_SHOWN && !a->omits_quotes ? topics[i].quote : TEXT_NONE));
@@ -419,11 +423,11 @@ void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, Notat
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(16384);
         const ValueColumn *value = &a->columns->value;
-        Writer x = { w, arena, a, &a->columns->plan, notation, volume_of(&a->days) };
+        Writer x = { w, arena, a, &a->columns->plan, notation, weekly_volume_estimate(&a->days) };
         x.has_revenue = value->leaf && revenue_total(&a->revenue, &x.revenue);
         x.notation.currency = value->label.data ? value->label : x.revenue.currency;
         json_members(w, J_INTEGER("responses", a->responses), J_INTEGER("flagged", a->all.flagged));
-        measures_write(&x);
+        score_metrics_write(&x);
         json_members(w, J_INTEGER("scored", a->all.scored), J_INTEGER("customers", a->customers),
                      J_INTEGER("anonymous", a->anonymous), J_INTEGER("undated", a->undated),
                      J_INTEGER("duplicates", a->duplicates), J_INTEGER("ignored", a->ignored),
@@ -432,15 +436,15 @@ void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, Notat
                      J_WORD("score_name", MEASURE(x.plan->scores).name),
                      J_TEXT("responses_text", count(&x, a->responses)), J_INTEGER("other_answers", a->other_answers));
         revenue_write(&x);
-        finding_write(&x, minutes);
+        headline_and_cards_write(&x, minutes);
         if (a->days.count > 0) {
                 json_members(w, J_TEXT("from_text", date(&x, a->days.items->key)),
                              J_TEXT("until_text", date(&x, a->days.items[a->days.count - 1].key)));
                 trend_write(&x);
         }
         workload_write(&x, minutes);
-        pilot_write(&x);
+        pilot_sizes_write(&x);
         units_write(&x);
         topics_write(&x);
-        reading_write(&x);
+        file_interpretation_write(&x);
 }

@@ -50,4 +50,4 @@ static inline Text money(const Writer *x, double value, Text currency)
 
 /* Writes how the file was interpreted: the scores with their values, the columns, guesses and warnings, and what was
  * left out. */
-void reading_write(const Writer *x);
+void file_interpretation_write(const Writer *x);

@@ -8,7 +8,7 @@
 
 /* Returns true if another column has the same heading. The CSV reader appends the column number to a repeat, as in
  * "Comment (7)". */
-static bool is_repeated(const ResponseSample *s, const SampleLeaf *leaf)
+static bool heading_is_repeated(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const Text start = arena_join(s->arena, leaf->name, TEXT(" ("));
         for (const SampleLeaf *other = s->leaves; other < s->leaves + s->leaf_count; other++)
@@ -26,7 +26,7 @@ static const char *columns_find(CommentFile *f, const Text *headings)
                 const char *fault = headings[i].data ? sample_choose(s, headings[i], &f->leaves[i]) : NULL;
                 if (fault)
                         return fault;
-                if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && is_repeated(s, f->leaves[i]))
+                if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && heading_is_repeated(s, f->leaves[i]))
                         return arena_textf(s->arena, "several columns are called %s; choose one by its number:%s",
                                            report_quote(s->arena, headings[i]), leaves_text(s->arena, sample_leaves(s)))
                                 .data;
@@ -132,7 +132,7 @@ static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
         return NULL;
 }
 
-const char *comment_file_examples(const CommentFile *f, Text scale, double max_score, Examples *examples)
+const char *comment_file_add_examples(const CommentFile *f, Text scale, double max_score, Examples *examples)
 {
         Labeller l = { f, .max_score = max_score, .examples = examples };
         const bool has_scores = f->leaves[COMMENT_SCORE] && f->leaves[COMMENT_SCORE]->filled > 0;

@@ -31,7 +31,7 @@ static void ratio_write(JsonWriter *w, const char *key, size_t part, size_t whol
         json_field_number(w, key, whole > 0 ? round((double)part / (double)whole * 100) / 100 : NAN);
 }
 
-static void ratios_write(const Confusion *c, JsonWriter *w)
+static void precision_recall_f1_write(const Confusion *c, JsonWriter *w)
 {
         ratio_write(w, "precision", c->correct, c->predicted);
         ratio_write(w, "recall", c->correct, c->actual);
@@ -65,7 +65,8 @@ static size_t main_label(const Examples *examples)
         return best;
 }
 
-static void label_write(const Examples *examples, const Training *t, size_t label, bool is_main, JsonWriter *w)
+static void label_evaluation_write(const Examples *examples, const Training *t, size_t label, bool is_main,
+                                   JsonWriter *w)
 {
         Confusion c = { 0 };
         confusion_add(examples, t, label, NAN, &c);
@@ -73,14 +74,14 @@ static void label_write(const Examples *examples, const Training *t, size_t labe
         json_members(w, J_TEXT("label", examples->labels[label]), J_INTEGER("comments", c.actual),
                      J_TEXT("field", expr_label_field(TEXT("MODEL"), examples->labels[label], examples->arena)),
                      J_BOOL("is_main", is_main));
-        ratios_write(&c, w);
+        precision_recall_f1_write(&c, w);
         json_field_open(w, "thresholds", '[');
         for (int tenths = 5; tenths <= 9; tenths++) {
                 c = (Confusion){ 0 };
                 confusion_add(examples, t, label, tenths / 10.0, &c);
                 json_open(w, '{');
                 json_field_number(w, "threshold", tenths / 10.0);
-                ratios_write(&c, w);
+                precision_recall_f1_write(&c, w);
                 json_members(w, J_INTEGER("flagged", c.predicted), J_INTEGER("more_cases", c.more_cases));
                 json_close(w, '}');
         }
@@ -102,10 +103,10 @@ void evaluation_write(const Examples *examples, const Training *training, JsonWr
                      J_TEXT("flagged_by", examples->flagged_by), J_INTEGER("cases", cases));
         json_field_open(w, "labels", '[');
         for (size_t label = 0; label < examples->label_count; label++) {
-                label_write(examples, training, label, label == main, w);
+                label_evaluation_write(examples, training, label, label == main, w);
                 if (!is_binary || label == main)
                         confusion_add(examples, training, label, NAN, &all);
         }
         json_close(w, ']');
-        ratios_write(&all, w);
+        precision_recall_f1_write(&all, w);
 }

@@ -37,7 +37,7 @@ static size_t text_bytes_max(void)
 
 /* Drops about an eighth of the sample. The examples are chosen by rank and not by position, because the input may be
  * sorted. */
-static void examples_thin(Examples *examples)
+static void examples_shrink_sample(Examples *examples)
 {
         size_t kept = 0;
         examples->rank_limit = (examples->rank_limit > 0 ? examples->rank_limit : UINT32_MAX) / 8 * 7 + 1;
@@ -68,7 +68,7 @@ void examples_add(Examples *examples, Text text, Text cell, bool has_case)
                 (Example){ arena_text(arena, text), arena_text(arena, cell), .rank = rank, .has_case = has_case };
         examples->bytes += text.len;
         if (examples->bytes > text_bytes_max())
-                examples_thin(examples);
+                examples_shrink_sample(examples);
 }
 
 Text example_score_label(double score, double max_score)
@@ -90,7 +90,7 @@ void examples_warn(Examples *examples, const char *format, ...)
 
 /* Merges spellings such as "Y", "true" and "1" into "yes" and "no", but only if at least 90 % of the labels are of
  * that kind. */
-static void flags_merge(LabelUse *uses, size_t count)
+static void yes_no_spellings_merge(LabelUse *uses, size_t count)
 {
         size_t flags = 0;
         bool value = false;
@@ -101,14 +101,14 @@ static void flags_merge(LabelUse *uses, size_t count)
                         uses[i].key = value ? TEXT("yes") : TEXT("no");
 }
 
-static int use_order(const void *a, const void *b)
+static int label_use_order(const void *a, const void *b)
 {
         const LabelUse *x = a, *y = b;
         const int by_key = text_compare(x->key, y->key);
         return by_key != 0 ? by_key : text_compare(x->written, y->written);
 }
 
-static size_t uses_collect(const Examples *examples, LabelUse **ret)
+static size_t label_uses_collect(const Examples *examples, LabelUse **ret)
 {
         Arena *arena = examples->arena;
         size_t count = 0, capacity = 0;
@@ -122,18 +122,18 @@ static size_t uses_collect(const Examples *examples, LabelUse **ret)
                         uses[count++] = (LabelUse){ model_label_key(written, arena),
                                                     text_cut(written, MODEL_LABEL_BYTES_MAX), i };
                 }
-        flags_merge(uses, count);
-        qsort(uses, count, sizeof(LabelUse), use_order);
+        yes_no_spellings_merge(uses, count);
+        qsort(uses, count, sizeof(LabelUse), label_use_order);
         *ret = uses;
         return count;
 }
 
-static LabelGroup group_at(const LabelUse *uses, size_t count)
+static LabelGroup label_group_from_leading_uses(const LabelUse *uses, size_t count)
 {
         LabelGroup group = { .uses = uses };
         for (size_t most = 0; group.count < count && text_equal(uses[group.count].key, uses[0].key);) {
                 const size_t start = group.count;
-                while (group.count < count && use_order(&uses[group.count], &uses[start]) == 0)
+                while (group.count < count && label_use_order(&uses[group.count], &uses[start]) == 0)
                         group.count++;
                 const bool is_most_frequent = group.count - start > most;
                 group.other_spelling = is_most_frequent ? group.name : uses[start].written;
@@ -143,28 +143,28 @@ static LabelGroup group_at(const LabelUse *uses, size_t count)
         return group;
 }
 
-static int group_order(const void *a, const void *b)
+static int label_group_order(const void *a, const void *b)
 {
         const LabelGroup *x = a, *y = b;
         return x->count != y->count ? (x->count > y->count ? -1 : 1) : text_compare(x->name, y->name);
 }
 
 /* Sets *ret to the distinct labels, most frequent first, and returns their number. */
-static size_t groups_collect(const Examples *examples, LabelGroup **ret)
+static size_t label_groups_collect(const Examples *examples, LabelGroup **ret)
 {
         LabelUse *uses = NULL;
-        const size_t use_count = uses_collect(examples, &uses);
+        const size_t use_count = label_uses_collect(examples, &uses);
         LabelGroup *groups = arena_array(examples->arena, LabelGroup, use_count + 1);
         size_t count = 0;
         for (size_t at = 0; at < use_count; at += groups[count++].count)
-                groups[count] = group_at(uses + at, use_count - at);
-        qsort(groups, count, sizeof(LabelGroup), group_order);
+                groups[count] = label_group_from_leading_uses(uses + at, use_count - at);
+        qsort(groups, count, sizeof(LabelGroup), label_group_order);
         *ret = groups;
         return count;
 }
 
 /* Lists the labels with their counts: "yes" (200), "no" (3). */
-static const char *groups_text(const LabelGroup *groups, size_t count, Arena *arena)
+static const char *label_groups_text(const LabelGroup *groups, size_t count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < MIN_OF(count, (size_t)NAMED_MAX); i++)
@@ -199,7 +199,7 @@ static void unlabelled_remove(Examples *examples)
 }
 
 /* Returns true if some label has enough comments with it and enough without it. */
-static bool has_both_sides(const Examples *examples)
+static bool has_enough_positives_and_negatives(const Examples *examples)
 {
         for (size_t label = 0; label < examples->label_count; label++) {
                 size_t with = 0;
@@ -221,7 +221,7 @@ const char *examples_prepare(Examples *examples)
                               "using a sample of %zu of the %zu comments; training reads at most %.1f MiB of text, and "
                               "less under a memory limit",
                               examples->count, examples->seen, (double)text_bytes_max() / (1 << 20));
-        const size_t count = groups_collect(examples, &groups), labelled = examples->count;
+        const size_t count = label_groups_collect(examples, &groups), labelled = examples->count;
         const size_t frequent = FIRST_INDEX(count, i, groups[i].count < EXAMPLES_PER_LABEL_MIN);
         if (frequent > MODEL_LABELS_MAX)
                 return arena_textf(arena,
@@ -238,15 +238,15 @@ const char *examples_prepare(Examples *examples)
                                    "training needs at least %d, and gives useful results from about 300",
                                    count == 0 ? 0 : labelled, examples->without_text, empty_cells, EXAMPLES_MIN)
                         .data;
-        if (examples->count < EXAMPLES_MIN || !has_both_sides(examples))
+        if (examples->count < EXAMPLES_MIN || !has_enough_positives_and_negatives(examples))
                 return arena_textf(arena,
                                    "the labels are too one-sided or too scattered: %s; training needs at least %d "
                                    "comments with a label and %d with other labels%s",
-                                   groups_text(groups, count, arena), EXAMPLES_PER_SIDE_MIN, EXAMPLES_PER_SIDE_MIN,
-                                   empty_cells > 0 ? ". An empty cell does not mean \"no\"" : "")
+                                   label_groups_text(groups, count, arena), EXAMPLES_PER_SIDE_MIN,
+                                   EXAMPLES_PER_SIDE_MIN, empty_cells > 0 ? ". An empty cell does not mean \"no\"" : "")
                         .data;
         if (frequent < count)
                 examples_warn(examples, "labels with fewer than %d comments are left out: %s", EXAMPLES_PER_LABEL_MIN,
-                              groups_text(groups + frequent, count - frequent, arena));
+                              label_groups_text(groups + frequent, count - frequent, arena));
         return NULL;
 }

@@ -22,7 +22,7 @@ static void print_nothing(const char *message UNUSED)
 {
 }
 
-const char *regression_load(Arena *arena)
+const char *regression_library_load(Arena *arena)
 {
         (void)setenv("OPENBLAS_NUM_THREADS", "1", 0);
         void *handle = dlopen(LIBLINEAR_SONAME, RTLD_NOW);

@@ -8,7 +8,7 @@
 #include "base/arena.h"
 
 /* Loads the library. Returns NULL, or an error message. */
-const char *regression_load(Arena *arena) MUST_CHECK;
+const char *regression_library_load(Arena *arena) MUST_CHECK;
 
 /* Fits the regression and stores problem->n weights. Each problem->y is 1 or 0, and both classes get the same total
  * weight. */

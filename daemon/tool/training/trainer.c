@@ -43,7 +43,7 @@ static int frequency_order(const void *a, const void *b)
 
 /* Sets *ret to the sorted feature hashes, with one entry for each comment that has the feature. Returns their
  * number. */
-static size_t hashes_collect(Trainer *t, Arena *arena, uint32_t **ret)
+static size_t feature_hashes_collect(Trainer *t, Arena *arena, uint32_t **ret)
 {
         size_t count = 0, capacity = 0;
         uint32_t *hashes = arena_grow(arena, NULL, 0, &capacity, sizeof(uint32_t));
@@ -72,7 +72,7 @@ static void vocabulary_build(Trainer *t)
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 20);
         Model *model = &t->model;
         uint32_t *hashes = NULL;
-        const size_t total = hashes_collect(t, arena, &hashes);
+        const size_t total = feature_hashes_collect(t, arena, &hashes);
         FeatureCount *features = arena_array(arena, FeatureCount, total / FEATURE_COMMENTS_MIN + 1);
         size_t count = 0;
         for (size_t start = 0, end = 0; start < total; start = end) {
@@ -139,7 +139,7 @@ static void folds_assign(Trainer *t, Arena *arena)
 
 /* Fits one label's regression to all examples outside `fold`; TRAINING_FOLDS excludes none. Returns the weights,
  * which are in the scratch arena. */
-static const double *label_fit(Trainer *t, size_t label, int fold)
+static const double *label_fit_without_fold(Trainer *t, size_t label, int fold)
 {
         arena_reset(t->scratch);
         struct problem problem = {
@@ -159,22 +159,22 @@ static const double *label_fit(Trainer *t, size_t label, int fold)
         return weights;
 }
 
-static void label_train(Trainer *t, size_t label)
+static void label_cross_validate_and_train(Trainer *t, size_t label)
 {
         const size_t stride = t->model.label_count;
         for (int fold = 0; fold < TRAINING_FOLDS; fold++) {
-                const double *weights = label_fit(t, label, fold);
+                const double *weights = label_fit_without_fold(t, label, fold);
                 for (size_t i = 0; i < t->examples->count; i++)
                         for (const struct feature_node *x = t->vectors[i]; t->folds[i] == fold && x->index > 0; x++)
                                 t->scores[i * stride + label] += x->value * weights[x->index - 1];
         }
-        const double *weights = label_fit(t, label, TRAINING_FOLDS);
+        const double *weights = label_fit_without_fold(t, label, TRAINING_FOLDS);
         for (size_t i = 0; i <= t->model.feature_count; i++)
                 t->model.weights[i * stride + label] = fixed_point(weights[i]);
 }
 
 /* Derives the second of two mutually exclusive labels by negating the scores and weights of the first. */
-static void label_mirror(Trainer *t)
+static void second_label_derive_from_first(Trainer *t)
 {
         for (size_t i = 0; i < t->examples->count; i++)
                 t->scores[2 * i + 1] = -t->scores[2 * i];
@@ -188,7 +188,7 @@ const char *trainer_run(const Examples *examples, void (*progress)(int64_t done,
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 20);
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 20);
         const size_t labels = examples->label_count;
-        const char *error = regression_load(arena);
+        const char *error = regression_library_load(arena);
         if (error)
                 return error;
         Trainer t = {
@@ -210,9 +210,9 @@ const char *trainer_run(const Examples *examples, void (*progress)(int64_t done,
                 if (progress)
                         progress((int64_t)label, (int64_t)labels);
                 if (label == 1 && labels == 2 && !examples->is_multi_label)
-                        label_mirror(&t);
+                        second_label_derive_from_first(&t);
                 else
-                        label_train(&t, label);
+                        label_cross_validate_and_train(&t, label);
         }
         for (size_t i = 0; i < examples->count; i++)
                 model_scores_convert(&t.model, &t.scores[i * labels]);

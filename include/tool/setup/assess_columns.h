@@ -35,4 +35,4 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *options, Ass
 
 /* Parses a date, a time or an epoch number; returns false if the text is none of these. *ret_day gets the date as
  * written, without time zone conversion, in days since 1970. */
-bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day);
+bool columns_parse_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day);

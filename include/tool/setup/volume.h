@@ -16,4 +16,4 @@ typedef struct Volume {
         double paused_weeks; /* The weeks between survey rounds, which `weeks` excludes; 0 if they make little difference. */
 } Volume;
 
-Volume volume_of(const GroupList *days);
+Volume weekly_volume_estimate(const GroupList *days);

@@ -37,4 +37,4 @@ const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void 
 /* Adds the file's rows to `examples`. Without a label column, a row gets the label "yes" if its score is max_score
  * or worse; NAN selects the lower 60 % of the scale. `scale` is the value of --scale; if it is absent, the scale is
  * detected. */
-const char *comment_file_examples(const CommentFile *f, Text scale, double max_score, Examples *examples) MUST_CHECK;
+const char *comment_file_add_examples(const CommentFile *f, Text scale, double max_score, Examples *examples) MUST_CHECK;
