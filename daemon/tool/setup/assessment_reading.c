@@ -45,18 +45,19 @@ static Text score_title(const Writer *x, size_t index)
 {
         static const char *const NAMES[] = { "NPS", "CSAT", "CES" };
         const ScoreChoice *score = &x->plan->scores[index];
-        return say(x,
-                   score->is_reversed ? PHRASE("%score% (%min% is best and %max% is worst; %threshold% or above counts "
-                                               "as dissatisfied)")
-                                      : PHRASE("%score% (%min% to %max%; %threshold% or below counts as dissatisfied)"),
-                   { "score", text_from(NAMES[score->field - FIELD_NPS]) }, { "min", count(x, score->min) },
-                   { "max", count(x, score->max) },
-                   { "threshold", unmirrored_score_text(x, score, x->a->columns->thresholds[index]) });
+        return phrase_format(x,
+                             score->is_reversed
+                                     ? PHRASE("%score% (%min% is best and %max% is worst; %threshold% or above counts "
+                                              "as dissatisfied)")
+                                     : PHRASE("%score% (%min% to %max%; %threshold% or below counts as dissatisfied)"),
+                             { "score", text_from(NAMES[score->field - FIELD_NPS]) },
+                             { "min", count_format(x, score->min) }, { "max", count_format(x, score->max) },
+                             { "threshold", unmirrored_score_text(x, score, x->a->columns->thresholds[index]) });
 }
 
 static void score_count_write(const Writer *x, Text value, int64_t n)
 {
-        json_object(x->w, J_TEXT("value", value), J_INTEGER("count", n), J_TEXT("count_text", count(x, n)));
+        json_object(x->w, J_TEXT("value", value), J_INTEGER("count", n), J_TEXT("count_text", count_format(x, n)));
 }
 
 /* Writes the scores with their counts, from worst to best and spelt as in the file. A long scale is shown as one
@@ -149,10 +150,11 @@ static void guesses_write(const Writer *x)
                             s, s->leaf);
         }
         if (x->a->columns->value.factor > 1)
-                json_object(x->w, J_WORD("option", "currency"),
-                            J_TEXT("text", say(x, PHRASE("The values of “%column%” are multiplied by %n%."),
-                                               { "column", leaf_title(x->a->columns->value.leaf) },
-                                               { "n", count(x, (int64_t)x->a->columns->value.factor) })));
+                json_object(
+                        x->w, J_WORD("option", "currency"),
+                        J_TEXT("text", phrase_format(x, PHRASE("The values of “%column%” are multiplied by %n%."),
+                                                     { "column", leaf_title(x->a->columns->value.leaf) },
+                                                     { "n", count_format(x, (int64_t)x->a->columns->value.factor) })));
         json_close(x->w, ']');
         column_titles_write(x, "not_comments", others);
 }
@@ -191,16 +193,18 @@ static void column_warnings_write(const Writer *x)
 {
         const Assessment *a = x->a;
         if (x->plan->counts)
-                json_put_text(x->w, say(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
+                json_put_text(x->w, phrase_format(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
         const SampleLeaf *twin = contradiction_find_twin_score_column(&a->columns->sample, x->plan);
         if (twin)
-                json_put_text(x->w, say(x, TWIN_WARNING, { "column", leaf_title(twin) }));
+                json_put_text(x->w, phrase_format(x, TWIN_WARNING, { "column", leaf_title(twin) }));
         if (a->columns->unused_score)
-                json_put_text(x->w,
-                              say(x,
-                                  PHRASE("“%column%” is not used because its scale or direction is unclear, so more "
-                                         "customers may be dissatisfied than shown. To check, select it with --score"),
-                                  { "column", leaf_title(a->columns->unused_score) }));
+                json_put_text(
+                        x->w,
+                        phrase_format(
+                                x,
+                                PHRASE("“%column%” is not used because its scale or direction is unclear, so more "
+                                       "customers may be dissatisfied than shown. To check, select it with --score"),
+                                { "column", leaf_title(a->columns->unused_score) }));
 }
 
 static void revenue_warnings_write(const Writer *x)
@@ -209,30 +213,36 @@ static void revenue_warnings_write(const Writer *x)
         const Revenue *r = &x->a->revenue;
         Buffer sums = buffer_in(x->arena);
         if (column->rivals.count > 0)
-                json_put_text(x->w, say(x,
-                                        PHRASE("Revenue at risk is based on “%column%”, but the file also has "
-                                               "%others%. Use --value to choose a column"),
-                                        { "column", leaf_title(column->leaf) },
-                                        { "others", column_titles_join(x, column->rivals) }));
+                json_put_text(x->w,
+                              phrase_format(x,
+                                            PHRASE("Revenue at risk is based on “%column%”, but the file also has "
+                                                   "%others%. Use --value to choose a column"),
+                                            { "column", leaf_title(column->leaf) },
+                                            { "others", column_titles_join(x, column->rivals) }));
         if (column->possible_account)
-                json_put_text(x->w, say(x,
-                                        PHRASE("Rows with the same “%other%” have the same “%column%”. If they belong "
-                                               "to one account, revenue at risk is overstated. Use --account to choose "
-                                               "the account column"),
-                                        { "other", leaf_title(column->possible_account) },
-                                        { "column", leaf_title(column->leaf) }));
+                json_put_text(
+                        x->w,
+                        phrase_format(x,
+                                      PHRASE("Rows with the same “%other%” have the same “%column%”. If they belong "
+                                             "to one account, revenue at risk is overstated. Use --account to choose "
+                                             "the account column"),
+                                      { "other", leaf_title(column->possible_account) },
+                                      { "column", leaf_title(column->leaf) }));
         for (const CurrencySum *sum = r->sums; !x->has_revenue && sum < r->sums + r->sum_count; sum++)
                 if (sum->accounts > 0)
                         buffer_putf(&sums, "%s" TEXT_F, sums.len > 0 ? "; " : "",
-                                    TEXT_ARG(money(x, sum->value, sum->currency)));
+                                    TEXT_ARG(money_format(x, sum->value, sum->currency)));
         if (sums.len > 0)
                 json_put_text(
                         x->w,
-                        say(x, PHRASE("Revenue at risk is in several currencies, so there is no single total: %sums%"),
-                            { "sums", buffer_text(&sums) }));
+                        phrase_format(
+                                x,
+                                PHRASE("Revenue at risk is in several currencies, so there is no single total: %sums%"),
+                                { "sums", buffer_text(&sums) }));
         if (r->unreadable > 0)
                 json_put_text(x->w,
-                              counted(x,
+                              plural_phrase_format(
+                                      x,
                                       PHRASES("%n% value is not an amount, so it is excluded from revenue at risk",
                                               "%n% values are not amounts, so they are excluded from revenue at risk"),
                                       r->unreadable));
@@ -242,21 +252,24 @@ static void volume_warnings_write(const Writer *x)
 {
         const Volume *v = &x->volume;
         if (x->a->lookalikes * 10 > x->a->responses)
-                json_put_text(x->w, counted(x,
+                json_put_text(x->w, plural_phrase_format(
+                                            x,
                                             PHRASES("%n% row looks like a duplicate but was counted. If it is a "
                                                     "duplicate, these results are wrong: remove it",
                                                     "%n% rows look like duplicates but were counted. If they are "
                                                     "duplicates, these results are wrong: remove them"),
                                             x->a->lookalikes));
         if (x->a->conflicts > 0)
-                json_put_text(x->w, counted(x,
+                json_put_text(x->w, plural_phrase_format(
+                                            x,
                                             PHRASES("%n% row repeats a response ID with a different time or score, and "
                                                     "was not counted. If it is a separate response, use --id none",
                                                     "%n% rows repeat a response ID with a different time or score, and "
                                                     "were not counted. If they are separate responses, use --id none"),
                                             x->a->conflicts));
         if (x->a->anonymous * 10 > x->a->all.flagged && !x->plan->chosen[FIELD_CUSTOMER])
-                json_put_text(x->w, counted(x,
+                json_put_text(x->w, plural_phrase_format(
+                                            x,
                                             PHRASES("The hours exclude %n% dissatisfied response with no customer. To "
                                                     "include it, use --customer none",
                                                     "The hours exclude %n% dissatisfied responses with no customer. To "
@@ -264,19 +277,25 @@ static void volume_warnings_write(const Writer *x)
                                             x->a->anonymous));
         if (x->a->columns->has_swapped_dates)
                 json_put_text(x->w,
-                              words(x, PHRASE("The day and month seem to be swapped in some dates, so the trend and "
-                                              "weekly figures may be wrong. Export the dates as YYYY-MM-DD")));
+                              phrase_translate(
+                                      x, PHRASE("The day and month seem to be swapped in some dates, so the trend and "
+                                                "weekly figures may be wrong. Export the dates as YYYY-MM-DD")));
         if (v->stragglers > 0)
-                json_put_text(x->w, say(x,
-                                        PHRASE("Weekly figures stop on %date%, when the survey seems to have ended. "
-                                               "They exclude later responses (%n% in total)"),
-                                        { "date", date(x, v->last_day) }, { "n", count(x, v->stragglers) }));
+                json_put_text(
+                        x->w,
+                        phrase_format(x,
+                                      PHRASE("Weekly figures stop on %date%, when the survey seems to have ended. "
+                                             "They exclude later responses (%n% in total)"),
+                                      { "date", date_format(x, v->last_day) },
+                                      { "n", count_format(x, v->stragglers) }));
         if (v->paused_weeks > 0)
-                json_put_text(x->w, say(x,
-                                        PHRASE("The survey paused for %paused% of %weeks% weeks. Weekly figures and "
-                                               "the length of a pilot count only the weeks in which it ran"),
-                                        { "paused", count(x, lround(v->paused_weeks)) },
-                                        { "weeks", count(x, lround(v->paused_weeks + v->weeks)) }));
+                json_put_text(
+                        x->w,
+                        phrase_format(x,
+                                      PHRASE("The survey paused for %paused% of %weeks% weeks. Weekly figures and "
+                                             "the length of a pilot count only the weeks in which it ran"),
+                                      { "paused", count_format(x, lround(v->paused_weeks)) },
+                                      { "weeks", count_format(x, lround(v->paused_weeks + v->weeks)) }));
 }
 
 static void warnings_write(const Writer *x)
@@ -327,13 +346,14 @@ static void warnings_write(const Writer *x)
         };
         for (size_t i = 0; i < COUNT_OF(doubts); i++)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
-                        json_put_text(x->w, words(x, doubts[i].text));
+                        json_put_text(x->w, phrase_translate(x, doubts[i].text));
         column_warnings_write(x);
         revenue_warnings_write(x);
         volume_warnings_write(x);
         if (a->columns->is_unit_guessed)
                 json_put_text(x->w,
-                              words(x, PHRASE("The unit column may contain answers instead of units; check --unit")));
+                              phrase_translate(
+                                      x, PHRASE("The unit column may contain answers instead of units; check --unit")));
         for (size_t i = 0; i < a->file->warnings.count; i++)
                 json_put_text(x->w, arena_capital(x->arena, a->file->warnings.texts[i]));
         json_close(x->w, ']');
@@ -350,7 +370,7 @@ static void column_role_write(const Writer *x, const char *option, Text title, c
 
 static void field_column_write(const Writer *x, const char *option, const char *title, FieldId field)
 {
-        column_role_write(x, option, words(x, title), source_plan_leaf(x->plan, field),
+        column_role_write(x, option, phrase_translate(x, title), source_plan_leaf(x->plan, field),
                           !x->plan->chosen[field] && x->plan->detected.doubts[field]);
 }
 
@@ -363,12 +383,13 @@ static void columns_write(const Writer *x)
         field_column_write(x, "id", PHRASE("Response ID"), FIELD_ID);
         field_column_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
         field_column_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
-        column_role_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, x->a->columns->is_unit_guessed);
-        column_role_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value.leaf,
+        column_role_write(x, "unit", phrase_translate(x, PHRASE("Unit")), x->a->columns->unit,
+                          x->a->columns->is_unit_guessed);
+        column_role_write(x, "value", phrase_translate(x, PHRASE("Revenue")), x->a->columns->value.leaf,
                           x->a->columns->value.is_guessed);
-        column_role_write(x, "account", words(x, PHRASE("Account")), x->a->columns->value.account, false);
+        column_role_write(x, "account", phrase_translate(x, PHRASE("Account")), x->a->columns->value.account, false);
         for (size_t i = 0; i < comments.count; i++)
-                column_role_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i],
+                column_role_write(x, "comment", phrase_translate(x, PHRASE("Comments")), comments.items[i],
                                   !x->plan->chosen[FIELD_COMMENT] &&
                                           leaves_have(x->plan->detected.guessed_comments, comments.items[i]));
         json_close(x->w, ']');
@@ -417,14 +438,15 @@ static void omissions_write(const Writer *x)
         };
         json_field_open(x->w, "left_out", '[');
         if (a->columns->unused_ratings.count > 0)
-                json_object(x->w, J_WORD("option", "score"),
-                            J_TEXT("text", say(x, PHRASE("These other ratings were not counted: %others%."),
-                                               { "others", column_titles_join(x, a->columns->unused_ratings) })));
+                json_object(
+                        x->w, J_WORD("option", "score"),
+                        J_TEXT("text", phrase_format(x, PHRASE("These other ratings were not counted: %others%."),
+                                                     { "others", column_titles_join(x, a->columns->unused_ratings) })));
         for (size_t i = 0; i < COUNT_OF(omissions); i++)
                 if (omissions[i].count > 0)
-                        json_object(
-                                x->w, J_WORD("option", omissions[i].option),
-                                J_TEXT("text", counted(x, omissions[i].text, omissions[i].plural, omissions[i].count)));
+                        json_object(x->w, J_WORD("option", omissions[i].option),
+                                    J_TEXT("text", plural_phrase_format(x, omissions[i].text, omissions[i].plural,
+                                                                        omissions[i].count)));
         json_close(x->w, ']');
 }
 

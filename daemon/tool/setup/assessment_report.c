@@ -101,8 +101,8 @@ static Text score_change_text(const Writer *x, bool must_be_clear)
                 change > margin    ? PHRASE("Up from %early% in the first half of the period to %late% in the second")
                 : change < -margin ? PHRASE("Down from %early% in the first half of the period to %late% in the second")
                                    : PHRASE("No significant change between the first and second half of the period");
-        return say(x, english, { "early", quantity_format(x, MEASURE(score).quantity, early.value) },
-                   { "late", quantity_format(x, MEASURE(score).quantity, late.value) });
+        return phrase_format(x, english, { "early", quantity_format(x, MEASURE(score).quantity, early.value) },
+                             { "late", quantity_format(x, MEASURE(score).quantity, late.value) });
 }
 
 typedef struct TrendStep {
@@ -157,7 +157,7 @@ static void trend_write(const Writer *x)
         json_field_bool(x->w, "has_trend", has_points);
         json_key(x->w, "trend");
         plot_write(x->w,
-                   &(Plot){ PLOT_LINE, say(x, step->title, { "score", text_from(MEASURE(score).name) }),
+                   &(Plot){ PLOT_LINE, phrase_format(x, step->title, { "score", text_from(MEASURE(score).name) }),
                             MEASURE(score).quantity, points, steps, .has_gaps = true },
                    &x->notation);
         json_field_text(x->w, "change", score_change_text(x, false));
@@ -194,14 +194,15 @@ static void workload_write(const Writer *x, int64_t minutes)
                      J_TEXT("calls_text", estimate_format(x, round(x->a->cases), 3)),
                      J_TEXT("weeks_text", estimate_format(x, v->weeks, 3)),
                      J_TEXT("busiest_text", estimate_format(x, round(busiest), 2)));
-        json_field_text(x->w, "rate_note",
-                        v->recent_weeks == 0
-                                ? TEXT_NONE
-                                : say(x,
-                                      PHRASE("Weekly figures are based on the last %weeks% weeks. Across the whole "
-                                             "file, the weekly average is %average%."),
-                                      { "weeks", count(x, v->recent_weeks) },
-                                      { "average", estimate_format(x, average, 2) }));
+        json_field_text(
+                x->w, "rate_note",
+                v->recent_weeks == 0
+                        ? TEXT_NONE
+                        : phrase_format(x,
+                                        PHRASE("Weekly figures are based on the last %weeks% weeks. Across the whole "
+                                               "file, the weekly average is %average%."),
+                                        { "weeks", count_format(x, v->recent_weeks) },
+                                        { "average", estimate_format(x, average, 2) }));
         json_field_number(x->w, "weeks", v->weeks);
         json_field_number(x->w, "average_calls_per_week", average);
         json_field_number(x->w, "calls_per_week", calls);
@@ -227,19 +228,21 @@ static void pilot_sizes_write(const Writer *x)
                 json_open(x->w, '{');
                 json_members(x->w, J_INTEGER("gain", GAINS[i]), J_INTEGER("customers", customers),
                              J_TEXT("customers_text", estimate_format(x, customers, 2)),
-                             J_TEXT("weeks_text", weeks > PILOT_WEEKS_MAX
-                                                          ? arena_join(x->arena, TEXT("> "), count(x, PILOT_WEEKS_MAX))
-                                                          : estimate_format(x, weeks, 2)));
+                             J_TEXT("weeks_text", weeks > PILOT_WEEKS_MAX ? arena_join(x->arena, TEXT("> "),
+                                                                                       count_format(x, PILOT_WEEKS_MAX))
+                                                                          : estimate_format(x, weeks, 2)));
                 json_field_number(x->w, "weeks", weeks);
                 json_close(x->w, '}');
                 is_feasible |= isnan(x->volume.weeks) || weeks <= PILOT_WEEKS_MAX;
         }
         json_close(x->w, ']');
-        json_field_text(x->w, "pilot_advice",
-                        is_feasible ? TEXT_NONE
-                                    : words(x, PHRASE("There are too few responses to measure retention within a year. "
-                                                      "Instead, measure how many customers are contacted on time and "
-                                                      "whether their next score rises.")));
+        json_field_text(
+                x->w, "pilot_advice",
+                is_feasible
+                        ? TEXT_NONE
+                        : phrase_translate(x, PHRASE("There are too few responses to measure retention within a year. "
+                                                     "Instead, measure how many customers are contacted on time and "
+                                                     "whether their next score rises.")));
 }
 
 /* ---- The finding ---- */
@@ -253,15 +256,17 @@ static Text revenue_note(const Writer *x)
 {
         const ValueColumn *column = &x->a->columns->value;
         if (column->account)
-                return counted(x, PHRASES("from %n% dissatisfied account", "from %n% dissatisfied accounts"),
-                               x->revenue.accounts);
+                return plural_phrase_format(x,
+                                            PHRASES("from %n% dissatisfied account", "from %n% dissatisfied accounts"),
+                                            x->revenue.accounts);
         return !column->is_per_case && source_plan_leaf(x->plan, FIELD_CUSTOMER)
-                       ? counted(x, PHRASES("from %n% dissatisfied customer", "from %n% dissatisfied customers"),
+                       ? plural_phrase_format(
+                                 x, PHRASES("from %n% dissatisfied customer", "from %n% dissatisfied customers"),
                                  x->revenue.accounts)
-                       : counted(x,
-                                 PHRASES("from %n% dissatisfied response with a revenue figure",
-                                         "from %n% dissatisfied responses with a revenue figure"),
-                                 x->revenue.accounts);
+                       : plural_phrase_format(x,
+                                              PHRASES("from %n% dissatisfied response with a revenue figure",
+                                                      "from %n% dissatisfied responses with a revenue figure"),
+                                              x->revenue.accounts);
 }
 
 static void revenue_write(const Writer *x)
@@ -294,20 +299,22 @@ static void cards_write(const Writer *x, Text hours)
                 if (e.n > 0)
                         card_write(x, text_from(MEASURE(score).name),
                                    quantity_format(x, MEASURE(score).quantity, e.value),
-                                   range.data ? say(x, PHRASE("likely range: %range%"), { "range", range }) : range,
+                                   range.data ? phrase_format(x, PHRASE("likely range: %range%"), { "range", range })
+                                              : range,
                                    i == 0 ? score_change_text(x, true) : TEXT_NONE);
         }
-        card_write(x, words(x, PHRASE("Dissatisfied")), count(x, a->all.flagged),
-                   counted(x, PHRASES("out of %n% response with a score", "out of %n% responses with a score"),
+        card_write(x, phrase_translate(x, PHRASE("Dissatisfied")), count_format(x, a->all.flagged),
+                   plural_phrase_format(
+                           x, PHRASES("out of %n% response with a score", "out of %n% responses with a score"),
                            a->all.scored),
                    TEXT_NONE);
         if (!isnan(x->volume.weeks))
-                card_write(x, words(x, PHRASE("Calls per week")),
+                card_write(x, phrase_translate(x, PHRASE("Calls per week")),
                            estimate_format(x, a->cases * x->volume.weekly_share, 2),
-                           say(x, PHRASE("%n% h of work"), { "n", hours }), TEXT_NONE);
+                           phrase_format(x, PHRASE("%n% h of work"), { "n", hours }), TEXT_NONE);
         if (x->has_revenue)
-                card_write(x, words(x, PHRASE("Revenue at risk")), money(x, x->revenue.value, x->notation.currency),
-                           revenue_note(x), TEXT_NONE);
+                card_write(x, phrase_translate(x, PHRASE("Revenue at risk")),
+                           money_format(x, x->revenue.value, x->notation.currency), revenue_note(x), TEXT_NONE);
         json_close(x->w, ']');
 }
 
@@ -324,7 +331,7 @@ static void headline_and_cards_write(const Writer *x, int64_t minutes)
                         ? PHRASE("%share% are dissatisfied; calling them back would take about %hours% h")
                         : PHRASE("%share% are dissatisfied; calling them back would take about %hours% h a week");
         const Text percent = share < 0.005 ? TEXT("< 1 %") : quantity_format(x, QUANTITY_SHARE, share);
-        json_field_text(x->w, "finding", say(x, english, { "share", percent }, { "hours", hours }));
+        json_field_text(x->w, "finding", phrase_format(x, english, { "share", percent }, { "hours", hours }));
         cards_write(x, hours);
 }
 
@@ -339,7 +346,7 @@ static int unit_order(const void *left, const void *right)
 /* Writes the JSON members for one row of a bar chart. `most` is the count that fills the bar, or 0 for no bar. */
 static void bar_row_members_write(const Writer *x, Text name, int64_t n, int64_t most)
 {
-        json_members(x->w, J_TEXT("name", name), J_TEXT("count_text", count(x, n)),
+        json_members(x->w, J_TEXT("name", name), J_TEXT("count_text", count_format(x, n)),
                      J_INTEGER("bar", most > 0 ? (100 * n + most - 1) / most : 0));
 }
 
@@ -355,7 +362,7 @@ static void unit_write(const Writer *x, const GroupCount *unit, int64_t most)
         json_field_number(x->w, "score", e.value);
         if (x->has_revenue) {
                 json_field_number(x->w, "revenue_at_risk", unit->value);
-                json_field_text(x->w, "revenue_text", money(x, unit->value, x->notation.currency));
+                json_field_text(x->w, "revenue_text", money_format(x, unit->value, x->notation.currency));
         }
         json_close(x->w, '}');
 }
@@ -378,7 +385,7 @@ static void units_write(const Writer *x)
                         unit_write(x, &units[i], units->flagged);
                 else
                         group_add_counts(&others, &units[i]);
-        others.name = words(x, PHRASE("Other or none"));
+        others.name = phrase_translate(x, PHRASE("Other or none"));
         if (shown > 0 && others.scored > 0)
                 unit_write(x, &others, 0);
         json_close(x->w, ']');
@@ -404,8 +411,8 @@ static void topics_write(const Writer *x)
         const Assessment *a = x->a;
         AssessedTopic *topics = a->topics;
         qsort(topics, a->topic_count, sizeof(AssessedTopic), topic_order);
-        json_members(x->w, J_INTEGER("comments", a->comments), J_TEXT("comments_text", count(x, a->comments)),
-                     J_INTEGER("unmatched", a->unmatched), J_TEXT("unmatched_text", count(x, a->unmatched)));
+        json_members(x->w, J_INTEGER("comments", a->comments), J_TEXT("comments_text", count_format(x, a->comments)),
+                     J_INTEGER("unmatched", a->unmatched), J_TEXT("unmatched_text", count_format(x, a->unmatched)));
         json_field_open(x->w, "topics", '[');
         for (size_t i = 0; i < a->topic_count && topics[i].count > 0; i++) {
                 json_open(x->w, '{');
@@ -428,18 +435,18 @@ void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, Notat
         x.notation.currency = value->label.data ? value->label : x.revenue.currency;
         json_members(w, J_INTEGER("responses", a->responses), J_INTEGER("flagged", a->all.flagged));
         score_metrics_write(&x);
-        json_members(w, J_INTEGER("scored", a->all.scored), J_INTEGER("customers", a->customers),
-                     J_INTEGER("anonymous", a->anonymous), J_INTEGER("undated", a->undated),
-                     J_INTEGER("duplicates", a->duplicates), J_INTEGER("ignored", a->ignored),
-                     J_INTEGER("unreadable", a->unreadable), J_TEXT("rule", a->columns->rule),
-                     J_WORD("language", language_tag(notation.language)),
-                     J_WORD("score_name", MEASURE(x.plan->scores).name),
-                     J_TEXT("responses_text", count(&x, a->responses)), J_INTEGER("other_answers", a->other_answers));
+        json_members(
+                w, J_INTEGER("scored", a->all.scored), J_INTEGER("customers", a->customers),
+                J_INTEGER("anonymous", a->anonymous), J_INTEGER("undated", a->undated),
+                J_INTEGER("duplicates", a->duplicates), J_INTEGER("ignored", a->ignored),
+                J_INTEGER("unreadable", a->unreadable), J_TEXT("rule", a->columns->rule),
+                J_WORD("language", language_tag(notation.language)), J_WORD("score_name", MEASURE(x.plan->scores).name),
+                J_TEXT("responses_text", count_format(&x, a->responses)), J_INTEGER("other_answers", a->other_answers));
         revenue_write(&x);
         headline_and_cards_write(&x, minutes);
         if (a->days.count > 0) {
-                json_members(w, J_TEXT("from_text", date(&x, a->days.items->key)),
-                             J_TEXT("until_text", date(&x, a->days.items[a->days.count - 1].key)));
+                json_members(w, J_TEXT("from_text", date_format(&x, a->days.items->key)),
+                             J_TEXT("until_text", date_format(&x, a->days.items[a->days.count - 1].key)));
                 trend_write(&x);
         }
         workload_write(&x, minutes);

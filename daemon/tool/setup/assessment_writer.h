@@ -18,30 +18,30 @@ typedef struct Writer {
         bool has_revenue; /* The file has a value column, and its amounts are in one currency. */
 } Writer;
 
-#define say(x, english, ...) phrase_with((x)->arena, (x)->notation.language, english, __VA_ARGS__)
+#define phrase_format(x, english, ...) phrase_with((x)->arena, (x)->notation.language, english, __VA_ARGS__)
 
-static inline Text words(const Writer *x, const char *english)
+static inline Text phrase_translate(const Writer *x, const char *english)
 {
         return text_from(phrase(x->notation.language, english));
 }
 
-static inline Text count(const Writer *x, int64_t n)
+static inline Text count_format(const Writer *x, int64_t n)
 {
         return quantity_text(QUANTITY_COUNT, (double)n, &x->notation, x->arena);
 }
 
-static inline Text counted(const Writer *x, const char *one, const char *many, int64_t n)
+static inline Text plural_phrase_format(const Writer *x, const char *one, const char *many, int64_t n)
 {
         return localize_count(one, many, n, x->notation.language, x->arena);
 }
 
-static inline Text date(const Writer *x, int64_t day)
+static inline Text date_format(const Writer *x, int64_t day)
 {
         const Civil c = civil_from_days(day);
         return arena_textf(x->arena, "%s %d", wording_date(x->arena, x->notation.language, c).data, (int)c.year);
 }
 
-static inline Text money(const Writer *x, double value, Text currency)
+static inline Text money_format(const Writer *x, double value, Text currency)
 {
         Notation notation = x->notation;
         notation.currency = currency;
