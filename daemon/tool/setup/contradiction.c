@@ -194,8 +194,8 @@ const char *contradiction_check_summary_table(const ResponseSample *s, SourcePla
                 }
                 const bool is_named = heading_clearly_names_count(leaf) ||
                                       (heading_names_count(leaf) && s->count >= 2 * SUMMARY_ROWS_MIN);
-                const bool is_beside_scale = lists_scale && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED) &&
-                                             (largest > 10 || !score_is_named(s, leaf));
+                const bool lists_only_scale = lists_scale && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED);
+                const bool is_beside_scale = lists_only_scale && (largest > 10 || !score_is_named(s, leaf));
                 if (is_named ? has_each_score_once(s, score) : is_beside_scale && largest > 10)
                         return arena_textf(s->arena,
                                            "it is a summary: each score has one row, and \"%s\" seems to count its "
@@ -315,7 +315,10 @@ static bool texts_read_as_different_questions(const QuestionList *list, bool is_
         }
         if (nps == list->count || (is_comment && !is_named && asking == 0))
                 return false;
-        if ((nps > 0 && other_kinds > 0) || ((is_named || nps > 0) && short_scales > 0 && long_scales > 0))
+        if (nps > 0 && other_kinds > 0)
+                return true;
+        const bool has_mixed_scales = short_scales > 0 && long_scales > 0;
+        if ((is_named || nps > 0) && has_mixed_scales)
                 return true;
         return !has_one_row_each && (is_named || (asking > 1 && nps + other_kinds > 0));
 }
@@ -328,9 +331,13 @@ static bool column_holds_questions(const ResponseSample *s, const SampleLeaf *co
         if (column == answers || !text_equal(column->holder, answers->holder) || column->distinct < 2 ||
             column->filled * 10 < s->count * 9)
                 return false;
-        if (!is_named && (column->distinct * 2 > column->filled || column->numbers > 0 || column->times > 0 ||
-                          words_are_question(column->words) || field_guess(FIELD_COMMENT, column->name) > 0))
-                return false;
+        if (!is_named) {
+                const bool holds_recurring_texts =
+                        column->distinct * 2 <= column->filled && column->numbers == 0 && column->times == 0;
+                if (!holds_recurring_texts || words_are_question(column->words) ||
+                    field_guess(FIELD_COMMENT, column->name) > 0)
+                        return false;
+        }
         const QuestionList list = questions_list(s, column, answers);
         const bool has_one_row_each =
                 column->distinct == column->filled ||
@@ -384,8 +391,9 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
                 const bool fits = (given.data && heading_names_questions(leaf)) ||
                                   column_holds_questions(s, leaf, answers, &plan->detected);
                 /* A column with the questions' texts is preferred to one with their IDs. */
-                if (fits ? !column || has_given || (column->sentences == 0 && leaf->sentences > 0)
-                         : has_given && !column)
+                const bool has_better_texts = column && column->sentences == 0 && leaf->sentences > 0;
+                const bool is_first_match = !column && (fits || has_given);
+                if (is_first_match || (fits && (has_given || has_better_texts)))
                         column = leaf;
         }
         if (!column || column->filled == 0)
@@ -414,8 +422,8 @@ const SampleLeaf *contradiction_find_twin_score_column(const ResponseSample *s, 
                         on_scale += isnan(score_value(score, leaf->values[i])) ? 0 : 1;
                         shared += leaf->values[i].len > 0 && score->leaf->values[i].len > 0;
                 }
-                if (shared == 0 && on_scale * 20 > s->count && leaf_is_mostly(leaf, on_scale) &&
-                    leaf != plan->scores[1].leaf && (leaf->distinct > 2 || score_is_named(s, leaf)))
+                const bool fills_score_gaps = shared == 0 && on_scale * 20 > s->count && leaf_is_mostly(leaf, on_scale);
+                if (fills_score_gaps && leaf != plan->scores[1].leaf && (leaf->distinct > 2 || score_is_named(s, leaf)))
                         return leaf;
         }
         return NULL;
@@ -482,7 +490,8 @@ static Text scale_text_with_words(const ResponseSample *s, const ScoreChoice *sc
                         words_with_tone_put(&b, words, sign, "|");
                 return words->count > 1 ? buffer_text(&b) : TEXT_NONE;
         }
-        if (score->is_reversed || score->max > 10 || (score->min != 1 && !(score->min == 0 && score->max == 10)))
+        const bool has_listable_range = (score->min == 1 && score->max <= 10) || (score->min == 0 && score->max == 10);
+        if (score->is_reversed || !has_listable_range)
                 return TEXT_NONE;
         words_with_tone_put(&b, words, -1, ",");
         words_with_tone_put(&b, words, 0, ",");

@@ -45,6 +45,18 @@ static const SampleLeaf *best_ranked_leaf(const Detector *d, LeafRank *rank_of, 
         return found;
 }
 
+/* Returns true if a name refers to the response, to the message that carries it, or to nothing in particular. */
+static bool referent_may_be_response(Referent referent)
+{
+        return referent == REFERENT_UNKNOWN || referent == REFERENT_RESPONSE || referent == REFERENT_EVENT;
+}
+
+/* Returns true if a name refers to an account, staff, the survey, or another thing such as an order. */
+static bool referent_is_not_response_or_customer(Referent referent)
+{
+        return !referent_may_be_response(referent) && referent != REFERENT_PERSON;
+}
+
 static bool is_top_level(const SampleLeaf *leaf)
 {
         return spelling_is_one_of(leaf->parent, "|data|payload|after|result|event_data|hidden|values");
@@ -86,9 +98,9 @@ static Referent id_referent(const Detector *d, const SampleLeaf *leaf)
                 return REFERENT_MAX;
         if (is_unqualified_id_name(leaf)) {
                 const Text parent = words_from(d->arena, leaf->parent);
-                return words_have(parent, "author")               ? REFERENT_MAX
-                       : text_ends(parent, TEXT(" team member ")) ? REFERENT_STAFF
-                                                                  : words_referent(words_last(parent));
+                if (words_have(parent, "author"))
+                        return REFERENT_MAX;
+                return text_ends(parent, TEXT(" team member ")) ? REFERENT_STAFF : words_referent(words_last(parent));
         }
         if (words_have(words, "team member"))
                 return REFERENT_STAFF;
@@ -108,6 +120,11 @@ static bool is_surveymonkey_response_id(const Detector *d, const SampleLeaf *lea
         return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_named(d->sample, "collector id");
 }
 
+static bool values_are_present_and_differ(Text a, Text b)
+{
+        return a.len > 0 && b.len > 0 && !text_equal(a, b);
+}
+
 /* Returns true if the values are distinct enough for a response ID. An ID may repeat, because a record may be sent
  * again, but never with different customers. */
 static bool is_unique_enough_for_id(const Detector *d, const SampleLeaf *id)
@@ -116,8 +133,7 @@ static bool is_unique_enough_for_id(const Detector *d, const SampleLeaf *id)
         for (size_t i = 0; customer && i < d->sample->count; i++)
                 for (size_t j = 0; j < i; j++)
                         if (id->values[i].len > 0 && text_equal(id->values[i], id->values[j]) &&
-                            customer->values[i].len > 0 && customer->values[j].len > 0 &&
-                            !text_equal(customer->values[i], customer->values[j]))
+                            values_are_present_and_differ(customer->values[i], customer->values[j]))
                                 return false;
         return id->distinct * (customer ? 4 : 2) >= id->filled;
 }
@@ -127,18 +143,24 @@ static int response_id_rank(const Detector *d, const SampleLeaf *leaf, FieldId f
         const Referent referent = is_surveymonkey_response_id(d, leaf) ? REFERENT_RESPONSE : id_referent(d, leaf);
         const bool is_unique = leaf->distinct == leaf->filled;
         const int close = score_proximity_bonus(d, leaf), tie = close + field_guess(field, leaf->name);
-        if (referent == REFERENT_MAX || leaf->filled * 10 < d->sample->count * 9 || leaf->addresses > 0 ||
-            leaf->sentences > 0 || leaf_is_in_envelope(leaf) || strchr(leaf->holder.data, '[') ||
-            leaf == d->found.fields[FIELD_CUSTOMER] || !is_unique_enough_for_id(d, leaf))
+        const bool is_often_missing = leaf->filled * 10 < d->sample->count * 9;
+        const bool has_addresses_or_sentences = leaf->addresses > 0 || leaf->sentences > 0;
+        if (referent == REFERENT_MAX || is_often_missing || has_addresses_or_sentences)
+                return 0;
+        if (leaf_is_in_envelope(leaf) || strchr(leaf->holder.data, '['))
+                return 0;
+        if (leaf == d->found.fields[FIELD_CUSTOMER] || !is_unique_enough_for_id(d, leaf))
                 return 0;
         if (referent == REFERENT_RESPONSE && leaf->owner != REFERENT_PERSON)
                 return 5 * TIER + tie;
-        if (is_unqualified_id_name(leaf) && close > 0 && (referent <= REFERENT_EVENT || referent == REFERENT_OTHER))
+        if (is_unqualified_id_name(leaf) && close > 0 &&
+            (referent_may_be_response(referent) || referent == REFERENT_OTHER))
                 return (is_unique ? 4 : 3) * TIER + tie;
         if (referent == REFERENT_EVENT && is_unique)
                 return 2 * TIER + tie;
         const bool is_proven = is_unique && leaf->filled >= 3 && !is_external_id(leaf);
-        return referent == REFERENT_UNKNOWN && close > 0 && is_proven && d->found.fields[FIELD_CUSTOMER] ? TIER : 0;
+        const bool is_unnamed_beside_score = referent == REFERENT_UNKNOWN && close > 0;
+        return is_unnamed_beside_score && is_proven && d->found.fields[FIELD_CUSTOMER] ? TIER : 0;
 }
 
 static void response_id_detect(Detector *d)
@@ -163,10 +185,11 @@ static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Referent referent = leaf_referent(leaf);
         const int named = name_rank(d, leaf, field);
-        if (!leaf_is_mostly(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf) ||
-            words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
+        if (!leaf_is_mostly(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
                 return 0;
-        if (referent == REFERENT_PERSON || (named > 0 && referent <= REFERENT_EVENT))
+        if (words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
+                return 0;
+        if (referent == REFERENT_PERSON || (named > 0 && referent_may_be_response(referent)))
                 return 2 * TIER + named;
         return named > 0 || leaf->distinct * 2 > leaf->filled ? TIER + named : 0;
 }
@@ -182,6 +205,13 @@ static bool varies_by_person(const Detector *d, const SampleLeaf *leaf)
                !spelling_is_one_of(leaf->example, "true|false|yes|no");
 }
 
+/* Survey platforms give every browser an ID such as "respondentId" or "hotjar_user_id". */
+static bool is_browser_id_name(Text words)
+{
+        return words_have(words, "respondent|responder|visitor") ||
+               (words_have(words, "user") && !words_have(words_first(words), "user|end|external|id"));
+}
+
 static int customer_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Referent referent = id_referent(d, leaf);
@@ -191,10 +221,7 @@ static int customer_rank(const Detector *d, const SampleLeaf *leaf, FieldId fiel
                 return 0;
         if (referent == REFERENT_ACCOUNT)
                 return TIER + named;
-        /* Platforms give every browser an id such as "respondentId" or "hotjar_user_id". */
-        if (referent == REFERENT_PERSON &&
-            (words_have(leaf->words, "respondent|responder|visitor") ||
-             (words_have(leaf->words, "user") && !words_have(words_first(leaf->words), "user|end|external|id"))))
+        if (referent == REFERENT_PERSON && is_browser_id_name(leaf->words))
                 return 2 * TIER;
         if (referent == REFERENT_PERSON || named > 1 || (is_external_id(leaf) && leaf->owner == REFERENT_PERSON))
                 return 4 * TIER + named + (leaf->owner == REFERENT_PERSON && !is_unqualified_id_name(leaf));
@@ -230,8 +257,8 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
                 "unix|iso|survey|event|record|of|datum|zeit|uhrzeit|erstellt|am|fecha|data|hora|"
                 "heure|et|und|y|de";
         const Referent referent = leaf_referent(leaf);
-        const bool is_own =
-                leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && score_proximity_bonus(d, leaf) > 0);
+        const bool is_own = referent_may_be_response(leaf->owner) ||
+                            (leaf->owner == REFERENT_OTHER && score_proximity_bonus(d, leaf) > 0);
         /* Beside a response ID, as in Qualtrics exports, "start date" is when the survey was started, not a contract
          * or a job. */
         if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
@@ -263,9 +290,12 @@ static int submission_time_rank(const Detector *d, const SampleLeaf *leaf, Field
         if (tier > TIME_UNNAMED)
                 return (leaf_is_constant(leaf) ? TIME_OF_CHANGE : (int)tier + 1) * TIER +
                        score_proximity_bonus(d, leaf) + field_guess(field, leaf->name);
-        /* Phone numbers look like epoch times, and postcodes like a spreadsheet's day numbers. */
+        /* Without a fitting name, numbers do not count: phone numbers look like epoch times, and postcodes like a
+         * spreadsheet's day numbers. */
         const bool is_old = wall_is_set(d->now) && leaf->mean_day < (double)(zone_day(&ZONE_UTC, d->now) - RECENT_DAYS);
-        return leaf->numbers > 0 || leaf_is_constant(leaf) || is_old || words_have(leaf->words, "last") ? 0 : TIER;
+        if (leaf->numbers > 0 || leaf_is_constant(leaf))
+                return 0;
+        return is_old || words_have(leaf->words, "last") ? 0 : TIER;
 }
 
 static void submission_time_detect(Detector *d)
@@ -416,9 +446,10 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
         if (!text_ends(leaf->name, TEXT("?")) &&
             words_have(words_last(leaf->words), "insight|label|category|theme|tags"))
                 return true;
-        if (!text_ends(leaf->name, TEXT("]")) &&
-            (is_called_comment ||
-             (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN)))
+        const bool is_grid_row = text_ends(leaf->name, TEXT("]"));
+        const bool is_open_with_few_sentences =
+                is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN;
+        if (!is_grid_row && (is_called_comment || is_open_with_few_sentences))
                 return false;
         return has_only_choices(d->sample, leaf);
 }
@@ -458,11 +489,14 @@ bool leaf_holds_short_labels(const ResponseSample *s, const SampleLeaf *leaf)
  * or of a question for comments does not count. */
 static bool is_write_in(const Detector *d, const SampleLeaf *leaf)
 {
-        for (const SampleLeaf *q = d->sample->leaves; q < d->sample->leaves + d->sample->leaf_count; q++)
-                if (q->words.len > 1 && q->words.len < leaf->words.len && text_starts(leaf->words, q->words) &&
-                    text_equal(q->holder, leaf->holder) && !is_mapped(d, q) && !score_is_named(d->sample, q) &&
-                    !asks_for_comments(q, heading_words(d, q)))
+        for (const SampleLeaf *q = d->sample->leaves; q < d->sample->leaves + d->sample->leaf_count; q++) {
+                const bool is_prefix =
+                        q->words.len > 1 && q->words.len < leaf->words.len && text_starts(leaf->words, q->words);
+                if (!is_prefix || !text_equal(q->holder, leaf->holder))
+                        continue;
+                if (!is_mapped(d, q) && !score_is_named(d->sample, q) && !asks_for_comments(q, heading_words(d, q)))
                         return true;
+        }
         return false;
 }
 
@@ -499,8 +533,9 @@ static bool is_explicit_comment(const Detector *d, const SampleLeaf *leaf)
  * (has_asked), only threats to leave count. */
 static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf, bool has_asked)
 {
-        return may_hold_complaints(d, leaf, heading_words(d, leaf)) && !is_write_in(d, leaf) &&
-               ((!has_asked && holds_opinions(d->sample, leaf)) || holds_threats(d->sample, leaf));
+        if (!may_hold_complaints(d, leaf, heading_words(d, leaf)) || is_write_in(d, leaf))
+                return false;
+        return (!has_asked && holds_opinions(d->sample, leaf)) || holds_threats(d->sample, leaf);
 }
 
 static void texts_split_into_comments_and_others(Detector *d, LeafList texts)
@@ -521,9 +556,12 @@ static void texts_split_into_comments_and_others(Detector *d, LeafList texts)
 static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
 {
         const bool is_short = !words_are_question(leaf->words);
-        if (leaf->is_label || leaf_is_in_envelope(leaf) || is_mapped(d, leaf) ||
-            (leaf->owner >= REFERENT_ACCOUNT && score_proximity_bonus(d, leaf) == 0 && !leaf->is_question) ||
-            leaf_is_mostly(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
+        if (leaf->is_label || leaf_is_in_envelope(leaf) || is_mapped(d, leaf))
+                return false;
+        if (referent_is_not_response_or_customer(leaf->owner) && score_proximity_bonus(d, leaf) == 0 &&
+            !leaf->is_question)
+                return false;
+        if (leaf_is_mostly(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
             spelling_is_one_of(leaf->example, "true|false") ||
             words_have(leaf->about, "*choice*|radio|dropdown|checkbox*"))
                 return false;
@@ -534,8 +572,9 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
         /* A text that has a matching ID field was chosen from a list. */
         if (sample_named(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
                 return false;
-        if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES) ||
-            words_have(leaf->about, "long text|long answer|textarea|essay|open ended") ||
+        if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES))
+                return true;
+        if (words_have(leaf->about, "long text|long answer|textarea|essay|open ended") ||
             (words_have(leaf->about, "qid") && words_have(leaf->about, "text")))
                 return true;
         const bool is_near = is_top_level(leaf) || (d->score && text_equal(leaf->parent, d->score->parent));
@@ -543,10 +582,14 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
                 return false;
         if (field_guess(FIELD_COMMENT, leaf->name) > 1 || words_have(leaf->words, "text"))
                 return true;
-        return leaf->sentences > 0 && leaf->sentences * 3 >= leaf->filled && leaf->distinct * 4 > leaf->filled &&
-               !(is_short && !words_have(leaf->words, "question|q|answer|frage|pregunta|pergunta|*سوال") &&
-                 (words_referent(leaf->words) >= REFERENT_ACCOUNT ||
-                  words_have(leaf->words, "name|title|subject|address|street|city|description")));
+        const bool has_varied_sentences =
+                leaf->sentences > 0 && leaf->sentences * 3 >= leaf->filled && leaf->distinct * 4 > leaf->filled;
+        if (!has_varied_sentences)
+                return false;
+        if (!is_short || words_have(leaf->words, "question|q|answer|frage|pregunta|pergunta|*سوال"))
+                return true;
+        return !referent_is_not_response_or_customer(words_referent(leaf->words)) &&
+               !words_have(leaf->words, "name|title|subject|address|street|city|description");
 }
 
 /* Returns true if the status marks unanswered surveys. "Not responded" may also mean that the company has not
@@ -588,7 +631,7 @@ static void status_detect(Detector *d)
         };
         const SampleLeaf *column = sample_named(d->sample, "response type|response status|survey status|status");
         Buffer b = buffer_in(d->arena);
-        for (size_t i = 0; column && column->owner <= REFERENT_EVENT && i < COUNT_OF(KINDS); i++)
+        for (size_t i = 0; column && referent_may_be_response(column->owner) && i < COUNT_OF(KINDS); i++)
                 for (Text rest = text_from(KINDS[i].statuses), status; text_split(&rest, '|', &status);)
                         if (KINDS[i].applies(d, column, arena_text(d->arena, status)))
                                 buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? "|" : "", TEXT_ARG(status));
@@ -663,9 +706,12 @@ static bool array_holds_responses(const ResponseSample *records, const JsonValue
                 return false;
         if (is_filled_in_most_responses(&items, found.fields[FIELD_CUSTOMER]))
                 return true;
-        return (!question || question->parent.data) && is_filled_in_most_responses(&items, found.fields[FIELD_ID]) &&
-               (is_filled_in_most_responses(&items, found.fields[FIELD_SUBMITTED]) ||
-                (has_known_score && !scores.items[0]->is_question && scores.items[0]->about.len == 0));
+        const bool names_own_question = question && !question->parent.data;
+        if (names_own_question || !is_filled_in_most_responses(&items, found.fields[FIELD_ID]))
+                return false;
+        if (is_filled_in_most_responses(&items, found.fields[FIELD_SUBMITTED]))
+                return true;
+        return has_known_score && !scores.items[0]->is_question && scores.items[0]->about.len == 0;
 }
 
 static Text response_array_path_find(const ResponseSample *s, Text at, const JsonValue *value)

@@ -124,21 +124,26 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
         return NULL;
 }
 
+static bool holds_email_addresses(const SampleLeaf *leaf)
+{
+        return leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses);
+}
+
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
 {
         const SampleLeaf *leaf = plan->chosen[field] ? plan->chosen[field] : plan->detected.fields[field];
         const SampleLeaf *customer = plan->chosen[FIELD_CUSTOMER];
-        if (!leaf && field == FIELD_EMAIL && customer && customer->addresses > 0 &&
-            leaf_is_mostly(customer, customer->addresses))
+        if (!leaf && field == FIELD_EMAIL && customer && holds_email_addresses(customer))
                 leaf = customer;
         return leaf && leaf->path.data ? leaf : NULL;
 }
 
 bool source_plan_leaf_is_available(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf)
 {
-        return !leaf->is_label && leaf->owner != REFERENT_STAFF && leaf != plan->scores[0].leaf &&
-               leaf != plan->scores[1].leaf && leaf != source_plan_leaf(plan, FIELD_CUSTOMER) &&
-               !score_is_named(s, leaf);
+        if (leaf->is_label || leaf->owner == REFERENT_STAFF)
+                return false;
+        const bool is_planned_score = leaf == plan->scores[0].leaf || leaf == plan->scores[1].leaf;
+        return !is_planned_score && leaf != source_plan_leaf(plan, FIELD_CUSTOMER) && !score_is_named(s, leaf);
 }
 
 LeafList source_plan_comments(const SourcePlan *plan, Arena *arena)
@@ -207,10 +212,12 @@ static LeafList field_leaves(const SourcePlan *plan, const ResponseSample *s, Fi
                 return source_plan_comments(plan, s->arena);
         if (leaf)
                 leaves_add(s->arena, &list, leaf);
-        if (field == FIELD_CUSTOMER && leaf && !plan->chosen[field] && leaf->filled < s->count && email &&
-            email != leaf)
+        if (plan->chosen[field])
+                return list;
+        const bool has_gaps = leaf && leaf->filled < s->count;
+        if (field == FIELD_CUSTOMER && has_gaps && email && email != leaf)
                 leaves_add(s->arena, &list, email);
-        if (field == FIELD_NAME && !leaf && !plan->chosen[field] && d->first_name && d->last_name) {
+        if (field == FIELD_NAME && !leaf && d->first_name && d->last_name) {
                 leaves_add(s->arena, &list, d->first_name);
                 leaves_add(s->arena, &list, d->last_name);
         }

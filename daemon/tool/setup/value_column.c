@@ -91,8 +91,9 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
                 small += n.grouped == floor(n.grouped) && n.grouped <= 10;
                 years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
         }
+        const bool look_like_years = years == count && leaf->distinct != 1;
         return leaf_is_mostly(leaf, count) &&
-               (column_currency(s->arena, leaf).data || (small < count && (years < count || leaf->distinct == 1)));
+               (column_currency(s->arena, leaf).data || (small < count && !look_like_years));
 }
 
 #define REVENUE_WORDS "revenue*|*umsatz|affaires|facturacion|faturamento|*ايرادات"
@@ -136,9 +137,9 @@ static int money_heading_rank(const ResponseSample *s, const SampleLeaf *leaf)
                 words, AMOUNT_WORDS
                 "|" SUBJECT_WORDS "|annual*|anual*|annuel*|yearly|monthly|mensu*|mensal|lifetime|total*|net|gross|paid|"
                 "ytd|last|per|this|year|month|of|de|del|du|do|da|la|السنوي*|اجمالي");
-        return !fits && !column_currency(s->arena, leaf).data      ? 0
-               : words_have(words, "arr|acv|turnover|mrr|ltv|clv") ? 2
-                                                                   : 1;
+        if (!fits && !column_currency(s->arena, leaf).data)
+                return 0;
+        return words_have(words, "arr|acv|turnover|mrr|ltv|clv") ? 2 : 1;
 }
 
 static void value_column_detect(const ResponseSample *s, const SourcePlan *plan, ValueColumn *v)
@@ -211,10 +212,15 @@ static const SampleLeaf *account_column_find(const ResponseSample *s, const Sour
                         (words_have(leaf->words, ACCOUNT_WORDS) || leaf->owner == REFERENT_ACCOUNT) &&
                         words_are_all(leaf->words, ACCOUNT_WORDS "|" ID_WORDS "|customer|client|crm|name|nom|nombre|"
                                                                  "nome|de|du|da|la|l|اسم");
-                if ((is_named || leaf == plan->detected.fields[FIELD_ACCOUNT]) && leaf->owner != REFERENT_STAFF &&
-                    leaf->filled > 0 && !leaf_is_constant(leaf) &&
-                    (leaf->numbers > 0 || leaf->distinct > 2 || !flag_parse(leaf->example, &(bool){ false })) &&
-                    (!found || (words_have(leaf->words, ID_WORDS) && leaf->filled >= found->filled)))
+                if (!is_named && leaf != plan->detected.fields[FIELD_ACCOUNT])
+                        continue;
+                if (leaf->owner == REFERENT_STAFF || leaf->filled == 0 || leaf_is_constant(leaf))
+                        continue;
+                const bool is_yes_or_no =
+                        leaf->numbers == 0 && leaf->distinct <= 2 && flag_parse(leaf->example, &(bool){ false });
+                if (is_yes_or_no)
+                        continue;
+                if (!found || (words_have(leaf->words, ID_WORDS) && leaf->filled >= found->filled))
                         found = leaf;
         }
         return found;
@@ -257,11 +263,14 @@ static const SampleLeaf *possible_account_column_find(const ResponseSample *s, c
                 const Referent referent =
                         words_referent(words_last(has_suffix ? words_without_last(leaf->words) : leaf->words));
                 const bool is_named = referent == REFERENT_PERSON || referent == REFERENT_ACCOUNT;
-                const bool may_be = referent == REFERENT_UNKNOWN && amounts->distinct >= AMOUNTS_MIN &&
-                                    (is_id || leaf->numbers + leaf->times == 0) && !money_heading_words(leaf).data &&
-                                    !words_have(leaf->words, "produ*|item|sku|arti*|model*|tari*|package|tier");
-                if ((is_named || may_be) && leaf != amounts && leaf->distinct > 2 &&
-                    source_plan_leaf_is_available(plan, s, leaf) &&
+                const bool holds_ids_or_names = is_id || leaf->numbers + leaf->times == 0;
+                const bool has_fitting_values = amounts->distinct >= AMOUNTS_MIN && holds_ids_or_names;
+                const bool may_be_account = referent == REFERENT_UNKNOWN && has_fitting_values &&
+                                            !money_heading_words(leaf).data &&
+                                            !words_have(leaf->words, "produ*|item|sku|arti*|model*|tari*|package|tier");
+                if (!is_named && !may_be_account)
+                        continue;
+                if (leaf != amounts && leaf->distinct > 2 && source_plan_leaf_is_available(plan, s, leaf) &&
                     determines_amount(s, leaf, amounts, source_plan_leaf(plan, FIELD_CUSTOMER)))
                         return leaf;
         }
