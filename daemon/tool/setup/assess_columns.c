@@ -67,9 +67,11 @@ static bool measures_satisfaction(const ResponseSample *s, const ScoreChoice *sc
                 "very|good|poor|bad|excellent|best|worst|low|high|von|bis|sehr|gut|schlecht|mangelhaft|de|otimo";
         static const char SATISFIED[] = "satisf*|zufrieden|راض";
         const Text question = sample_question(s, score->leaf);
-        return score_kind(score->leaf) != FIELD_KNOWN_MAX || score->evidence == EVIDENCE_COMMENTS ||
-               (score->labels && words_have(words_from(s->arena, text_from(score->labels)), SATISFIED)) ||
-               words_are_all(question.len > 0 ? words_from(s->arena, question) : score->leaf->words, WORDS);
+        if (score_kind(score->leaf) != FIELD_KNOWN_MAX || score->evidence == EVIDENCE_COMMENTS)
+                return true;
+        if (score->labels && words_have(words_from(s->arena, text_from(score->labels)), SATISFIED))
+                return true;
+        return words_are_all(question.len > 0 ? words_from(s->arena, question) : score->leaf->words, WORDS);
 }
 
 static const char *rule_make(AssessColumns *c, Text threshold)
@@ -105,6 +107,13 @@ static const char *uncertain_scale_message(const ScoreChoice *score, Arena *aren
         return buffer_text(&b).data;
 }
 
+/* A second score is used only beside NPS, and only if its scale is beyond doubt. */
+static bool second_score_is_usable(const ResponseSample *s, const ScoreChoice *first, const ScoreChoice *second)
+{
+        return first->field == FIELD_NPS && !second->doubt && !score_warning(second) &&
+               !contradiction_check_off_scale_words(s, second).message;
+}
+
 static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
 {
         Arena *arena = c->sample.arena;
@@ -136,8 +145,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
                 score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
-        if (scores[1].leaf && (scores[0].field != FIELD_NPS || scores[1].doubt || score_warning(&scores[1]) ||
-                               contradiction_check_off_scale_words(&c->sample, &scores[1]).message)) {
+        if (scores[1].leaf && !second_score_is_usable(&c->sample, &scores[0], &scores[1])) {
                 c->unused_score = scores[1].leaf;
                 scores[1].leaf = NULL;
         }
@@ -202,14 +210,20 @@ static const SampleLeaf *unit_column_find(const AssessColumns *c, bool may_guess
                 for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                         const bool has_suffix = has_name_suffix(leaf);
                         const Text name = has_suffix ? words_without_last(leaf->words) : leaf->words;
-                        if (leaf->distinct + (leaf->na_count > 0) > 1 &&
-                            (leaf->filled + leaf->na_count) * 2 > s->count &&
-                            words_have(name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent),
-                                       UNIT_NAMES[i]) &&
-                            (!found || words_have(leaf->words, "name")) &&
-                            (has_suffix || !is_one_of_several_ratings(c, leaf)) &&
-                            leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || heading_names_unit(leaf)) &&
-                            !words_are_question(leaf->words) && source_plan_leaf_is_available(&c->plan, s, leaf))
+                        const bool has_several_values = leaf->distinct + (leaf->na_count > 0) > 1;
+                        const bool is_mostly_filled = (leaf->filled + leaf->na_count) * 2 > s->count;
+                        if (!has_several_values || !is_mostly_filled)
+                                continue;
+                        const Text last_word = name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent);
+                        if (!words_have(last_word, UNIT_NAMES[i]))
+                                continue;
+                        if (found && !words_have(leaf->words, "name"))
+                                continue;
+                        if (!has_suffix && is_one_of_several_ratings(c, leaf))
+                                continue;
+                        if (leaf->distinct >= SAMPLE_RESPONSES_MAX || (!may_guess && !heading_names_unit(leaf)))
+                                continue;
+                        if (!words_are_question(leaf->words) && source_plan_leaf_is_available(&c->plan, s, leaf))
                                 found = leaf;
                 }
                 if (found)
@@ -382,7 +396,10 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
         fault = fault ? fault : scores_choose(c, o);
         if (fault)
                 return fault;
-        c->unit = !c->unit ? unit_column_detect(c) : c->unit->path.data ? c->unit : NULL;
+        if (!c->unit)
+                c->unit = unit_column_detect(c);
+        else if (!c->unit->path.data) /* The user gave --unit none. */
+                c->unit = NULL;
         c->value.is_per_case = text_is(o->value_per, "case");
         value_column_complete(&c->sample, &c->plan, o->currency, &c->value);
         unused_columns_collect(c);

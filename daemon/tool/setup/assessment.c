@@ -145,11 +145,11 @@ static size_t quote_penalty(Counter *x, Text text)
         const Tone tone = tone_of(text, x->scratch);
         if (tone.praise > 0 || words_are_private(words_from(x->scratch, text)))
                 return SIZE_MAX;
-        return (text.len > EXCERPT_BYTES_BEST ? text.len - EXCERPT_BYTES_BEST : EXCERPT_BYTES_BEST - text.len) +
-               (tone.complaint > 0   ? 0U
-                : tone.negations > 0 ? 1U
-                                     : 2U) *
-                       EXCERPT_BYTES_MAX;
+        const size_t length_penalty =
+                text.len > EXCERPT_BYTES_BEST ? text.len - EXCERPT_BYTES_BEST : EXCERPT_BYTES_BEST - text.len;
+        if (tone.complaint > 0)
+                return length_penalty;
+        return length_penalty + (size_t)EXCERPT_BYTES_MAX * (tone.negations > 0 ? 1U : 2U);
 }
 
 /* Makes the comment, with names masked, the topic's quote, unless a topic already quotes it. Returns false if the
@@ -443,10 +443,14 @@ static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
                 const bool is_name = words_have(leaf->words, "*name|nom|prenom|nombre|apellido*|nome|sobrenome") &&
                                      leaf_referent(leaf) < REFERENT_SURVEY && leaf != c->unit && leaf->sentences == 0;
                 const bool is_answer = leaf_is_mostly(leaf, leaf->sentences) || score_is_named(s, leaf);
-                if (is_name || (leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses)) ||
-                    (referent == REFERENT_STAFF && !is_answer) || leaf == d->first_name || leaf == d->last_name ||
-                    leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] || leaf == c->value.account ||
-                    leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER))
+                const bool holds_addresses = leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses);
+                const bool names_staff = referent == REFERENT_STAFF && !is_answer;
+                const bool is_detected_name =
+                        leaf == d->first_name || leaf == d->last_name || leaf == d->fields[FIELD_NAME];
+                const bool is_account_or_customer = leaf == d->fields[FIELD_ACCOUNT] || leaf == c->value.account ||
+                                                    leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER);
+                const bool names_person = is_name || is_detected_name || names_staff;
+                if (names_person || holds_addresses || is_account_or_customer)
                         x->names[x->name_count++] = leaf_path(x->arena, leaf);
         }
 }

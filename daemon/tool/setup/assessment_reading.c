@@ -298,6 +298,15 @@ static void volume_warnings_write(const Writer *x)
                                       { "weeks", count_format(x, lround(v->paused_weeks + v->weeks)) }));
 }
 
+static bool needs_off_scale_warning(const Assessment *a, const ScoreTally *t, const ScoreChoice *score)
+{
+        /* An unknown label may be the very one that dissatisfied customers chose. */
+        const int64_t compared_with = score->labels ? a->all.flagged : a->all.scored;
+        if (t->unknown_count * 10 > compared_with || has_recurring_off_scale_word(t))
+                return true;
+        return t->exceeds_scale && (score->is_range_guessed || score->field == FIELD_NPS);
+}
+
 static void warnings_write(const Writer *x)
 {
         const Assessment *a = x->a;
@@ -311,11 +320,7 @@ static void warnings_write(const Writer *x)
                                 ? PHRASE("“%question%” may not measure satisfaction. If it does not, these results are "
                                          "wrong: use --score")
                                 : NULL,
-                        /* An unknown label may be the very one that dissatisfied customers chose. */
-                        a->tallies[i].unknown_count * 10 > (score->labels ? a->all.flagged : a->all.scored) ||
-                                        has_recurring_off_scale_word(&a->tallies[i]) ||
-                                        (a->tallies[i].exceeds_scale &&
-                                         (score->is_range_guessed || score->field == FIELD_NPS))
+                        needs_off_scale_warning(a, &a->tallies[i], score)
                                 ? PHRASE("Some values of “%question%” are not on the scale and are not counted; check "
                                          "--scale")
                                 : NULL,

@@ -318,18 +318,25 @@ static void cards_write(const Writer *x, Text hours)
         json_close(x->w, ']');
 }
 
+/* Returns the English template of the report's headline. */
+static const char *headline_template(const Writer *x)
+{
+        const Assessment *a = x->a;
+        if (a->all.flagged == 0 && a->tallies[0].unknown_count > 0)
+                return PHRASE("No dissatisfied responses were found, but some answers are not on the scale");
+        if (a->all.flagged == 0)
+                return PHRASE("No dissatisfied responses were found");
+        if (isnan(x->volume.weeks))
+                return PHRASE("%share% are dissatisfied; calling them back would take about %hours% h");
+        return PHRASE("%share% are dissatisfied; calling them back would take about %hours% h a week");
+}
+
 static void headline_and_cards_write(const Writer *x, int64_t minutes)
 {
         const Assessment *a = x->a;
         const double share = flagged_share(&a->all), weekly = isnan(x->volume.weeks) ? 1 : x->volume.weekly_share;
         const Text hours = estimate_format(x, a->cases * (double)minutes / 60 * weekly, 2);
-        const char *english =
-                a->all.flagged == 0 && a->tallies[0].unknown_count > 0
-                        ? PHRASE("No dissatisfied responses were found, but some answers are not on the scale")
-                : a->all.flagged == 0 ? PHRASE("No dissatisfied responses were found")
-                : isnan(x->volume.weeks)
-                        ? PHRASE("%share% are dissatisfied; calling them back would take about %hours% h")
-                        : PHRASE("%share% are dissatisfied; calling them back would take about %hours% h a week");
+        const char *english = headline_template(x);
         const Text percent = share < 0.005 ? TEXT("< 1 %") : quantity_format(x, QUANTITY_SHARE, share);
         json_field_text(x->w, "finding", phrase_format(x, english, { "share", percent }, { "hours", hours }));
         cards_write(x, hours);
