@@ -435,8 +435,9 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
         (void)umask(0022); /* the daemon runs as another user */
         if (!config_file_create(w, TEXT("closedloopd.conf"), main_config_text(arena, a), 0644) ||
             !config_file_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
-                                0644) ||
-            !csv_file_ensure(w, TEXT("people.csv"), a->people.data ? a->people : people_csv_text(arena, a)) ||
+                                0644))
+                return NULL;
+        if (!csv_file_ensure(w, TEXT("people.csv"), a->people.data ? a->people : people_csv_text(arena, a)) ||
             !csv_file_ensure(w, TEXT("territories.csv"), a->territories))
                 return NULL;
         if (!credential_files_create(w, a) || !credentials_grant_to_service(w, a))

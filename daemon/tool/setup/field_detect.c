@@ -153,8 +153,8 @@ static int response_id_rank(const Detector *d, const SampleLeaf *leaf, FieldId f
                 return 0;
         if (referent == REFERENT_RESPONSE && leaf->owner != REFERENT_PERSON)
                 return 5 * TIER + tie;
-        if (is_unqualified_id_name(leaf) && close > 0 &&
-            (referent_may_be_response(referent) || referent == REFERENT_OTHER))
+        const bool may_identify_record = referent_may_be_response(referent) || referent == REFERENT_OTHER;
+        if (is_unqualified_id_name(leaf) && close > 0 && may_identify_record)
                 return (is_unique ? 4 : 3) * TIER + tie;
         if (referent == REFERENT_EVENT && is_unique)
                 return 2 * TIER + tie;
@@ -223,7 +223,8 @@ static int customer_rank(const Detector *d, const SampleLeaf *leaf, FieldId fiel
                 return TIER + named;
         if (referent == REFERENT_PERSON && is_browser_id_name(leaf->words))
                 return 2 * TIER;
-        if (referent == REFERENT_PERSON || named > 1 || (is_external_id(leaf) && leaf->owner == REFERENT_PERSON))
+        const bool names_customer = referent == REFERENT_PERSON || named > 1;
+        if (names_customer || (is_external_id(leaf) && leaf->owner == REFERENT_PERSON))
                 return 4 * TIER + named + (leaf->owner == REFERENT_PERSON && !is_unqualified_id_name(leaf));
         if (leaf == d->found.fields[FIELD_EMAIL])
                 return 3 * TIER;
