@@ -275,7 +275,7 @@ static Text main_config_text(Arena *arena, const InitAnswers *a)
         if (a->wish_rule.data)
                 buffer_putf(&b, ",\n  { name = \"wants-a-call\"; when = %s; policy = \"default\"; }",
                             conf_quote(arena, a->wish_rule));
-        if (a->threat_rule.data) /* This rule exists only if the source maps a comment. */
+        if (a->threat_rule.data) /* threat_rule is set only if the source maps a comment. */
                 no_score_rule_put(&b, a);
         buffer_putf(&b,
                     "\n);\n\n"

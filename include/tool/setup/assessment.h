@@ -55,7 +55,7 @@ typedef struct Assessment {
         /* Rows without an ID that repeat another row's comment, score, time and customer. They still count as
          * responses. */
         int64_t lookalikes;
-        /* The totals of all responses, and of those that have no unit or whose unit exceeds ASSESS_UNITS_MAX. */
+        /* The totals of all scored responses, and of those that have no unit or whose unit exceeds ASSESS_UNITS_MAX. */
         GroupCount all, other_units;
         ScoreHistogram second_scores;
         ScoreTally tallies[2];
