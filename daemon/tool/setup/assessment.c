@@ -431,6 +431,12 @@ static const char *cases_simulate(Counter *x, Rehearsal *play)
         return NULL;
 }
 
+/* Returns false if the heading refers to the survey or to a thing such as a ticket, an order or a shop. */
+static bool may_name_person_or_account(const SampleLeaf *leaf)
+{
+        return leaf_referent(leaf) < REFERENT_SURVEY;
+}
+
 /* Collects the columns whose values are masked in quotes: those that name the customer or anybody else. */
 static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
 {
@@ -441,7 +447,7 @@ static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
                 const Referent referent =
                         words_are_question(leaf->words) ? REFERENT_UNKNOWN : words_referent(words_last(leaf->words));
                 const bool is_name = words_have(leaf->words, "*name|nom|prenom|nombre|apellido*|nome|sobrenome") &&
-                                     leaf_referent(leaf) < REFERENT_SURVEY && leaf != c->unit && leaf->sentences == 0;
+                                     may_name_person_or_account(leaf) && leaf != c->unit && leaf->sentences == 0;
                 const bool is_answer = leaf_is_mostly(leaf, leaf->sentences) || score_is_named(s, leaf);
                 const bool holds_addresses = leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses);
                 const bool names_staff = referent == REFERENT_STAFF && !is_answer;

@@ -448,9 +448,9 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
             words_have(words_last(leaf->words), "insight|label|category|theme|tags"))
                 return true;
         const bool is_grid_row = text_ends(leaf->name, TEXT("]"));
-        const bool is_open_with_few_sentences =
+        const bool is_open_with_recurring_sentences =
                 is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN;
-        if (!is_grid_row && (is_called_comment || is_open_with_few_sentences))
+        if (!is_grid_row && (is_called_comment || is_open_with_recurring_sentences))
                 return false;
         return has_only_choices(d->sample, leaf);
 }
