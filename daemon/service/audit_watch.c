@@ -55,7 +55,7 @@ static int discontinuities_load(AuditSummary *s, Session *session)
         const int count = r < 0 ? r : store_discontinuities(session_store(session), audited, s->arena, &rows);
         for (int i = 0; i < count; i++) {
                 WallTime since;
-                const int found = store_doubt_start(session_store(session), &rows[i], max_age, &since);
+                const int found = store_discontinuity_start(session_store(session), &rows[i], max_age, &since);
                 if (found < 0)
                         return found;
                 s->in_doubt_since = i > 0 ? wall_earlier(s->in_doubt_since, since) : since;

@@ -22,7 +22,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         must(model_predict(&model, buffer_text(&comment), arena, probabilities));
         for (size_t label = 0; label < model.label_count; label++)
                 must(probabilities[label] >= 0 && probabilities[label] <= 1);
-        for (size_t count = model_words(&model, buffer_text(&comment), 0, false, arena, words); count > 0; count--)
+        for (size_t count = model_heaviest_words(&model, buffer_text(&comment), 0, false, arena, words); count > 0;
+             count--)
                 must(text_is_utf8(words[count - 1]));
         return 0;
 }

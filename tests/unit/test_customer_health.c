@@ -19,8 +19,8 @@ static void result(Scene *s, int minute, int64_t number, const char *address, Bl
         Txn tx = txn_new(s->session, s->arena, wall_add(TUESDAY, span_times(SPAN_MINUTE, minute)));
         const Delivery row = { .row = number, .case_number = number, .fate.blame = blame };
         assert_int_equal(store_begin(tx.store), 0);
-        const int r = blame == BLAME_UNKNOWN ? customer_health_accepted(&tx, &row, text_from(address))
-                                             : customer_health_refused(&tx, &row, text_from(address), came_back);
+        const int r = blame == BLAME_UNKNOWN ? customer_health_record_acceptance(&tx, &row, text_from(address))
+                                             : customer_health_record_refusal(&tx, &row, text_from(address), came_back);
         assert_int_equal(store_end(tx.store, r), 0);
 }
 

@@ -74,7 +74,7 @@ static void a_model_learns_and_explains_in_any_script(void **state UNUSED)
                 assert_true(probability(&model, comment_make(v, 7, v->good[1]), "yes") < 0.3);
                 assert_true(fabs(probability(&model, bad, "yes") + probability(&model, bad, "no") - 1) < 1e-9);
                 assert_true(model_label_find(&model, TEXT("yes"), arena, &yes));
-                assert_true(model_words(&model, bad, yes, false, arena, words) >= 1);
+                assert_true(model_heaviest_words(&model, bad, yes, false, arena, words) >= 1);
                 assert_text(words[0], v->bad[1]);
         }
 }

@@ -56,7 +56,7 @@ static ScoreCounts taken(void)
         ScoreCounts sum = { 0 };
         score_counter_move(counter, &list, arena);
         for (size_t i = 0; i < list.count; i++)
-                score_counts_join(&sum, &list.items[i].counts);
+                score_counts_add(&sum, &list.items[i].counts);
         return sum;
 }
 

@@ -67,7 +67,7 @@ Text sample_value_text(Arena *arena, const JsonValue *value)
         return is_missing ? TEXT("") : text;
 }
 
-Text path_member(Arena *arena, Text path, Text key)
+Text path_append_key(Arena *arena, Text path, Text key)
 {
         return arena_join(arena, path, path.len > 0 ? TEXT(".") : TEXT(""),
                           text_is_word(key, "_-") ? key : path_quoted(arena, key));
@@ -187,7 +187,7 @@ static Text question_text(Arena *arena, const JsonValue *headings)
 static SampleLeaf leaf_for_object_member(const ResponseSample *s, SampleLeaf at, const JsonValue *object, Text key)
 {
         Arena *arena = s->arena;
-        const Text path = path_member(arena, at.path, key);
+        const Text path = path_append_key(arena, at.path, key);
         const bool is_answer = spelling_is_one_of(key, ANSWER_KEYS),
                    is_label = key_is_question_metadata(arena, &at, object, key);
         /* Such a key only wraps the value, so the leaf keeps the name of its parent. */
@@ -395,7 +395,7 @@ void sample_analyse(ResponseSample *s)
         sample_renumber_leaves(s, (LeafList){ 0 });
 }
 
-void sample_narrow(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers)
+void sample_filter_by_question(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers)
 {
         size_t kept = 0;
         for (size_t i = 0; i < s->count; i++)
@@ -458,7 +458,7 @@ static const SampleLeaf *leaf_find_by_user_input(const ResponseSample *s, Text g
         return found;
 }
 
-const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf **ret)
+const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const SampleLeaf **ret)
 {
         static const SampleLeaf NONE;
         const SampleLeaf *leaf = text_is(given, "none") ? &NONE : sample_leaf(s, given);
@@ -471,7 +471,7 @@ const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf 
         return NULL;
 }
 
-const SampleLeaf *sample_named(const ResponseSample *s, const char *names)
+const SampleLeaf *sample_find_by_name(const ResponseSample *s, const char *names)
 {
         for (Text rest = text_from(names), name; text_split(&rest, '|', &name);)
                 for (size_t i = 0; i < s->leaf_count; i++)
@@ -525,7 +525,7 @@ bool leaf_is_in_envelope(const SampleLeaf *leaf)
         return text_starts(leaf->path, TEXT(ENVELOPE_KEY "."));
 }
 
-bool leaf_is_mostly(const SampleLeaf *leaf, size_t count)
+bool leaf_count_is_majority(const SampleLeaf *leaf, size_t count)
 {
         return count * 2 > leaf->filled;
 }
@@ -556,7 +556,7 @@ bool leaves_have(LeafList list, const SampleLeaf *leaf)
 
 static const char *leaf_range_or_example(Arena *arena, const SampleLeaf *leaf)
 {
-        if (!leaf_is_mostly(leaf, leaf->numbers) || leaf->lowest == leaf->highest)
+        if (!leaf_count_is_majority(leaf, leaf->numbers) || leaf->lowest == leaf->highest)
                 return sample_example_text(arena, leaf->example);
         return arena_join(arena, number_written(leaf->lowest, arena), TEXT(" to "),
                           number_written(leaf->highest, arena))

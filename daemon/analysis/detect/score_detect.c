@@ -168,12 +168,12 @@ static EndWords end_words_find(const ResponseSample *s, const SampleLeaf *leaf)
                 ends.words[sign > 0] = *value;
         }
         const size_t count = ends.counts[0] + ends.counts[1];
-        return count > 1 && leaf_is_mostly(leaf, leaf->numbers + count) ? ends : (EndWords){ 0 };
+        return count > 1 && leaf_count_is_majority(leaf, leaf->numbers + count) ? ends : (EndWords){ 0 };
 }
 
 static bool holds_numbers(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        if (leaf_is_mostly(leaf, leaf->numbers))
+        if (leaf_count_is_majority(leaf, leaf->numbers))
                 return true;
         const EndWords ends = end_words_find(s, leaf);
         return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale_find(s, leaf) < 0);
@@ -181,7 +181,7 @@ static bool holds_numbers(const ResponseSample *s, const SampleLeaf *leaf)
 
 /* ---- Names ---- */
 
-FieldId score_kind_in(Text words)
+FieldId score_kind_from_words(Text words)
 {
         static const struct {
                 FieldId field;
@@ -204,19 +204,19 @@ FieldId score_kind_in(Text words)
 bool score_kinds_are_mixed(const SampleLeaf *leaf)
 {
         for (Text rest = leaf->about, line; text_split(&rest, '\n', &line);)
-                if (line.len > 0 && score_kind_in(line) != score_kind_in(leaf->about))
+                if (line.len > 0 && score_kind_from_words(line) != score_kind_from_words(leaf->about))
                         return true;
         return false;
 }
 
 FieldId score_kind(const SampleLeaf *leaf)
 {
-        if (score_kind_in(leaf->words) != FIELD_KNOWN_MAX)
-                return score_kind_in(leaf->words);
-        if (score_kind_in(leaf->about) != FIELD_KNOWN_MAX)
-                return score_kind_in(leaf->about);
+        if (score_kind_from_words(leaf->words) != FIELD_KNOWN_MAX)
+                return score_kind_from_words(leaf->words);
+        if (score_kind_from_words(leaf->about) != FIELD_KNOWN_MAX)
+                return score_kind_from_words(leaf->about);
         for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++)
-                if (field_guess(field, leaf->parent) > 1)
+                if (field_name_rank(field, leaf->parent) > 1)
                         return field;
         /* SurveyMonkey's NPS scale is recognised by the label of its low end. */
         return leaf->filled > 0 && strstr(leaf->example.data, "t all likely - 0") ? FIELD_NPS : FIELD_KNOWN_MAX;
@@ -351,7 +351,7 @@ ScoreCandidates score_candidates(const ResponseSample *s)
 static int leaf_rank_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = score_histogram_build(s, leaf);
-        if (!leaf_is_mostly(leaf, leaf->numbers))
+        if (!leaf_count_is_majority(leaf, leaf->numbers))
                 return verbal_scale_find(s, leaf) >= 0 ? 1 : 3;
         if (values_count_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
                 return 3;
@@ -406,14 +406,14 @@ LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
         return sorted;
 }
 
-void score_number_first(ResponseSample *s)
+void score_renumber_candidates_first(ResponseSample *s)
 {
         const ScoreCandidates found = score_candidates(s);
         if (!found.is_certain)
                 sample_renumber_leaves(s, found.leaves);
 }
 
-const char *score_problem(const ResponseSample *s, ScoreCandidates candidates)
+const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates candidates)
 {
         if (candidates.leaves.count > 1)
                 return "several fields could be the score";

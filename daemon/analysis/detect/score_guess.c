@@ -8,7 +8,7 @@ static LeafList leaves_named_nps(const ResponseSample *s)
 {
         LeafList list = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
-                if (!leaf->is_label && text_is(leaf->words, " nps ") && leaf_is_mostly(leaf, leaf->numbers))
+                if (!leaf->is_label && text_is(leaf->words, " nps ") && leaf_count_is_majority(leaf, leaf->numbers))
                         leaves_add(s->arena, &list, leaf);
         return list;
 }

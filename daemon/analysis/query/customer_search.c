@@ -158,7 +158,7 @@ static int respondents_visit(SubjectSearch *x, RespondentVisitor visit)
         int r = store_scan_responses(store, 0, WALL_NONE, response_visit, x);
         if (r < 0)
                 return r;
-        r = store_scan_listed(store, response_visit, x);
+        r = store_scan_promoters_and_reviews(store, response_visit, x);
         return r < 0 ? r : corrections_visit(x);
 }
 
@@ -291,7 +291,7 @@ static int message_senders_match(SubjectSearch *x)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
         EventRow *rows;
-        const int count = store_other_senders(session_store(x->session), memory, &rows);
+        const int count = store_events_by_other_senders(session_store(x->session), memory, &rows);
         for (int i = 0; i < count; i++) {
                 Text note = rows[i].event.note, address;
                 Case c;

@@ -47,7 +47,7 @@ bool work_is_pending_call(const Case *c, const FollowUp *f)
         return f->kind == FOLLOW_UP_CALL && c->last_attempt_at.us < f->due_at.us;
 }
 
-int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent **ret)
+int work_unread_note_load(Store *store, const Case *c, Arena *arena, const CaseEvent **ret)
 {
         EventRow *row = NULL;
         const int count =

@@ -117,8 +117,8 @@ int reach_has_comment(Store *store, const Config *config, const FigureQuery *que
         return r < 0 ? r : found.comments > 0;
 }
 
-int reach_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
-                 CaseResults *ret)
+int reach_count_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
+                       CaseResults *ret)
 {
         const CaseQuery list = { .config = config, .filter.numbers = numbers, .extent = EXTENT_SAMPLE };
         return comments_read(store, list, query, arena, ret);

@@ -162,7 +162,7 @@ static void trend_write(const ScoreReport *p, ScoreKind kind)
                 ScoreCounts counts = { 0 };
                 for (; day < until && text_equal(label, score_time_name(step, day, request->arena)); day++)
                         if (next < end && next->day == day)
-                                score_counts_join(&counts, &next++->counts);
+                                score_counts_add(&counts, &next++->counts);
                 const Estimate e = score_estimate_compute(p, &counts, kind);
                 points = arena_grow(request->arena, points, plot.count, &capacity, sizeof(PlotPoint));
                 points[plot.count++] = (PlotPoint){ label, e.value, e.low, e.high, e.n };

@@ -34,7 +34,7 @@ Principal principal_of_person(const Config *config, Text id, WallTime now)
         return p;
 }
 
-void principal_cover(Principal *p, const Leaders *managers)
+void principal_add_covered_teams(Principal *p, const Leaders *managers)
 {
         Leaders *teams = &p->teams;
         for (size_t i = 0; p->kind == PRINCIPAL_PERSON && i < managers->count && teams->count < COUNT_OF(teams->ids);

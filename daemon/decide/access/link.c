@@ -22,12 +22,12 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
                 const Party away = roster_party(staff.roster, a->person, now);
                 const Party delegate = away.person ? staff_delegate(&staff, away, scratch) : (Party){ 0 };
                 if (party_is_somebody(delegate) && principal_owns(&p, party_id(delegate)))
-                        principal_cover(&p, &LEADER(away.person->id));
+                        principal_add_covered_teams(&p, &LEADER(away.person->id));
         }
         for (size_t i = 0; p.person.data && i < staff.roster->person_count; i++) {
                 const Person *off = &staff.roster->persons[i], *delegate = staff_day_off_delegate(&staff, off);
                 if (delegate && text_equal(delegate->id, id) && off == roster_person(staff.roster, off->id, now))
-                        principal_cover(&p, &LEADER(off->id));
+                        principal_add_covered_teams(&p, &LEADER(off->id));
         }
         return p;
 }
@@ -150,7 +150,7 @@ static int past_involvement_check(Store *store, const Principal *p, int64_t numb
         return count < 0 ? count : -ENOENT;
 }
 
-int access_own_sequence(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret)
+int access_sequence_without_link(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret)
 {
         Txn tx = txn_new(session, arena, p->now);
         Subject s;

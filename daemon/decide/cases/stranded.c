@@ -15,7 +15,7 @@ static bool due_time_is_too_late(const LadderScene *scene, const Case *c, Arena 
 {
         CaseEvent event;
         CaseOutcome outcome;
-        (void)reschedule_event(scene, c, arena, &event);
+        (void)reschedule_event_build(scene, c, arena, &event);
         case_step(c, &event, arena, &outcome);
         const WallTime earliest =
                 c->silence != 0 ? wall_add(scene->now, span_times(SPAN_DAY, SILENCE_DAYS_MAX)) : scene->now;
@@ -78,7 +78,7 @@ static int subject_reschedule(Txn *tx, Subject *s, bool is_stranded)
 {
         CaseEvent event;
         CaseOutcome outcome;
-        const bool has_changed = reschedule_event(&s->scene, &s->c, tx->arena, &event);
+        const bool has_changed = reschedule_event_build(&s->scene, &s->c, tx->arena, &event);
         const bool wakes = is_too_old_by_wrong_clock(tx, &s->c);
         if (!has_changed && !wakes && !is_stranded)
                 return 0;

@@ -131,7 +131,7 @@ static int action_dispatch(Txn *tx, Act *act)
         return action_chain_apply(tx, act);
 }
 
-static int input_follow(Txn *tx, Input *input)
+static int input_dispatch(Txn *tx, Input *input)
 {
         switch (input->kind) {
         case INPUT_RESULT:
@@ -177,7 +177,7 @@ static int input_apply(Txn *tx, Input *input)
         ArenaMark start = arena_mark(tx->arena);
         if (input->kind == INPUT_RESPONSE && input->response.classified_with)
                 tx->config = input->response.classified_with;
-        int r = input_follow(tx, input);
+        int r = input_dispatch(tx, input);
         tx->config = tx->batch->config;
         arena_rewind(tx->arena, start);
         return r;

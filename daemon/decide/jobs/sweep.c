@@ -44,7 +44,7 @@ static int entry_handle_bounce(Txn *tx, const ListSight *list, Delivery *row)
                 return 0;
         delivery_end(row, DELIVERY_FAILED, tx->now);
         row->detail = TEXT("the mail with its list came back");
-        int r = store_delivery_come_back(tx->store, row);
+        int r = store_delivery_record_bounce(tx->store, row);
         if (r < 0)
                 return r;
         r = entry_make_pending(tx, row);

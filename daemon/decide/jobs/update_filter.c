@@ -46,7 +46,7 @@ static int filter_load_next_page(Txn *tx, void *state)
         if (r < 0)
                 return r;
         int count = longest.us > 0
-                            ? store_response_ids(tx->store, job->before, IDS_AT_ONCE, awaited.us > 0, tx->arena, &rows)
+                            ? store_response_keys(tx->store, job->before, IDS_AT_ONCE, awaited.us > 0, tx->arena, &rows)
                             : 0;
         if (count < 0)
                 return count;

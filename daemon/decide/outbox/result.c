@@ -150,11 +150,11 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
         if (r >= 0)
                 r = quotations_record(tx, sent);
         if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
-                r = store_customer_asked(tx->store, row->case_number, tx->now);
+                r = store_customer_asked_at_set(tx->store, row->case_number, tx->now);
         if (r >= 0 && is_owner_alert(row->message, row->why) && sent->about->c && sent->about->c->informs_customer)
                 r = customer_acknowledgement_release(tx, row->case_number);
         if (r >= 0 && sent->about->customer)
-                r = customer_health_accepted(tx, row, sent->about->reader->email);
+                r = customer_health_record_acceptance(tx, row, sent->about->reader->email);
         if (r >= 0)
                 r = outbox_edit_late(tx, sent, row);
         const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
@@ -355,7 +355,7 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
  * through customer_health.h. */
 static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
-        int r = customer_health_refused(tx, row, TEXT_NONE, false);
+        int r = customer_health_record_refusal(tx, row, TEXT_NONE, false);
         if (r < 0)
                 return r;
         if (row->fate.kind == FATE_TEMPORARY && !has_ended && retry_time_left(tx, row, channel).us > 0) {
@@ -531,12 +531,12 @@ static int bounce_record_for_delivery(Txn *tx, Delivery *row, const Bounce *boun
         delivery_end(row, DELIVERY_FAILED, tx->now);
         if (r >= 0 && is_for_customer(row->message)) {
                 (void)snprintf(row->fate.detail, sizeof(row->fate.detail), TEXT_F, TEXT_ARG(row->detail));
-                r = customer_health_refused(tx, row, bounce->address, true);
+                r = customer_health_record_refusal(tx, row, bounce->address, true);
                 if (r >= 0)
                         r = customer_message_record_bounce(tx, row);
         }
         if (r >= 0)
-                r = store_delivery_come_back(tx->store, row);
+                r = store_delivery_record_bounce(tx->store, row);
         if (r < 0 || is_for_customer(row->message))
                 return r;
         const bool has_ended = row->case_number > 0 && recipient_drop_reason(tx, &c, row);

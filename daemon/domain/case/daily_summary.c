@@ -93,7 +93,7 @@ bool daily_summary_is_correction(const Case *c, WallTime recorded_at)
                wall_before(c->window_ends_at, recorded_at);
 }
 
-WallTime daily_summary_of_miss(const Person *reader, WallTime missed_at, WallTime after)
+WallTime daily_summary_time_after_miss(const Person *reader, WallTime missed_at, WallTime after)
 {
         Person worker = *reader;
         if (reader->hours.is_always) {

@@ -13,7 +13,7 @@ static WallTime latest_pause_end(const LadderScene *scene, const Case *c)
         return ladder_pause_end(&then);
 }
 
-bool reschedule_event(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *ret)
+bool reschedule_event_build(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *ret)
 {
         *ret = (CaseEvent){ .kind = EVENT_DUE,
                             .engine = CASE_ENGINE,

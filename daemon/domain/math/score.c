@@ -25,7 +25,7 @@ void score_add(ScoreHistogram *h, double value, double scale_min, double scale_m
         score_add_fraction(h, score_fraction(value, scale_min, scale_max), 1);
 }
 
-void score_counts_join(ScoreCounts *to, const ScoreCounts *more)
+void score_counts_add(ScoreCounts *to, const ScoreCounts *more)
 {
         to->responses += more->responses;
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {

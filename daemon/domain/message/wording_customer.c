@@ -70,7 +70,7 @@ static Wording title_and_body_render(const Mustache *template, const Text *value
         return (Wording){ .title = grapheme_cut(arena, text_trim(title), TITLE_CHARACTERS), .body = text_trim(body) };
 }
 
-const char *wording_customer_label(Message message)
+const char *wording_customer_link_label(Message message)
 {
         if (message == MESSAGE_CUSTOMER_RESOLVED)
                 return PHRASE("Answer yes or no");
@@ -97,6 +97,6 @@ Wording wording_customer_make(const Facts *facts, const Mustache *template, Aren
         }
 
         wording.link = facts->link;
-        wording.label = text_from(phrase(facts->language, wording_customer_label(facts->message)));
+        wording.label = text_from(phrase(facts->language, wording_customer_link_label(facts->message)));
         return wording;
 }

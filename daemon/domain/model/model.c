@@ -31,7 +31,7 @@ size_t model_terms(const Model *model, const Features *features, ModelTerm *ret)
         return count;
 }
 
-void model_scores_convert(const Model *model, double *scores)
+void model_scores_to_probabilities(const Model *model, double *scores)
 {
         double sum = 0;
         for (size_t i = 0; i < model->label_count; i++) {
@@ -60,7 +60,7 @@ bool model_predict(const Model *model, Text text, Arena *scratch, double *ret_pr
                 for (size_t label = 0; label < model->label_count; label++)
                         scores[label] += terms[i].value * weight_of(model, terms[i].feature, label);
         if (features.count > 0)
-                model_scores_convert(model, scores);
+                model_scores_to_probabilities(model, scores);
         arena_rewind(scratch, start);
         return features.count > 0;
 }
@@ -127,8 +127,8 @@ static Text heaviest_word_take(const Features *features, size_t heaviest, double
         return text_cut((Text){ start, (size_t)(pieces[last].written.data - start) + pieces[last].written.len }, 60);
 }
 
-size_t model_words(const Model *model, Text text, size_t label, bool is_against, Arena *arena,
-                   Text ret[static MODEL_WORDS_MAX])
+size_t model_heaviest_words(const Model *model, Text text, size_t label, bool is_against, Arena *arena,
+                            Text ret[static MODEL_WORDS_MAX])
 {
         const Features features = features_extract(text, arena);
         double *weights = pieces_weigh(model, &features, label, is_against ? -1 : 1, arena), least = 0;

@@ -116,7 +116,7 @@ size_t derived_words(const Node *node, bool is_true, Response *r, Arena *arena, 
                 return ret[0].len > 0;
         }
         const bool is_low = ((node->comparisons & COMPARE_LESS) != 0) == is_true;
-        return model_words(&node->model->model, text, node->label, is_low, arena, ret);
+        return model_heaviest_words(&node->model->model, text, node->label, is_low, arena, ret);
 }
 
 uint64_t expr_model_checksum(const Expr *expr)

@@ -40,7 +40,7 @@ static int source_start_find(Audit *a, Store *store)
         if (r < 0 || !wall_is_set(restore.at) || wall_is_set(restore.since))
                 return r;
         WallTime since;
-        r = store_doubt_start(store, &restore, a->source->max_age, &since);
+        r = store_discontinuity_start(store, &restore, a->source->max_age, &since);
         a->source_start = wall_earlier(a->source_start, since);
         return r;
 }

@@ -83,7 +83,7 @@ static int source_settings_record(Txn *tx, const Source *source)
         if (row.settings != 0 && row.settings != (int64_t)settings && row.settings != (int64_t)former) {
                 row.changed_at = now;
                 row.resume_at = wall_earlier(row.resume_at, wall_later(row.configured_at, wall_sub(now, LOOK_BACK)));
-                r = store_shares_reject(store, source->name);
+                r = store_shares_reset_accepted(store, source->name);
                 if (r < 0)
                         return r;
                 r = obsolete_source_problems_close(tx, source->name);

@@ -526,7 +526,7 @@ static int cursor_rewind_after_restore(Store *store, const Source *source, PollR
         if (r < 0)
                 return r;
         if (wall_before(wall_sub(row->created_at, SPAN_DAY), restore.at))
-                r = store_doubt_start(store, &restore, source->max_age, &since);
+                r = store_discontinuity_start(store, &restore, source->max_age, &since);
         if (restore.number != row->restore)
                 row->cursor = wall_earlier(row->cursor, since);
         row->restore = restore.number;

@@ -23,7 +23,7 @@ static int item_write(const PageView *p, const WorkItem *item)
         const CaseEvent *note = NULL;
         const bool shows_note = item->kind != WORK_HELP && item->kind != WORK_REPLY;
         if (shows_note && access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_FULL) {
-                r = work_unread_note(session_store(p->session), &c, scratch, &note);
+                r = work_unread_note_load(session_store(p->session), &c, scratch, &note);
                 if (r < 0)
                         return r;
         }

@@ -47,9 +47,9 @@ static Text leading_symbols_skip(Text text)
 /* `words` is a case-folded line without its leading symbols. */
 static bool line_is_banner(Text words)
 {
-        if (marker_prefix(words, OPENINGS) && marker_occurs(words, TOPICS) && marker_occurs(words, MAIL_WORDS))
+        if (marker_prefix_length(words, OPENINGS) && marker_occurs(words, TOPICS) && marker_occurs(words, MAIL_WORDS))
                 return true;
-        return text_is(words, "external") || marker_prefix(words, LABELS);
+        return text_is(words, "external") || marker_prefix_length(words, LABELS);
 }
 
 Text banner_skip(Text body, Arena *scratch)
@@ -58,7 +58,7 @@ Text banner_skip(Text body, Arena *scratch)
         Text rest = body, line;
         for (size_t i = 0; i < BANNER_LINES_MAX && text_split(&rest, '\n', &line); i++) {
                 line = text_trim(line);
-                size_t tag = marker_prefix(line, TAGS);
+                size_t tag = marker_prefix_length(line, TAGS);
                 Text words =
                         leading_symbols_skip(text_fold(scratch, text_cut(text_from_offset(line, tag), LINE_BYTES_MAX)));
                 bool is_banner = line_is_banner(words) || (is_wrapped && words.len > 0);
@@ -88,7 +88,8 @@ Text subject_own_text(Text subject, bool *ret_is_edited)
 {
         bool is_reply = false;
         for (;;) {
-                size_t prefix = marker_prefix(subject, REPLY_PREFIXES), tag = marker_prefix(subject, TAGS);
+                size_t prefix = marker_prefix_length(subject, REPLY_PREFIXES),
+                       tag = marker_prefix_length(subject, TAGS);
                 if (prefix + tag == 0)
                         break;
                 is_reply |= prefix > 0;
@@ -97,7 +98,7 @@ Text subject_own_text(Text subject, bool *ret_is_edited)
         *ret_is_edited = true;
         for (size_t i = 0; i < subject.len; i++) {
                 Text rest = text_from_offset(subject, i + 1);
-                if (subject.data[i] == ' ' && marker_prefix(rest, REPLY_PREFIXES))
+                if (subject.data[i] == ' ' && marker_prefix_length(rest, REPLY_PREFIXES))
                         return separators_trim((Text){ subject.data, i });
                 if (subject.data[i] != '#' || (i > 0 && subject.data[i - 1] != '('))
                         continue;

@@ -61,7 +61,7 @@ static Text server_explanation_split(Text *body)
 {
         Text explanation = *body, rest = *body, line;
         while (text_split(&rest, '\n', &line) &&
-               !marker_prefix(text_trim(line), "return-path:|received:|from:|reply-to:|message-id:"))
+               !marker_prefix_length(text_trim(line), "return-path:|received:|from:|reply-to:|message-id:"))
                 *body = rest;
         explanation.len -= body->len;
         return text_cut(explanation, EXPLANATION_BYTES_MAX);
@@ -73,7 +73,7 @@ static Text returned_header_find(Text returned, const char *name, Arena *arena)
 {
         for (Text line; text_split(&returned, '\n', &line);) {
                 line = text_trim(line);
-                size_t name_len = marker_prefix(line, name);
+                size_t name_len = marker_prefix_length(line, name);
                 if (name_len == 0)
                         continue;
                 line = text_from_offset(line, name_len);
@@ -87,7 +87,7 @@ static Text returned_header_find(Text returned, const char *name, Arena *arena)
 
 static bool is_from_mail_server(const MailHeaders *headers, const MailMessage *m, Text status)
 {
-        if (marker_prefix(m->from, DAEMONS))
+        if (marker_prefix_length(m->from, DAEMONS))
                 return true;
         if (!text_is(header_find(headers, "Return-Path"), "<>"))
                 return false;

@@ -82,7 +82,7 @@ static void progress_write(const Writing *x)
         const bool is_over = c->state == CASE_CLOSED && strcmp(stage, "working") != 0;
         const bool is_completed = is_over && wall_is_set(contacted) && case_claims_resolution(c);
         json_members(x->w, J_WORD("stage", stage), J_BOOL("is_over", is_over),
-                     J_TEXT("owner", customer_name_to_act(x->tx, &x->all->history, c->owner, x->tx->now)),
+                     J_TEXT("owner", customer_visible_assignee_name(x->tx, &x->all->history, c->owner, x->tx->now)),
                      J_TEXT("caller", last_contact_person_name(x)), J_TEXT("received", full_day_text(x, received)),
                      J_TEXT("received_day", day_text(x, received)), J_TEXT("contacted", day_text(x, contacted)),
                      J_TEXT("completed", day_text(x, is_completed ? c->closed_at : WALL_NONE)));

@@ -18,10 +18,10 @@ void page_contact_write(const CasePage *page, Response *response)
         const Text phone = page->s->values[WORDING_PHONE], email = page->s->values[WORDING_EMAIL];
         const AddressState state = page->conversation.address_state;
         const bool by_email = customer_uses_email(p->config);
-        const bool is_phone_dead = phone.len > 0 && detail_is_dead(page->newest, page->count, DETAIL_PHONE,
-                                                                   response_text(response, FIELD_PHONE), arena);
-        const bool is_email_reported =
-                detail_is_dead(page->newest, page->count, DETAIL_EMAIL, response_text(response, FIELD_EMAIL), arena);
+        const bool is_phone_dead = phone.len > 0 && detail_has_bounced(page->newest, page->count, DETAIL_PHONE,
+                                                                       response_text(response, FIELD_PHONE), arena);
+        const bool is_email_reported = detail_has_bounced(page->newest, page->count, DETAIL_EMAIL,
+                                                          response_text(response, FIELD_EMAIL), arena);
         const bool is_email_refused =
                 page->has_messages && by_email && (state == ADDRESS_BOUNCED || state == ADDRESS_INVALID);
         const bool is_email_dead = email.len > 0 && (is_email_reported || is_email_refused);

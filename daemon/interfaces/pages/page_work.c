@@ -41,7 +41,7 @@ Text page_work_excerpt(const WorkItem *item, Arena *arena)
 static int unread_note_write(const PageView *p, const Case *c, Arena *scratch)
 {
         const CaseEvent *note;
-        const int r = work_unread_note(session_store(p->session), c, scratch, &note);
+        const int r = work_unread_note_load(session_store(p->session), c, scratch, &note);
         if (r < 0 || !note)
                 return r;
         const bool is_customer_message = note->kind == EVENT_NOTE && case_event_is_customers(note);

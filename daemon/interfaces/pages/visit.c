@@ -133,7 +133,7 @@ Principal visit_principal(const Visit *v)
         if (v->link.team.data)
                 return principal_of_team(v->config, &v->link, visit_parameter(v, "as"), clock_wall());
         Principal p = principal_of_person(v->config, v->link.person, clock_wall());
-        principal_cover(&p, &v->teams);
+        principal_add_covered_teams(&p, &v->teams);
         return p;
 }
 

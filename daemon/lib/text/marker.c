@@ -7,7 +7,7 @@ static bool marker_is_at_offset(Text text, size_t offset, Text marker)
         return text.len - offset >= marker.len && strncasecmp(text.data + offset, marker.data, marker.len) == 0;
 }
 
-size_t marker_prefix(Text text, const char *markers)
+size_t marker_prefix_length(Text text, const char *markers)
 {
         for (Text rest = text_from(markers), marker; text.len > 0 && text_split(&rest, '|', &marker);)
                 if (marker_is_at_offset(text, 0, marker))

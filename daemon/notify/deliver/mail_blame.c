@@ -31,7 +31,7 @@ Text mail_status_find(Text text)
                 for (; end < text.len && (char_is_digit(text.data[end]) || text.data[end] == '.'); end++)
                         dots += text.data[end] == '.';
                 Text code = { text.data + begin, end - begin };
-                if (dots == 2 && code.len <= strlen("5.999.999") && marker_prefix(code, "4.|5.") &&
+                if (dots == 2 && code.len <= strlen("5.999.999") && marker_prefix_length(code, "4.|5.") &&
                     !text_ends(code, TEXT(".")))
                         return code;
         }

@@ -46,7 +46,7 @@ static bool contains_ignoring_case(Text text, Text word)
         return false;
 }
 
-int field_guess(FieldId field, Text name)
+int field_name_rank(FieldId field, Text name)
 {
         int rank = 100;
         /* Qualtrics adds a column with the NPS group (1 to 3) under the text of the question. */

@@ -98,18 +98,18 @@ static int cell_add(const void *row, void *userdata)
         if (!is_selected(scan, cell))
                 return 0;
         if (cell->day < scan->query->from) {
-                score_counts_join(&t->total.previous, &cell->counts);
+                score_counts_add(&t->total.previous, &cell->counts);
                 if (by < SCORES_BY_DAY)
-                        score_counts_join(&group_find_or_add(scan, cell_name(scan, cell, by))->previous, &cell->counts);
+                        score_counts_add(&group_find_or_add(scan, cell_name(scan, cell, by))->previous, &cell->counts);
                 return 0;
         }
-        score_counts_join(&t->total.current, &cell->counts);
-        score_counts_join(&group_find_or_add(scan, cell_name(scan, cell, by))->current, &cell->counts);
+        score_counts_add(&t->total.current, &cell->counts);
+        score_counts_add(&group_find_or_add(scan, cell_name(scan, cell, by))->current, &cell->counts);
         if (t->day_count == 0 || t->days[t->day_count - 1].day != cell->day) {
                 t->days = arena_grow(scan->arena, t->days, t->day_count, &scan->day_capacity, sizeof(ScoreDay));
                 t->days[t->day_count++] = (ScoreDay){ cell->day };
         }
-        score_counts_join(&t->days[t->day_count - 1].counts, &cell->counts);
+        score_counts_add(&t->days[t->day_count - 1].counts, &cell->counts);
         return 0;
 }
 

@@ -56,7 +56,7 @@ int store_shares(Store *store, Text source, Arena *arena, ShareRow **ret_rows)
 
 STATEMENT(SQL_SHARES_REJECT, KEYED, "UPDATE audit_share SET accepted = 0 WHERE source = ?");
 
-int store_shares_reject(Store *store, Text source)
+int store_shares_reset_accepted(Store *store, Text source)
 {
         return statement_run(store->db, &SQL_SHARES_REJECT, NULL, VALUES(V_TEXT(source)));
 }

@@ -417,7 +417,7 @@ STATEMENT(SQL_SCAN_LISTED, SCAN,
           "FROM promoter WHERE fields IS NOT NULL "
           "UNION ALL SELECT number, 0, submitted_at, fields FROM review) AS response", .rows = &RESPONSE_FIELDS);
 
-int store_scan_listed(Store *store, ScanVisitor visit_key, void *userdata)
+int store_scan_promoters_and_reviews(Store *store, ScanVisitor visit_key, void *userdata)
 {
         return rows_visit(store->db, &SQL_SCAN_LISTED, NULL, visit_key, userdata);
 }

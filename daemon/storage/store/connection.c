@@ -160,7 +160,7 @@ void store_ask_ahead(Store *store, bool is_asking)
         prefetch_phase_set(store->db, is_asking);
 }
 
-void store_ask_first(Store *store, void (*ask)(void *userdata), void *userdata)
+void store_prefetch_at_begin(Store *store, void (*ask)(void *userdata), void *userdata)
 {
         store->db->asks_first = ask;
         store->db->asker = userdata;

@@ -57,7 +57,7 @@ int store_corrections(Store *store, Arena *arena, EventRow **ret_rows)
 
 STATEMENT(SQL_OTHER_SENDERS, SCAN, "SELECT {case_event} FROM case_event WHERE detail LIKE '%" OTHER_SENDER_MARK "%'");
 
-int store_other_senders(Store *store, Arena *arena, EventRow **ret_rows)
+int store_events_by_other_senders(Store *store, Arena *arena, EventRow **ret_rows)
 {
         return rows_find(store->db, &SQL_OTHER_SENDERS, NULL, arena, ret_rows);
 }

@@ -20,7 +20,7 @@ STATEMENT(SQL_DELIVERY_KEYS, KEYED,
           "SELECT epoch, rung, occurrence, recipient FROM delivery WHERE case_number = ? LIMIT ?",
           PREFETCH(NULL, { BY_MEMBER(Delivery, case_number) }));
 
-void store_deliveries_foresee(Store *store, int64_t case_number)
+void store_deliveries_prefetch(Store *store, int64_t case_number)
 {
         (void)prefetch_send(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(case_number));
         (void)prefetch_send(store->db, &SQL_DELIVERY_LAST, NULL);
@@ -29,7 +29,7 @@ void store_deliveries_foresee(Store *store, int64_t case_number)
 STATEMENT(SQL_DELIVERY_STATE, KEYED, "SELECT state FROM delivery WHERE number = ?",
           PREFETCH("delivery", { BY_MEMBER(Delivery, row) }));
 
-void store_delivery_foresee(Store *store, int64_t row)
+void store_delivery_prefetch(Store *store, int64_t row)
 {
         (void)prefetch_send(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row)));
 }
@@ -138,7 +138,7 @@ int store_delivery_save(Store *store, const Delivery *row)
         return MIN_OF(r, 0);
 }
 
-int store_delivery_come_back(Store *store, const Delivery *row)
+int store_delivery_record_bounce(Store *store, const Delivery *row)
 {
         must(row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED);
         return MIN_OF(delivery_save_from(store, row, DELIVERY_ACCEPTED), 0);

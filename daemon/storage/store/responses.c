@@ -16,7 +16,7 @@ STATEMENT(SQL_RESPONSE_AT, KEYED,
           PREFETCH("response", { BY_MEMBER(ResponseRow, place.offset), BY_MEMBER(ResponseRow, place.partition) }));
 STATEMENT(SQL_RESPONSE_LAST, KEYED, "SELECT max(number) FROM response", PREFETCH("response"));
 
-void store_response_foresee(Store *store, Text source, Text id, const Place *place)
+void store_response_prefetch(Store *store, Text source, Text id, const Place *place)
 {
         int64_t number;
         if (number_of_name(store, source, &number) >= 0)
@@ -91,8 +91,8 @@ ROW_TYPE(RESPONSE_ID, "response_id", ResponseKey, { AS("number", ResponseKey, ro
 STATEMENT(SQL_RESPONSE_IDS, KEYED,
           "SELECT {response_id} FROM response WHERE number < ?1 ORDER BY number DESC LIMIT ?2", .rows = &RESPONSE_ID);
 
-int store_response_ids(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
-                       ResponseKey **ret_rows)
+int store_response_keys(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
+                        ResponseKey **ret_rows)
 {
         return rows_find(store->db, &SQL_RESPONSE_IDS,
                          VALUES(V_INTEGER(before), V_INTEGER(limit), V_INTEGER(with_customers)), arena, ret_rows);
@@ -241,7 +241,7 @@ STATEMENT(SQL_SCAN_CLOSED, SCAN,
           SELECT_CURRENT(" NOT INDEXED", "cases.number > (SELECT max(number) FROM cases) - 20000 AND closed_at >= ? AND "
                                          "outcome <> 'duplicate' AND forgotten_at IS NULL"), .rows = &CURRENT_RESPONSE);
 
-int store_scan_current(Store *store, WallTime closed_since, RowVisit visit, void *userdata)
+int store_scan_case_contacts(Store *store, WallTime closed_since, RowVisit visit, void *userdata)
 {
         return wall_is_set(closed_since)
                        ? rows_visit(store->db, &SQL_SCAN_CLOSED, VALUES(V_TIME(closed_since)), visit, userdata)

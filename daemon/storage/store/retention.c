@@ -96,7 +96,7 @@ int store_case_forget(Store *store, int64_t number)
         return statement_run(store->db, &SQL_AGEING_OF_CASE, NULL, VALUES(V_INTEGER(number)));
 }
 
-int store_customer_forget_beside(Store *store, Text customer)
+int store_caseless_data_erase(Store *store, Text customer)
 {
         for (const Beside *b = store_besides; b->what; b++) {
                 const int r = b->forget ? statement_run(store->db, b->forget, NULL, VALUES(V_TEXT(customer))) : 0;
@@ -108,7 +108,7 @@ int store_customer_forget_beside(Store *store, Text customer)
 
 int store_customer_forget(Store *store, Text customer)
 {
-        const int r = store_customer_forget_beside(store, customer);
+        const int r = store_caseless_data_erase(store, customer);
         return r < 0 ? r : statement_run(store->db, &SQL_AGEING_OF_CUSTOMER, NULL, VALUES(V_TEXT(customer)));
 }
 

@@ -62,7 +62,7 @@ static void sample_build(SampleReader *x, const Path *split)
                         unreadable_record_note(x, sample_add(&x->input.sample, json));
         }
         sample_analyse(&x->input.sample);
-        score_number_first(&x->input.sample);
+        score_renumber_candidates_first(&x->input.sample);
 }
 
 static bool is_array(Text json)

@@ -34,7 +34,7 @@ static const InitQuestion THRESHOLD = { "threshold", "Highest score that needs a
 
 static bool path_option_read(MappingDialog *x, const char *option, Text given, const SampleLeaf **ret)
 {
-        const char *problem = given.data ? sample_choose(x->sample, given, ret) : NULL;
+        const char *problem = given.data ? sample_find_chosen_leaf(x->sample, given, ret) : NULL;
         return !problem || request_fail(x->q, ERROR_REFUSED, "--%s: %s", option, problem);
 }
 
@@ -46,7 +46,7 @@ static bool sample_field_ask(MappingDialog *x, const char *prompt, Text none, co
                 const SampleLeaf *leaf = NULL;
                 if (none.len > 0 && text_equal(answer, none))
                         return true;
-                if (!sample_choose(x->sample, answer, &leaf) && leaf->filled > 0) {
+                if (!sample_find_chosen_leaf(x->sample, answer, &leaf) && leaf->filled > 0) {
                         *ret = leaf;
                         return true;
                 }
@@ -66,7 +66,7 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
                 return true;
         }
         const LeafList choices = score_choices(x->sample, found);
-        const char *problem = score_problem(x->sample, found), *list = leaves_text(x->q->arena, choices);
+        const char *problem = score_uncertainty_message(x->sample, found), *list = leaves_text(x->q->arena, choices);
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
@@ -173,7 +173,7 @@ static const SampleLeaf *nps_question_find(const ResponseSample *s)
         if (named.is_certain && score_kind(named.leaves.items[0]) == FIELD_NPS)
                 return named.leaves.items[0];
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (!leaf->is_question || !leaf_is_mostly(leaf, leaf->numbers) || leaf->highest > 10 ||
+                if (!leaf->is_question || !leaf_count_is_majority(leaf, leaf->numbers) || leaf->highest > 10 ||
                     score_detect(s, leaf).field != FIELD_NPS)
                         continue;
                 if (found)
@@ -189,7 +189,7 @@ static const SampleLeaf *nps_question_find(const ResponseSample *s)
 static const SampleLeaf *preset_score_check_or_replace(MappingDialog *x, const SampleLeaf *assumed)
 {
         if (x->source->preset->has_one_score || x->prompt->args->scale.data || assumed->filled == 0 ||
-            leaf_is_mostly(assumed, assumed->numbers))
+            leaf_count_is_majority(assumed, assumed->numbers))
                 return assumed;
         const SampleLeaf *found = nps_question_find(x->sample);
         if (found)
@@ -348,7 +348,7 @@ static bool value_field_ask(MappingDialog *x, const Config *config, const Sample
                 leaves_text(x->q->arena, choices));
         for (Text answer; prompt_line(x->prompt, "Which field has the value? Enter its number or path, or none",
                                       leaves_have(choices, candidate) ? candidate->path : TEXT("none"), &answer);) {
-                if (!sample_choose(x->sample, answer, ret) && !value_field_problem(x, *ret))
+                if (!sample_find_chosen_leaf(x->sample, answer, ret) && !value_field_problem(x, *ret))
                         return true;
                 fprintf(stderr, "Please choose a field with amounts of money, or none.\n");
         }

@@ -115,7 +115,7 @@ static bool sheet_has_score(const void *userdata, Text csv)
         const SampleLeaf *leaf = NULL;
         const ScoreCandidates found = score_candidates(&s);
         if (given->data && !text_integer(*given, &(int64_t){ 0 }))
-                return !sample_choose(&s, *given, &leaf);
+                return !sample_find_chosen_leaf(&s, *given, &leaf);
         if (!found.is_named && !found.is_certain)
                 return false;
         leaf = found.leaves.items[0];

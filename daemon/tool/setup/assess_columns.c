@@ -12,7 +12,7 @@
 
 static const char *column_option_read(AssessColumns *c, const char *option, Text given, const SampleLeaf **ret)
 {
-        const char *problem = given.data ? sample_choose(&c->sample, given, ret) : NULL;
+        const char *problem = given.data ? sample_find_chosen_leaf(&c->sample, given, ret) : NULL;
         return problem ? arena_textf(c->sample.arena, "--%s: %s", option, problem).data : NULL;
 }
 
@@ -45,8 +45,8 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
                         leaves_add(s->arena, &others, found.leaves.items[i]);
         const bool is_pair = second && others.count == 1 && score_kind(others.items[0]) == FIELD_NPS;
         if (!is_pair && !found.is_certain)
-                return arena_textf(s->arena, "%s; choose one with --score COLUMN:%s", score_problem(s, found),
-                                   leaves_text(s->arena, score_choices(s, found)))
+                return arena_textf(s->arena, "%s; choose one with --score COLUMN:%s",
+                                   score_uncertainty_message(s, found), leaves_text(s->arena, score_choices(s, found)))
                         .data;
         *ret = is_pair ? others.items[0] : found.leaves.items[0];
         c->plan.is_score_guessed = !found.is_named;

@@ -448,8 +448,8 @@ static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
                         words_are_question(leaf->words) ? REFERENT_UNKNOWN : words_referent(words_last(leaf->words));
                 const bool is_name = words_have(leaf->words, "*name|nom|prenom|nombre|apellido*|nome|sobrenome") &&
                                      may_name_person_or_account(leaf) && leaf != c->unit && leaf->sentences == 0;
-                const bool is_answer = leaf_is_mostly(leaf, leaf->sentences) || score_is_named(s, leaf);
-                const bool holds_addresses = leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses);
+                const bool is_answer = leaf_count_is_majority(leaf, leaf->sentences) || score_is_named(s, leaf);
+                const bool holds_addresses = leaf->addresses > 0 && leaf_count_is_majority(leaf, leaf->addresses);
                 const bool names_staff = referent == REFERENT_STAFF && !is_answer;
                 const bool is_detected_name =
                         leaf == d->first_name || leaf == d->last_name || leaf == d->fields[FIELD_NAME];

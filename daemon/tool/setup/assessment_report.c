@@ -35,7 +35,7 @@ static double flagged_share(const GroupCount *g)
 static void group_add_counts(GroupCount *to, const GroupCount *more)
 {
         ScoreCounts sum = { .of = { to->scores } };
-        score_counts_join(&sum, &(ScoreCounts){ .of = { more->scores } });
+        score_counts_add(&sum, &(ScoreCounts){ .of = { more->scores } });
         to->scores = sum.of[0];
         to->scored += more->scored;
         to->flagged += more->flagged;

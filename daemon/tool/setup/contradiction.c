@@ -50,21 +50,21 @@ static HeadingLikeness heading_likeness_to_values(const ResponseSample *s, const
         Text heading = leaf->name;
         DateTime t;
         double number = 0;
-        if (leaf_is_mostly(leaf, leaf->addresses))
+        if (leaf_count_is_majority(leaf, leaf->addresses))
                 return customer_is_address(heading) ? LIKENESS_CERTAIN : LIKENESS_UNLIKE;
-        if (leaf_is_mostly(leaf, leaf->times) && !leaf_is_mostly(leaf, leaf->numbers))
+        if (leaf_count_is_majority(leaf, leaf->times) && !leaf_count_is_majority(leaf, leaf->numbers))
                 return datetime_parse_any_zone(heading, DATE_ORDER_DAY_FIRST, &t) ||
                                        datetime_parse_any_zone(heading, DATE_ORDER_MONTH_FIRST, &t)
                                ? LIKENESS_CERTAIN
                                : LIKENESS_UNLIKE;
         if (text_is_among(heading, leaf->values, s->count) && scale_is_worded_answer(heading) &&
-            !leaf_is_mostly(leaf, leaf->numbers))
+            !leaf_count_is_majority(leaf, leaf->numbers))
                 return LIKENESS_ALIKE;
         /* The CSV reader appends the column number to a repeated heading, as in "5 (3)". */
         const char *bracket = memmem(heading.data, heading.len, " (", 2);
         heading.len = bracket ? (size_t)(bracket - heading.data) : heading.len;
         const bool is_number = text_number(heading, &number) || amount_parse(heading, &number);
-        if (leaf_is_mostly(leaf, leaf->numbers))
+        if (leaf_count_is_majority(leaf, leaf->numbers))
                 return is_number && (leaf->highest > 10 || number <= 10) ? LIKENESS_ALIKE : LIKENESS_UNLIKE;
         return LIKENESS_UNKNOWN;
 }
@@ -72,7 +72,7 @@ static HeadingLikeness heading_likeness_to_values(const ResponseSample *s, const
 static bool is_known_heading(Text heading)
 {
         for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
-                if (field_guess(field, heading) > 1)
+                if (field_name_rank(field, heading) > 1)
                         return true;
         return false;
 }
@@ -228,7 +228,8 @@ static QuestionList questions_list(const ResponseSample *s, const SampleLeaf *co
         for (size_t row = 0; row < s->count && list.count < QUESTIONS_MAX; row++) {
                 if (!is_first_row_with_value(column, row))
                         continue;
-                SurveyQuestion q = { column->values[row], score_kind_in(words_from(s->arena, column->values[row])),
+                SurveyQuestion q = { column->values[row],
+                                     score_kind_from_words(words_from(s->arena, column->values[row])),
                                      .lowest = INFINITY, .highest = -INFINITY };
                 for (size_t i = row; i < s->count; i++) {
                         double number;
@@ -283,7 +284,7 @@ static bool column_distinguishes_rows_of_response(const ResponseSample *s, const
                                                   const SampleLeaf *answers, const Detection *d)
 {
         const SampleLeaf *id =
-                d->fields[FIELD_ID] ? d->fields[FIELD_ID] : sample_named(s, "response id|submission id|id");
+                d->fields[FIELD_ID] ? d->fields[FIELD_ID] : sample_find_by_name(s, "response id|submission id|id");
         size_t further = 0;
         for (size_t i = 0; i < s->count; i++) {
                 bool has_other_score = false;
@@ -335,7 +336,7 @@ static bool column_holds_questions(const ResponseSample *s, const SampleLeaf *co
                 const bool holds_recurring_texts =
                         column->distinct * 2 <= column->filled && column->numbers == 0 && column->times == 0;
                 if (!holds_recurring_texts || words_are_question(column->words) ||
-                    field_guess(FIELD_COMMENT, column->name) > 0)
+                    field_name_rank(FIELD_COMMENT, column->name) > 0)
                         return false;
         }
         const QuestionList list = questions_list(s, column, answers);
@@ -343,7 +344,7 @@ static bool column_holds_questions(const ResponseSample *s, const SampleLeaf *co
                 column->distinct == column->filled ||
                 (s->count < SAMPLE_RESPONSES_MAX && respondent && respondent->distinct == s->count);
         /* Under a heading such as "NPS", only the values can show that there are other questions. */
-        const bool is_one_kind = score_kind_in(answers->words) != FIELD_KNOWN_MAX;
+        const bool is_one_kind = score_kind_from_words(answers->words) != FIELD_KNOWN_MAX;
         const bool is_comment = leaves_have(d->comments, column) || leaves_have(d->other_texts, column);
         return has_two_scales(&list) || column_distinguishes_rows_of_response(s, column, answers, d) ||
                (!is_one_kind && texts_read_as_different_questions(&list, is_named, is_comment, has_one_row_each));
@@ -407,7 +408,7 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
                                    given.data ? ", and --question fits none or several" : "",
                                    question_choices_text(s, &list))
                         .data;
-        sample_narrow(s, column, plan->question, answers);
+        sample_filter_by_question(s, column, plan->question, answers);
         return NULL;
 }
 
@@ -422,7 +423,8 @@ const SampleLeaf *contradiction_find_twin_score_column(const ResponseSample *s, 
                         on_scale += isnan(score_value(score, leaf->values[i])) ? 0 : 1;
                         shared += leaf->values[i].len > 0 && score->leaf->values[i].len > 0;
                 }
-                const bool fills_score_gaps = shared == 0 && on_scale * 20 > s->count && leaf_is_mostly(leaf, on_scale);
+                const bool fills_score_gaps =
+                        shared == 0 && on_scale * 20 > s->count && leaf_count_is_majority(leaf, on_scale);
                 if (fills_score_gaps && leaf != plan->scores[1].leaf && (leaf->distinct > 2 || score_is_named(s, leaf)))
                         return leaf;
         }

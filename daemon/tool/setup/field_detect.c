@@ -63,7 +63,7 @@ static bool is_top_level(const SampleLeaf *leaf)
 }
 
 /* Returns a rank bonus that is positive if the leaf's object also contains the score, and higher the closer the two
- * are. The bonus outweighs field_guess(). */
+ * are. The bonus outweighs field_name_rank(). */
 static int score_proximity_bonus(const Detector *d, const SampleLeaf *leaf)
 {
         const size_t len = leaf->holder.len;
@@ -76,8 +76,8 @@ static int score_proximity_bonus(const Detector *d, const SampleLeaf *leaf)
 static int name_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const bool needs_parent = !is_top_level(leaf) && spelling_is_one_of(leaf->name, "id|name|uuid");
-        const int alone = needs_parent ? 0 : field_guess(field, leaf->name);
-        const int qualified = field_guess(field, arena_join(d->arena, leaf->parent, TEXT(" "), leaf->name));
+        const int alone = needs_parent ? 0 : field_name_rank(field, leaf->name);
+        const int qualified = field_name_rank(field, arena_join(d->arena, leaf->parent, TEXT(" "), leaf->name));
         return MAX_OF(alone, qualified > 1 ? qualified : 0);
 }
 
@@ -117,7 +117,7 @@ static bool is_external_id(const SampleLeaf *leaf)
 /* SurveyMonkey's export calls the response ID "Respondent ID". */
 static bool is_surveymonkey_response_id(const Detector *d, const SampleLeaf *leaf)
 {
-        return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_named(d->sample, "collector id");
+        return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_find_by_name(d->sample, "collector id");
 }
 
 static bool values_are_present_and_differ(Text a, Text b)
@@ -142,7 +142,7 @@ static int response_id_rank(const Detector *d, const SampleLeaf *leaf, FieldId f
 {
         const Referent referent = is_surveymonkey_response_id(d, leaf) ? REFERENT_RESPONSE : id_referent(d, leaf);
         const bool is_unique = leaf->distinct == leaf->filled;
-        const int close = score_proximity_bonus(d, leaf), tie = close + field_guess(field, leaf->name);
+        const int close = score_proximity_bonus(d, leaf), tie = close + field_name_rank(field, leaf->name);
         const bool is_often_missing = leaf->filled * 10 < d->sample->count * 9;
         const bool has_addresses_or_sentences = leaf->addresses > 0 || leaf->sentences > 0;
         if (referent == REFERENT_MAX || is_often_missing || has_addresses_or_sentences)
@@ -185,7 +185,7 @@ static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Referent referent = leaf_referent(leaf);
         const int named = name_rank(d, leaf, field);
-        if (!leaf_is_mostly(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
+        if (!leaf_count_is_majority(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
                 return 0;
         if (words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
                 return 0;
@@ -263,7 +263,7 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
         /* Beside a response ID, as in Qualtrics exports, "start date" is when the survey was started, not a contract
          * or a job. */
         if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
-            sample_named(d->sample, "response id"))
+            sample_find_by_name(d->sample, "response id"))
                 return TIME_UNNAMED;
         if (!is_own ||
             words_have(leaf->words, "start*|begin*|beginn|debut|inicio|landed|sent|opened|invit*|shown|seen|"
@@ -278,19 +278,19 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
                                     "scored|voted|publi*|posted|review*|veroffentlich*|"
                                     "antwort*|beantwortet|abgeschlossen|reponse|respuesta|resposta"))
                 return TIME_OF_RESPONSE;
-        if (words_are_all(leaf->words, PLAIN) || field_guess(FIELD_SUBMITTED, leaf->name) > 0)
+        if (words_are_all(leaf->words, PLAIN) || field_name_rank(FIELD_SUBMITTED, leaf->name) > 0)
                 return TIME_OF_RECORD;
         return words_have(leaf->words, "update*|modifi*|changed") ? TIME_OF_CHANGE : TIME_UNNAMED;
 }
 
 static int submission_time_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
-        const TimeTier tier = leaf_is_mostly(leaf, leaf->times) ? time_tier(d, leaf) : TIME_NONE;
+        const TimeTier tier = leaf_count_is_majority(leaf, leaf->times) ? time_tier(d, leaf) : TIME_NONE;
         if (tier == TIME_NONE)
                 return 0;
         if (tier > TIME_UNNAMED)
                 return (leaf_is_constant(leaf) ? TIME_OF_CHANGE : (int)tier + 1) * TIER +
-                       score_proximity_bonus(d, leaf) + field_guess(field, leaf->name);
+                       score_proximity_bonus(d, leaf) + field_name_rank(field, leaf->name);
         /* Without a fitting name, numbers do not count: phone numbers look like epoch times, and postcodes like a
          * spreadsheet's day numbers. */
         const bool is_old = wall_is_set(d->now) && leaf->mean_day < (double)(zone_day(&ZONE_UTC, d->now) - RECENT_DAYS);
@@ -335,7 +335,7 @@ static bool holds_phone_numbers(const Detector *d, const SampleLeaf *leaf)
                         digits += char_is_digit(value->data[i]);
                 count += digits >= DIGITS_MIN && digits * 2 > value->len;
         }
-        return leaf_is_mostly(leaf, count) && leaf->times <= leaf->numbers;
+        return leaf_count_is_majority(leaf, count) && leaf->times <= leaf->numbers;
 }
 
 /* Returns true if the heading asks for the customer's name or phone number, like "Your name" or "Mobile (optional)".
@@ -345,10 +345,10 @@ static bool asks_for_name_or_phone(const Detector *d, const SampleLeaf *leaf, Fi
         const Text words = arena_join(d->arena, leaf->words, leaf->about);
         if (field == FIELD_NAME)
                 return (words_have(words, "your name|your full name") || words_have(leaf->about, "full name")) &&
-                       varies_by_person(d, leaf) && !leaf_is_mostly(leaf, leaf->sentences);
+                       varies_by_person(d, leaf) && !leaf_count_is_majority(leaf, leaf->sentences);
         const bool is_asked = leaf->is_question || words_are_question(words) || words_have(words, "your");
         for (Text rest = is_asked ? words : words_first(words), word; text_split(&rest, ' ', &word);)
-                if (field_guess(field, word) > 0)
+                if (field_name_rank(field, word) > 0)
                         return holds_phone_numbers(d, leaf);
         return false;
 }
@@ -404,7 +404,8 @@ static bool asks_for_comments(const SampleLeaf *leaf, Text words)
         if (words_have(words, ASKING))
                 return true;
         if (!words_are_question(leaf->words))
-                return words_have(words, REASON_WORDS "|review|message") || field_guess(FIELD_COMMENT, leaf->name) > 1;
+                return words_have(words, REASON_WORDS "|review|message") ||
+                       field_name_rank(FIELD_COMMENT, leaf->name) > 1;
         return words_have(words, REASON_WORDS) && (words_have(words, SCORE) || score_kind(leaf) != FIELD_KNOWN_MAX);
 }
 
@@ -449,7 +450,7 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
                 return true;
         const bool is_grid_row = text_ends(leaf->name, TEXT("]"));
         const bool is_open_with_recurring_sentences =
-                is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN;
+                is_open && leaf_count_is_majority(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN;
         if (!is_grid_row && (is_called_comment || is_open_with_recurring_sentences))
                 return false;
         return has_only_choices(d->sample, leaf);
@@ -526,7 +527,7 @@ static bool is_explicit_comment(const Detector *d, const SampleLeaf *leaf)
                 return false;
         if (is_write_in(d, leaf) || only_says_tell_us(d, leaf, words))
                 return holds_opinions(d->sample, leaf);
-        return words_have(words, COMMENT_WORDS) || field_guess(FIELD_COMMENT, leaf->name) > 1 ||
+        return words_have(words, COMMENT_WORDS) || field_name_rank(FIELD_COMMENT, leaf->name) > 1 ||
                !leaf_holds_short_labels(d->sample, leaf);
 }
 
@@ -562,7 +563,7 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
         if (referent_is_not_response_or_customer(leaf->owner) && score_proximity_bonus(d, leaf) == 0 &&
             !leaf->is_question)
                 return false;
-        if (leaf_is_mostly(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
+        if (leaf_count_is_majority(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
             spelling_is_one_of(leaf->example, "true|false") ||
             words_have(leaf->about, "*choice*|radio|dropdown|checkbox*"))
                 return false;
@@ -571,7 +572,7 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
                                                              "code|category|sentiment|language|source|channel")))
                 return false;
         /* A text that has a matching ID field was chosen from a list. */
-        if (sample_named(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
+        if (sample_find_by_name(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
                 return false;
         if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES))
                 return true;
@@ -581,7 +582,7 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
         const bool is_near = is_top_level(leaf) || (d->score && text_equal(leaf->parent, d->score->parent));
         if (!is_near || leaf_is_constant(leaf))
                 return false;
-        if (field_guess(FIELD_COMMENT, leaf->name) > 1 || words_have(leaf->words, "text"))
+        if (field_name_rank(FIELD_COMMENT, leaf->name) > 1 || words_have(leaf->words, "text"))
                 return true;
         const bool has_varied_sentences =
                 leaf->sentences > 0 && leaf->sentences * 3 >= leaf->filled && leaf->distinct * 4 > leaf->filled;
@@ -630,7 +631,7 @@ static void status_detect(Detector *d)
                 { "not responded|no response|not answered|unanswered|not started|sent|invited|pending|bounced|expired",
                   status_marks_unanswered },
         };
-        const SampleLeaf *column = sample_named(d->sample, "response type|response status|survey status|status");
+        const SampleLeaf *column = sample_find_by_name(d->sample, "response type|response status|survey status|status");
         Buffer b = buffer_in(d->arena);
         for (size_t i = 0; column && referent_may_be_response(column->owner) && i < COUNT_OF(KINDS); i++)
                 for (Text rest = text_from(KINDS[i].statuses), status; text_split(&rest, '|', &status);)
@@ -653,10 +654,11 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
                                                       FIELD_SUBMITTED, &(int){ 0 });
         for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
                 d.found.fields[PLAIN[i]] = best_ranked_leaf(&d, simple_field_rank, PLAIN[i], &(int){ 0 });
-        d.found.first_name = sample_named(s, "first name|given name|recipient first name|vorname|prénom|first");
-        d.found.last_name = sample_named(s, "last name|family name|surname|recipient last name|nachname|nom|last");
-        d.found.test_flag = sample_named(s, "is test|is test data|test mode|is preview");
-        d.found.channel = sample_named(s, "distribution channel|collection mode");
+        d.found.first_name = sample_find_by_name(s, "first name|given name|recipient first name|vorname|prénom|first");
+        d.found.last_name =
+                sample_find_by_name(s, "last name|family name|surname|recipient last name|nachname|nom|last");
+        d.found.test_flag = sample_find_by_name(s, "is test|is test data|test mode|is preview");
+        d.found.channel = sample_find_by_name(s, "distribution channel|collection mode");
         status_detect(&d);
         LeafList texts = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
@@ -698,10 +700,10 @@ static bool array_holds_responses(const ResponseSample *records, const JsonValue
         }
         sample_analyse(&items);
         const LeafList scores = score_candidates(&items).leaves;
-        if (scores.count == 0 && !sample_named(&items, "score"))
+        if (scores.count == 0 && !sample_find_by_name(&items, "score"))
                 return false;
         const bool has_known_score = scores.count > 0 && score_kind(scores.items[0]) != FIELD_KNOWN_MAX;
-        const SampleLeaf *question = sample_named(&items, "question|question id");
+        const SampleLeaf *question = sample_find_by_name(&items, "question|question id");
         const Detection found = fields_detect(&items, scores.count > 0 ? scores.items[0] : NULL, WALL_NONE, false);
         if (!has_known_score && has_record_level_customer(records))
                 return false;
@@ -721,7 +723,7 @@ static Text response_array_path_find(const ResponseSample *s, Text at, const Jso
         if (json_type(value) == JSON_ARRAY)
                 return array_holds_responses(s, value) ? at : TEXT_NONE;
         for (JsonWalk w = json_walk(value); !path.data && json_next(&w);)
-                path = response_array_path_find(s, path_member(s->arena, at, w.key), w.value);
+                path = response_array_path_find(s, path_append_key(s->arena, at, w.key), w.value);
         return path;
 }
 

@@ -45,7 +45,7 @@ const SourcePreset *preset_find(Text name)
 
 static bool score_words_fit(const SourcePreset *preset, const ResponseSample *s)
 {
-        const SampleLeaf *score = sample_named(s, "score");
+        const SampleLeaf *score = sample_find_by_name(s, "score");
         return !preset->score_words || (score && spelling_is_one_of(score->example, preset->score_words));
 }
 
@@ -126,7 +126,7 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
 
 static bool holds_email_addresses(const SampleLeaf *leaf)
 {
-        return leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses);
+        return leaf->addresses > 0 && leaf_count_is_majority(leaf, leaf->addresses);
 }
 
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)

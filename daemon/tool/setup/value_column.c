@@ -92,7 +92,7 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
                 years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
         }
         const bool look_like_years = years == count && leaf->distinct != 1;
-        return leaf_is_mostly(leaf, count) &&
+        return leaf_count_is_majority(leaf, count) &&
                (column_currency(s->arena, leaf).data || (small < count && !look_like_years));
 }
 
@@ -323,7 +323,7 @@ bool value_column_is_readable(const ResponseSample *s, const SampleLeaf *leaf)
         size_t count = 0;
         for (size_t i = 0; i < s->count && leaf->filled > 0; i++)
                 count += number_parse(leaf->values[i], &(Number){ 0 }) || text_number(leaf->values[i], &(double){ 0 });
-        return count > 0 && leaf_is_mostly(leaf, count);
+        return count > 0 && leaf_count_is_majority(leaf, count);
 }
 
 void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan *plan)

@@ -23,7 +23,7 @@ static const char *columns_find(CommentFile *f, const Text *headings)
 {
         const ResponseSample *s = &f->sample;
         for (size_t i = 0; i < COMMENT_COLUMN_MAX; i++) {
-                const char *fault = headings[i].data ? sample_choose(s, headings[i], &f->leaves[i]) : NULL;
+                const char *fault = headings[i].data ? sample_find_chosen_leaf(s, headings[i], &f->leaves[i]) : NULL;
                 if (fault)
                         return fault;
                 if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && heading_is_repeated(s, f->leaves[i]))
@@ -34,7 +34,7 @@ static const char *columns_find(CommentFile *f, const Text *headings)
         if (f->leaves[COMMENT_LABEL] == f->leaves[COMMENT_TEXT])
                 return "the text and the label are the same column";
         if (!f->leaves[COMMENT_SCORE])
-                f->leaves[COMMENT_SCORE] = sample_named(s, "nps|nps score|csat|score|rating");
+                f->leaves[COMMENT_SCORE] = sample_find_by_name(s, "nps|nps score|csat|score|rating");
         return NULL;
 }
 

@@ -215,7 +215,7 @@ const char *trainer_run(const Examples *examples, void (*progress)(int64_t done,
                         label_cross_validate_and_train(&t, label);
         }
         for (size_t i = 0; i < examples->count; i++)
-                model_scores_convert(&t.model, &t.scores[i * labels]);
+                model_scores_to_probabilities(&t.model, &t.scores[i * labels]);
         *ret = (Training){ t.model, t.scores };
         return NULL;
 }

@@ -20,7 +20,7 @@ typedef struct SampleLeaf {
         Text holder;       /* The path of the object or list that contains `name`. */
         Referent owner;     /* The entity that the containing object describes. */
         Text about;        /* For an answer, the words of its question and question type. Each variant in the sample has a line. */
-        Text question;     /* The question that sample_narrow() selected for this leaf; otherwise absent. */
+        Text question;     /* The question that sample_filter_by_question() selected for this leaf; otherwise absent. */
         bool is_question;  /* The leaf is in an object that pairs a question with its answer. */
         bool is_label;     /* The leaf is metadata of a question, such as its title, and not an answer. */
         size_t number;     /* The menu number by which the user can choose the leaf; 0 if it has none. */
@@ -58,16 +58,16 @@ void sample_renumber_leaves(ResponseSample *s, LeafList first);
 
 /* For data with one row per question: keeps only the responses whose `column` equals `question`, and records it as
  * the question of `answers`. Pointers to leaves stay valid. */
-void sample_narrow(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers);
+void sample_filter_by_question(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers);
 
 bool sample_has_path(const ResponseSample *s, Text path);
 /* Returns the leaf for a path or a column heading, never NULL. If the sample lacks the path, the leaf has no values. */
 const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
 /* Finds the leaf that the user means by a path, heading, question or menu number. "none" gives a leaf without a
  * path. Returns NULL, or an error message. */
-const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf **ret);
+const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const SampleLeaf **ret);
 /* Returns the first leaf with values that has one of the '|'-separated names and is not about staff, or NULL. */
-const SampleLeaf *sample_named(const ResponseSample *s, const char *names);
+const SampleLeaf *sample_find_by_name(const ResponseSample *s, const char *names);
 /* Returns all leaves except question metadata, ordered by menu number. */
 LeafList sample_leaves(const ResponseSample *s);
 /* Returns the leaf's question, for example from a CSV file's second header row, or TEXT_NONE. */
@@ -75,7 +75,7 @@ Text sample_question(const ResponseSample *s, const SampleLeaf *leaf);
 
 bool sample_is_na(const JsonValue *value); /* Returns true for "NA", which R writes for a missing value. */
 /* Returns the path with the key appended, quoted if necessary. */
-Text path_member(Arena *arena, Text path, Text key);
+Text path_append_key(Arena *arena, Text path, Text key);
 /* Returns the value as text. It is empty for a missing value, "N/A" and the like. */
 Text sample_value_text(Arena *arena, const JsonValue *value);
 const char *sample_example_text(Arena *arena, Text value);    /* Returns the value shortened and safe to print. */
@@ -86,7 +86,7 @@ Path leaf_path(Arena *arena, const SampleLeaf *leaf); /* Parses the leaf's path.
 /* Returns true if the leaf is in the part of a record that all its responses share. */
 bool leaf_is_in_envelope(const SampleLeaf *leaf);
 /* Returns true if count is more than half of the leaf's non-empty values. */
-bool leaf_is_mostly(const SampleLeaf *leaf, size_t count);
+bool leaf_count_is_majority(const SampleLeaf *leaf, size_t count);
 /* Returns true if the leaf has only one value, and has it in at least three responses. */
 bool leaf_is_constant(const SampleLeaf *leaf);
 Referent leaf_referent(const SampleLeaf *leaf);  /* Returns the entity that the leaf's name refers to, or else leaf->owner. */

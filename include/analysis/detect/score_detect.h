@@ -38,9 +38,9 @@ typedef struct ScoreCandidates {
 
 ScoreCandidates score_candidates(const ResponseSample *s);
 /* If the score field is uncertain, renumbers the leaves so that the candidates come first in the user's menu. */
-void score_number_first(ResponseSample *s);
+void score_renumber_candidates_first(ResponseSample *s);
 /* Returns a message that says why no score field was chosen. Call it only if candidates.is_certain is false. */
-const char *score_problem(const ResponseSample *s, ScoreCandidates candidates);
+const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates candidates);
 /* Returns true if the leaf's name, question or answer labels identify it as a score. */
 bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf);
 /* Returns true if the leaf's name or values suggest a rating. */
@@ -51,7 +51,7 @@ LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates);
 /* Returns FIELD_NPS, FIELD_CSAT or FIELD_CES according to the leaf's name or question, or FIELD_KNOWN_MAX if they do
  * not show the kind. */
 FieldId score_kind(const SampleLeaf *leaf);
-FieldId score_kind_in(Text words); /* Like score_kind(), for a result of words_from(). */
+FieldId score_kind_from_words(Text words); /* Like score_kind(), for a result of words_from(). */
 /* Returns true if the responses declare different kinds of score for this leaf. */
 bool score_kinds_are_mixed(const SampleLeaf *leaf);
 

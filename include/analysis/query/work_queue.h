@@ -75,7 +75,7 @@ int work_queues(Session *session, TextList people, WallTime now, Arena *arena, W
 int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, WorkQueue **ret) MUST_CHECK;
 
 /* Loads the event that c->unread_note refers to. Sets *ret to NULL if there is none. */
-int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent **ret) MUST_CHECK;
+int work_unread_note_load(Store *store, const Case *c, Arena *arena, const CaseEvent **ret) MUST_CHECK;
 
 /* Returns true if the follow-up is a planned call or appointment that has not happened yet. A contact attempt at or
  * after its due time counts as that call. */

@@ -33,5 +33,5 @@ int reach_has_any(Store *store, const Config *config, const FigureQuery *query) 
 /* Returns 1 if a case with this cause has a comment, and otherwise 0. */
 int reach_has_comment(Store *store, const Config *config, const FigureQuery *query, Text numbers, Text cause) MUST_CHECK;
 /* Counts the topics of the comments. Only ret->topics and ret->sample_step are valid. */
-int reach_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
+int reach_count_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
                  CaseResults *ret) MUST_CHECK;

@@ -52,7 +52,7 @@ typedef struct Principal {
 /* Returns the person's principal, or PRINCIPAL_NOBODY if the person is not in the roster at `now`. */
 Principal principal_of_person(const Config *config, Text id, WallTime now);
 /* Gives the principal a manager's rights over the teams of these absent managers: see principal_at_work(). */
-void principal_cover(Principal *p, const Leaders *managers);
+void principal_add_covered_teams(Principal *p, const Leaders *managers);
 Principal principal_of_token(const Config *config, const ApiToken *token, WallTime now);
 
 /* Returns whether `owner` is the principal's person or one of their groups. Always true for the administrator and

@@ -32,7 +32,7 @@ int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *re
 /* Finds the CaseLink.sequence to use for a person who is signed in and presents no link: the sequence of the best
  * link that they were sent or could get from a page. Returns -ENOENT if there is no such case, or if they were never
  * involved in it. */
-int access_own_sequence(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret) MUST_CHECK;
+int access_sequence_without_link(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret) MUST_CHECK;
 /* Sets *ret to the sequence of the last event that the link's holder may see, or to INT32_MAX if they may see all
  * events. */
 int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t *ret) MUST_CHECK;

@@ -23,10 +23,10 @@ typedef struct CustomerFault {
 } CustomerFault;
 
 /* Records that a message to a customer was accepted, which may end a fault. */
-int customer_health_accepted(Txn *tx, const Delivery *row, Text address) MUST_CHECK;
+int customer_health_record_acceptance(Txn *tx, const Delivery *row, Text address) MUST_CHECK;
 /* Records a rejected message, using the blame and the detail of row->fate. came_back says that it bounced after
  * being accepted. The address may be absent. */
-int customer_health_refused(Txn *tx, const Delivery *row, Text address, bool came_back) MUST_CHECK;
+int customer_health_record_refusal(Txn *tx, const Delivery *row, Text address, bool came_back) MUST_CHECK;
 /* Records that a message was not sent because the address is invalid. A response without any address does not count. */
 int customer_health_record_invalid_address(Txn *tx, const Subject *s) MUST_CHECK;
 

@@ -29,7 +29,7 @@ bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text a
 /* Returns the person's name if the customer may be told that they will act: the person knows of the case, from a
  * notification or their own action, and is not away at `at`. Otherwise, and for a group, returns absent, and the
  * text should say "we". */
-Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, WallTime at);
+Text customer_visible_assignee_name(const Txn *tx, const CustomerHistory *h, Text person, WallTime at);
 /* Returns the name of whoever recorded the last action of this kind that was not undone; absent if there is none, or
  * its author is not a person. */
 Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind);

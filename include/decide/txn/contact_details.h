@@ -38,6 +38,6 @@ int contact_details_inherit(Store *store, int64_t earlier_case, Response *r, Cor
 /* The following functions take a case's events, newest first, and skip those that were undone. */
 const Correction *correction_latest(const EventRow *newest, int count, ContactDetail detail); /* NULL if there is none */
 /* Returns whether the last attempt to use this phone number or email address bounced. */
-bool detail_is_dead(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch);
+bool detail_has_bounced(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch);
 /* Returns whether the phone number has bounced or, if there is no number, the email address has. r may be NULL. */
 bool contact_is_dead_end(const EventRow *newest, int count, Response *r, Arena *scratch);

@@ -45,4 +45,4 @@ bool daily_summary_is_correction(const Case *c, WallTime recorded_at);
 /* Returns the time of the first summary after `after` that may be sent because of a missed deadline. One of the
  * reader's working days must have ended since the miss, so that the escalation can arrive first. Readers without
  * working hours are taken to work Monday to Friday. */
-WallTime daily_summary_of_miss(const Person *reader, WallTime missed_at, WallTime after);
+WallTime daily_summary_time_after_miss(const Person *reader, WallTime missed_at, WallTime after);

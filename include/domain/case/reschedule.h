@@ -10,4 +10,4 @@
 #include "case/ladder.h"
 
 /* Builds the correcting event in *ret. Returns false if the event would change nothing. */
-bool reschedule_event(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *ret);
+bool reschedule_event_build(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *ret);

@@ -63,7 +63,7 @@ typedef struct ScoreList {
 double score_fraction(double value, double scale_min, double scale_max);
 void score_add_fraction(ScoreHistogram *h, double fraction, int times); /* times = -1 removes a score. */
 void score_add(ScoreHistogram *h, double value, double scale_min, double scale_max);
-void score_counts_join(ScoreCounts *to, const ScoreCounts *more);
+void score_counts_add(ScoreCounts *to, const ScoreCounts *more);
 int64_t score_count(const ScoreHistogram *h, int from_bucket, int until_bucket); /* until_bucket is excluded. */
 
 Estimate score_nps(const ScoreHistogram *h);       /* Returns the Net Promoter Score, from -100 to 100. */

@@ -17,4 +17,4 @@ bool wording_customer_has(size_t name);
 /* Renders the message. The default template is used if template is NULL, if its title or body comes out empty, or if
  * it omits the text that staff wrote. */
 Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena);
-const char *wording_customer_label(Message message); /* Returns the untranslated label of the message's link. */
+const char *wording_customer_link_label(Message message); /* Returns the untranslated label of the message's link. */

@@ -34,7 +34,7 @@ typedef struct ModelTerm {
 size_t model_terms(const Model *model, const Features *features, ModelTerm *ret);
 
 /* Converts each label's score from log-odds to a probability, in place. */
-void model_scores_convert(const Model *model, double *scores);
+void model_scores_to_probabilities(const Model *model, double *scores);
 
 /* Writes label_count probabilities. Returns false, and writes zeros, if the text has no word or symbol. */
 bool model_predict(const Model *model, Text text, Arena *scratch, double *ret_probabilities);
@@ -46,7 +46,7 @@ double model_round(double probability); /* Rounds to four decimals, the precisio
 uint64_t model_labels_choose(const Model *model, const double *probabilities);
 
 /* Finds the words of the text that weigh most for the label (or against it), heaviest first. Returns their number. */
-size_t model_words(const Model *model, Text text, size_t label, bool is_against, Arena *arena,
+size_t model_heaviest_words(const Model *model, Text text, size_t label, bool is_against, Arena *arena,
                    Text ret[static MODEL_WORDS_MAX]);
 
 /* Returns a normalised key for comparing labels, so that "Waiting time" and "waiting_time" are the same label. */

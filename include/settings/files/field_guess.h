@@ -4,4 +4,4 @@
 #include "rules/field.h"
 
 /* Returns how well the name fits the field: 0 means not at all, and higher is better. */
-int field_guess(FieldId field, Text name);
+int field_name_rank(FieldId field, Text name);

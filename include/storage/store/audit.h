@@ -42,7 +42,7 @@ typedef struct ShareRow {
 } ShareRow;
 int store_share_save(Store *store, const ShareRow *row) MUST_CHECK;
 int store_shares(Store *store, Text source, Arena *arena, ShareRow **ret_rows) MUST_CHECK;
-int store_shares_reject(Store *store, Text source) MUST_CHECK; /* Resets the source's accepted rates to zero. */
+int store_shares_reset_accepted(Store *store, Text source) MUST_CHECK; /* Resets the source's accepted rates to zero. */
 
 /* Records before dismissed_to were seen by an audit whose warnings were dismissed. */
 typedef struct AuditOffset {

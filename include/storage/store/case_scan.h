@@ -114,7 +114,7 @@ int store_scan_responses(Store *store, int64_t case_number, WallTime since, Scan
 bool response_is_sampled(int64_t number, int64_t step);
 int store_scan_sample(Store *store, int64_t step, WallTime since, ScanVisitor visit_key, void *userdata) MUST_CHECK;
 /* Visits the responses on the lists of promoters and of reviews. */
-int store_scan_listed(Store *store, ScanVisitor visit_key, void *userdata) MUST_CHECK;
+int store_scan_promoters_and_reviews(Store *store, ScanVisitor visit_key, void *userdata) MUST_CHECK;
 /* The next two functions serve work queues. They leave out drills, shadow and control cases, and read only the
  * members that a queue needs.
  * Lists the owner's critical or other cases: open ones by deadline, then contacted ones. */

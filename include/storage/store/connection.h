@@ -115,4 +115,4 @@ int store_checkpoint(Store *store) MUST_CHECK;
 void store_ask_ahead(Store *store, bool is_asking);
 /* Sets a callback that the next store_begin() runs, perhaps more than once. What it prefetches shares the round trip
  * of BEGIN. */
-void store_ask_first(Store *store, void (*ask)(void *userdata), void *userdata);
+void store_prefetch_at_begin(Store *store, void (*ask)(void *userdata), void *userdata);

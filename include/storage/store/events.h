@@ -35,7 +35,7 @@ int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, Event
  * first. */
 int store_corrections(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 /* Lists the events that have OTHER_SENDER_MARK in any of their texts. */
-int store_other_senders(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;
+int store_events_by_other_senders(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 
 /* An event that waits to be published to kafka.events. */
 typedef struct EventOut {

@@ -14,7 +14,7 @@ int store_delivery_last(Store *store, int64_t *ret) MUST_CHECK;
  * accepted one is left unchanged, which is no error. Returns -ENOENT if there is no such delivery. */
 int store_delivery_save(Store *store, const Delivery *row) MUST_CHECK;
 /* Saves an accepted delivery as failed or dropped, because the message has bounced. */
-int store_delivery_come_back(Store *store, const Delivery *row) MUST_CHECK;
+int store_delivery_record_bounce(Store *store, const Delivery *row) MUST_CHECK;
 int store_delivery_load(Store *store, int64_t row, Arena *arena, Delivery *ret) MUST_CHECK; /* -ENOENT */
 
 int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows) MUST_CHECK;
@@ -61,5 +61,5 @@ int store_deliveries_retryable(Store *store, Text channel, int64_t after_row, si
                                Delivery **ret_rows) MUST_CHECK;
 
 /* These prefetch what adding deliveries to this case, or saving this delivery, will look up; see store_ask_ahead(). */
-void store_deliveries_foresee(Store *store, int64_t case_number);
-void store_delivery_foresee(Store *store, int64_t row);
+void store_deliveries_prefetch(Store *store, int64_t case_number);
+void store_delivery_prefetch(Store *store, int64_t row);

@@ -45,7 +45,7 @@ typedef struct ResponseKey {
         WallTime recorded_at;
 } ResponseKey;
 /* Lists the keys of the responses with a number below `before`, newest first. */
-int store_response_ids(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
+int store_response_keys(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
                        ResponseKey **ret_rows) MUST_CHECK;
 /* Loads the case's newest response that is not withdrawn, or else its newest. Returns -ENOENT if there is none. */
 int store_response_of_case(Store *store, int64_t case_number, Arena *arena, ResponseRow *ret) MUST_CHECK;
@@ -68,7 +68,7 @@ int store_anonymous_add(Store *store, Text source, Text territory, WallTime now)
 int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret_rows) MUST_CHECK; /* highest count first */
 
 /* Prefetches what store_response_add() will look up; see store_ask_ahead(). */
-void store_response_foresee(Store *store, Text source, Text id, const Place *place);
+void store_response_prefetch(Store *store, Text source, Text id, const Place *place);
 
 /* Lists the numbers of the unclosed cases with at least responses_min responses, those with the most first. */
 int store_cases_most_joined(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
@@ -80,7 +80,7 @@ typedef struct CurrentResponse {
 } CurrentResponse;
 /* Visits the responses of the unclosed cases that staff work on, the newest case first. With closed_since, instead those of
  * the cases among the last 20,000 that were closed since then, except as duplicates. */
-int store_scan_current(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
+int store_scan_case_contacts(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
                        void *userdata) MUST_CHECK;
 /* Lists those of the last 1,000 manual complaints that are in unclosed cases without a survey response, newest case
  * first. */

@@ -18,7 +18,7 @@ int store_forgetting_save(Store *store, const ForgettingRow *row) MUST_CHECK;
 
 /* Erases the customer's data that belongs to no case, and queues all of the customer's cases for erasure. */
 int store_customer_forget(Store *store, Text customer) MUST_CHECK;
-int store_customer_forget_beside(Store *store, Text customer) MUST_CHECK; /* Erases only the data that belongs to no case. */
+int store_caseless_data_erase(Store *store, Text customer) MUST_CHECK; /* Erases only the data that belongs to no case. */
 /* Queues one case for erasure. */
 int store_case_forget(Store *store, int64_t number) MUST_CHECK;
 /* Records when an ID, hashed by id_mark(), was erased. A later stored time is kept. */

@@ -107,7 +107,7 @@ static int candidates_match(CustomerScan scan, Case *ret)
 
 static int matching_customers_count(CustomerScan scan, WallTime closed_since, Case *ret)
 {
-        const int r = store_scan_current(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
+        const int r = store_scan_case_contacts(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
         return r < 0 ? r : candidates_match(scan, ret);
 }
 

@@ -237,7 +237,7 @@ static int case_erase_if_marked(const void *row, void *userdata)
         int r = store_deliveries_drop(m->tx->store, c->number, m->tx->now);
         if (r < 0)
                 return r;
-        r = store_customer_forget_beside(m->tx->store, id);
+        r = store_caseless_data_erase(m->tx->store, id);
         if (r < 0)
                 return r;
         r = store_case_forget(m->tx->store, c->number);
@@ -255,12 +255,12 @@ static int marked_customers_erase(Merge *m)
         r = store_cases_visit(tx->store, (CaseFilter){ 0 }, case_erase_if_marked, m);
         if (r < 0)
                 return r;
-        const int count = store_customers_beside(tx->store, tx->arena, &ids);
+        const int count = store_caseless_customers(tx->store, tx->arena, &ids);
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {
                 if (wall_is_set(marker_erased_at(m, ids[i])))
-                        r = store_customer_forget_beside(tx->store, ids[i]);
+                        r = store_caseless_data_erase(tx->store, ids[i]);
                 arena_reset(m->scratch);
                 if (r < 0)
                         return r;

@@ -146,7 +146,7 @@ static void address_refusal_record(Health *h, const Txn *tx, int64_t case_number
                             came_back, 0, tx->now);
 }
 
-int customer_health_accepted(Txn *tx, const Delivery *row, Text address)
+int customer_health_record_acceptance(Txn *tx, const Delivery *row, Text address)
 {
         Health h;
         const int r = health_load(tx->store, tx->now, tx->arena, &h);
@@ -163,7 +163,7 @@ int customer_health_accepted(Txn *tx, const Delivery *row, Text address)
         return r < 0 ? r : health_save(tx->store, &h, tx->arena);
 }
 
-int customer_health_refused(Txn *tx, const Delivery *row, Text address, bool came_back)
+int customer_health_record_refusal(Txn *tx, const Delivery *row, Text address, bool came_back)
 {
         Health h;
         const Text why = text_from(row->fate.detail);

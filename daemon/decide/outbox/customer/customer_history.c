@@ -61,7 +61,7 @@ static bool person_knows_case(const CustomerHistory *h, Text person)
         return false;
 }
 
-Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, WallTime at)
+Text customer_visible_assignee_name(const Txn *tx, const CustomerHistory *h, Text person, WallTime at)
 {
         const Person *p = roster_person(&tx->config->roster, person, at);
         return p && person_knows_case(h, person) && !absence_at(session_absences(tx->session), person, at) ? p->name

@@ -80,13 +80,13 @@ static Text staff_name(const Outgoing *o, const FollowUp *appointment, const Cas
         if (written)
                 return writer ? writer->name : TEXT_NONE;
         if (appointment)
-                return customer_name_to_act(tx, &o->history, appointment->who, appointment->due_at);
+                return customer_visible_assignee_name(tx, &o->history, appointment->who, appointment->due_at);
         if (o->row->message == MESSAGE_CUSTOMER_TRIED)
                 return customer_visible_actor_name(tx, &o->history, EVENT_ATTEMPT);
         if (o->row->message == MESSAGE_CUSTOMER_RESOLVED)
                 return wall_is_set(c->contacted_at) ? customer_visible_actor_name(tx, &o->history, EVENT_CONTACT)
                                                     : TEXT_NONE;
-        return customer_name_to_act(tx, &o->history, c->owner, tx->now);
+        return customer_visible_assignee_name(tx, &o->history, c->owner, tx->now);
 }
 
 static const AboutCustomer *about_customer_build(const Outgoing *o)

@@ -217,7 +217,7 @@ int summary_unreported_lines(Txn *tx, const Subject *s, WallTime after, WallTime
                         to = (Addressing){ .copies = &own, .copy_count = 1 };
                 for (size_t i = 0; i < to.copy_count && !is_reported; i++) {
                         const Person *reader = txn_recipient(tx, &to.copies[i]);
-                        to.copies[i].due_at = daily_summary_of_miss(reader, missed_at, after);
+                        to.copies[i].due_at = daily_summary_time_after_miss(reader, missed_at, after);
                         found.lines =
                                 arena_grow(tx->arena, found.lines, found.count, &found.capacity, sizeof(Delivery));
                         if (reader->gets_daily_summary)

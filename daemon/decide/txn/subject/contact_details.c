@@ -177,7 +177,7 @@ int contact_details_inherit(Store *store, int64_t earlier_case, Response *r, Cor
 
 /* Attempts stored by release 0.2.0 or earlier do not say which value bounced. Such a bounce counts until the next
  * correction or response. */
-bool detail_is_dead(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch)
+bool detail_has_bounced(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch)
 {
         bool may_have_changed = false;
         for (int i = 0; i < count; i++) {
@@ -201,6 +201,6 @@ bool contact_is_dead_end(const EventRow *newest, int count, Response *r, Arena *
 {
         const Text phone = r ? response_text(r, FIELD_PHONE) : TEXT_NONE;
         const Text email = r ? response_text(r, FIELD_EMAIL) : TEXT_NONE;
-        return detail_is_dead(newest, count, DETAIL_PHONE, phone, scratch) ||
-               (phone.len == 0 && email.len > 0 && detail_is_dead(newest, count, DETAIL_EMAIL, email, scratch));
+        return detail_has_bounced(newest, count, DETAIL_PHONE, phone, scratch) ||
+               (phone.len == 0 && email.len > 0 && detail_has_bounced(newest, count, DETAIL_EMAIL, email, scratch));
 }

@@ -113,7 +113,7 @@ static bool is_field_key(const Pass *p, FieldId field, Text key)
         for (size_t i = 0; place && i < place->path_count; i++)
                 if (text_equal(place->paths[i].segments->key, key))
                         return true;
-        return field_guess(field, key) > 0 && !spelling_is_one_of(key, PAGE_KEYS);
+        return field_name_rank(field, key) > 0 && !spelling_is_one_of(key, PAGE_KEYS);
 }
 
 static bool is_score_key(const Pass *p, Text key)
@@ -221,7 +221,8 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                         found = page_enter(p, &items, depth + 1);
                 if (found)
                         scan = (PageScan){ items, found, is_page_key, scan.is_response };
-                scan.is_response |= is_response_key(p, key) || (!scan.has_page_key && field_guess(FIELD_ID, key) > 0);
+                scan.is_response |=
+                        is_response_key(p, key) || (!scan.has_page_key && field_name_rank(FIELD_ID, key) > 0);
         }
         const bool is_alone = depth > 1 || rest.len == 0 || strspn(rest.data, " \t\r\n}") >= rest.len;
         if (!scan.depth || ((scan.is_response || !scan.has_page_key) && !holds_large_array(p, &scan, *text, is_alone)))

@@ -12,7 +12,7 @@ enum {
         HEADER_ROWS_MAX = 3,
         SNIFF_BYTES = 1 << 20, /* The bytes that survey_is_csv() examines; the header row may be longer. */
         PORTION_BYTES = 1 << 20,
-        /* Ranks for how well a heading fits a field, worst first. All are above the results of field_guess(). */
+        /* Ranks for how well a heading fits a field, worst first. All are above the results of field_name_rank(). */
         RANK_FIELD_NAME = 1000,
         RANK_PATH_PART,
         RANK_PATH,
@@ -102,7 +102,7 @@ static int heading_rank(const SurveyReader *r, const FieldPlace *place, const Pa
                 return RANK_PATH_PART;
         if (csv_heading_equal(heading, r->config->fields.fields[place->field].name))
                 return RANK_FIELD_NAME;
-        return field_guess(place->field, heading);
+        return field_name_rank(place->field, heading);
 }
 
 static bool is_known_heading(const void *userdata, Text cell)
@@ -112,7 +112,7 @@ static bool is_known_heading(const void *userdata, Text cell)
                 if (heading_rank(r, &r->source->places[i], r->source->places[i].paths, cell) >= RANK_FIELD_NAME)
                         return true;
         for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
-                if (field_guess(field, cell) > 1)
+                if (field_name_rank(field, cell) > 1)
                         return true;
         return false;
 }
@@ -250,7 +250,7 @@ static bool is_second_header(const RowSummary *first, const CsvScanner *s)
 static bool is_customer_detail_heading(Text part)
 {
         for (FieldId field = FIELD_CUSTOMER; field < (FieldId)FIELD_COMMENT; field++)
-                if (field_guess(field, part) > 1)
+                if (field_name_rank(field, part) > 1)
                         return true;
         return false;
 }
