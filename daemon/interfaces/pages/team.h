@@ -1,6 +1,7 @@
 /* team.h - produces the data about the user's team and its work, for the team, rep and absence pages.
  * Errors:  negative errno from the store.
- * Called:  on a reader connection. */
+ * Called:  on a reader connection.
+ * Sources: team.c, rep_page.c, workload.c, team_outcomes.c. */
 #pragma once
 
 #include "commands/page_view.h"

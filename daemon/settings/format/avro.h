@@ -3,7 +3,8 @@
  * Apache's libavro (1.11) is not used because its reader has no depth limit: with a recursive schema, one record
  * overflows the stack. It also drops logical types and cannot resolve references, so the schema would have to be
  * parsed here anyway.
- * Source:  Apache Avro 1.12 specification. */
+ * Source:  Apache Avro 1.12 specification.
+ * Sources: avro_schema.c, avro.c. */
 #pragma once
 
 #include "base/json.h"

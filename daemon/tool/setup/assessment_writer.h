@@ -1,4 +1,5 @@
-/* assessment_writer.h - holds the context and the text formatters that the writers of an assessment's JSON share. */
+/* assessment_writer.h - holds the context and the text formatters that the writers of an assessment's JSON share.
+ * Sources: assessment_reading.c. */
 #pragma once
 
 #include "message/wording.h"

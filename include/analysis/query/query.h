@@ -1,5 +1,6 @@
 /* query.h - read-only views of cases and of the outbox. They work on any session.
- * Errors:  those of the store. */
+ * Errors:  those of the store.
+ * Sources: sight.c, explain.c, waiting.c. */
 #pragma once
 
 #include "cases/outlook.h"

@@ -2,7 +2,8 @@
  * out in bounded steps, and resume after a crash. Only a mark remains, which is a keyed hash of the customer's ID;
  * it identifies their records if Kafka delivers them again.
  * Errors:  negative errno from the store.
- * Called:  on the writer thread. The functions that only read may also use a reader's session. */
+ * Called:  on the writer thread. The functions that only read may also use a reader's session.
+ * Sources: erasure/erasure.c, erasure/erase.c. */
 #pragma once
 
 #include "store/dead_letters.h"

@@ -1,4 +1,5 @@
-/* commands.h - requests to the periodic jobs. Each runs on the writer's session, in a transaction of its own. */
+/* commands.h - requests to the periodic jobs. Each runs on the writer's session, in a transaction of its own.
+ * Sources: absences.c, silences.c, drill.c, reports/digests.c, retention.c. */
 #pragma once
 
 #include "store/drills.h"

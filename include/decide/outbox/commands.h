@@ -1,4 +1,5 @@
-/* commands.h - outbox operations that run in a transaction of their own, on the writer's session. */
+/* commands.h - outbox operations that run in a transaction of their own, on the writer's session.
+ * Sources: retry.c, receipt.c, result.c. */
 #pragma once
 
 #include "txn/session.h"

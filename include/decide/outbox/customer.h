@@ -3,7 +3,8 @@
  * These messages are ordinary outbox rows, on the channel that CustomerPlan names. A row stores no address. The
  * address, the limits, and whether the message is still true are checked when it is sent. A message that is not sent
  * is dropped with a reason, which the case's history shows.
- * Errors:  negative errno from the store. */
+ * Errors:  negative errno from the store.
+ * Sources: customer/customer.c, customer/customer_send.c. */
 #pragma once
 
 #include "deliver/link.h"

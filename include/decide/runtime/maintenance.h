@@ -1,7 +1,8 @@
 /* maintenance.h - makes backups of the running database, on request or on a schedule, and checks the integrity of
  * its tables, one at a time between other queries.
  * Owns:    the running backup.
- * Called:  from the event loop. */
+ * Called:  from the event loop.
+ * Sources: backup.c, check.c. */
 #pragma once
 
 #include "runtime/committer.h"

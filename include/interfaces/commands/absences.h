@@ -1,4 +1,5 @@
-/* absences.h - reads the arguments of `away`, for the command and for the preview on the absence page. */
+/* absences.h - reads the arguments of `away`, for the command and for the preview on the absence page.
+ * Sources: people.c. */
 #pragma once
 
 #include "commands/command.h"

@@ -6,7 +6,8 @@
  *     command_run(&principal, q);
  *
  * Called:  on the loop. READ handlers run on the reader thread and WRITE handlers on the writer, between transactions.
- *          A TASK runs on the loop, and returns true if it calls request_end() later. A CLIENT runs in closedloopctl. */
+ *          A TASK runs on the loop, and returns true if it calls request_end() later. A CLIENT runs in closedloopctl.
+ * Sources: table.c, command.c, acts.c. */
 #pragma once
 
 #include "commands/parameter.h"

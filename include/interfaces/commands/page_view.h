@@ -1,7 +1,8 @@
 /* page_view.h - describes the user who made a request, with their time zone and language, and loads data that both
  * commands and pages show.
  * Errors:  negative errno from the store.
- * Called:  on a thread that has a database connection. */
+ * Called:  on a thread that has a database connection.
+ * Sources: page_view.c, people.c. */
 #pragma once
 
 #include "deliver/link.h"

@@ -1,4 +1,5 @@
-/* form_data.h - reads multipart/form-data (RFC 7578) with the MIME parser of mail/mime.c. */
+/* form_data.h - reads multipart/form-data (RFC 7578) with the MIME parser of mail/mime.c.
+ * Sources: mime.c. */
 #pragma once
 
 #include "base/arena.h"

@@ -1,5 +1,6 @@
 /* kafka_access.h - settings for the Schema Registry and for OAuth with Kafka.
- * Owns:    nothing; all values live in their Config. */
+ * Owns:    nothing; all values live in their Config.
+ * Sources: sections/kafka_access_load.c. */
 #pragma once
 
 #include "config/outbound.h"

@@ -1,5 +1,6 @@
 /* outbound.h - settings for outbound connections: HTTP proxies and OAuth clients.
- * Owns:    nothing; all values live in their Config. Every text is absent or NUL-terminated. */
+ * Owns:    nothing; all values live in their Config. Every text is absent or NUL-terminated.
+ * Sources: sections/outbound_load.c. */
 #pragma once
 
 #include "config/config.h"

@@ -1,7 +1,8 @@
 /* decode.h - turns a Kafka record of any supported format into JSON responses. The daemon and all commands use it.
  * Owns:    nothing; results are in the caller's arena or point into the record.
  * Errors:  an unreadable record sets DecodedRecord.error. JSON that needs no splitting is passed on unparsed.
- * Called:  from any thread. It does no I/O: registry schemas come from schema_cache.h. */
+ * Called:  from any thread. It does no I/O: registry schemas come from schema_cache.h.
+ * Sources: decode.c, frame.c, split.c. */
 #pragma once
 
 #include "format/schema.h"

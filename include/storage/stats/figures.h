@@ -2,7 +2,8 @@
  * cases and its confidence interval. docs/reports/report-definitions.md defines them in terms of the view v_fact.
  * Owns:    nothing; results are in the arena.
  * Errors:  those of the store; -E2BIG if the cases, at 88 bytes each, or the accounts do not fit in memory.
- * Called:  on the thread that owns the Store. It reads every case of the period, so use a reader for a long one. */
+ * Called:  on the thread that owns the Store. It reads every case of the period, so use a reader for a long one.
+ * Sources: figures.c, definitions.c. */
 #pragma once
 
 #include "config/config.h"

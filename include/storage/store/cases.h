@@ -1,5 +1,6 @@
 /* cases.h - cases: load, save, and the lists that the engine works through.
- * Errors and conventions: store/connection.h. */
+ * Errors and conventions: store/connection.h.
+ * Sources: cases.c, counts.c. */
 #pragma once
 
 #include "case/case.h"

@@ -21,7 +21,8 @@
  *          between store_begin() and store_commit().
  * Adding:  store_X_add(row) returns 1 if it has added the row, and sets row->row to the new number if that was 0. It
  *          returns 0, and changes nothing, if a row with the same key exists.
- * Lists:   a function with an Arena and ret_rows puts the rows into the arena, and returns their count. */
+ * Lists:   a function with an Arena and ret_rows puts the rows into the arena, and returns their count.
+ * Sources: schema/sqlite_open.c, schema/postgres_open.c, connection.c. */
 #pragma once
 
 #include "base/arena.h"

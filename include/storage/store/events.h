@@ -1,5 +1,6 @@
 /* events.h - the event log of each case, and the queue of events to publish to Kafka.
- * Errors and conventions: store/connection.h. */
+ * Errors and conventions: store/connection.h.
+ * Sources: case_codec.c, events.c. */
 #pragma once
 
 #include "case/case.h"

@@ -1,5 +1,6 @@
 /* file.h - integrity checks, backups and reserved disk space of a SQLite store.
- * Errors and conventions: store/connection.h. */
+ * Errors and conventions: store/connection.h.
+ * Sources: file/reserve.c, file/integrity.c, file/access.c, file/backup.c, file/restore.c. */
 #pragma once
 
 #include "store/connection.h"

@@ -1,5 +1,6 @@
 /* reporting.h - cases as reports count them.
- * Errors and conventions: store/connection.h. */
+ * Errors and conventions: store/connection.h.
+ * Sources: reporting.c, fact.c. */
 #pragma once
 
 #include "case/case.h"

@@ -1,5 +1,6 @@
 /* retention.h - erasure on request and by age.
- * Errors and conventions: store/connection.h. */
+ * Errors and conventions: store/connection.h.
+ * Sources: retention.c, case_codec.c. */
 #pragma once
 
 #include "case/delivery.h"

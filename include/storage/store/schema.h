@@ -1,4 +1,5 @@
-/* schema.h - private to the store and its tests: migrations, views, and the checks made while a store is opened. */
+/* schema.h - private to the store and its tests: migrations, views, and the checks made while a store is opened.
+ * Sources: schema/backfill.c, schema/views.c, schema/postgres_ddl.c, file/access.c. */
 #pragma once
 
 #include "store/internal.h"

@@ -1,7 +1,8 @@
 /* assessment.h - counts a survey export for `assess`, and simulates a 24-hour policy on its dissatisfied responses.
  * Owns:    nothing; the result is in the file's arena. Every table has a bound, so memory does not grow with the rows.
  * Units:   days since 1970, as the file writes them.
- * Errors:  a message that names the cause; NULL means success. */
+ * Errors:  a message that names the cause; NULL means success.
+ * Sources: assessment.c, assessment_report.c. */
 #pragma once
 
 #include "config/taxonomy.h"
