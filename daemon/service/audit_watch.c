@@ -41,7 +41,7 @@ struct AuditSummary {
 
 /* ---- the database ----------------------------------------------------------------------------------------------- */
 
-static int discontinuities_load(AuditSummary *s, Session *session)
+static int unaudited_discontinuities_load(AuditSummary *s, Session *session)
 {
         const Config *config = session_config(session);
         Discontinuity *rows = NULL;
@@ -106,7 +106,7 @@ static int summary_rows_load(AuditSummary *s, Session *session, WallTime now)
         s->problem_count = store_problems(store, s->arena, &s->problems);
         if (s->problem_count < 0)
                 return s->problem_count;
-        return discontinuities_load(s, session);
+        return unaudited_discontinuities_load(s, session);
 }
 
 static void summary_load(void *userdata, Session *session, WallTime now)
@@ -227,7 +227,7 @@ WallTime audit_watch_dismissed_at(const AuditWatch *w, Text source)
 
 bool audit_watch_accepts_html(const AuditWatch *w, Text channel, Arena *scratch)
 {
-        return w->summary && audit_html_is_accepted(w->summary->html_accepted, channel, scratch);
+        return w->summary && audit_html_warning_is_dismissed(w->summary->html_accepted, channel, scratch);
 }
 
 void audit_watch_status(const AuditWatch *w, JsonWriter *json)
@@ -335,7 +335,7 @@ static void automatic_audit_release(void *userdata)
 static void on_audited_discontinuity_stored(void *userdata)
 {
         AuditWatch *w = userdata;
-        auditor_publish(w->auditor, automatic_audit_release, w);
+        auditor_reload_findings(w->auditor, automatic_audit_release, w);
 }
 
 /* Logs the automatic audit's result and schedules the next attempt. Rechecks are spaced so that they take at most 1
@@ -377,7 +377,7 @@ static bool settings_change_needs_audit(const SourceFindings *s, WallTime now)
 
 /* Returns whether this instance may start an audit now. While Kafka is unhealthy, which has its own alarm, it gives
  * up the audit duty; but only for an hour, because one broken topic must not stop all audits. */
-static bool audit_duty_claim(AuditWatch *w, WallTime now)
+static bool audit_duty_claim_or_release(AuditWatch *w, WallTime now)
 {
         Text words;
         const WallTime out_since = feed_figures(w->feed).out_since;
@@ -408,7 +408,7 @@ static void automatic_audit_start_if_due(AuditWatch *w, const AuditSummary *summ
         if (w->replays != feed_figures(w->feed).replays && is_open) /* a replay may have resolved a finding */
                 w->recheck_at = mono;
         w->replays = feed_figures(w->feed).replays;
-        if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !audit_duty_claim(w, now))
+        if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !audit_duty_claim_or_release(w, now))
                 return;
         w->discontinuity = summary->discontinuity;
         w->started_at = mono;

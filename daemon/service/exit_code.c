@@ -50,14 +50,14 @@ int exit_code_of_error(int error)
         return failure_find(error).exit_code;
 }
 
-int exit_code_log_failure(int error, Text message)
+int start_failure_log_and_exit_code(int error, Text message)
 {
         const StartFailure failure = failure_find(error);
         notice_log(failure.notice, ABOUT_NOTHING, TEXT_F, TEXT_ARG(message));
         return failure.exit_code;
 }
 
-int exit_code_of_output(void)
+int exit_code_after_stdout_flush(void)
 {
         return fflush(stdout) == 0 && !ferror(stdout) ? 0 : EX_IOERR;
 }

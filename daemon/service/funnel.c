@@ -36,7 +36,7 @@ static void flagged_response_count(FunnelCounts *counts, const ResponseInput *in
                 counts->of[kind == CASE_RESULT_OPENED ? FUNNEL_OPENED : FUNNEL_JOINED]++;
 }
 
-static bool has_reached_person(const Delivery *d)
+static bool is_accepted_case_message_to_staff(const Delivery *d)
 {
         const bool is_about_cases = d->case_number > 0 || d->message == MESSAGE_LIST;
         if (d->fate.kind != FATE_ACCEPTED || !is_about_cases || d->changes.data)
@@ -51,7 +51,7 @@ void funnel_count_batch(Funnel *funnel, const Batch *batch)
                 if (input->kind == INPUT_RESPONSE)
                         flagged_response_count(&funnel->unsaved, &input->response);
                 else if (input->kind == INPUT_RESULT)
-                        funnel->unsaved.of[FUNNEL_DELIVERED] += has_reached_person(input->sent);
+                        funnel->unsaved.of[FUNNEL_DELIVERED] += is_accepted_case_message_to_staff(input->sent);
         }
         for (const Settled *s = batch->result.figures.settled; s; s = s->next)
                 funnel->unsaved.of[FUNNEL_OPENED]++;

@@ -42,7 +42,7 @@ static void credentials_directory_set_default(const char *config_path, Arena *ar
 }
 
 /* Returns whether this machine has recorded the people of an earlier configuration. */
-static bool has_known_people(const Config *config, Arena *arena)
+static bool has_known_people_file(const Config *config, Arena *arena)
 {
         return in_force_get(config->sqlite_path, KNOWN_PEOPLE_FILE, arena).data != NULL;
 }
@@ -75,7 +75,7 @@ static int provisional_load(const char *path, const LoadRules *rules, Config **r
         const bool has_database = config->postgresql.conninfo.data || access(config->sqlite_path.data, F_OK) == 0;
         if (rules->is_service && !has_database)
                 return -EINVAL;
-        if (has_known_people(config, config->arena))
+        if (has_known_people_file(config, config->arena))
                 return -EINVAL;
         *ret = steal(config);
         return 0;
@@ -141,7 +141,7 @@ int invocation_load(Invocation *invocation, LoadPurpose purpose)
         if (kafka_properties_check(config, &problems, arena) < 0)
                 return config_errors_report(buffer_text(&problems));
 
-        if (rules->opens_database && !has_known_people(config, arena))
+        if (rules->opens_database && !has_known_people_file(config, arena))
                 invocation->withheld_warnings = arena_text(config->arena, buffer_text(&problems));
         else
                 notice_warnings(buffer_text(&problems));

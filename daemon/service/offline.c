@@ -86,7 +86,7 @@ int offline_print_config(Invocation *invocation)
         config_write(invocation->config, &b);
         const Text text = buffer_text(&b);
         printf(TEXT_F, TEXT_ARG(text));
-        return exit_code_of_output();
+        return exit_code_after_stdout_flush();
 }
 
 /* Makes the kernel kill this process, and not the daemon, if memory runs out. */
@@ -108,7 +108,7 @@ int offline_run_scenarios(Invocation *invocation)
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         const Text json = stories_play(invocation->file, arena).json;
         printf(TEXT_F "\n", TEXT_ARG(json));
-        return exit_code_of_output();
+        return exit_code_after_stdout_flush();
 }
 
 /* ---- backups ----------------------------------------------------------------------------------------------------- */
@@ -118,7 +118,7 @@ static int result_print(int error, Text message)
 {
         fprintf(error < 0 ? stderr : stdout, "closedloopd: " TEXT_F "\n", TEXT_ARG(message));
         if (error >= 0)
-                return exit_code_of_output();
+                return exit_code_after_stdout_flush();
         /* Here -EEXIST means that the old database cannot be set aside. Nothing is wrong with the configuration. */
         if (error == -EEXIST)
                 return EX_CANTCREAT;
@@ -148,6 +148,6 @@ int offline_repeat_erasures(Invocation *invocation)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Text message = TEXT_NONE;
-        const int r = recovery_forget(invocation->config, invocation->file, arena, &message);
+        const int r = recovery_add_to_erasure_journal(invocation->config, invocation->file, arena, &message);
         return result_print(r, message);
 }

@@ -115,7 +115,7 @@ size_t problems_count(const Problems *list, ProblemKind kind)
         return count;
 }
 
-static void waiting_write(JsonWriter *w, const Waiting *o, size_t others)
+static void waiting_deliveries_write(JsonWriter *w, const Waiting *o, size_t others)
 {
         json_field_text(w, "host", o->host);
         if (o->host.data)
@@ -138,7 +138,7 @@ static void problem_write(JsonWriter *w, const HealthProblem *p)
         if (p->kind)
                 json_field_text(w, p->kind, p->subject);
         if (p->waiting)
-                waiting_write(w, p->waiting, p->others);
+                waiting_deliveries_write(w, p->waiting, p->others);
         json_field_text(w, "words", p->detail);
         if (p->reply.len > 0)
                 json_field_text(w, "reply", p->reply);
@@ -184,7 +184,7 @@ void problems_write_shared(const Problems *list, JsonWriter *w)
         json_members(w, J_WORD("trouble", worst));
 }
 
-void problems_read_shared(Problems *list, Text state)
+void problems_read_from_other_instance(Problems *list, Text state)
 {
         const JsonValue *root = NULL;
         (void)json_read_in(list->arena, state, &root);

@@ -183,5 +183,5 @@ int problem_news_store(const ProblemNews *news, Session *session, WallTime now)
         int r = cluster_begin(&tx);
         for (; news && r >= 0; news = news->next)
                 r = problem_start_or_end_store(news, &tx);
-        return cluster_end(&tx, r < 0 ? r : hints_summarise(&tx));
+        return cluster_end(&tx, r < 0 ? r : hints_send_weekly_summary(&tx));
 }

@@ -22,7 +22,7 @@ static const Waiting *waiting_deliveries_find(const Service *s, const ChannelVie
 
 /* If the failing host already has a problem in the list, counts one more channel there and returns true. A failing
  * host is one problem, however many channels use it. */
-static bool host_problem_join(Problems *list, const Waiting *waiting)
+static bool host_problem_count_channel(Problems *list, const Waiting *waiting)
 {
         for (size_t i = 0; waiting && waiting->host.data && i < list->count; i++) {
                 HealthProblem *other = &list->items[i];
@@ -91,7 +91,7 @@ static void channel_problems_add(const Service *s, const ChannelView *view, Prob
                               !audit_watch_accepts_html(&s->audit, view->name, list->arena);
         if (view->is_used && !is_failing && !got_page)
                 problems_add_recovery(list, NOTICE_WEBHOOK_PAGE, view->name);
-        if (is_failing ? host_problem_join(list, waiting) : !got_page)
+        if (is_failing ? host_problem_count_channel(list, waiting) : !got_page)
                 return;
         const NoticeId notice = is_failing ? failing_channel_notice(view) : NOTICE_WEBHOOK_PAGE;
         const char *fault = channel_problem_culprit(notice);
@@ -168,7 +168,7 @@ static void source_problems_add(const Service *s, size_t index, Problems *list)
                         problems_add_recovery(list, misfits[i], source->name);
         }
         poll_problems_add(s, source, list);
-        webhooks_problems(s->webhooks, source, audit_watch_dismissed_at(&s->audit, source->name), list);
+        webhooks_add_problems(s->webhooks, source, audit_watch_dismissed_at(&s->audit, source->name), list);
 }
 
 static void oauth_problems_add(const Config *config, Problems *list)
@@ -316,7 +316,7 @@ static void maintenance_problems_add(const Service *s, Problems *list)
 static void other_instance_problem_add(const InstanceRow *row, Problems *list)
 {
         Problems theirs = { .arena = list->arena };
-        problems_read_shared(&theirs, row->state);
+        problems_read_from_other_instance(&theirs, row->state);
         for (size_t i = 0; i < theirs.count; i++) {
                 const ProblemType *type = theirs.items[i].type;
                 if (type->is_shared || type->kind == KIND_HINT || problems_have(list, type))
@@ -403,7 +403,7 @@ static void on_problem_news_stored(void *userdata)
 
 /* Adds a note on what may have been lost to each problem that has ended, because recovery does not bring that back.
  * If records were skipped, it also requests an audit. */
-static void ended_problems_note_losses(Service *s, ProblemNews *news)
+static void ended_problems_note_losses_and_audit(Service *s, ProblemNews *news)
 {
         static const char SKIPPED[] =
                 "new records are read correctly; closedloopctl audit shows what became of the earlier ones";
@@ -444,13 +444,13 @@ void service_problems_notify(Service *s)
                 s->is_follower = !company_is_self(s, &company->instances[0]);
         for (size_t i = 0; i < company->count; i++)
                 if (!company_is_self(s, &company->instances[i]))
-                        problems_read_shared(&state.others, company->instances[i].state);
+                        problems_read_from_other_instance(&state.others, company->instances[i].state);
         if (!state.can_store && s->is_follower)
                 return;
         if (state.can_store)
-                webhooks_take_refusals(s->webhooks, &state.own);
+                webhooks_take_unreported_refusals(s->webhooks, &state.own);
         ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
-        ended_problems_note_losses(s, news);
+        ended_problems_note_losses_and_audit(s, news);
         if (news && !state.can_store) {
                 const TextList configured = { (Text *)(uintptr_t)s->config->operators, s->config->operator_count };
                 sender_notify_operators(s->sender, s->config, s->overview.arena ? s->overview.operators : configured,

@@ -58,7 +58,7 @@ int recovery_restore(const Config *config, const char *backup, Arena *arena, Tex
         return r;
 }
 
-int recovery_forget(const Config *config, const char *file, Arena *arena, Text *ret_message)
+int recovery_add_to_erasure_journal(const Config *config, const char *file, Arena *arena, Text *ret_message)
 {
         const char *directory = folder_of(config->sqlite_path.data, arena);
         const int fd = peer_connect(config->control_socket.data);

@@ -42,7 +42,7 @@ static int database_open(Attempt *a, Store **ret)
 
 /* Recalls what the database knows about the people. Returns -ERESTART if the configuration must be loaded again with
  * that knowledge. */
-static int people_recall(Engine *engine, Config *config)
+static int known_people_load_from_database(Engine *engine, Config *config)
 {
         Session *session = engine_session(engine);
         int r = in_force_mark_replaced(session, config);
@@ -68,7 +68,7 @@ static int engine_open(Attempt *a)
                 return r;
         store = NULL; /* The engine owns it now. */
 
-        r = people_recall(engine, a->config);
+        r = known_people_load_from_database(engine, a->config);
         if (r < 0)
                 return r;
 
@@ -142,13 +142,13 @@ static int service_start_and_run(const Invocation *invocation)
 
         int r = service_new(invocation->config_path, invocation->config, &service);
         if (r < 0)
-                return exit_code_log_failure(r, TEXT("could not start"));
+                return start_failure_log_and_exit_code(r, TEXT("could not start"));
 
         Attempt attempt = { .config = invocation->config, .arena = arena };
         database_await(service, &attempt);
         if (attempt.error == -ERESTART)
                 return LOAD_AGAIN;
-        const int code = attempt.error < 0 ? exit_code_log_failure(attempt.error, attempt.message) : 0;
+        const int code = attempt.error < 0 ? start_failure_log_and_exit_code(attempt.error, attempt.message) : 0;
         notice_warnings(invocation->withheld_warnings);
         if (code != 0)
                 return code;
@@ -156,7 +156,7 @@ static int service_start_and_run(const Invocation *invocation)
         Text message;
         r = service_start(service, engine_session(attempt.engine), arena, &message);
         if (r < 0)
-                return exit_code_log_failure(r, message);
+                return start_failure_log_and_exit_code(r, message);
         return service_run(service, invocation->volume_version);
 }
 

@@ -94,7 +94,8 @@ static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text re
 /* ---- answering -------------------------------------------------------------------------------------------------- */
 
 /* Refuses a request from a sender that knows the secret, and counts the refusal. */
-static void request_refuse(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status, const char *reason)
+static void request_refuse_authenticated(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status,
+                                         const char *reason)
 {
         refusal_count(w, c, status, text_from(reason), false);
         web_answer(r, status, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), NULL);
@@ -140,9 +141,9 @@ static void on_kafka_result(void *userdata, WebhookSender sender, int error)
                 c->is_failing = false;
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
         } else if (error == -EMSGSIZE) {
-                request_refuse(w, c, r, 413, "the body is larger than the topic's max.message.bytes");
+                request_refuse_authenticated(w, c, r, 413, "the body is larger than the topic's max.message.bytes");
         } else {
-                request_refuse(w, c, r, 503, write_error_reason(error));
+                request_refuse_authenticated(w, c, r, 503, write_error_reason(error));
         }
 }
 
@@ -160,12 +161,12 @@ static void on_authenticated_post(Webhooks *w, const Source *source, WebRequest 
         web_refund(r); /* Do not charge the per-IP rate limit, because a platform sends its bursts from one address. */
         const Text value = webhook_record_value(r);
         if (r->body.len == 0)
-                request_refuse(w, counts_find_or_add(w, source), r, 400, "the body is empty");
+                request_refuse_authenticated(w, counts_find_or_add(w, source), r, 400, "the body is empty");
         else if (MIN_OF(r->body.len, value.len) > source->limits.bytes_max)
-                request_refuse(w, counts_find_or_add(w, source), r, 413,
-                               "the form exceeds the source's limits.bytes even without its files");
+                request_refuse_authenticated(w, counts_find_or_add(w, source), r, 413,
+                                             "the form exceeds the source's limits.bytes even without its files");
         else if (w->is_stopping)
-                request_refuse(w, counts_find_or_add(w, source), r, 503, "the service is stopping");
+                request_refuse_authenticated(w, counts_find_or_add(w, source), r, 503, "the service is stopping");
         else
                 webhook_queue_add(w->queue, source, value, (WebhookSender){ r, counts_find_or_add(w, source) },
                                   r->arena);
@@ -173,7 +174,7 @@ static void on_authenticated_post(Webhooks *w, const Source *source, WebRequest 
 
 /* Handles a path that names no webhook source. A sender that knows some source's secret is using a former or
  * misspelt URL, and gets 503 so that it retries; a 404 would make Typeform disable the webhook. */
-static void on_unknown_address(Webhooks *w, WebRequest *r)
+static void on_unknown_path(Webhooks *w, WebRequest *r)
 {
         const Config *config = *w->config;
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++) {
@@ -184,7 +185,7 @@ static void on_unknown_address(Webhooks *w, WebRequest *r)
                         r->arena, "sent to /intake/" TEXT_F ", which no source has; the address is /intake/" TEXT_F,
                         TEXT_ARG(name), TEXT_ARG(source->name));
                 web_refund(r);
-                request_refuse(w, counts_find_or_add(w, source), r, 503, reason.data);
+                request_refuse_authenticated(w, counts_find_or_add(w, source), r, 503, reason.data);
                 return;
         }
         web_answer(r, 404, WEB_PLAIN, TEXT("no source of this name has a webhook\n"), NULL);
@@ -209,7 +210,7 @@ static void on_request(void *userdata, WebRequest *r)
         Webhooks *w = userdata;
         const Source *source = webhook_source_find(w, r);
         if (!source)
-                on_unknown_address(w, r);
+                on_unknown_path(w, r);
         else if (r->is_post)
                 on_post(w, source, r);
         else if (r->is_head) /* Intercom validates a new URL with a HEAD request */
@@ -328,7 +329,7 @@ void webhooks_tick(Webhooks *w)
 void webhooks_stop(Webhooks *w)
 {
         w->is_stopping = true;
-        webhook_queue_stop(w->queue);
+        webhook_queue_shorten_timeouts(w->queue);
 }
 
 bool webhooks_is_idle(const Webhooks *w)
@@ -336,7 +337,7 @@ bool webhooks_is_idle(const Webhooks *w)
         return webhook_queue_is_idle(w->queue);
 }
 
-void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list)
+void webhooks_add_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list)
 {
         static const char FAULT[] = "the sender, the source's webhook, or Kafka";
         const SourceCounts *c = source->webhook ? counts_find(w, source->name) : NULL;
@@ -354,7 +355,7 @@ void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismiss
         }
 }
 
-void webhooks_take_refusals(Webhooks *w, Problems *list)
+void webhooks_take_unreported_refusals(Webhooks *w, Problems *list)
 {
         for (SourceCounts *c = w->counts; c; c = c->next) {
                 if (!c->is_unreported)

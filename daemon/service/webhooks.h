@@ -30,8 +30,8 @@ bool webhooks_is_idle(const Webhooks *w);
 
 /* Adds a problem or a hint to the list if the source has refused webhooks since dismissed_at, or else notes its
  * recovery. */
-void webhooks_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list);
+void webhooks_add_problems(const Webhooks *w, const Source *source, WallTime dismissed_at, Problems *list);
 /* Adds each source's first refusal in a day to the list, once, even if the next webhook was accepted. Further
- * refusals reach the operators through webhooks_problems() once they have lasted an hour. */
-void webhooks_take_refusals(Webhooks *w, Problems *list);
+ * refusals reach the operators through webhooks_add_problems() once they have lasted an hour. */
+void webhooks_take_unreported_refusals(Webhooks *w, Problems *list);
 void webhooks_status(Webhooks *w, JsonWriter *json); /* writes the member "webhooks" of the open JSON object */

@@ -58,6 +58,6 @@ void problems_write_status(const Problems *list, JsonWriter *w);
 void problems_write_shared(const Problems *list, JsonWriter *w);
 /* Appends the problems that another instance wrote with problems_write_shared(). Only their types and subjects are
  * set. */
-void problems_read_shared(Problems *list, Text state);
+void problems_read_from_other_instance(Problems *list, Text state);
 
 void problems_set_metrics(const Problems *list, Metrics *metrics);

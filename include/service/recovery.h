@@ -7,4 +7,4 @@
 int recovery_restore(const Config *config, const char *backup, Arena *arena, Text *ret_message) MUST_CHECK;
 /* Adds the customer IDs in `file` to the erasure journal, which the next start applies. erasure_journal_add()
  * defines the file's format. This may change the effective user. */
-int recovery_forget(const Config *config, const char *file, Arena *arena, Text *ret_message) MUST_CHECK;
+int recovery_add_to_erasure_journal(const Config *config, const char *file, Arena *arena, Text *ret_message) MUST_CHECK;

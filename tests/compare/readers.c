@@ -106,7 +106,7 @@ static void page_dump(Stage *stage, const Link *link)
         Request q;
         request_init(&q, &backend, arena, NULL, &visit);
         q.interface = INTERFACE_PAGE;
-        q.principal = link->team.data ? principal_of_team(stage->config, link, link->person, stage->now)
+        q.principal = link->team.data ? principal_of_team_link(stage->config, link, link->person, stage->now)
                                       : principal_at_work(stage->session, link->person, stage->now);
         PageView view = page_view(&q, stage->session, stage->now);
         view.link = *link;

@@ -14,7 +14,7 @@ static Text token_make(void)
 
 static void expect_removed(Text quoted, Text token)
 {
-        const Text left = customer_links_remove(
+        const Text left = customer_link_tokens_remove(
                 arena_join(arena, TEXT("Dear customer service: "), quoted, TEXT("\n\nPlease call.")), arena);
         assert_true(text_starts(left, TEXT("Dear customer service: ")) && text_ends(left, TEXT("\n\nPlease call.")));
         for (size_t at = 0; at + 8 <= token.len; at++)
@@ -52,7 +52,7 @@ static void other_text_stays(void **state UNUSED)
                                              "see https://shop.example/customer/orders/12345",
                                              "a loyal customer\nORDER-2026-000123456789-ABCDEF\nis late" };
         for (size_t i = 0; i < COUNT_OF(texts); i++)
-                assert_true(text_is(customer_links_remove(text_from(texts[i]), arena), texts[i]));
+                assert_true(text_is(customer_link_tokens_remove(text_from(texts[i]), arena), texts[i]));
 }
 
 int main(void)

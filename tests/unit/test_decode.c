@@ -247,11 +247,11 @@ static void the_registry_decides_the_format_and_headers_come_first(void **state 
         const Text url = TEXT("http://r/schemas/ids/7?subject=t-value"), value = TEXT("\0\0\0\0\7{");
         format.registry_url = TEXT("http://r");
         assert_true(text_equal(record_missing_schema(&source, value, (SchemaHeader){ 0 }, arena), url));
-        schema_cache_fail(url, SCHEMA_UNKNOWN, SCHEMA_EVER);
+        schema_cache_put_failure(url, SCHEMA_UNKNOWN, SCHEMA_EVER);
         assert_string_equal(decoded(value), "unknown schema id 7");
         assert_true(schema_cache_put(url, TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"int\\\"\"]}"), SCHEMA_EVER));
         for (int i = 0; i < 1000; i++)
-                schema_cache_fail(arena_textf(arena, "http://r/schemas/ids/%d", i), SCHEMA_UNKNOWN, SCHEMA_EVER);
+                schema_cache_put_failure(arena_textf(arena, "http://r/schemas/ids/%d", i), SCHEMA_UNKNOWN, SCHEMA_EVER);
         assert_string_equal(decoded(value), "-62");
         assert_decodes("\0\0\0\0\0\0\0\0\7\6", "3");
         assert_string_equal(decoded_with(TEXT("\0"), (SchemaHeader){ .confluent = TEXT("\0\0\0\0\7") }), "0");

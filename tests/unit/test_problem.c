@@ -94,7 +94,7 @@ static int seconds_pass(int seconds)
                 ProblemState states[COUNT_OF(instances)];
                 for (size_t i = 0; i < COUNT_OF(instances); i++) {
                         states[i] = (ProblemState){ problems_of(&instances[i], arena), { .arena = arena }, true };
-                        problems_read_shared(&states[i].others, shared_state(&instances[1 - i], arena));
+                        problems_read_from_other_instance(&states[i].others, shared_state(&instances[1 - i], arena));
                 }
                 for (size_t i = 0; i < COUNT_OF(instances); i++) {
                         const ProblemNews *news =

@@ -57,8 +57,8 @@ static void days_without_responses_are_no_data(void **state UNUSED)
         RateSeries series = series_of((RateCounts){ 100, 3, 3 }, (RateCounts){ 100, 3, 3 });
         for (int i = 0; i < RATE_DAYS_MAX; i++)
                 series.before[i].responses = i % 2 == 0 && i < 41 ? 100 : 0;
-        const RateChange change = rate_series_compare(&series, rate_series_days(&series, RATE_DAYS_MAX));
-        assert_int_equal(rate_series_days(&series, RATE_DAYS_MAX), 41);
+        const RateChange change = rate_series_compare(&series, rate_series_comparable_days(&series, RATE_DAYS_MAX));
+        assert_int_equal(rate_series_comparable_days(&series, RATE_DAYS_MAX), 41);
         assert_int_equal(change.finding, RATE_WITHIN_CHANCE);
         assert_true(change.before.matching == 63 && change.after.matching == 123);
         assert_int_equal(finding_of((RateCounts){ 100, 3, 3 }, (RateCounts){ 0 }, 30), RATE_NO_DATA);

@@ -330,8 +330,8 @@ static bool day_read(const JsonValue *value, Text text, int64_t *ret)
         DateTime t;
         if (timestamp_read(&(Source){ 0 }, value, &at))
                 *ret = zone_day(&ZONE_UTC, at);
-        else if (datetime_parse_any_zone(text, DATE_ORDER_DAY_FIRST, &t) ||
-                 datetime_parse_any_zone(text, DATE_ORDER_MONTH_FIRST, &t))
+        else if (datetime_parse_skipping_unknown_zone(text, DATE_ORDER_DAY_FIRST, &t) ||
+                 datetime_parse_skipping_unknown_zone(text, DATE_ORDER_MONTH_FIRST, &t))
                 *ret = datetime_day(&t);
         else
                 return false;
@@ -465,13 +465,13 @@ const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const S
         if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path) &&
             !(leaf = leaf_find_by_user_input(s, given)))
                 return arena_textf(s->arena, "the sample has no \"" TEXT_F "\". Its paths are:%s", TEXT_ARG(given),
-                                   leaves_text(s->arena, sample_leaves(s)))
+                                   leaves_text(s->arena, sample_menu_leaves(s)))
                         .data;
         *ret = leaf;
         return NULL;
 }
 
-const SampleLeaf *sample_find_by_name(const ResponseSample *s, const char *names)
+const SampleLeaf *sample_find_non_staff_leaf(const ResponseSample *s, const char *names)
 {
         for (Text rest = text_from(names), name; text_split(&rest, '|', &name);)
                 for (size_t i = 0; i < s->leaf_count; i++)
@@ -487,7 +487,7 @@ static int leaf_compare_by_number(const void *left, const void *right)
         return (a->number > b->number) - (a->number < b->number);
 }
 
-LeafList sample_leaves(const ResponseSample *s)
+LeafList sample_menu_leaves(const ResponseSample *s)
 {
         LeafList list = { 0 };
         for (size_t i = 0; i < s->leaf_count; i++)
@@ -525,7 +525,7 @@ bool leaf_is_in_envelope(const SampleLeaf *leaf)
         return text_starts(leaf->path, TEXT(ENVELOPE_KEY "."));
 }
 
-bool leaf_count_is_majority(const SampleLeaf *leaf, size_t count)
+bool count_is_majority_of_values(const SampleLeaf *leaf, size_t count)
 {
         return count * 2 > leaf->filled;
 }
@@ -556,7 +556,7 @@ bool leaves_have(LeafList list, const SampleLeaf *leaf)
 
 static const char *leaf_range_or_example(Arena *arena, const SampleLeaf *leaf)
 {
-        if (!leaf_count_is_majority(leaf, leaf->numbers) || leaf->lowest == leaf->highest)
+        if (!count_is_majority_of_values(leaf, leaf->numbers) || leaf->lowest == leaf->highest)
                 return sample_example_text(arena, leaf->example);
         return arena_join(arena, number_written(leaf->lowest, arena), TEXT(" to "),
                           number_written(leaf->highest, arena))

@@ -15,7 +15,7 @@ typedef struct Mark {
         Text before, after;
 } Mark;
 
-bool scale_measures_trouble(const SampleLeaf *leaf)
+bool scale_is_higher_worse(const SampleLeaf *leaf)
 {
         static const char WORDS[] = "effort*|*aufwand|esfuerzo|esforco|*جهد|dissatisfaction|unzufriedenheit|difficulty";
         return words_have(leaf->words, WORDS) || words_have(leaf->about, WORDS);
@@ -66,7 +66,7 @@ static int label_sentiment(const SampleLeaf *leaf, Text label, Arena *arena)
                 return 0;
         if (sign != 0)
                 return sign;
-        return scale_measures_trouble(leaf) ? -amount : amount;
+        return scale_is_higher_worse(leaf) ? -amount : amount;
 }
 
 /* Finds the numbers in a question and returns their count. Skips the question's own number, as in "Q1" or a leading

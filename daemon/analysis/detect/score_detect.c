@@ -97,7 +97,7 @@ static size_t values_count_between(const ScoreValues *v, size_t from, size_t to)
 
 /* Returns true if the values look like scores from 1 to 5 or 0 to 10. Most must be in the upper half: customers
  * mostly give high scores, whereas counters are mostly low. */
-static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
+static bool values_look_like_scores(const SampleLeaf *leaf, const ScoreValues *v)
 {
         const size_t top = values_count_between(v, 9, 10) > 0 ? 10 : 5;
         if (v->count < SOME_VALUES || leaf->distinct < 4 || v->fractions > 0)
@@ -168,12 +168,12 @@ static EndWords end_words_find(const ResponseSample *s, const SampleLeaf *leaf)
                 ends.words[sign > 0] = *value;
         }
         const size_t count = ends.counts[0] + ends.counts[1];
-        return count > 1 && leaf_count_is_majority(leaf, leaf->numbers + count) ? ends : (EndWords){ 0 };
+        return count > 1 && count_is_majority_of_values(leaf, leaf->numbers + count) ? ends : (EndWords){ 0 };
 }
 
-static bool holds_numbers(const ResponseSample *s, const SampleLeaf *leaf)
+static bool leaf_is_on_numeric_scale(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        if (leaf_count_is_majority(leaf, leaf->numbers))
+        if (count_is_majority_of_values(leaf, leaf->numbers))
                 return true;
         const EndWords ends = end_words_find(s, leaf);
         return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale_find(s, leaf) < 0);
@@ -271,7 +271,7 @@ static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
                 return RANK_NONE;
         const FieldId kind = score_kind(leaf);
         const bool is_named = kind != FIELD_KNOWN_MAX || has_score_keyword(leaf);
-        if (!holds_numbers(s, leaf)) {
+        if (!leaf_is_on_numeric_scale(s, leaf)) {
                 const int scale = verbal_scale_find(s, leaf);
                 if (scale < 0)
                         return RANK_NONE;
@@ -288,7 +288,7 @@ static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
         return kind == FIELD_NPS && leaf->owner != REFERENT_PERSON ? RANK_NPS : RANK_NAMED;
 }
 
-bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf)
+bool leaf_is_labelled_as_score(const ResponseSample *s, const SampleLeaf *leaf)
 {
         return score_rank(s, leaf) >= RANK_NAMED;
 }
@@ -321,7 +321,7 @@ static void candidate_add(const ResponseSample *s, LeafList *list, const SampleL
 static bool is_score_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = score_histogram_build(s, leaf);
-        if (!fills_scale(leaf, &v) || is_unrelated_score(leaf) || words_are_question(leaf->about))
+        if (!values_look_like_scores(leaf, &v) || is_unrelated_score(leaf) || words_are_question(leaf->about))
                 return false;
         if (leaf->is_question || leaf->owner == REFERENT_RESPONSE || v.count >= MANY_VALUES)
                 return true;
@@ -351,13 +351,13 @@ ScoreCandidates score_candidates(const ResponseSample *s)
 static int leaf_rank_by_values(const ResponseSample *s, const SampleLeaf *leaf)
 {
         const ScoreValues v = score_histogram_build(s, leaf);
-        if (!leaf_count_is_majority(leaf, leaf->numbers))
+        if (!count_is_majority_of_values(leaf, leaf->numbers))
                 return verbal_scale_find(s, leaf) >= 0 ? 1 : 3;
         if (values_count_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
                 return 3;
         if (values_count_between(&v, 9, 10) > 0 && values_count_between(&v, 6, 8) > 0)
                 return 0;
-        return fills_scale(leaf, &v) ? 1 : 2;
+        return values_look_like_scores(leaf, &v) ? 1 : 2;
 }
 
 /* Returns true if the leaf could be a rating, even if its values are words from no known scale. */
@@ -380,15 +380,15 @@ static bool is_called_rating(const SampleLeaf *leaf)
         return !is_technical_field(leaf) && (score_kind(leaf) != FIELD_KNOWN_MAX || has_score_keyword(leaf));
 }
 
-bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf)
+bool leaf_looks_like_rating(const ResponseSample *s, const SampleLeaf *leaf)
 {
         return may_be_rating(s, leaf) && (is_called_rating(leaf) || leaf_rank_by_values(s, leaf) <= 1);
 }
 
 /* The leaves keep their menu numbers despite this sorting, because scripts choose columns by number. */
-LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
+LeafList score_menu_leaves(const ResponseSample *s, ScoreCandidates candidates)
 {
-        const LeafList all = sample_leaves(s);
+        const LeafList all = sample_menu_leaves(s);
         LeafList by_order[3 * 4] = { 0 }, sorted = { 0 };
         for (size_t i = 0; i < all.count; i++) {
                 const SampleLeaf *leaf = all.items[i];
@@ -525,7 +525,7 @@ static ScoreChoice scale_from_question(const ResponseSample *s, const SampleLeaf
         ScoreChoice score = score_choice_make(leaf, stated.min, stated.max, NULL);
         size_t within = v->count - leaf->numbers; /* The end labels count as values within the scale. */
         for (size_t i = 0; i < s->count; i++)
-                within += isnan(score_value(&score, leaf->values[i])) ? 0 : 1;
+                within += isnan(score_parse_and_mirror(&score, leaf->values[i])) ? 0 : 1;
         if (within * 3 < v->count * 2)
                 score = score_choice_make(leaf, stated.min, stated.max,
                                           "its values do not fit the scale in its question");
@@ -594,9 +594,9 @@ static ScoreChoice numeric_scale_detect(const ResponseSample *s, const SampleLea
         return score;
 }
 
-ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
+ScoreChoice score_scale_detect(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const int verbal = holds_numbers(s, leaf) ? -1 : verbal_scale_find(s, leaf);
+        const int verbal = leaf_is_on_numeric_scale(s, leaf) ? -1 : verbal_scale_find(s, leaf);
         if (verbal >= 0)
                 return scale_from_labels(leaf, VERBAL_SCALES[verbal].labels);
         if (leaf->filled > 0 && leaf->numbers == 0)
@@ -646,16 +646,16 @@ bool score_scale_set(ScoreChoice *score, Text scale)
 
 Text score_scale_text(const ScoreChoice *score, Arena *arena)
 {
-        return arena_textf(arena, "%.0f-%.0f", score_mirror(score, (double)score->min),
-                           score_mirror(score, (double)score->max));
+        return arena_textf(arena, "%.0f-%.0f", score_mirror_if_reversed(score, (double)score->min),
+                           score_mirror_if_reversed(score, (double)score->max));
 }
 
-double score_mirror(const ScoreChoice *score, double value)
+double score_mirror_if_reversed(const ScoreChoice *score, double value)
 {
         return score->is_reversed ? (double)(score->min + score->max) - value : value;
 }
 
-double score_value(const ScoreChoice *score, Text cell)
+double score_parse_and_mirror(const ScoreChoice *score, Text cell)
 {
         const bool may_be_label = cell.len > 0 && cell.len < PLAIN_BYTES;
         for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
@@ -665,10 +665,11 @@ double score_value(const ScoreChoice *score, Text cell)
         double value = label - score->labels_start_at_0;
         if (label == 0 && !score_parse(cell, (double)score->max, &value))
                 return NAN;
-        return value >= (double)score->min && value <= (double)score->max ? score_mirror(score, value) : NAN;
+        return value >= (double)score->min && value <= (double)score->max ? score_mirror_if_reversed(score, value)
+                                                                          : NAN;
 }
 
-int64_t score_threshold(const ScoreChoice *score)
+int64_t score_dissatisfied_max(const ScoreChoice *score)
 {
         if (score->field == FIELD_NPS)
                 return score->max - 4; /* The top two scores are promoters, and the next two passives. */

@@ -8,7 +8,8 @@ static LeafList leaves_named_nps(const ResponseSample *s)
 {
         LeafList list = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
-                if (!leaf->is_label && text_is(leaf->words, " nps ") && leaf_count_is_majority(leaf, leaf->numbers))
+                if (!leaf->is_label && text_is(leaf->words, " nps ") &&
+                    count_is_majority_of_values(leaf, leaf->numbers))
                         leaves_add(s->arena, &list, leaf);
         return list;
 }
@@ -25,7 +26,7 @@ ScoreGuesses score_guesses(const Text *responses, size_t count, Arena *arena)
         ScoreGuesses found = { arena_array(arena, ScoreGuess, leaves.count + 1) };
         for (size_t i = 0; i < leaves.count; i++) {
                 const SampleLeaf *leaf = leaves.items[i];
-                const ScoreChoice score = score_detect(s, leaf);
+                const ScoreChoice score = score_scale_detect(s, leaf);
                 const FieldId kind = score_kind(leaf);
                 /* If the scale is in doubt, `init` proposes the widest one. The audit assumes the narrowest, which
                  * raises no false alarms. */

@@ -87,7 +87,7 @@ bool words_ask_for_praise(Text question)
         return words_have(question, LIKED) && !words_have(question, DISLIKED);
 }
 
-bool words_are_private(Text comment)
+bool words_mention_sensitive_topic(Text comment)
 {
         return words_have(
                 comment,

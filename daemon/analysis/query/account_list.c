@@ -226,7 +226,7 @@ static void cases_group_by_customer(AccountDetails *d, Arena *arena)
         for (const AccountCase *c = d->cases; c < d->cases + count; c++) {
                 if (c->customer.len == 0)
                         continue;
-                size_t at = customer_hash(c->customer) % slot_count;
+                size_t at = customer_key_hash(c->customer) % slot_count;
                 while (slots[at].person && !customer_equal(slots[at].customer, c->customer))
                         at = (at + 1) % slot_count;
                 if (!slots[at].person) {

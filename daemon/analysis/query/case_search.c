@@ -435,7 +435,7 @@ static int search_run(Store *store, const CaseFilter *filter, SearchRun *run)
         run->correction_count = (size_t)r;
         run->searched = has_words ? searched_fields(query->config, &run->search) : 0;
         if (has_words && !period_applies_to_responses(query) && !filter->numbers.data) {
-                r = store_selects_most(store, filter);
+                r = store_filter_selects_most_cases(store, filter);
                 if (r < 0)
                         return r;
                 if (r > 0)

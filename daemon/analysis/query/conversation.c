@@ -33,7 +33,8 @@ static void received_entries_add(const Case *c, Conversation *all)
 
 /* Returns true if the message became obsolete before it was sent. `problem` is the delivery's detail without the prefix
  * CUSTOMER_UNSENT, and is_unsent says whether it had that prefix. */
-static bool message_was_overtaken(const Txn *tx, const Case *c, const Delivery *row, Text problem, bool is_unsent)
+static bool message_became_obsolete_unsent(const Txn *tx, const Case *c, const Delivery *row, Text problem,
+                                           bool is_unsent)
 {
         if (row->state == DELIVERY_PENDING)
                 return customer_message_is_obsolete(tx, c, row);
@@ -46,9 +47,9 @@ static bool message_was_overtaken(const Txn *tx, const Case *c, const Delivery *
 
 static void sent_entry_add(const Txn *tx, const Case *c, const Delivery *row, Conversation *all)
 {
-        const CustomerLogRow *entry = customer_history_entry(&all->history, row);
+        const CustomerLogRow *entry = customer_history_last_log_row(&all->history, row);
         const CaseEvent *written = row->message == MESSAGE_CUSTOMER_MESSAGE
-                                           ? customer_history_event(&all->history, delivery_written_event(row))
+                                           ? customer_history_event(&all->history, delivery_staff_message_event(row))
                                            : NULL;
         const bool is_undelivered = row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED;
         const bool is_address_usable = all->address_state == ADDRESS_WORKING || all->address_state == ADDRESS_AT_LIMIT;
@@ -56,10 +57,10 @@ static void sent_entry_add(const Txn *tx, const Case *c, const Delivery *row, Co
         if (row->state == DELIVERY_PENDING && !is_address_usable)
                 problem = text_from(address_state_problem(all->address_state));
         const bool is_unsent = text_scan(&problem, CUSTOMER_UNSENT);
-        const bool is_overtaken = message_was_overtaken(tx, c, row, problem, is_unsent);
+        const bool is_overtaken = message_became_obsolete_unsent(tx, c, row, problem, is_unsent);
         if (written)
                 all->entries[all->count++] = (ConversationEntry){
-                        CONVERSATION_WRITTEN, written->at, delivery_written_event(row), written, row,
+                        CONVERSATION_WRITTEN, written->at, delivery_staff_message_event(row), written, row,
                         written->note,        problem
                 };
         else if (!is_overtaken)

@@ -94,7 +94,7 @@ int link_reply_candidates(Store *store, Text address, Arena *arena, Link **ret)
                 return r < 0 ? r : 1;
         }
         CaseIdentity *cases;
-        const int count = store_cases_with_id(store, link.id, LINK_ID_PREFIX_BYTES, arena, &cases);
+        const int count = store_cases_with_id_prefix(store, link.id, LINK_ID_PREFIX_BYTES, arena, &cases);
         if (count <= 0)
                 return count < 0 ? count : -ESTALE;
         *ret = arena_array(arena, Link, (size_t)count);

@@ -198,7 +198,7 @@ static int owner_cases_add(const QueueBuild *b, Text owner, WallTime back_at, Wo
         /* Critical cases are loaded separately, so that the limit cannot hide them. */
         for (int are_critical = 0; are_critical <= 1; are_critical++) {
                 Case *cases = NULL;
-                const int count = store_work_of_owner(b->store, owner, are_critical, b->limit, rows, &cases);
+                const int count = store_work_queue_of_owner(b->store, owner, are_critical, b->limit, rows, &cases);
                 if (count < 0)
                         return count;
                 queue->is_partial |= count == b->limit;
@@ -356,7 +356,7 @@ int work_queues(Session *session, TextList people, WallTime now, Arena *arena, W
         return queues_build(session, people, now, INT32_MAX, arena, ret);
 }
 
-int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, WorkQueue **ret)
+int work_queue_build_first_items(Session *session, Text person, WallTime now, Arena *arena, WorkQueue **ret)
 {
         for (int64_t limit = INT64_C(2) * HEAD_ITEMS;; limit *= 4) {
                 const int r = queues_build(session, (TextList){ &person, 1 }, now, limit, arena, ret);

@@ -106,7 +106,7 @@ static bool quote_differs_only_in_format(const WordList *quote, const WordList *
         return false;
 }
 
-bool wording_is_former(Text quote, Text said, Arena *arena)
+bool quote_matches_former_wording(Text quote, Text said, Arena *arena)
 {
         const WordList wanted = currency_codes_drop(words_split(quote, arena), said),
                        present = words_split(said, arena);

@@ -4,4 +4,4 @@
 #include "base/arena.h"
 
 /* Returns true if the quote differs from the text `said` only by wording that an earlier release used. */
-bool wording_is_former(Text quote, Text said, Arena *arena);
+bool quote_matches_former_wording(Text quote, Text said, Arena *arena);

@@ -284,7 +284,7 @@ static bool is_rate_limited_by_new_message(const Situation *s)
 static bool lacks_calling_code(const Situation *s)
 {
         const Config *config = s->w->stage.config;
-        return !customer_uses_email(config) && !config->customers.calling_code.data;
+        return !customer_channel_is_email(config) && !config->customers.calling_code.data;
 }
 
 static bool is_in_new_summary(const Situation *s)
@@ -406,7 +406,8 @@ static bool has_delivery(const Situation *s, bool (*matches)(const Txn *tx, cons
 
 static bool is_readdressed(const Txn *tx, const Delivery *row)
 {
-        if (row->instead_of.data && recipient_message_cover(tx, row, row->instead_of, tx->now) == COVER_UNREACHABLE)
+        if (row->instead_of.data &&
+            recipient_message_cover_reason(tx, row, row->instead_of, tx->now) == COVER_UNREACHABLE)
                 return true;
         return row->detail.data &&
                name_matches(row->detail, "*no longer responsible*|not sent: *it goes to*|* is back: *", tx->arena);
@@ -423,14 +424,14 @@ static bool avoids_team_channel(const Txn *tx, const Delivery *row)
         return usual && usual->is_team && usual != outbox_first_channel(tx, row);
 }
 
-static bool has_private_message(const Situation *s)
+static bool has_message_avoiding_team_channel(const Situation *s)
 {
         return has_delivery(s, avoids_team_channel);
 }
 
 static bool is_private_copy_of_rejection(const Situation *s)
 {
-        return s->events[0].event.kind == EVENT_REJECT && has_private_message(s);
+        return s->events[0].event.kind == EVENT_REJECT && has_message_avoiding_team_channel(s);
 }
 
 static bool is_outcome_check_on_team_channel(const Txn *tx, const Delivery *row)
@@ -515,7 +516,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ADDED | READDRESSED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|lost|outcome-questioned|owner", concerns_replacing_manager, "a manager who has left is replaced by their own manager" },
         { "0.6.0", ADDED, "outcome-check", has_earlier_loss, "the manager hears of later actions in a lost case" },
         { "0.6.0", MOVED | DROPPED, LINES "|" NOTES "|list|lost|outcome-questioned|resolution-due|how-it-ended", has_readdressed_delivery, "a message goes to whoever has the role when it leaves" },
-        { "0.6.0", ADDED | DROPPED, NOTES, has_private_message, "notes prefer a private channel" },
+        { "0.6.0", ADDED | DROPPED, NOTES, has_message_avoiding_team_channel, "notes prefer a private channel" },
         { "0.6.0", REWORDED, NOTES "|lost|outcome-*|reopened|handed-over|commitment-due", is_redacted, "a message quotes only what its readers may see" },
         { "0.6.0", ADDED | DROPPED, "contacted|closed|list", has_escalation_to_webhook, "a manager's webhook learns at once that an escalation is over" },
         { "0.6.0", MOVED | CASELESS, "signal", has_silent_young_source, "a source's silence is noticed after four days of history, not two weeks" },
@@ -809,7 +810,7 @@ const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
                 /* A quote from a customer's response is not built-in wording. */
                 if (contains(w->records[i].value, quote))
                         return w->divergence;
-        return scenario_predates_change(w, &WORDING) && said.data && wording_is_former(quote, said, arena)
+        return scenario_predates_change(w, &WORDING) && said.data && quote_matches_former_wording(quote, said, arena)
                        ? &WORDING
                        : w->divergence;
 }

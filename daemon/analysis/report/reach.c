@@ -11,7 +11,7 @@ static AccessLevel owner_access(const Principal *reader, Operation operation, Te
         return access_decide(reader, operation, &(Case){ .owner = owner });
 }
 
-bool reach_includes(const Principal *reader, Operation operation, const Fact *f)
+bool reader_has_owner_or_rep_access(const Principal *reader, Operation operation, const Fact *f)
 {
         return owner_access(reader, operation, f->owner) != ACCESS_NONE ||
                owner_access(reader, operation, f->rep) != ACCESS_NONE;
@@ -36,21 +36,21 @@ bool reach_restrict(const Principal *reader, FigureQuery *query)
 
 /* Returns whether the reader may list this case and its comments. A list that is filtered by a response field needs
  * full access. */
-static Reach reach_for_case(const ReachScan *scan, const Fact *f)
+static Reach case_listing_rights(const ReachScan *scan, const Fact *f)
 {
         if (scan->reads_fields && owner_access(scan->reader, OPERATION_READ_CASES, f->owner) != ACCESS_FULL)
                 return (Reach){ 0 };
-        return (Reach){ reach_includes(scan->reader, OPERATION_READ_CASES, f),
-                        reach_includes(scan->reader, OPERATION_READ_COMMENTS, f) };
+        return (Reach){ reader_has_owner_or_rep_access(scan->reader, OPERATION_READ_CASES, f),
+                        reader_has_owner_or_rep_access(scan->reader, OPERATION_READ_COMMENTS, f) };
 }
 
 /* Clears the flags in scan->found if the reader cannot list this case. It is used as a query filter to visit every
  * case in scope, and always returns false. */
-static bool reach_narrow_by_case(const Fact *f, const void *userdata)
+static bool listing_rights_narrow_by_case(const Fact *f, const void *userdata)
 {
         const ReachScan *scan = userdata;
         if (fact_was_promised(f) && (scan->found->has_cases || scan->found->has_comments)) {
-                const Reach one = reach_for_case(scan, f);
+                const Reach one = case_listing_rights(scan, f);
                 scan->found->has_cases &= one.has_cases;
                 scan->found->has_comments &= one.has_comments;
         }
@@ -63,7 +63,7 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
         const ReachScan scan = { reader, query->field.data != NULL, ret };
         const bool has_feedback = access_decide(reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE;
         /* Test a stranger's case first: access to it implies access to anybody's. */
-        *ret = reach_for_case(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") });
+        *ret = case_listing_rights(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") });
         if (!principal_has_team(reader) || (ret->has_cases && ret->has_comments == has_feedback))
                 return 0;
         *ret = (Reach){ true, has_feedback };
@@ -72,7 +72,7 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
                 return 0;
         FigureQuery inspection = *query;
         Text none;
-        inspection.includes = reach_narrow_by_case;
+        inspection.includes = listing_rights_narrow_by_case;
         inspection.userdata = &scan;
         /* These subsets cover the period's cases, its missed deadlines, and the cases that are open now. */
         static const Subset WALKS[] = { SUBSET_CASES, SUBSET_MISSED, SUBSET_WAITING };
@@ -117,8 +117,8 @@ int reach_has_comment(Store *store, const Config *config, const FigureQuery *que
         return r < 0 ? r : found.comments > 0;
 }
 
-int reach_count_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
-                       CaseResults *ret)
+int comment_topics_count(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
+                         CaseResults *ret)
 {
         const CaseQuery list = { .config = config, .filter.numbers = numbers, .extent = EXTENT_SAMPLE };
         return comments_read(store, list, query, arena, ret);

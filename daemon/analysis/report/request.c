@@ -8,7 +8,7 @@ Text report_day_text(Arena *arena, int64_t day)
         return day > 0 ? tally_day_text(arena, day) : TEXT_NONE;
 }
 
-Text report_scope_query(Text grouping, Text name, Arena *arena)
+Text report_scope_url_parameter(Text grouping, Text name, Arena *arena)
 {
         return name.data ? arena_join(arena, TEXT("&only="), grouping, TEXT("%3D"), sink_url(arena, name)) : TEXT_NONE;
 }

@@ -64,9 +64,10 @@ static double round_to_6_decimals(double value)
 static Estimate score_estimate_compute(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
 {
         const ScoreHistogram *h = &counts->of[kind];
-        const Estimate e = kind == SCORE_CES
-                                   ? mean_estimate(p, counts, kind)
-                                   : estimate_hide_if_too_few(p, kind == SCORE_NPS ? score_nps(h) : score_satisfied(h));
+        const Estimate e =
+                kind == SCORE_CES
+                        ? mean_estimate(p, counts, kind)
+                        : estimate_hide_if_too_few(p, kind == SCORE_NPS ? score_nps(h) : score_satisfied_percent(h));
         return (Estimate){ e.n, round_to_6_decimals(e.value), round_to_6_decimals(e.low), round_to_6_decimals(e.high) };
 }
 
@@ -158,9 +159,9 @@ static void trend_write(const ScoreReport *p, ScoreKind kind)
         PlotPoint *points = NULL;
         size_t capacity = 0;
         for (int64_t day = from; day < until;) {
-                const Text label = score_time_name(step, day, request->arena);
+                const Text label = score_period_name(step, day, request->arena);
                 ScoreCounts counts = { 0 };
-                for (; day < until && text_equal(label, score_time_name(step, day, request->arena)); day++)
+                for (; day < until && text_equal(label, score_period_name(step, day, request->arena)); day++)
                         if (next < end && next->day == day)
                                 score_counts_add(&counts, &next++->counts);
                 const Estimate e = score_estimate_compute(p, &counts, kind);
@@ -216,7 +217,7 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
         json_members(w, J_TEXT("previous_from", report_day_text(arena, request->period.previous_from)),
                      J_TEXT("previous_until", report_day_text(arena, request->period.from - 1)), J_TEXT("by", by),
                      J_TEXT("only", selection->name), J_TEXT("only_by", selection->name.data ? scope : TEXT_NONE),
-                     J_TEXT("same_scope", report_scope_query(scope, selection->name, arena)));
+                     J_TEXT("same_scope", report_scope_url_parameter(scope, selection->name, arena)));
         /* The case list cannot filter by day or quarter. */
         if (selection->scope != SCORES_BY_DAY && selection->scope != SCORES_BY_QUARTER)
                 report_links_write(request, scope, selection->name);
@@ -231,7 +232,7 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
                 json_open(w, '{');
                 json_field_text(w, "name", name);
                 group_write(&p, group);
-                json_field_text(w, "scope", report_scope_query(by, name, arena));
+                json_field_text(w, "scope", report_scope_url_parameter(by, name, arena));
                 json_close(w, '}');
         }
         json_close(w, ']');

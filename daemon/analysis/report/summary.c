@@ -38,7 +38,7 @@ static bool field_is_personal(const Config *config, FieldId field)
         return false;
 }
 
-Text summary_field_label(const Config *config, FieldId field)
+Text groupable_field_label(const Config *config, FieldId field)
 {
         bool is_mapped = false;
         if (field < FIELD_KNOWN_MAX && field != FIELD_TOUCHPOINT && field != FIELD_LANGUAGE)
@@ -59,7 +59,7 @@ bool summary_grouping_parse(const Config *config, Text name, Grouping *ret)
         if (grouping_parse(name, ret) && *ret != BY_NOTHING && *ret != BY_FIELD)
                 return true;
         *ret = BY_FIELD;
-        return field_find(&config->fields, name, &field) && summary_field_label(config, field).data;
+        return field_find(&config->fields, name, &field) && groupable_field_label(config, field).data;
 }
 
 static Text grouping_name(const FigureQuery *query, Grouping by)
@@ -69,12 +69,12 @@ static Text grouping_name(const FigureQuery *query, Grouping by)
 
 Text summary_scope_query(const FigureQuery *query, Arena *arena)
 {
-        return report_scope_query(grouping_name(query, query->scope), query->name, arena);
+        return report_scope_url_parameter(grouping_name(query, query->scope), query->name, arena);
 }
 
 /* Removes the groups with few cases when grouping by a personal field, and returns how many cases they had. A rare
  * value, such as an order number, would identify a customer to a reader who may not see cases. */
-static int64_t rare_values_drop(const Reporting *p, FigureGroups *groups)
+static int64_t rare_personal_values_drop(const Reporting *p, FigureGroups *groups)
 {
         FieldId field;
         int64_t dropped = 0;
@@ -96,7 +96,7 @@ static void groupable_fields_write(const Reporting *p)
         JsonWriter *w = p->request->json;
         json_field_open(w, "fields", '[');
         for (FieldId field = 0; field < p->config->fields.count; field++) {
-                const Text label = summary_field_label(p->config, field);
+                const Text label = groupable_field_label(p->config, field);
                 if (label.data)
                         json_object(w, J_TEXT("name", p->config->fields.fields[field].name), J_TEXT("label", label));
         }
@@ -204,7 +204,7 @@ static void summary_members_write(const Reporting *p, FigureGroups causes, const
                      J_BOOL("has_charts", units > 0), J_INTEGER("untold", p->table.all.untold),
                      J_TEXT("added", p->added));
         json_field_integer(w, "unvalued_losses", p->table.all.unvalued_losses);
-        json_field_integer(w, "rare", rare_values_drop(p, &groups));
+        json_field_integer(w, "rare", rare_personal_values_drop(p, &groups));
         if (p->is_restricted)
                 json_field_bool(w, "is_restricted", true);
         json_field_bool(w, "counts_accounts", !p->config->reports.is_value_per_case);

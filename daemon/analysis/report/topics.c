@@ -66,7 +66,7 @@ int topics_rank(const ReportRequest *request, TopicFilter includes, const void *
         };
         for (size_t i = 0; i < taxonomy->topic_count; i++)
                 scan.ranking.items[i].topic = &taxonomy->topics[i];
-        const int r = store_fact_responses(request->store, report_day_begins(zone, period->previous_from),
+        const int r = store_response_facts(request->store, report_day_begins(zone, period->previous_from),
                                            zone_day_begins(zone, period->until), comment_tally_topics, &scan);
         if (r < 0)
                 return r;

@@ -215,7 +215,7 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
         return MIN_OF(count, 0);
 }
 
-Principal principal_of_team(const Config *config, const Link *link, Text actor, WallTime now)
+Principal principal_of_team_link(const Config *config, const Link *link, Text actor, WallTime now)
 {
         const Channel *channel = config_channel(config, link->team);
         const Person *person = roster_person(&config->roster, actor, now);

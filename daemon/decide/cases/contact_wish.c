@@ -36,7 +36,7 @@ static int no_contact_note_add(Txn *tx, Subject *s, const Response *later)
         return r < 0 ? r : case_apply(tx, s, &event, &outcome);
 }
 
-int contact_wish_record(Txn *tx, Response *response)
+int no_contact_request_record(Txn *tx, Response *response)
 {
         Case *cases;
         const Text customer = response_text(response, FIELD_CUSTOMER);

@@ -48,7 +48,7 @@ static void opening_init(CaseOpening *o, const CaseRequest *request)
         };
 }
 
-static void repeat_count(Txn *tx, CaseResult *ret)
+static void repeated_response_record(Txn *tx, CaseResult *ret)
 {
         tx->batch->result.figures.repeated++;
         *ret = (CaseResult){ .kind = CASE_RESULT_REPEATED };
@@ -64,7 +64,7 @@ static int anonymous_response_count(Txn *tx, const CaseRequest *request)
         if (request->is_reread)
                 return 0;
         /* A response that arrives page by page counts with its last page. */
-        if (response_is_complete(response, tx->arena) == TRUTH_FALSE)
+        if (response_complete_condition_eval(response, tx->arena) == TRUTH_FALSE)
                 return 0;
 
         const Territory *territory =
@@ -89,7 +89,7 @@ static int opening_admit(Txn *tx, CaseOpening *o, CaseResult *ret)
         if (is_erased < 0)
                 return is_erased;
         if (is_erased) {
-                repeat_count(tx, ret);
+                repeated_response_record(tx, ret);
                 return 0;
         }
 
@@ -101,7 +101,7 @@ static int opening_admit(Txn *tx, CaseOpening *o, CaseResult *ret)
 /* ---- route ------------------------------------------------------------------------------------------------------- */
 
 /* Returns the owner whom staff have chosen, or nobody. */
-static Party chosen_owner(const Txn *tx, const CaseRequest *request, Party routed)
+static Party owner_chosen_by_staff(const Txn *tx, const CaseRequest *request, Party routed)
 {
         const bool is_claimed = request->claimant.data && group_has(routed.group, request->claimant);
         const Text id = is_claimed ? request->claimant : request->named_owner;
@@ -115,7 +115,7 @@ static void opening_route(Txn *tx, CaseOpening *o)
         route_resolve(&tx->config->routes, &tx->config->roster, request->response, request->rule->severity, tx->now,
                       tx->arena, routed);
 
-        const Party chosen = chosen_owner(tx, request, routed->owner);
+        const Party chosen = owner_chosen_by_staff(tx, request, routed->owner);
         if (party_is_somebody(chosen))
                 routed->owner = chosen;
         if (!o->rules->obeys_shadow)
@@ -212,7 +212,7 @@ int case_on_request(Txn *tx, const CaseRequest *request, CaseResult *ret)
         if (r < 0)
                 return r;
         if (r == 0) {
-                repeat_count(tx, ret);
+                repeated_response_record(tx, ret);
                 return 0;
         }
 
@@ -231,7 +231,7 @@ int case_on_request(Txn *tx, const CaseRequest *request, CaseResult *ret)
         return opening_apply(tx, &o, ret);
 }
 
-int case_find_joined(Txn *tx, const CaseRequest *request, Case *ret)
+int request_find_case_to_join(Txn *tx, const CaseRequest *request, Case *ret)
 {
         CaseOpening o;
         opening_init(&o, request);

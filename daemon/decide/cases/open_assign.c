@@ -16,7 +16,7 @@ bool opening_may_reroute(const CaseOpening *o)
                 return false;
         if (request->named_owner.data)
                 return false;
-        return !request->complaint || complaint_may_change(request->complaint, c);
+        return !request->complaint || complaint_author_may_act_on(request->complaint, c);
 }
 
 /* Returns whether the case reopens with a higher severity, for which the routes name somebody else. */

@@ -13,7 +13,7 @@ static const Policy *case_policy_find(Txn *tx, const Case *c)
 }
 
 /* Returns whether the case's policy gives each response a case of its own. */
-static bool is_standalone(Txn *tx, const Case *c)
+static bool case_policy_forbids_joining(Txn *tx, const Case *c)
 {
         const Policy *policy = case_policy_find(tx, c);
         return policy && !policy->joins;
@@ -25,7 +25,7 @@ static int same_source_case_find(Txn *tx, Text source, Text customer, Case *ret)
         int r = store_case_of_customer(tx->store, source, customer, tx->arena, ret);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        if (ret->state == CASE_OPEN || !is_standalone(tx, ret))
+        if (ret->state == CASE_OPEN || !case_policy_forbids_joining(tx, ret))
                 return 1;
 
         /* A standalone case was opened beside the customer's other cases, so an older one may still be unclosed. */
@@ -52,7 +52,7 @@ static int other_source_case_find(Txn *tx, const CaseRequest *request, Case *ret
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
 
-        if (is_standalone(tx, &c))
+        if (case_policy_forbids_joining(tx, &c))
                 return 0;
         *ret = c;
         return 1;

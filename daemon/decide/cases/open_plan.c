@@ -63,7 +63,7 @@ static void alert_delay_to_next_day(const Txn *tx, CaseOpening *o)
 
 /* Moves the alert's due time later by the time that a partial response has waited, so that the alert does not count
  * as late. */
-static void alert_allow_for_wait(const Txn *tx, CaseOpening *o)
+static void alert_due_time_add_page_wait(const Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         Span waited = wall_since(tx->now, request->waited->recorded_at);
@@ -129,7 +129,7 @@ int opening_plan(Txn *tx, CaseOpening *o)
         if (o->is_over_budget)
                 alert_delay_to_next_day(tx, o);
         if (request->waited)
-                alert_allow_for_wait(tx, o);
+                alert_due_time_add_page_wait(tx, o);
         if (event->reached_in != 0)
                 return escalation_cancel_for_cooldown(tx, o);
         return 0;

@@ -14,7 +14,7 @@ static int last_case_details_load(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const StaffComplaint *complaint = request->complaint;
-        o->inherits_details = !complaint || !complaint_would_disclose(complaint, &o->last, o->routed.owner);
+        o->inherits_details = !complaint || !complaint_would_disclose_last_case(complaint, &o->last, o->routed.owner);
         if (!complaint)
                 return 0;
 
@@ -25,13 +25,13 @@ static int last_case_details_load(Txn *tx, CaseOpening *o)
                 return r;
 
         /* The complaint stores its own copy of the account, because retention erases the last case first. */
-        if (o->inherits_details || complaint_identifies_customer(tx, complaint, o->last_view))
+        if (o->inherits_details || complaint_author_knows_customer(tx, complaint, o->last_view))
                 complaint_inherit_account(o->last_view, response);
         return 0;
 }
 
 /* Returns the JSON from which `closedloopctl why` explains the case's rule, route and policy. */
-static Text trail_json(const CaseOpening *o, Arena *arena)
+static Text decision_explanation_json(const CaseOpening *o, Arena *arena)
 {
         const CaseRequest *request = o->request;
         Buffer b = buffer_in(arena);
@@ -64,7 +64,9 @@ int opening_store(Txn *tx, CaseOpening *o)
 
         ResponseRow row = request->waited ? *request->waited : response_to_row(tx, request->response);
         row.case_number = o->subject.c.number;
-        row.trail = tx->batch->is_played ? TEXT("") : trail_json(o, tx->arena); /* Nobody reads a simulation's trail. */
+        row.trail = tx->batch->is_played
+                            ? TEXT("")
+                            : decision_explanation_json(o, tx->arena); /* Nobody reads a simulation's trail. */
         return store_response_add(tx->store, &row);
 }
 
@@ -129,8 +131,8 @@ static int joined_case_details_load(Txn *tx, CaseOpening *o)
         if (r < 0)
                 return r;
 
-        if (request->complaint && complaint_may_change(request->complaint, &s->c))
-                contact_details_correct(request->response, s->response, &o->event);
+        if (request->complaint && complaint_author_may_act_on(request->complaint, &s->c))
+                contact_corrections_from_complaint(request->response, s->response, &o->event);
         return 0;
 }
 
@@ -145,14 +147,14 @@ static int new_case_details_inherit(Txn *tx, CaseOpening *o)
                 /* The request's response must stay as it is, because a retried transaction stores it again. */
                 s->response = arena_new_of(s->memory, Response);
                 *s->response = *o->request->response;
-                const int r = contact_details_inherit(tx->store, o->last.number, s->response, &o->event.correction);
+                const int r = contact_corrections_inherit(tx->store, o->last.number, s->response, &o->event.correction);
                 if (r < 0)
                         return r;
         }
 
         /* If a complaint's details differ from the last case's, the event shows that staff have changed them. */
         if (o->last_view)
-                contact_details_correct(s->response, o->last_view, &o->event);
+                contact_corrections_from_complaint(s->response, o->last_view, &o->event);
         return 0;
 }
 

@@ -60,7 +60,7 @@ static void case_prefetch(Txn *tx, int64_t number, bool with_answer)
 
 static void input_queries_prefetch(Txn *tx)
 {
-        corrections_prefetch(tx);
+        score_versions_prefetch(tx);
         for (size_t i = 0; i < tx->batch->input_count; i++) {
                 const Input *input = &tx->batch->inputs[i];
                 if (input->kind == INPUT_RESPONSE)
@@ -92,7 +92,7 @@ void prefetch_begin(Txn *tx)
 
 /* With linked cases, the inputs are prefetched here and not in prefetch_begin(). Those queries depend on the time,
  * which is not known before the transaction has begun. */
-void prefetch_inputs(Txn *tx)
+void prefetch_inputs_if_cases_linked(Txn *tx)
 {
         if (!store_is_shared(tx->store) || !tx->config->links_cases)
                 return;

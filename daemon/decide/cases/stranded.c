@@ -24,7 +24,7 @@ static bool due_time_is_too_late(const LadderScene *scene, const Case *c, Arena 
 
 /* Returns 1 if the case is stranded, 0 if not, or a negative errno. A held case is not, since it waits for its
  * alert. Nor is one whose due time fits the calendar of a former owner, who may have had longer holidays. */
-static int case_is_stranded(Txn *tx, const Subject *s)
+static int case_is_due_too_late(Txn *tx, const Subject *s)
 {
         const Case *c = &s->c;
         if (!wall_is_set(c->due_at))
@@ -45,17 +45,17 @@ static int case_is_stranded(Txn *tx, const Subject *s)
         return count < 0 ? count : 1;
 }
 
-int stranded_find(Txn *tx, int64_t **ret_numbers)
+int cases_due_too_late_find(Txn *tx, int64_t **ret_numbers)
 {
         int64_t *numbers = NULL;
-        const int count = store_cases_due_late(tx->store, wall_add(tx->now, TOLERANCE), tx->arena, &numbers);
+        const int count = store_cases_due_after_horizon(tx->store, wall_add(tx->now, TOLERANCE), tx->arena, &numbers);
         int kept = 0;
         for (int i = 0; i < count; i++) {
                 Subject s;
                 int r = subject_load(tx, numbers[i], false, &s);
                 if (r < 0)
                         return r;
-                r = case_is_stranded(tx, &s);
+                r = case_is_due_too_late(tx, &s);
                 subject_done(&s);
                 if (r < 0)
                         return r;
@@ -94,7 +94,7 @@ static int subject_reschedule(Txn *tx, Subject *s, bool is_stranded)
         return case_apply(tx, s, &event, &outcome);
 }
 
-int stranded_reschedule(Txn *tx, int64_t case_number, bool is_stranded)
+int case_due_times_recompute(Txn *tx, int64_t case_number, bool is_stranded)
 {
         Subject s;
         const ArenaMark start = arena_mark(tx->arena);

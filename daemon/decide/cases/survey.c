@@ -50,7 +50,7 @@ static int survey_follow_up(Txn *tx, const KeptResponse *kept, const CaseResult 
                         return r;
         }
         if (kept->declines_contact && is_new) {
-                r = contact_wish_record(tx, kept->response);
+                r = no_contact_request_record(tx, kept->response);
                 if (r < 0)
                         return r;
         }

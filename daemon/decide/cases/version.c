@@ -35,8 +35,8 @@ static bool is_outdated(const Txn *tx, Response *incoming, const ResponseRow *ro
         if (incoming->submitted_note == SUBMITTED_GIVEN && wall_before(incoming->submitted, last_submitted))
                 return true;
 
-        return response_is_complete(stored, tx->arena) == TRUTH_TRUE &&
-               response_is_complete(incoming, tx->arena) == TRUTH_FALSE;
+        return response_complete_condition_eval(stored, tx->arena) == TRUTH_TRUE &&
+               response_complete_condition_eval(incoming, tx->arena) == TRUTH_FALSE;
 }
 
 /* Returns whether the stored response may still be edited. Once it has a case, that lasts only for the source's

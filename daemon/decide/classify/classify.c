@@ -84,7 +84,7 @@ bool classification_needs_case(Classification *c)
         return c->kind == RECORD_FLAGGED && !response_is_anonymous(&c->response);
 }
 
-bool classification_has_left(const Classification *c)
+bool classification_says_customer_left(const Classification *c)
 {
         return churn_rule_result(c) == TRUTH_TRUE;
 }
@@ -139,14 +139,14 @@ bool response_is_ignored(Response *r)
         return r->source->ignore && expr_eval(r->source->ignore, r, r->arena) == TRUTH_TRUE;
 }
 
-Truth response_is_complete(Response *r, Arena *scratch)
+Truth response_complete_condition_eval(Response *r, Arena *scratch)
 {
         return r->source->complete ? expr_eval(r->source->complete, r, scratch) : TRUTH_UNKNOWN;
 }
 
 bool response_is_partial(Response *r, Arena *scratch)
 {
-        return r->source->settle.us > 0 && response_is_complete(r, scratch) != TRUTH_TRUE;
+        return r->source->settle.us > 0 && response_complete_condition_eval(r, scratch) != TRUTH_TRUE;
 }
 
 Truth response_confirms_contact(const Config *config, Response *r)

@@ -18,8 +18,8 @@ bool keep_is_always_needed(Classification *c)
 {
         if (c->kind == RECORD_FLAGGED || c->record->source == c->record->config->reports.confirm.source)
                 return true;
-        return classification_is_promoter(c) || classification_needs_review(c) || classification_has_left(c) ||
-               declines_contact(c);
+        return classification_is_promoter(c) || classification_needs_review(c) ||
+               classification_says_customer_left(c) || declines_contact(c);
 }
 
 /* Returns whether the record may edit a stored response. Remembers the response's ID if it is going to be stored. */
@@ -122,7 +122,7 @@ bool keep_response(const KeepOptions *options, Classification *c, TallyList tall
         ret->review = review_effect(c);
         ret->is_promoter = classification_is_promoter(c);
         ret->declines_contact = declines_contact(c);
-        ret->has_left = classification_has_left(c);
+        ret->has_left = classification_says_customer_left(c);
         ret->end = arena_mark(memory);
         return true;
 }

@@ -55,7 +55,7 @@ static void mapping_sample(Fit *fit, Classification *c, Arena *scratch)
                 return;
         }
         /* An early page without a score says nothing about the mapping. */
-        if (c->kind == RECORD_UNCLASSIFIED && response_is_complete(r, scratch) == TRUTH_FALSE)
+        if (c->kind == RECORD_UNCLASSIFIED && response_complete_condition_eval(r, scratch) == TRUTH_FALSE)
                 return;
 
         fit_look(fit, r, c->verdict.kind, scratch);
@@ -118,7 +118,7 @@ static Text unit_tally_name(Classification *c, WallTime at, Arena *scratch)
         const Source *source = c->record->source;
         if (c->kind == RECORD_UNCLASSIFIED || source == config->reports.confirm.source)
                 return TEXT_NONE;
-        if (source->is_of_churn || (c->verdict.kind == VERDICT_NOTE && classification_has_left(c)))
+        if (source->is_of_churn || (c->verdict.kind == VERDICT_NOTE && classification_says_customer_left(c)))
                 return TEXT_NONE;
         const Party owner = route_party(&config->routes, &config->roster, &c->response, at, scratch);
         return party_unit(&config->roster, owner, at);
@@ -158,7 +158,7 @@ static TallyList tallies_observe(Observer *observer, Classification *c, Arena *s
 
         /* A response in several pages counts once. If it is stored, the writer knows its first page; if not, its last
          * page counts. */
-        if (!classification_needs_case(c) && response_is_complete(&c->response, scratch) == TRUTH_FALSE)
+        if (!classification_needs_case(c) && response_complete_condition_eval(&c->response, scratch) == TRUTH_FALSE)
                 return (TallyList){ 0 };
 
         /* A response counts on the day of its record, not of its submission. Otherwise a survey that is exported once a

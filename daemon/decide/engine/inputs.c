@@ -31,7 +31,7 @@ int offsets_store(Txn *tx)
                        offsetof(BatchCounts, drill_key));
                 return 0;
         }
-        prefetch_inputs(tx);
+        prefetch_inputs_if_cases_linked(tx);
         int64_t published = tx->batch->published;
         int r = published > 0 ? store_events_out_trim(tx->store, published) : 0;
         if (r < 0)
@@ -44,7 +44,7 @@ int offsets_store(Txn *tx)
         r = store_scores_add(tx->store, &tx->batch->scores);
         if (r < 0)
                 return r;
-        r = corrections_store(tx);
+        r = score_versions_store(tx);
         if (r < 0)
                 return r;
         return tallies_store(tx, (TallyList){ tx->batch->tallies.slots, tx->batch->tallies.capacity });
@@ -56,7 +56,7 @@ static int gap_report(Txn *tx, const PartitionMove *move)
         const ProblemRow row = source && source != tx->config->acts
                                        ? problem_row(NOTICE_GAP, "source", source->name, move->notice)
                                        : problem_row(NOTICE_GAP, "topic", move->from.topic, move->notice);
-        return problem_repeat(tx, &row);
+        return problem_begin_or_notify_again(tx, &row);
 }
 
 static int partition_offset_move(Txn *tx, const PartitionMove *move)

@@ -54,13 +54,13 @@ static int reschedule_run(Txn *tx, void *state UNUSED)
 
         /* The last transaction handles the cases that are stranded for another reason than the clock. */
         const bool is_last = after >= next;
-        const int count =
-                is_last ? stranded_find(tx, &cases)
-                        : store_cases_in_future(tx->store, after, after + CASES_MAX, tx->now, tx->arena, &cases);
+        const int count = is_last ? cases_due_too_late_find(tx, &cases)
+                                  : store_cases_with_future_events(tx->store, after, after + CASES_MAX, tx->now,
+                                                                   tx->arena, &cases);
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {
-                r = stranded_reschedule(tx, cases[i], is_last);
+                r = case_due_times_recompute(tx, cases[i], is_last);
                 if (r < 0)
                         return r;
         }

@@ -29,7 +29,7 @@ int alert_failure_notify(Txn *tx, const Subject *s, CaseEvent *event)
 
 /* Returns whether the notice, or the list that carries it, has already failed once and has no further channel to
  * try. */
-static bool notice_is_stuck(const Txn *tx, const Delivery *notice)
+static bool notice_is_failing_on_last_channel(const Txn *tx, const Delivery *notice)
 {
         Delivery carrier = *notice;
         if (notice->list > 0 && store_delivery_load(tx->store, notice->list, tx->arena, &carrier) < 0)
@@ -43,7 +43,7 @@ static bool is_same_host(const Txn *tx, const Delivery *a, const Delivery *b)
         return first && second && text_equal(first->target, second->target);
 }
 
-bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice)
+bool alert_failure_notice_is_redundant(const Txn *tx, const Delivery *notice)
 {
         Delivery *rows;
         const int count = deliveries_load(tx, notice->case_number, &rows);
@@ -52,7 +52,7 @@ bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice)
                 if (!is_owner_alert(alert->message, alert->why) || alert->epoch != notice->epoch)
                         continue;
                 const bool shares_host = alert->state == DELIVERY_PENDING && is_same_host(tx, alert, notice);
-                if (alert->state == DELIVERY_ACCEPTED || (shares_host && notice_is_stuck(tx, notice)))
+                if (alert->state == DELIVERY_ACCEPTED || (shares_host && notice_is_failing_on_last_channel(tx, notice)))
                         return true;
         }
         return false;

@@ -74,7 +74,7 @@ static void about_add_peers(const Txn *tx, const Subject *s, const Delivery *row
                 Delivery theirs = *row;
                 theirs.recipient = group->members[i];
                 if (!text_equal(theirs.recipient, c->owner) &&
-                    recipient_cover(tx, theirs.recipient, tx->now) == COVER_NONE &&
+                    recipient_cover_reason(tx, theirs.recipient, tx->now) == COVER_NONE &&
                     outbox_first_channel(tx, &theirs) == about->channel)
                         about->peers[about->peer_count++] = txn_recipient(tx, &theirs);
         }
@@ -246,7 +246,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         d->merged_notes =
                 row->merged_notes.data ? grapheme_clean(memory, row->merged_notes, MERGED_NOTES_BYTES) : TEXT_NONE;
         about->cover = row->instead_of.data
-                               ? recipient_message_cover(tx, row, row->instead_of, tx->now) ?: COVER_DAY_OFF
+                               ? recipient_message_cover_reason(tx, row, row->instead_of, tx->now) ?: COVER_DAY_OFF
                                : COVER_NONE;
         const Quoting quoting = c ? recipient_quoting(tx, s, c, row) : QUOTING_ALL;
         if (quoting != QUOTING_ALL)
@@ -288,5 +288,5 @@ void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
         tx->batch->result.delivery_count++;
         tx->batch->result.delivery_bytes += arena_weigh(memory);
         d->bytes = arena_bytes(memory);
-        outbox_hand_over(tx, d);
+        outbox_add_to_batch_result(tx, d);
 }

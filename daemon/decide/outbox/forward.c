@@ -23,7 +23,7 @@ static int copy_enqueue(Txn *tx, Delivery *copy)
         const DeliveryFilter filter = { .case_number = copy->case_number, .limit = ROWS_MAX };
         const int count = copy->case_number > 0 ? store_deliveries(tx->store, &filter, tx->arena, &rows) : 0;
         for (int i = 0; i < count; i++) {
-                if (!delivery_is_sibling(&rows[i], copy))
+                if (!delivery_is_same_notification(&rows[i], copy))
                         continue;
                 if (rows[i].state == DELIVERY_PENDING || rows[i].state == DELIVERY_ACCEPTED)
                         return 0;
@@ -111,7 +111,7 @@ static int failure_forward(Txn *tx, const Delivery *row)
 
 int outbox_forward_failed(Txn *tx, const Delivery *row)
 {
-        if (recipient_cover(tx, row->recipient, tx->now) != COVER_NONE)
+        if (recipient_cover_reason(tx, row->recipient, tx->now) != COVER_NONE)
                 return failure_forward(tx, row);
         if (row->fate.kind != FATE_PERMANENT || outbox_next_channel(tx, row))
                 return 0;

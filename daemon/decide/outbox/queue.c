@@ -111,7 +111,7 @@ static int undeliverable_message_store(Txn *tx, Delivery *row)
                 return r;
 
         outbox_wake_escalation(tx, row);
-        r = channel_problem_unreachable(tx, row);
+        r = unreachable_person_problem_begin(tx, row);
         if (r < 0)
                 return r;
         return outbox_forward_failed(tx, row);

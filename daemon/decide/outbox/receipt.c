@@ -70,7 +70,7 @@ int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute 
 int outbox_send_link(Session *session, Text person, Text expired, WallTime now)
 {
         Delivery row = {
-                .key = delivery_key_of_link(now, span_times(SPAN_MINUTE, LINK_PERIOD_MINUTES)),
+                .key = delivery_key_of_sign_in_link(now, span_times(SPAN_MINUTE, LINK_PERIOD_MINUTES)),
                 .recipient = person,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_LINK,

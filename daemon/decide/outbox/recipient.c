@@ -35,7 +35,7 @@ static const char *follow_up_drop_reason(const Txn *tx, const FollowUp *work, co
 }
 
 /* Returns whether a later alert shows the response that this update is about, which makes the update redundant. */
-static bool is_in_later_alert(const Case *c, const Delivery *row)
+static bool update_is_covered_by_later_alert(const Case *c, const Delivery *row)
 {
         if (c->state != CASE_OPEN || row->epoch == c->epoch)
                 return false;
@@ -47,7 +47,7 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
 {
         const Message kind = row->message;
         if (is_postscript(kind))
-                return is_in_later_alert(c, row) ? "a later alert has said it" : NULL;
+                return update_is_covered_by_later_alert(c, row) ? "a later alert has said it" : NULL;
         if (kind == MESSAGE_OUTCOME_QUESTIONED && delivery_follow_up_number(row) > 0 &&
             !follow_up_find(c->follow_ups, delivery_follow_up_number(row)))
                 return "the outcome has been checked";
@@ -57,7 +57,7 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
         if (kind == MESSAGE_WIN_UNDONE ? text_is(c->outcome, outcome_text(OUTCOME_RECOVERED))
                                        : delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))
                 return "the outcome has changed";
-        if (kind == MESSAGE_ALERT_FAILED && alert_failure_is_obsolete(tx, row))
+        if (kind == MESSAGE_ALERT_FAILED && alert_failure_notice_is_redundant(tx, row))
                 return "the alert has been accepted, or will arrive as soon as this";
         if (outlasts_contact(kind))
                 return NULL;
@@ -141,7 +141,7 @@ static bool is_for_superior(RecipientKind why)
         return why == RECIPIENT_MANAGER || why == RECIPIENT_DIRECTOR || why == RECIPIENT_CATCH_ALL;
 }
 
-Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work)
+Party responsible_party(Txn *tx, const Subject *s, const FollowUp *work)
 {
         bool is_owners = !work || work->kind == FOLLOW_UP_OUTCOME || work->kind == FOLLOW_UP_RESOLUTION;
         if (work && work->kind == FOLLOW_UP_REPLY) { /* A reply is the owner's job again once they are back. */
@@ -204,7 +204,7 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
         LadderScene scene = s->scene;
         scene.now = tx->now;
         scene.owner = row->message == MESSAGE_TOO_OLD ? scene.catch_all
-                                                      : recipient_assignee(tx, s, delivery_follow_up(&s->c, row));
+                                                      : responsible_party(tx, s, delivery_follow_up(&s->c, row));
         const Text holder = is_own ? party_id(scene.owner) : addressed_superior(row, scene.owner);
         if (is_employed && party_includes(roster_party(scene.roster, holder, tx->now), meant))
                 return false;
@@ -224,7 +224,7 @@ static bool role_has_moved(Txn *tx, const Subject *s, const Delivery *row, Text 
 
 /* ---- 2. ... or substitutes for that person? ---------------------------------------------------------------------- */
 
-CoverWhy recipient_cover(const Txn *tx, Text person, WallTime at)
+CoverWhy recipient_cover_reason(const Txn *tx, Text person, WallTime at)
 {
         if (!roster_person(&tx->config->roster, person, tx->now))
                 return COVER_LEFT;
@@ -258,13 +258,13 @@ static bool message_failed_on_all_channels(const Txn *tx, const Delivery *row, T
         theirs.recipient = person;
         const int count = store_deliveries(tx->store, &(DeliveryFilter){ row->case_number }, tx->arena, &rows);
         for (int i = 0; i < count; i++)
-                has_state[rows[i].state] |= delivery_is_sibling(&rows[i], &theirs);
+                has_state[rows[i].state] |= delivery_is_same_notification(&rows[i], &theirs);
         return has_state[DELIVERY_FAILED] && !has_state[DELIVERY_PENDING] && !has_state[DELIVERY_ACCEPTED];
 }
 
-CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at)
+CoverWhy recipient_message_cover_reason(const Txn *tx, const Delivery *row, Text person, WallTime at)
 {
-        return recipient_cover(tx, person, at)
+        return recipient_cover_reason(tx, person, at)
                        ?: message_failed_on_all_channels(tx, row, person) ? COVER_UNREACHABLE
                                                                           : COVER_NONE;
 }
@@ -277,19 +277,19 @@ Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text exclu
         const Party missing = { known ?: &(Person){ .id = person } };
         for (;;) { /* each round rules out one person */
                 const Party found = staff_stand_in(&staff, missing, excluded, tx->arena).party;
-                if (!found.person || recipient_message_cover(tx, row, found.person->id, at) != COVER_UNREACHABLE)
+                if (!found.person || recipient_message_cover_reason(tx, row, found.person->id, at) != COVER_UNREACHABLE)
                         return found;
                 absence_assume(&staff, found.person->id, tx->arena);
         }
 }
 
 /* Returns the party's members who can get messages, each with their next working time. */
-static StepList members_present(Txn *tx, Party party, WallTime at)
+static StepList reachable_members_steps(Txn *tx, Party party, WallTime at)
 {
         const LadderScene scene = { .roster = &tx->config->roster, .owner = party, .now = at };
         StepList all = ladder_tell_owner(&scene, MESSAGE_ALERT, tx->arena), present = { all.items, 0 };
         for (size_t i = 0; i < all.count; i++)
-                if (recipient_cover(tx, all.items[i].recipient, all.items[i].due_at) == COVER_NONE)
+                if (recipient_cover_reason(tx, all.items[i].recipient, all.items[i].due_at) == COVER_NONE)
                         present.items[present.count++] = all.items[i];
         return present;
 }
@@ -308,7 +308,7 @@ TextList recipient_operators(Txn *tx)
                 const Delivery probe = { .recipient = all.texts[i] };
                 if (recipient_is_channel(&probe) || outbox_first_channel(tx, &probe))
                         continue;
-                const StepList others = members_present(
+                const StepList others = reachable_members_steps(
                         tx, recipient_substitute(tx, NULL, probe.recipient, TEXT_NONE, tx->now), tx->now);
                 for (size_t j = 0; j < others.count; j++) {
                         all.texts = arena_grow(tx->arena, all.texts, all.count, &capacity, sizeof(Text));
@@ -383,7 +383,7 @@ static const char *cover_state_text(const Txn *tx, Text person, CoverWhy cover)
         return "is no longer responsible";
 }
 
-static Text cover_reason(const Txn *tx, Text person, CoverWhy cover)
+static Text cover_explanation_text(const Txn *tx, Text person, CoverWhy cover)
 {
         const char *state = cover_state_text(tx, person, cover);
         return arena_textf(tx->arena, "%s" TEXT_F " %s", cover == COVER_LEFT ? "not sent: " : "", TEXT_ARG(person),
@@ -397,9 +397,9 @@ DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *r
         Delivery original = *row;
         LadderScene scene = s->scene;
         original.recipient = meant;
-        scene.owner = recipient_assignee(tx, s, delivery_follow_up(&s->c, row));
+        scene.owner = responsible_party(tx, s, delivery_follow_up(&s->c, row));
         const DayOffCover cover = ladder_day_off_cover(&scene, &original, at);
-        return cover.delegate && recipient_message_cover(tx, row, cover.delegate->id, cover.at) == COVER_NONE
+        return cover.delegate && recipient_message_cover_reason(tx, row, cover.delegate->id, cover.at) == COVER_NONE
                        ? cover
                        : (DayOffCover){ .at = WALL_NEVER };
 }
@@ -415,15 +415,15 @@ static Addressing addressing_for_substitute(Txn *tx, const Subject *s, const Del
                 return (Addressing){ handling };
         /* Nobody gets an escalation about their own work. */
         const Text excluded = subject_case(s) && !delivery_is_to_assignee(row)
-                                      ? party_id(recipient_assignee(tx, s, delivery_follow_up(&s->c, row)))
+                                      ? party_id(responsible_party(tx, s, delivery_follow_up(&s->c, row)))
                                       : TEXT_NONE;
         const Party substitute = recipient_substitute(tx, row, meant, excluded, at);
-        StepList readers = steps_without(members_present(tx, substitute, at), excluded);
+        StepList readers = steps_without(reachable_members_steps(tx, substitute, at), excluded);
         for (size_t i = 0; row->message == MESSAGE_OPERATOR && i < tx->config->operator_count; i++)
                 readers = steps_without(readers, tx->config->operators[i]);
         const bool stays = readers.count == 0 ? txn_recipient(tx, row) != NULL
                                               : party_includes(substitute, row->recipient) &&
-                                                        recipient_cover(tx, row->recipient, at) == COVER_NONE;
+                                                        recipient_cover_reason(tx, row->recipient, at) == COVER_NONE;
         return stays ? (Addressing){ HANDLING_SEND } : forwarding_copies_make(tx, s, row, readers, meant, at);
 }
 
@@ -434,7 +434,7 @@ static bool forwarding_would_return(Txn *tx, const Subject *s, const Delivery *r
 {
         for (size_t i = 0; i < decision->copy_count; i++) {
                 const Delivery *copy = &decision->copies[i];
-                const CoverWhy cover = recipient_cover(tx, copy->recipient, at);
+                const CoverWhy cover = recipient_cover_reason(tx, copy->recipient, at);
                 const Addressing next = cover == COVER_NONE
                                                 ? (Addressing){ 0 }
                                                 : addressing_for_substitute(tx, s, copy, copy->recipient, cover, at);
@@ -479,7 +479,8 @@ static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Del
                 return (Addressing){ HANDLING_SEND };
 
         decision.has_role_moved = true;
-        reason_set(tx, cover_reason(tx, meant, recipient_message_cover(tx, row, meant, at)), &decision);
+        reason_set(tx, cover_explanation_text(tx, meant, recipient_message_cover_reason(tx, row, meant, at)),
+                   &decision);
         return decision;
 }
 
@@ -488,7 +489,7 @@ static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Del
 static Addressing addressing_for_person(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
         const DayOffCover day_off = recipient_day_off_cover(tx, s, row, meant, at);
-        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover(tx, row, meant, at);
+        const CoverWhy cover = day_off.delegate ? COVER_DAY_OFF : recipient_message_cover_reason(tx, row, meant, at);
         Step reader = { .recipient = meant, .why = row->why };
         Addressing decision;
 
@@ -503,7 +504,7 @@ static Addressing addressing_for_person(Txn *tx, const Subject *s, const Deliver
 
         if (decision.handling != HANDLING_SEND) {
                 const Text cause = cover == COVER_NONE ? arena_join(tx->arena, meant, TEXT(" is back"))
-                                                       : cover_reason(tx, meant, cover);
+                                                       : cover_explanation_text(tx, meant, cover);
                 reason_set(tx, cause, &decision);
         }
         return decision;
@@ -518,7 +519,7 @@ static bool has_fixed_recipient(const Txn *tx, const Delivery *row)
 
 /* Returns whether this is a substitute's copy that is not due yet. Such a copy is readdressed only when it is sent.
  * Two people's summaries leave at different times, so deciding earlier could pass it back and forth. */
-static bool is_waiting_copy(const Txn *tx, const Delivery *row, WallTime at)
+static bool is_substitute_copy_not_yet_due(const Txn *tx, const Delivery *row, WallTime at)
 {
         return row->instead_of.data && wall_before(tx->now, at) && txn_recipient(tx, row);
 }
@@ -535,7 +536,7 @@ Addressing recipient_address(Txn *tx, const Subject *s, const Delivery *row, Wal
         if (has_role && role_has_moved(tx, s, row, meant, &successors))
                 return addressing_for_successors(tx, s, row, meant, successors, at);
 
-        if (is_waiting_copy(tx, row, at))
+        if (is_substitute_copy_not_yet_due(tx, row, at))
                 return (Addressing){ HANDLING_SEND };
         return addressing_for_person(tx, s, row, meant, at);
 }
@@ -559,7 +560,7 @@ static Quoting quoting_allowed_for_reader(const Txn *tx, const Subject *s, const
         Subject now = *s;
         Txn reading = *tx;
         now.c = *c;
-        subject_scene(&reading, &now, recipient_assignee(&reading, &now, NULL));
+        subject_scene(&reading, &now, responsible_party(&reading, &now, NULL));
         const RecipientKind role = access_role(&now, row->recipient);
         if (role != RECIPIENT_INFORM &&
             (role != RECIPIENT_DELEGATE || (row->instead_of.data && delivery_is_to_assignee(row))))

@@ -177,7 +177,7 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
 
 /* Returns an error text that is safe to store outside the case, where no erasure reaches it. It avoids a mail
  * server's or a CRM's own words, which may quote the message. */
-static Text error_text_without_quotes(const Txn *tx, const Delivery *row)
+static Text error_text_safe_to_store(const Txn *tx, const Delivery *row)
 {
         if (row->fate.detail[0])
                 return text_from(row->fate.detail);
@@ -191,7 +191,7 @@ static Text error_text_without_quotes(const Txn *tx, const Delivery *row)
 
 static int failure_report(Txn *tx, const Delivery *row, bool is_of_target)
 {
-        Text words = error_text_without_quotes(tx, row);
+        Text words = error_text_safe_to_store(tx, row);
         return delivery_problem_report(tx, row, is_of_target,
                                        arena_textf(tx->arena, "it failed for \"" TEXT_F "\": " TEXT_F,
                                                    TEXT_ARG(row->recipient), TEXT_ARG(words)));
@@ -222,8 +222,7 @@ int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
 
 static int address_disable_and_fail(Txn *tx, Delivery *row, bool has_ended)
 {
-        int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now,
-                                   error_text_without_quotes(tx, row));
+        int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now, error_text_safe_to_store(tx, row));
         if (r < 0)
                 return r;
         cluster_invalidate(tx->writer->cluster, STALE_ADDRESSES);
@@ -242,7 +241,7 @@ static bool channel_is_blocked(const Txn *tx, const Delivery *row)
  * channel and reports the problem, while this channel is still retried. */
 static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, Span tried)
 {
-        Text words = error_text_without_quotes(tx, row);
+        Text words = error_text_safe_to_store(tx, row);
         int r = fallback_enqueue(tx, row);
         if (r < 0)
                 return r;
@@ -370,7 +369,7 @@ static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channe
 
 /* Returns whether a message to a customer may have arrived, and has been repeated once already. A gateway cannot
  * recognise a repeat and sends another SMS for each, so this limits the customer to two. */
-static bool must_not_be_repeated(const Delivery *row)
+static bool customer_retry_limit_is_reached(const Delivery *row)
 {
         const Fate *fate = &row->fate;
         const bool may_have_arrived =
@@ -395,7 +394,7 @@ static int refusal_record(Txn *tx, Delivery *row, const Channel *channel)
                 return r;
         if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
                 return customer_refusal_record(tx, row, channel, has_ended);
-        if (must_not_be_repeated(row))
+        if (customer_retry_limit_is_reached(row))
                 return uncertain_message_drop(tx, row);
         if (row->fate.kind == FATE_TEMPORARY)
                 return temporary_failure_record(tx, row, channel, has_ended);

@@ -90,7 +90,7 @@ static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, R
                         continue;
                 bool skips = !channel;
                 for (int j = 0; j < i; j++)
-                        skips |= rows[j].state == DELIVERY_PENDING && delivery_is_sibling(&rows[j], &pending);
+                        skips |= rows[j].state == DELIVERY_PENDING && delivery_is_same_notification(&rows[j], &pending);
                 if (!skips)
                         r = delivery_has_ended(tx, &pending, &skips);
                 counts->skipped += skips;

@@ -14,7 +14,7 @@ enum {
 
 /* ---- the reviewer ------------------------------------------------------------------------------------------------ */
 
-static bool review_can_reach(const Txn *tx, Text person, WallTime at)
+static bool reviewer_is_reachable(const Txn *tx, Text person, WallTime at)
 {
         return roster_person(&tx->config->roster, person, at) &&
                !absence_at(session_absences(tx->session), person, at) && outbox_private_channel(tx, person);
@@ -34,7 +34,8 @@ static const Person *member_choose(const Txn *tx, Party party, const Delivery *r
                 const size_t at = ((size_t)delivery_review_number(request) + i) % count;
                 const Person *p = party.group ? roster_person(&tx->config->roster, party.group->members[at], tx->now)
                                               : party.person;
-                if (p && (!must_be_reachable || review_can_reach(tx, p->id, review_list_send_time(tx, p, request))))
+                if (p &&
+                    (!must_be_reachable || reviewer_is_reachable(tx, p->id, review_list_send_time(tx, p, request))))
                         return p;
         }
         return NULL;
@@ -63,7 +64,7 @@ static void request_set_recipient(Txn *tx, Party owner, Delivery *request)
 
 /* Returns the rule for the response's case, or a default one of normal severity. It applies today's rules, which may
  * have changed since the response was listed. */
-const Rule *review_rule(const Txn *tx, Response *r, Arena *arena, Verdict *ret)
+const Rule *review_case_rule(const Txn *tx, Response *r, Arena *arena, Verdict *ret)
 {
         rules_judge(&tx->config->rules, r, tx->arena, ret);
         if (ret->rule && ret->rule->policy)
@@ -80,8 +81,8 @@ Routed review_route(const Txn *tx, Response *r)
 {
         Verdict verdict;
         Routed routed;
-        route_resolve(&tx->config->routes, &tx->config->roster, r, review_rule(tx, r, tx->arena, &verdict)->severity,
-                      tx->now, tx->arena, &routed);
+        route_resolve(&tx->config->routes, &tx->config->roster, r,
+                      review_case_rule(tx, r, tx->arena, &verdict)->severity, tx->now, tx->arena, &routed);
         return routed;
 }
 
@@ -149,7 +150,7 @@ int review_forward(Txn *tx, Subject *s, Delivery *row)
 static int recent_reviews_load(Txn *tx, ReviewRow **ret)
 {
         const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, REVIEW_RECENT_DAYS));
-        return store_reviews_unopened(tx->store, since, RECENT_MAX, tx->arena, ret);
+        return store_reviews_without_case(tx->store, since, RECENT_MAX, tx->arena, ret);
 }
 
 int reviews_of_person(Session *session, Text person, WallTime now, Arena *arena, ReviewItem **ret)

@@ -67,7 +67,7 @@ int outbox_reload(Session *session, unsigned stale)
         return r >= 0 && (stale & STALE_WORK) ? channel_due_times_load(&tx, stale & STALE_HEALTH) : r;
 }
 
-void outbox_hand_over(Txn *tx, Delivery *d)
+void outbox_add_to_batch_result(Txn *tx, Delivery *d)
 {
         Outbox *outbox = tx->writer->outbox;
         if (tx->batch->result.deliveries)
@@ -118,7 +118,7 @@ bool outbox_has_problems(const Outbox *outbox)
         return outbox->has_problems;
 }
 
-void outbox_set_restore_check(Outbox *outbox, bool is_pending)
+void outbox_set_awaits_restore_check(Outbox *outbox, bool is_pending)
 {
         outbox->awaits_restore_check = is_pending;
 }

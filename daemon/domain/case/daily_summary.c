@@ -77,12 +77,12 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
         return case_message_belongs_in_summary(d, c, policy) ? LIST_OF_SUMMARY : kind;
 }
 
-Message daily_summary_message(const FollowUp *work)
+Message overdue_work_message_kind(const FollowUp *work)
 {
-        return work ? overdue_message(work->kind) : MESSAGE_WINDOW_MISSED;
+        return work ? overdue_message_kind(work->kind) : MESSAGE_WINDOW_MISSED;
 }
 
-bool daily_summary_is_overdue(const Case *c, const FollowUp *work, WallTime now)
+bool work_or_first_contact_is_overdue(const Case *c, const FollowUp *work, WallTime now)
 {
         return work ? overdue_applies(work->kind) && !wall_before(now, work->due_at) : case_is_overdue(c, now);
 }

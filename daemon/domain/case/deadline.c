@@ -18,7 +18,7 @@ static bool is_closed_in_time(const Case *c, const Deadline *d)
         return c->state == CASE_CLOSED && !wall_is_set(d->met_at) && c->closed_at.us <= d->due_at.us;
 }
 
-Deadline deadline_implied(const Case *c)
+Deadline deadline_from_case_fields(const Case *c)
 {
         const Measure *m = &c->measure;
         Deadline d = { .asked_at = m->asked_at,
@@ -36,7 +36,7 @@ Deadline deadline_implied(const Case *c)
 Deadline deadline_current(const Case *c)
 {
         const DeadlineList *list = &c->measure.deadlines;
-        return list->count > 0 ? list->items[list->count - 1] : deadline_implied(c);
+        return list->count > 0 ? list->items[list->count - 1] : deadline_from_case_fields(c);
 }
 
 static bool deadline_equal(const Deadline *a, const Deadline *b)
@@ -176,7 +176,7 @@ bool deadline_was_met_late(const Case *c)
 
 static Deadline deadline_by_index(const Case *c, size_t index)
 {
-        return c->measure.deadlines.count > 0 ? c->measure.deadlines.items[index] : deadline_implied(c);
+        return c->measure.deadlines.count > 0 ? c->measure.deadlines.items[index] : deadline_from_case_fields(c);
 }
 
 static bool is_missed(const Deadline *d, WallTime now)
@@ -223,7 +223,7 @@ DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *n
         if (before.count > 0)
                 memcpy(list.items, before.items, before.count * sizeof(Deadline));
         else
-                *last = measure_begins(c, event) ? deadline_new(event, next) : deadline_implied(c);
+                *last = measure_begins(c, event) ? deadline_new(event, next) : deadline_from_case_fields(c);
         if (measure_begins(c, event))
                 return list;
 
@@ -243,6 +243,6 @@ DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *n
                 list.count += list.count < DEADLINES_MAX;
                 list.items[list.count - 1] = deadline_new(event, next);
         }
-        const Deadline implied = deadline_implied(next);
+        const Deadline implied = deadline_from_case_fields(next);
         return list.count == 1 && deadline_equal(list.items, &implied) ? (DeadlineList){ 0 } : list;
 }

@@ -20,7 +20,7 @@ DeliveryKey delivery_key_unique(void)
         return (DeliveryKey){ RUNG_PLAIN, OCCURRENCE_OWN };
 }
 
-DeliveryKey delivery_key_of_link(WallTime now, Span period)
+DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period)
 {
         return (DeliveryKey){ RUNG_OF_LINKS, (int32_t)(now.us / period.us) };
 }
@@ -63,7 +63,7 @@ DeliveryKey delivery_key_for_customer(Message message, int32_t sequence, const F
         return key;
 }
 
-DeliveryKey delivery_key_of_cover(int64_t first_day_away, const FollowUp *follow_up)
+DeliveryKey delivery_key_of_delegate_notice(int64_t first_day_away, const FollowUp *follow_up)
 {
         return (DeliveryKey){ RUNG_OF_COVER - (int32_t)first_day_away, follow_up->number };
 }

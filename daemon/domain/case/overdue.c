@@ -20,7 +20,7 @@ bool overdue_applies(FollowUpKind kind)
         return MESSAGES[kind].interval_days > 0;
 }
 
-Message overdue_message(FollowUpKind kind)
+Message overdue_message_kind(FollowUpKind kind)
 {
         return MESSAGES[kind].overdue;
 }
@@ -69,7 +69,7 @@ FollowUp overdue_schedule(const LadderScene *scene, FollowUp work)
 
 /* The reminder uses the delay of the policy's first reminder step. An open case needs none, because its escalation
  * steps send reminders anyway. */
-FollowUp overdue_reply_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at)
+FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at)
 {
         const FollowUp work = { number, FOLLOW_UP_REPLY, party_id(scene->owner),
                                 .due_at = ladder_deadline(scene, written_at) };

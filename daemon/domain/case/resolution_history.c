@@ -14,7 +14,7 @@ typedef struct History {
 } History;
 
 /* Returns the last attempt if it has not ended, otherwise NULL. */
-static Resolution *current_attempt(const History *h)
+static Resolution *current_resolution_attempt(const History *h)
 {
         Resolution *r = resolution_last(h->list);
         return r && !wall_is_set(r->ended_at) ? r : NULL;
@@ -60,7 +60,7 @@ bool resolution_is_missed_by(const Resolution *r, const CaseEvent *event)
 
 static void miss_record(const History *h)
 {
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         if (!r || !resolution_is_missed_by(r, h->event))
                 return;
         const bool is_named = h->event->missed_by.data != NULL;
@@ -74,7 +74,7 @@ static void miss_record(const History *h)
  * deadline. */
 static void miss_withdraw(const History *h)
 {
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         if (!r || !wall_is_set(h->event->happened_at) || !wall_before(h->next->closed_at, r->missed_at))
                 return;
         r->missed_at = WALL_NONE;
@@ -96,7 +96,7 @@ static bool attempt_is_removed_by_undo(const History *h, const Resolution *r)
 
 static void attempts_apply_undo(History *h)
 {
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         if (r && attempt_is_removed_by_undo(h, r))
                 h->list.count--;
         r = resolution_last(h->list);
@@ -136,7 +136,7 @@ static void attempts_apply_mark_undo(History *h)
 static void customer_answer_record(History *h)
 {
         const bool is_no = h->event->kind == EVENT_REJECT;
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         if (!is_no && (!r || r->answer != CUSTOMER_SILENT || !outcome_claims_resolution(r->outcome)))
                 return;
         if (!r) {
@@ -152,7 +152,7 @@ static void customer_answer_record(History *h)
 
 static void attempt_end_on_reopening(const History *h)
 {
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         if (r && (wall_is_set(r->closed_at) || (h->event->kind != EVENT_REOPEN && !case_event_is_complaint(h->event))))
                 r->ended_at = h->event->at;
 }
@@ -164,7 +164,7 @@ static void attempt_sync_with_case(History *h)
         const bool is_claim =
                 next->state == CASE_CLOSED && case_claims_resolution(next) && next->customer_view != CUSTOMER_REJECTS;
         const bool is_new_loss = h->event->engine >= 5 && case_is_lost(next) && !case_is_lost(h->c);
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         const bool needs_attempt = next->state == CASE_CONTACTED || is_claim || is_new_loss;
         if (!r && needs_attempt)
                 r = attempt_begin(h, next->state == CASE_CLOSED ? next->closed_at : next->contacted_at);
@@ -188,7 +188,7 @@ static void attempt_sync_with_case(History *h)
  * casts no doubt on who answered. Events before engine 4 record only that some contact detail was corrected. */
 static void address_correction_record(const History *h)
 {
-        Resolution *r = current_attempt(h);
+        Resolution *r = current_resolution_attempt(h);
         if (r && r->answer == CUSTOMER_SILENT)
                 r->is_corrected |= h->event->engine >= 4 ? h->event->has_corrected_address : h->next->is_corrected;
 }

@@ -28,7 +28,7 @@ static int64_t days_with_history(const RateCounts *days)
         return count;
 }
 
-int64_t rate_series_days(const RateSeries *series, int64_t days_max)
+int64_t rate_series_comparable_days(const RateSeries *series, int64_t days_max)
 {
         const int64_t before = days_with_history(series->before), after = days_with_history(series->after);
         const int64_t history = MIN_OF(before, after);

@@ -59,7 +59,7 @@ Estimate score_nps(const ScoreHistogram *h)
                            100 * clamp(centre + margin, -1, 1) };
 }
 
-Estimate score_satisfied(const ScoreHistogram *h)
+Estimate score_satisfied_percent(const ScoreHistogram *h)
 {
         const Estimate e =
                 estimate_share(score_count(h, SCORE_SATISFIED, SCORE_BUCKETS), score_count(h, 0, SCORE_BUCKETS));

@@ -79,7 +79,7 @@ static Text other_work_text(const Facts *entry, const Roster *roster, Arena *are
         for (size_t i = 0; i < c->follow_ups.count && count <= OTHER_WORK_MAX; i++) {
                 const FollowUp *work = &c->follow_ups.items[i];
                 if (work == entry->follow_up ||
-                    !(work->kind == FOLLOW_UP_COMMITMENT || daily_summary_is_overdue(c, work, entry->now)))
+                    !(work->kind == FOLLOW_UP_COMMITMENT || work_or_first_contact_is_overdue(c, work, entry->now)))
                         continue;
                 Text text = work_text(entry, work, time_text(entry, work->due_at, DAY_NAMED_AT, arena),
                                       grapheme_isolate(arena, outside_name(arena, work->what, WORK_CHARACTERS)), arena);

@@ -10,7 +10,7 @@
 
 /* ---- prediction ---- */
 
-size_t model_terms(const Model *model, const Features *features, ModelTerm *ret)
+size_t model_tf_idf_terms(const Model *model, const Features *features, ModelTerm *ret)
 {
         double squares[FEATURE_KIND_MAX] = { 0 };
         size_t count = 0;
@@ -52,7 +52,7 @@ bool model_predict(const Model *model, Text text, Arena *scratch, double *ret_pr
         const ArenaMark start = arena_mark(scratch);
         const Features features = features_extract(text, scratch);
         ModelTerm *terms = arena_array(scratch, ModelTerm, features.count + 1);
-        const size_t count = model_terms(model, &features, terms);
+        const size_t count = model_tf_idf_terms(model, &features, terms);
         double *scores = ret_probabilities;
         for (size_t label = 0; label < model->label_count; label++)
                 scores[label] = features.count > 0 ? weight_of(model, model->feature_count, label) : 0;
@@ -65,7 +65,7 @@ bool model_predict(const Model *model, Text text, Arena *scratch, double *ret_pr
         return features.count > 0;
 }
 
-double model_round(double probability)
+double probability_round(double probability)
 {
         return (double)lround(probability * 10000) / 10000;
 }
@@ -91,7 +91,7 @@ static double *pieces_weigh(const Model *model, const Features *features, size_t
 {
         double *weights = arena_array(arena, double, features->piece_count + 1);
         ModelTerm *terms = arena_array(arena, ModelTerm, features->count + 1);
-        const size_t count = model_terms(model, features, terms);
+        const size_t count = model_tf_idf_terms(model, features, terms);
         for (const ModelTerm *term = terms; term < terms + count; term++) {
                 const double half = sign * term->value * weight_of(model, term->feature, label) / term->count / 2;
                 for (size_t i = term->first; i < term->first + term->count; i++) {
@@ -164,7 +164,7 @@ Text model_label_key(Text label, Arena *arena)
         return buffer_text(&b);
 }
 
-bool model_label_is_flag(Text label, bool *ret_value)
+bool model_label_parse_as_boolean(Text label, bool *ret_value)
 {
         /* "Yes - billing" and "Yes - staff" are different labels. */
         return !memchr(label.data, ' ', label.len) && !memchr(label.data, ',', label.len) &&
@@ -181,7 +181,7 @@ bool model_label_find(const Model *model, Text name, Arena *scratch, size_t *ret
                 const bool accepts_synonym = is_flag && found == model->label_count;
                 if (text_equal(model_label_key(model->labels[i], scratch), key))
                         found = i;
-                else if (accepts_synonym && model_label_is_flag(model->labels[i], &value) && value == is_yes)
+                else if (accepts_synonym && model_label_parse_as_boolean(model->labels[i], &value) && value == is_yes)
                         found = i;
         }
         if (found < model->label_count)

@@ -8,7 +8,7 @@ enum {
         PLAIN_DIGITS_MAX = 11 /* A spreadsheet shows longer numbers as 4.9E+11. */
 };
 
-void spreadsheet_unquoted(Spreadsheet *s, Text text)
+void spreadsheet_put_unquoted_cell(Spreadsheet *s, Text text)
 {
         if (s->column++ > 0)
                 buffer_put_char(s->out, s->language ? ';' : ',');
@@ -25,9 +25,9 @@ static bool needs_apostrophe(const Spreadsheet *s, Text text)
         return strchr(s->is_for_programs ? "=+-@\t\r" : "=+-@", text.data[0]) != NULL;
 }
 
-void spreadsheet_text(Spreadsheet *s, Text text)
+void spreadsheet_put_text(Spreadsheet *s, Text text)
 {
-        spreadsheet_unquoted(s, TEXT(""));
+        spreadsheet_put_unquoted_cell(s, TEXT(""));
         if (text.len == 0)
                 return;
         text = sink_terminal(s->out->arena, s->is_for_programs ? text : text_trim(text));
@@ -40,14 +40,14 @@ void spreadsheet_text(Spreadsheet *s, Text text)
         buffer_put_char(s->out, '"');
 }
 
-void spreadsheet_phrase(Spreadsheet *s, const char *english)
+void spreadsheet_put_phrase(Spreadsheet *s, const char *english)
 {
-        spreadsheet_text(s, text_from(phrase(s->language, english)));
+        spreadsheet_put_text(s, text_from(phrase(s->language, english)));
 }
 
-void spreadsheet_number(Spreadsheet *s, double number, int decimals)
+void spreadsheet_put_number(Spreadsheet *s, double number, int decimals)
 {
-        spreadsheet_unquoted(s, TEXT(""));
+        spreadsheet_put_unquoted_cell(s, TEXT(""));
         if (!isfinite(number))
                 return;
         const double scale = pow(10, decimals);
@@ -58,9 +58,9 @@ void spreadsheet_number(Spreadsheet *s, double number, int decimals)
                 *point = ',';
 }
 
-void spreadsheet_time(Spreadsheet *s, const Zone *zone, WallTime t)
+void spreadsheet_put_time(Spreadsheet *s, const Zone *zone, WallTime t)
 {
-        spreadsheet_unquoted(s, TEXT(""));
+        spreadsheet_put_unquoted_cell(s, TEXT(""));
         if (!wall_is_set(t))
                 return;
         const Civil c = zone_local(zone, t);

@@ -120,7 +120,7 @@ static const struct {
 static void heading_put(Spreadsheet *s, const ExportColumn *column)
 {
         Arena *arena = s->out->arena;
-        spreadsheet_text(
+        spreadsheet_put_text(
                 s, arena_capital(arena, arena_textf(arena, "%s%s%s%s", phrase(s->language, column->heading),
                                                     FORMATS[column->format].unit, column->qualifier ? ": " : "",
                                                     column->qualifier ? phrase(s->language, column->qualifier) : "")));
@@ -131,12 +131,12 @@ static void cell_put(Spreadsheet *s, const ExportColumn *column, const JsonValue
         const JsonValue *value = view_value(row, text_from(column->path));
         double number;
         if (column->format != CELL_NAME)
-                spreadsheet_number(s, json_number(value, &number) ? number * FORMATS[column->format].factor : NAN,
-                                   FORMATS[column->format].decimals);
+                spreadsheet_put_number(s, json_number(value, &number) ? number * FORMATS[column->format].factor : NAN,
+                                       FORMATS[column->format].decimals);
         else if (json_text(value).len > 0)
-                spreadsheet_text(s, json_text(value));
+                spreadsheet_put_text(s, json_text(value));
         else
-                spreadsheet_phrase(s, PHRASE("none"));
+                spreadsheet_put_phrase(s, PHRASE("none"));
 }
 
 bool table_export(Buffer *out, const char *page, Text table, const JsonValue *data, const Language *language)
@@ -174,11 +174,11 @@ static void raw_cells_put(Spreadsheet *s, const JsonValue *first, const JsonValu
                 else if (text_is(walk.key, "text") || text_is(walk.key, "range"))
                         continue;
                 else if (prefix.data)
-                        spreadsheet_unquoted(s, arena_join(arena, prefix, walk.key, TEXT("")));
+                        spreadsheet_put_unquoted_cell(s, arena_join(arena, prefix, walk.key, TEXT("")));
                 else if (json_number(value, &number) || json_type(value) == JSON_BOOL)
-                        spreadsheet_unquoted(s, number_written(number, arena));
+                        spreadsheet_put_unquoted_cell(s, number_written(number, arena));
                 else
-                        spreadsheet_text(s, json_text(value));
+                        spreadsheet_put_text(s, json_text(value));
         }
 }
 

@@ -67,7 +67,7 @@ static Text name_to_plain_words(Text name, Arena *scratch)
         return buffer_text(&b);
 }
 
-static bool name_adds_to_id(Text id, Text name, Arena *scratch)
+static bool name_says_more_than_id(Text id, Text name, Arena *scratch)
 {
         if (name.len == 0)
                 return false;
@@ -81,7 +81,7 @@ static bool name_adds_to_id(Text id, Text name, Arena *scratch)
 static Text informative_name(const Roster *roster, Text id, Arena *scratch)
 {
         const Person *p = roster_named(roster, id);
-        return p && name_adds_to_id(id, p->name, scratch) ? p->name : TEXT_NONE;
+        return p && name_says_more_than_id(id, p->name, scratch) ? p->name : TEXT_NONE;
 }
 
 Text person_label(const Roster *roster, Text id, Arena *arena)

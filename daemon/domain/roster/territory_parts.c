@@ -98,7 +98,7 @@ TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena)
         return part;
 }
 
-int territory_part_precedence(const TerritoryPart *a, const TerritoryPart *b)
+int territory_part_compare_precedence(const TerritoryPart *a, const TerritoryPart *b)
 {
         const int by_width = (a->width > b->width) - (a->width < b->width), by_kind = (int)a->kind - (int)b->kind;
         return by_width ?: by_kind ?: territory_part_is_whole_row(b) - territory_part_is_whole_row(a);
@@ -209,7 +209,7 @@ static bool beats_best_match(const TerritorySearch *s, const TerritoryPart *part
 {
         if (grade == MATCH_NONE || grade != s->grade)
                 return grade > s->grade;
-        const int order = territory_part_precedence(part, s->best);
+        const int order = territory_part_compare_precedence(part, s->best);
         if (order != 0)
                 return order < 0;
         const bool is_prefix = part->kind != PART_NAME && text_ends(part->written, TEXT("*"));

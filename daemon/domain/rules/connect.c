@@ -79,7 +79,7 @@ static const JsonValue *decimal_read(const JsonValue *encoded, int64_t scale, Ar
                 return NULL;
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
-        decimal_put(&w, bytes, scale);
+        json_put_unscaled_decimal(&w, bytes, scale);
         return trusted_json_parse(buffer_text(&b), arena);
 }
 

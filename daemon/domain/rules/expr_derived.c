@@ -102,7 +102,7 @@ Value derived_value(const Node *node, Response *r)
                 return (Value){ .type = VALUE_FLAG,
                                 .flag = threat_find_cached(node->threats, r, source->text).data != NULL };
         const double *probabilities = probabilities_predict_cached(node->model, r, source->text);
-        return probabilities ? (Value){ .type = VALUE_NUMBER, .number = model_round(probabilities[node->label]) }
+        return probabilities ? (Value){ .type = VALUE_NUMBER, .number = probability_round(probabilities[node->label]) }
                              : empty;
 }
 

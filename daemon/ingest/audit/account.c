@@ -62,7 +62,7 @@ static int default_period_start_find(Audit *a, Store *store)
 
 /* Sets a->expired_unread to the number of offsets that Kafka deleted unread. Such a gap is reported until it is
  * dismissed, even if it is older than the audited period. */
-static int expired_unread_count(Audit *a, Store *store)
+static int expired_unread_offsets_load(Audit *a, Store *store)
 {
         const ProblemRow key = problem_row(NOTICE_GAP, "source", a->source->name, TEXT_NONE);
         ProblemRow gap;
@@ -70,8 +70,8 @@ static int expired_unread_count(Audit *a, Store *store)
         if (r < 0 && r != -ENOENT)
                 return r;
         const WallTime since = r >= 0 && !wall_is_set(gap.ended_at) ? wall_earlier(a->since, gap.since) : a->since;
-        return store_expired_count(store, a->source->topic, wall_later(since, a->state.dismissed_at),
-                                   &a->expired_unread);
+        return store_expired_offsets_count(store, a->source->topic, wall_later(since, a->state.dismissed_at),
+                                           &a->expired_unread);
 }
 
 /* Loads the source's audit state, and determines the audited period and its offsets. */
@@ -88,7 +88,7 @@ static int period_load(Audit *a, Store *store)
                 if (r < 0)
                         return r;
         }
-        r = expired_unread_count(a, store);
+        r = expired_unread_offsets_load(a, store);
         if (r < 0)
                 return r;
         r = arrival_offsets_load(a, store);
@@ -117,7 +117,7 @@ int audit_open(Audit *a, Session *session, WallTime now)
         return r < 0 ? r : rule_history_load(a, store);
 }
 
-int audit_reconfigure(Audit *a, Session *session)
+int audit_rule_history_reload(Audit *a, Session *session)
 {
         return rule_history_load(a, session_store(session));
 }
@@ -186,7 +186,7 @@ static bool has_step_for_reachable_person(const Case *c, const Delivery *deliver
         return false;
 }
 
-int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason)
+int case_audit_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason)
 {
         Delivery *rows = NULL;
         const DeliveryFilter filter = { .case_number = c->number, .limit = DELIVERIES_MAX };
@@ -223,7 +223,7 @@ static int item_outcome_set_from_case(Txn *tx, const ResponseRow *row, AuditItem
         int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
         if (r < 0)
                 return r;
-        r = case_outcome_find(tx, &c, row->recorded_at, &item->outcome, &item->reason);
+        r = case_audit_outcome_find(tx, &c, row->recorded_at, &item->outcome, &item->reason);
         if (r < 0)
                 return r;
         const CaseId own = id_of_case(row->submitted_at, row->source, row->id);
@@ -243,7 +243,7 @@ static bool has_own_id(const Response *r, Arena *scratch)
         return !text_equal(r->id, place_text(&r->place, scratch));
 }
 
-static void response_set_log(Response *r, int32_t log, Arena *scratch)
+static void response_set_topic_generation(Response *r, int32_t log, Arena *scratch)
 {
         const bool is_renamed = log != r->place.log && !has_own_id(r, scratch);
         r->place.log = log;
@@ -288,7 +288,7 @@ static int stored_response_find(Txn *tx, Response *r, ResponseRow *ret)
                 const int error = store_response_at(tx->store, &r->place, tx->arena, ret);
                 if (error < 0 || (has_same_record_time(ret, r) && !is_of_another_customer(ret, r, tx->arena)))
                         return error;
-                response_set_log(r, r->place.log + 1, tx->arena);
+                response_set_topic_generation(r, r->place.log + 1, tx->arena);
         }
         return -ENOENT;
 }
@@ -355,7 +355,7 @@ static int id_reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, con
                 return 0;
         if (wall_before(row->recorded_at, a->mapped_since))
                 return 0;
-        if (response_is_complete(r, tx->arena) == TRUTH_FALSE || !has_other_content(tx, row, r, false))
+        if (response_complete_condition_eval(r, tx->arena) == TRUTH_FALSE || !has_other_content(tx, row, r, false))
                 return 0;
         const bool is_older_version = r->submitted_note == SUBMITTED_GIVEN &&
                                       wall_before(r->submitted, wall_later(row->submitted_at, row->changed_at));
@@ -406,13 +406,13 @@ static int unstored_response_check(const Audit *a, Txn *tx, const OffsetRow *off
         Response *r = item->answer.response;
         RecordTrace trace = { 0 };
         WallTime discarded_at = WALL_NONE;
-        int error = store_record_trace(tx->store, &item->place, tx->arena, &trace);
+        int error = store_gaps_and_dead_letters_count(tx->store, &item->place, tx->arena, &trace);
         if (error < 0)
                 return error;
         if (a->source->settle.us > 0) {
-                error = store_discarded_at(tx->store,
-                                           id_mark(session_reply_key(tx->session), a->source->name, r->id, tx->arena),
-                                           &discarded_at);
+                error = store_discarded_record_time(
+                        tx->store, id_mark(session_reply_key(tx->session), a->source->name, r->id, tx->arena),
+                        &discarded_at);
                 if (error < 0)
                         return error;
         }
@@ -464,7 +464,7 @@ static int stored_response_check(const Audit *a, Txn *tx, const OffsetRow *offse
         if (row->is_withdrawn && stored->partition == at->partition && stored->offset < at->offset &&
             wall_since(at->record_time, row->recorded_at).us <= a->source->updates.us) {
                 RecordTrace trace = { 0 };
-                const int error = store_record_trace(tx->store, &item->place, tx->arena, &trace);
+                const int error = store_gaps_and_dead_letters_count(tx->store, &item->place, tx->arena, &trace);
                 item->reason = unread_reason(a, offsets, &trace, at);
                 if (error < 0 || item->reason != MISSING_NOT_PROCESSED)
                         return error; /* once read, the record would flag the withdrawn response again */
@@ -481,7 +481,7 @@ static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offse
 {
         Response *r = item->answer.response;
         ResponseRow row;
-        response_set_log(r, offsets->log, tx->arena);
+        response_set_topic_generation(r, offsets->log, tx->arena);
         const int is_erased = item->answer.rule ? response_is_erased(tx, r) : 0;
         if (is_erased < 0)
                 return is_erased;

@@ -59,7 +59,8 @@ int arrival_offsets_load(Audit *a, Store *store)
         a->arrival_count = (size_t)MAX_OF(count, 0);
         if (count < 0 || is_marked)
                 return MIN_OF(count, 0);
-        const int more = store_first_offsets(store, a->source->topic, a->since, a->source->max_age, a->arena, &stored);
+        const int more =
+                store_lowest_response_offsets(store, a->source->topic, a->since, a->source->max_age, a->arena, &stored);
         size_t capacity = a->arrival_count;
         for (int i = 0; i < more; i++) {
                 a->arrivals = arena_grow(a->arena, a->arrivals, a->arrival_count, &capacity, sizeof(OffsetMark));

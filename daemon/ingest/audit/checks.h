@@ -6,7 +6,7 @@
 
 /* account.c: finds the audit outcome of a response that was stored in case c at recorded_at, treating it as the
  * case's first response. *ret_reason applies only if the outcome is AUDIT_MISSING. */
-int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason) MUST_CHECK;
+int case_audit_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason) MUST_CHECK;
 
 /* How far back an audit reads after the settings change, or while there are too few responses for a conclusion. */
 #define LOOK_BACK span_times(SPAN_DAY, 14)
@@ -65,7 +65,7 @@ void new_paths_init(Audit *a);
  * harmless. */
 void new_paths_collect(const Audit *a, const AuditBatch *batch, Arena *scratch);
 /* Finds the new paths, and stores those of scored records for later audits. Call it once, after the last batch. */
-int new_paths_find(Audit *a, Txn *tx, NewPaths *ret) MUST_CHECK;
+int new_paths_find_and_store_scored(Audit *a, Txn *tx, NewPaths *ret) MUST_CHECK;
 int new_paths_mark_reported(const Audit *a, Txn *tx, const NewPaths *found) MUST_CHECK;
 
 /* record_notice.c: queues a notice to the operators about new dead letters and new paths, at most once a day. New
@@ -93,4 +93,4 @@ int arrival_offsets_load(Audit *a, Store *store) MUST_CHECK;
 
 /* volume.c: sets hint->detail if the source has stopped or its volume has halved, unless that was dismissed. If the
  * source has stopped and is_whole, it also notifies the operators. */
-int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, ProblemRow *hint) MUST_CHECK;
+int volume_check_and_notify(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, ProblemRow *hint) MUST_CHECK;

@@ -10,12 +10,12 @@ enum {
         OVERDUE_MINUTES = 2 /* a step is overdue after this time, which exceeds what the largest backlog takes */
 };
 
-static int stranded_cases_find(Session *session, WallTime now, CaseNumbers *ret)
+static int late_due_case_numbers_find(Session *session, WallTime now, CaseNumbers *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Txn tx = txn_new(session, arena, now);
         int64_t *numbers = NULL;
-        const int count = stranded_find(&tx, &numbers);
+        const int count = cases_due_too_late_find(&tx, &numbers);
         *ret = (CaseNumbers){ count };
         for (int i = 0; i < MIN_OF(count, (int)CASE_NUMBERS_MAX); i++)
                 ret->numbers[i] = numbers[i];
@@ -31,7 +31,7 @@ Consistency consistency_check(Session *session, WallTime now, Consistency last)
         if (mono_before(began, last.next_at) ||
             store_inconsistencies(session_store(session), overdue, routes->routes[routes->count - 1].owner,
                                   &next.found) < 0 ||
-            stranded_cases_find(session, now, &next.found.too_far) < 0 ||
+            late_due_case_numbers_find(session, now, &next.found.too_far) < 0 ||
             shared_ids_find(session_store(session), &next.shared_ids) < 0)
                 return last;
         next.next_at = mono_add(began, span_times(mono_since(clock_mono(), began), 100));

@@ -55,7 +55,7 @@ static int case_alert_again(Txn *tx, int64_t case_number)
         int r = subject_load(tx, case_number, false, &s);
         if (r < 0)
                 return r;
-        r = case_outcome_find(tx, &s.c, tx->now, &outcome, &reason);
+        r = case_audit_outcome_find(tx, &s.c, tx->now, &outcome, &reason);
         const bool is_too_old = s.c.mode == MODE_TOO_OLD;
         if (is_too_old)
                 s.scene.owner = s.scene.catch_all;
@@ -115,7 +115,7 @@ static int hint_store(Audit *a, Txn *tx, const ProblemRow *hint, bool is_whole)
 static int hints_store(Audit *a, Txn *tx, AuditRow *state, const SharesVerdict *v, bool is_whole)
 {
         ProblemRow volume = problem_row(NOTICE_VOLUME_LOW, "source", a->source->name, TEXT_NONE);
-        int r = volume_check(a, tx, state, is_whole, &volume);
+        int r = volume_check_and_notify(a, tx, state, is_whole, &volume);
         if (r < 0)
                 return r;
         for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
@@ -124,7 +124,7 @@ static int hints_store(Audit *a, Txn *tx, AuditRow *state, const SharesVerdict *
                         return r;
         }
         r = hint_store(a, tx, &volume, is_whole);
-        return r < 0 ? r : hints_summarise(tx);
+        return r < 0 ? r : hints_send_weekly_summary(tx);
 }
 
 static int rule_change_notify(const Audit *a, Txn *tx)
@@ -305,7 +305,7 @@ static int source_findings_dismiss(Txn *tx, AuditRow *state)
         return r < 0 ? r : MAX_OF(count, problems);
 }
 
-bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch)
+bool audit_html_warning_is_dismissed(Text accepted, Text channel, Arena *scratch)
 {
         return accepted.data && strstr(accepted.data, arena_join(scratch, TEXT("\n"), channel, TEXT("\n")).data);
 }
@@ -320,7 +320,7 @@ static int html_warnings_dismiss(Session *session, Arena *arena)
         if (r < 0)
                 return r;
         for (size_t place = 0; channels_view(session_channels(session), &place, arena, &view);) {
-                if (!view.got_page || audit_html_is_accepted(accepted, view.name, arena))
+                if (!view.got_page || audit_html_warning_is_dismissed(accepted, view.name, arena))
                         continue;
                 accepted = arena_join(arena, accepted.data ? accepted : TEXT("\n"), view.name, TEXT("\n"));
                 r = store_meta_set(session_store(session), HTML_ACCEPTED_KEY, accepted);

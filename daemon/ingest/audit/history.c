@@ -16,7 +16,7 @@ struct RulePeriod {
 };
 
 /* Hashes the source's `ignore` and `split` settings, which decide which records are responses. */
-static int64_t selection_hash(const Source *source)
+static int64_t ignore_and_split_hash(const Source *source)
 {
         const Path *split = source->format ? source->format->split : NULL;
         return (int64_t)(text_hash(source->ignore_text) + (split ? 3 * text_hash(split->text) : 0));
@@ -69,7 +69,7 @@ static int source_settings_record(Txn *tx, const Source *source)
         const WallTime now = tx->now;
         Store *store = tx->store;
         const uint64_t selection =
-                (uint64_t)selection_hash(source) + source->anonymous + shadow_routes_hash(&config->routes);
+                (uint64_t)ignore_and_split_hash(source) + source->anonymous + shadow_routes_hash(&config->routes);
         const uint64_t settings = fit_settings(source, &config->fields, &config->rules) + selection;
         const uint64_t former =
                 fit_mapping(source, &config->rules) + selection; /* the hash as releases before 0.7.0 stored it */
@@ -115,7 +115,7 @@ static Text settings_json(const Config *config, Arena *arena)
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++) {
                 json_key_text(&w, source->name);
                 json_object(&w, J_TEXT("topic", source->topic), J_INTEGER("mapping", fit_field_mapping(source)),
-                            J_INTEGER("selection", selection_hash(source)),
+                            J_INTEGER("selection", ignore_and_split_hash(source)),
                             J_BOOL("counts_anonymous", source->anonymous == ANONYMOUS_COUNT),
                             J_BOOL("replaces_empty_customer", source->replaces_empty_customer));
         }
@@ -186,10 +186,10 @@ static void rule_period_parse(const Audit *a, Text settings, RulePeriod *period)
 static bool is_mapped_differently(const Audit *a, const RulePeriod *p)
 {
         /* Older releases did not record "selection", so it defaults to the current value. */
-        int64_t mapping = 0, selection = selection_hash(a->source);
+        int64_t mapping = 0, selection = ignore_and_split_hash(a->source);
         (void)json_integer(json_get(p->source, TEXT("mapping")), &mapping);
         (void)json_integer(json_get(p->source, TEXT("selection")), &selection);
-        return p->source && (mapping != fit_field_mapping(a->source) || selection != selection_hash(a->source));
+        return p->source && (mapping != fit_field_mapping(a->source) || selection != ignore_and_split_hash(a->source));
 }
 
 /* Just after a start or reload, the current configuration has no row yet, and the newest row is a past period too. */

@@ -197,7 +197,7 @@ static void example_add(NewPaths *found, const Place *at)
                 found->examples[found->count++] = *at;
 }
 
-int new_paths_find(Audit *a, Txn *tx, NewPaths *ret)
+int new_paths_find_and_store_scored(Audit *a, Txn *tx, NewPaths *ret)
 {
         AuditPaths *p = a->paths;
         Buffer ids = buffer_in(tx->arena);

@@ -59,7 +59,7 @@ typedef struct ScoreReading {
 
 /* ---- scores ----------------------------------------------------------------------------------------------------- */
 
-/* Rates a score on its scale. As in score_threshold(), it is low up to 6 of 10, or 2 of 5. */
+/* Rates a score on its scale. As in score_dissatisfied_max(), it is low up to 6 of 10, or 2 of 5. */
 static Mood score_mood(double score, double min, double max)
 {
         const double position = (score - min) / (max - min);
@@ -178,7 +178,7 @@ static bool is_mapped_score(const Source *source, const Path *path, const JsonVa
 }
 
 /* Sets is_ordinary on the guesses whose path also occurs, beside the mapped score, in this response. */
-static void guesses_mark_ordinary(const Audit *a, const ScoreReading *reading)
+static void guesses_mark_seen_with_mapped_score(const Audit *a, const ScoreReading *reading)
 {
         AuditOpinion *o = a->opinion;
         for (KnownGuess *k = o->guesses; reading->mapped != MOOD_UNKNOWN && k < o->guesses + o->guess_count; k++)
@@ -258,7 +258,7 @@ static bool has_threat_in(AuditOpinion *o, const JsonValue *value, int *left, Ar
 
 /* Returns whether the response threatens to leave. A search costs as much as processing fifty responses, so a long
  * audit searches only some responses, and prefers those without a score. */
-static bool has_threat(const Audit *a, Response *r, Mood mood)
+static bool response_has_threat_if_sampled(const Audit *a, Response *r, Mood mood)
 {
         const AuditOpinion *o = a->opinion;
         if (mood == MOOD_HIGH || o->searched > SEARCHED_AT_FIRST + o->seen / (mood == MOOD_UNKNOWN ? 8 : 32))
@@ -310,8 +310,9 @@ static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, cons
                 error = store_response_find(tx->store, a->source->name, r->id, tx->arena, &row);
         if (error != -ENOENT)
                 return error < 0 ? error : 1;
-        error = item->unchecked == AUDIT_UNREADABLE ? store_record_trace(tx->store, &item->place, tx->arena, &trace)
-                                                    : 0;
+        error = item->unchecked == AUDIT_UNREADABLE
+                        ? store_gaps_and_dead_letters_count(tx->store, &item->place, tx->arena, &trace)
+                        : 0;
         return error < 0 ? error : trace.dismissed_letters > 0;
 }
 
@@ -326,7 +327,7 @@ static uint64_t field_value_hash(const Value *value)
 
 /* Returns AuditItem.kind: a hash of the values of the fields in the bit mask `decisive`, or of which fields are
  * present if the mask is 0. The comment is left out. */
-static uint16_t response_kind_hash(Response *r, uint64_t decisive)
+static uint16_t response_group_hash(Response *r, uint64_t decisive)
 {
         uint64_t hash = 0;
         for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++) {
@@ -339,7 +340,7 @@ static uint16_t response_kind_hash(Response *r, uint64_t decisive)
         return (uint16_t)(hash * UINT64_C(0x9e3779b97f4a7c15) >> 48);
 }
 
-static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bool is_by_other_score)
+static AuditSign unflagged_warning_sign(const Audit *a, AuditItem *item, Response *r, bool is_by_other_score)
 {
         Verdict verdict;
         if (item->unchecked == AUDIT_MISSING)
@@ -379,21 +380,22 @@ static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, c
                 item->cause = unknown_field_text(&r, FIELD_ID);
         if (guessed != MOOD_UNKNOWN && item->unchecked != AUDIT_IGNORED)
                 item->cause = guess_text(guess, item->cause, tx->arena);
-        item->is_exempt = item->unchecked == AUDIT_UNCLASSIFIED && response_is_complete(&r, tx->arena) == TRUTH_FALSE;
-        item->is_dissatisfied = mood == MOOD_LOW || has_threat(a, &r, mood);
+        item->is_exempt =
+                item->unchecked == AUDIT_UNCLASSIFIED && response_complete_condition_eval(&r, tx->arena) == TRUTH_FALSE;
+        item->is_dissatisfied = mood == MOOD_LOW || response_has_threat_if_sampled(a, &r, mood);
         if (unreadable)
                 r.id = TEXT_NONE;
         const int is_known = item->is_dissatisfied ? is_accounted_for(a, tx, item, &r) : 1;
         if (is_known == 0)
-                item->sign = unflagged_sign(a, item, &r, guessed == MOOD_LOW);
+                item->sign = unflagged_warning_sign(a, item, &r, guessed == MOOD_LOW);
         if (item->sign != SIGN_MAX)
-                item->kind = response_kind_hash(&r, sign_decisive_fields(a, item->sign));
+                item->kind = response_group_hash(&r, sign_decisive_fields(a, item->sign));
         return MIN_OF(is_known, 0);
 }
 
 /* Returns the sign that a flagged response shows, or SIGN_MAX, and may set item->cause. The response's age is
  * measured when its record was written, so that an outage of the daemon is not blamed on the mapping. */
-static AuditSign flagged_sign(const Audit *a, AuditItem *item, Arena *arena)
+static AuditSign flagged_warning_sign(const Audit *a, AuditItem *item, Arena *arena)
 {
         Response *r = item->answer.response;
         const bool has_contact = response_text(r, FIELD_PHONE).data || response_text(r, FIELD_EMAIL).data;
@@ -458,7 +460,7 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
         sample_detect_scores(a, batch, readings, false, tx->arena);
         sample_detect_scores(a, batch, readings, true, tx->arena);
         for (size_t i = 0; i < batch->count; i++) {
-                guesses_mark_ordinary(a, &readings[i]);
+                guesses_mark_seen_with_mapped_score(a, &readings[i]);
                 KnownGuess *guess = guess_find(a->opinion, &readings[i], &score);
                 if (guess)
                         guess_statistics_update(guess, score);
@@ -469,10 +471,10 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the fault is: "), item->fault) : TEXT_NONE;
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
-                        item->sign = flagged_sign(a, item, tx->arena);
+                        item->sign = flagged_warning_sign(a, item, tx->arena);
                         item->kind =
-                                response_kind_hash(item->answer.response,
-                                                   item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);
+                                response_group_hash(item->answer.response,
+                                                    item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);
                 } else if (readings[i].root) {
                         r = unflagged_response_assess(a, tx, item, &readings[i]);
                 }

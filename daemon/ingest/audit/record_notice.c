@@ -20,8 +20,8 @@ static int new_dead_letters_take(const Audit *a, Txn *tx, OpenDeadLetters *ret)
         const WallTime since = after < 0 ? wall_earlier(a->since, wall_sub(a->began_at, SPAN_DAY)) : WALL_NONE;
         if (r < 0)
                 return r;
-        r = store_dead_letters_open(tx->store, &(DeadLetterFilter){ a->source->topic, after, since, POSITIONS_SHOWN },
-                                    tx->arena, ret);
+        r = store_unhandled_dead_letters(
+                tx->store, &(DeadLetterFilter){ a->source->topic, after, since, POSITIONS_SHOWN }, tx->arena, ret);
         return r < 0 ? r : txn_number_set(tx, key, ret->last_number);
 }
 
@@ -88,7 +88,7 @@ int suspect_records_notify(Audit *a, Txn *tx, bool is_whole)
         OpenDeadLetters letters = { 0 };
         int r = txn_number_get(tx, key, &last.us);
         if (r >= 0 && is_whole)
-                r = new_paths_find(a, tx, &paths);
+                r = new_paths_find_and_store_scored(a, tx, &paths);
         if (r < 0)
                 return r;
         if (llabs(wall_since(tx->now, last).us) < NOTICE_EVERY.us) {

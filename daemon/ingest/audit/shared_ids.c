@@ -28,7 +28,7 @@ static Text person_key(const ResponseRow *row, Arena *arena)
         return TEXT_NONE;
 }
 
-static int people_count(Store *store, int64_t case_number)
+static int case_distinct_people_count(Store *store, int64_t case_number)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(16384);
         Text people[RESPONSES_MAX];
@@ -48,11 +48,11 @@ int shared_ids_find(Store *store, SharedIds *ret)
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         SharedIds found = { 0 };
         int64_t *numbers;
-        const int count = store_cases_most_joined(store, PEOPLE_MIN, CASES_MAX, arena, &numbers);
+        const int count = store_cases_with_most_responses(store, PEOPLE_MIN, CASES_MAX, arena, &numbers);
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {
-                const int people = people_count(store, numbers[i]);
+                const int people = case_distinct_people_count(store, numbers[i]);
                 if (people < 0)
                         return people;
                 if (people >= PEOPLE_MIN && found.cases++ == 0) {

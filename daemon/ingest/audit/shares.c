@@ -279,7 +279,7 @@ static double surprise_needed(Ratio past, Ratio run)
 
 /* Finds the most surprising run of slots, and renews a dismissal that still applies. Runs of only a few records are
  * skipped. */
-static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
+static void rise_find_and_renew_dismissal(AuditShares *s, AuditSign sign, WallTime now)
 {
         Evidence *e = &s->of[sign];
         const Ratio whole = slots_ratio(s, sign, 0, SLOTS);
@@ -369,7 +369,7 @@ static int64_t seen_kinds_mask(const Evidence *e)
 
 /* Returns whether the records with the sign are mostly of kinds that are usual or were dismissed. Another survey, a
  * campaign or a weekend merely changes the mix of such records. */
-static bool has_familiar_kinds(const Evidence *e)
+static bool has_mostly_usual_or_dismissed_kinds(const Evidence *e)
 {
         const bool is_usual = e->usual >= RISE / 2;
         const uint64_t known = (uint64_t)(e->row.accepted_kinds | (is_usual ? e->row.kinds : 0));
@@ -420,9 +420,10 @@ static bool sign_means_missed_customers(const Audit *a, AuditSign sign, Ratio wh
         if (sign == SIGN_IGNORED && is_extra_campaign(a, e, whole))
                 return has_displaced_normal_responses(a, e);
         if (sign == SIGN_TOO_OLD) /* an import of old responses is already listed for the catch-all owner */
-                return (fraction(whole) >= 0.9 && !has_familiar_kinds(e)) || has_displaced_normal_responses(a, e);
+                return (fraction(whole) >= 0.9 && !has_mostly_usual_or_dismissed_kinds(e)) ||
+                       has_displaced_normal_responses(a, e);
         if (sign == SIGN_ANONYMOUS || sign == SIGN_IGNORED || sign == SIGN_UNFLAGGED)
-                return !has_familiar_kinds(e) || has_displaced_normal_responses(a, e);
+                return !has_mostly_usual_or_dismissed_kinds(e) || has_displaced_normal_responses(a, e);
         return SIGNS[sign].base == OF_DISSATISFIED || sign == SIGN_UNREADABLE;
 }
 
@@ -455,7 +456,7 @@ static void warning_raise(Audit *a, AuditSign sign, Ratio whole, SharesVerdict *
         evidence_put(&v->warning, a, sign, whole);
 }
 
-static void warning_keep(const ShareRow *row, SharesVerdict *v)
+static void unrepaired_warning_repeat(const ShareRow *row, SharesVerdict *v)
 {
         char from[ISO8601_BYTES], until[ISO8601_BYTES];
         v->warnings |= 1 << row->sign;
@@ -500,7 +501,7 @@ static void sign_evaluate(Audit *a, AuditSign sign, SharesVerdict *v)
         e->found = whole;
         e->usual = fraction((Ratio){ e->row.count, e->row.base });
         e->row.found = 0;
-        rise_find(a->shares, sign, a->began_at);
+        rise_find_and_renew_dismissal(a->shares, sign, a->began_at);
         if (wall_since(a->began_at, e->row.accepted_at).us > ACCEPTED_FOR.us)
                 e->row.accepted = 0;
         const bool stands_out = !sign_has_harmless_cause(s, sign) &&
@@ -510,7 +511,7 @@ static void sign_evaluate(Audit *a, AuditSign sign, SharesVerdict *v)
         if (stands_out && sign_means_missed_customers(a, sign, whole)) {
                 warning_raise(a, sign, whole, v);
         } else if (!sign_has_harmless_cause(s, sign) && warning_is_unrepaired(s, e)) {
-                warning_keep(&e->row, v);
+                unrepaired_warning_repeat(&e->row, v);
         } else {
                 Buffer b = buffer_in(a->arena);
                 e->row.raised_count = 0;

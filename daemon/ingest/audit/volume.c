@@ -66,7 +66,7 @@ static int daily_counts_load(const Audit *a, Store *store, TallyList arrivals, T
 
 /* Returns whether the source has stopped. The daily counts omit an unread backlog, and date a weekly export by its
  * records' timestamps, so the audit's newest response and the arrivals must confirm the silence. */
-static bool is_silent(const Audit *a, const Rhythm *rhythm, TallyList arrivals, int64_t today)
+static bool source_has_stopped(const Audit *a, const Rhythm *rhythm, TallyList arrivals, int64_t today)
 {
         const bool has_backlog =
                 wall_is_set(a->newest_response) && zone_day(a->config->zone, a->newest_response) > rhythm->last_day;
@@ -74,7 +74,7 @@ static bool is_silent(const Audit *a, const Rhythm *rhythm, TallyList arrivals, 
                (arrivals.count == 0 || rhythm->quiet_days > rhythm_of_answers(arrivals, today).usual_pause);
 }
 
-static int silence_notify(const Audit *a, Txn *tx, const Rhythm *rhythm, Text detail, bool is_dismissed)
+static int stopped_source_notify_if_due(const Audit *a, Txn *tx, const Rhythm *rhythm, Text detail, bool is_dismissed)
 {
         const Text name = a->source->name;
         const char *key = arena_join(tx->arena, TEXT("silence reported on "), name).data;
@@ -105,7 +105,7 @@ static int silence_notify(const Audit *a, Txn *tx, const Rhythm *rhythm, Text de
         return outbox_notify_operators(tx, buffer_text(&b));
 }
 
-int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, ProblemRow *hint)
+int volume_check_and_notify(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, ProblemRow *hint)
 {
         const int64_t today = zone_day(a->config->zone, a->began_at);
         Tally *rows = NULL;
@@ -121,7 +121,7 @@ int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, Proble
         if (r < 0)
                 return r;
         const Rhythm rhythm = rhythm_of_answers(history, today);
-        const bool has_stopped = is_silent(a, &rhythm, arrivals, today);
+        const bool has_stopped = source_has_stopped(a, &rhythm, arrivals, today);
         Text detail = TEXT_NONE;
         if (has_stopped)
                 detail = arena_textf(a->arena, "no responses for %lld days", (long long)rhythm.quiet_days);
@@ -132,5 +132,5 @@ int volume_check(const Audit *a, Txn *tx, AuditRow *state, bool is_whole, Proble
         const bool is_dismissed = state->dismissed & 1 << SIGN_VOLUME;
         hint->detail = is_dismissed ? TEXT_NONE : detail;
         hint->notified_at = has_stopped ? tx->now : WALL_NONE;
-        return has_stopped && is_whole ? silence_notify(a, tx, &rhythm, detail, is_dismissed) : 0;
+        return has_stopped && is_whole ? stopped_source_notify_if_due(a, tx, &rhythm, detail, is_dismissed) : 0;
 }

@@ -35,7 +35,7 @@ struct Auditor {
 
         /* The state of one pass over one source. */
         Config *config;
-        bool is_reconfigured; /* the configuration was replaced, and audit_reconfigure() is still to be called */
+        bool is_reconfigured; /* the configuration was replaced, and audit_rule_history_reload() is still to be called */
         Audit audit;
         AuditBatch batch;
         /* The values of lookback_tell() and `records` at the start of the batch, for reading it again after a
@@ -67,7 +67,7 @@ static void pass_clear(Auditor *x)
         x->config = config_unref(x->config);
 }
 
-static void step_schedule(Auditor *x, int ticks, void (*resume)(Auditor *x))
+static void resume_after_ticks(Auditor *x, int ticks, void (*resume)(Auditor *x))
 {
         x->ticks_left = ticks;
         x->resume = resume;
@@ -89,7 +89,7 @@ static int32_t partition_log_number(const Auditor *x, int32_t partition)
 
 /* Returns the source at source_index as it is configured now. Returns NULL if the request does not cover it, if a
  * reload has removed it, or if it is the topic of actions. */
-static const Source *current_source(const Auditor *x)
+static const Source *current_source_if_auditable(const Auditor *x)
 {
         const Text wanted = x->request->parameters.source;
         const Source *listed = &x->listed->sources[x->source_index],
@@ -104,7 +104,7 @@ static const Source *current_source(const Auditor *x)
 /* Advances source_index past the sources that need no audit. Returns false if no source is left. */
 static bool advance_to_auditable_source(Auditor *x)
 {
-        while (x->source_index < x->listed->source_count && !current_source(x))
+        while (x->source_index < x->listed->source_count && !current_source_if_auditable(x))
                 x->source_index++;
         return x->source_index < x->listed->source_count;
 }
@@ -129,7 +129,7 @@ static void next_pass_begin(Auditor *x, bool repairs)
                 x->request = request->next;
                 request_begin(x);
                 repairs = true;
-                auditor_publish(x, request->done, request->userdata);
+                auditor_reload_findings(x, request->done, request->userdata);
         }
         if (repairs)
                 x->missing_before = 0;
@@ -208,7 +208,7 @@ static void pass_end(Auditor *x)
                 x->missing_before = x->audit.outcomes[AUDIT_MISSING];
                 pass_clear(x);
                 if (has_alerted)
-                        step_schedule(x, DELIVERY_TICKS, verifying_pass_begin);
+                        resume_after_ticks(x, DELIVERY_TICKS, verifying_pass_begin);
                 else
                         verifying_pass_begin(x);
                 return;
@@ -235,7 +235,7 @@ static bool pass_handle_interruption(Auditor *x)
         }
         if (x->config == x->feed->config)
                 return false;
-        const Source *source = current_source(x);
+        const Source *source = current_source_if_auditable(x);
         if (!source || !text_equal(source->name, x->audit.source->name) ||
             !text_equal(source->topic, x->audit.source->topic)) {
                 pass_clear(x);
@@ -304,7 +304,7 @@ static void batch_check_on_reader(void *userdata, Session *session, WallTime now
 {
         Auditor *x = userdata;
         if (x->is_reconfigured)
-                database_error_note(x, session, audit_reconfigure(&x->audit, session));
+                database_error_note(x, session, audit_rule_history_reload(&x->audit, session));
         x->is_reconfigured = false;
         database_error_note(x, session, audit_check(&x->audit, &x->batch, session));
 }
@@ -324,7 +324,7 @@ static void on_batch_checked(void *userdata)
                 return;
         }
         if (batch_must_wait(x)) {
-                step_schedule(x, 1, batch_check_start);
+                resume_after_ticks(x, 1, batch_check_start);
                 return;
         }
         audit_count(&x->audit, &x->batch);
@@ -453,7 +453,7 @@ static void pass_begin(Auditor *x, bool repairs)
         x->audit = (Audit){
                 .arena = arena_new(4096),
                 .config = x->config,
-                .source = current_source(x),
+                .source = current_source_if_auditable(x),
                 .detect_scores = x->detect_scores,
                 .scope = x->request->parameters.scope,
                 .repairs = repairs,
@@ -510,7 +510,7 @@ static void do_nothing(void *userdata UNUSED, Session *session UNUSED, WallTime 
 {
 }
 
-void auditor_publish(Auditor *x, void (*done)(void *userdata), void *userdata)
+void auditor_reload_findings(Auditor *x, void (*done)(void *userdata), void *userdata)
 {
         x->changed(x->userdata);
         viewer_ask(x->feed->viewer, x->feed->config, (Call){ .run = do_nothing, .done = done, .userdata = userdata });

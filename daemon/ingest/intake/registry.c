@@ -45,7 +45,7 @@ static int fetch_set_error(SchemaFetch *f, int error, Text message)
 
 /* Sets the error for an unusable response, and returns -ENOENT or -EIO. Only the registry's own error codes (404xx)
  * prove that a schema is unknown. A plain 404 comes from a wrong URL or a gateway. */
-static int http_status_set_error(SchemaFetch *f, const JsonValue *body)
+static int fetch_set_error_from_response(SchemaFetch *f, const JsonValue *body)
 {
         int64_t code;
         if (f->status == 404 && json_integer(json_get(body, TEXT("error_code")), &code) &&
@@ -84,20 +84,20 @@ static int json_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
                 .is_cancelled = f->is_cancelled,
         };
         HttpResponse response = { 0 };
-        const int r = oauth_fetch(registry->oauth, &request, f->arena, &response);
+        const int r = http_fetch_with_oauth(registry->oauth, &request, f->arena, &response);
         f->status = response.status;
         f->body = response.body;
         *ret = NULL;
         if (r < 0)
                 return fetch_set_error(f, r == -EFBIG ? -ENOENT : -EIO, response.error);
         (void)json_read_in(f->arena, response.body, ret);
-        return f->status == 200 ? 0 : http_status_set_error(f, *ret);
+        return f->status == 200 ? 0 : fetch_set_error_from_response(f, *ret);
 }
 
 static int schema_fetch(SchemaFetch *f, Text url, const JsonValue **ret)
 {
         const int r = json_fetch(f, url, ret);
-        return r < 0 || json_text(json_get(*ret, TEXT("schema"))).data ? r : http_status_set_error(f, *ret);
+        return r < 0 || json_text(json_get(*ret, TEXT("schema"))).data ? r : fetch_set_error_from_response(f, *ret);
 }
 
 /* Returns the part of the URL before `mark`, or the whole URL if it has no such character. */
@@ -371,7 +371,7 @@ RegistryResult registry_fetch(const RegistryConfig *registry, Text schema_url, c
         if (r == -EIO && !schema_cache_get(schema_url, arena).schema)
                 return (RegistryResult){ .error = f.error, .is_forbidden = f.is_forbidden };
         if (r < 0) {
-                schema_cache_fail(schema_url, arena_text(arena, f.error).data, asked_at);
+                schema_cache_put_failure(schema_url, arena_text(arena, f.error).data, asked_at);
                 return (RegistryResult){ 0 };
         }
         json_close(&f.bundle, ']');

@@ -65,11 +65,11 @@ void restore_load(Feed *f, Session *session)
         /* A failure is ignored here, because the first transaction will report it. */
         (void)!store_newest_case_stamp(session_store(session), &w->last);
         w->since = w->last.at;
-        outbox_set_restore_check(session_writer(session)->outbox, true);
+        outbox_set_awaits_restore_check(session_writer(session)->outbox, true);
 }
 
 /* Returns 1 if the database lacks the event and no instance has recorded a restore since; otherwise 0 or an error. */
-static int evidence_shows_restore(Store *store, EventStamp seen)
+static int evidence_shows_unrecorded_restore(Store *store, EventStamp seen)
 {
         Discontinuity last;
         int r = store_last_restore(store, WALL_NEVER, &last);
@@ -100,7 +100,7 @@ static int restore_detect_and_record(Txn *tx, RestoreWatch *w)
         int r = txn_number_get(tx, STORE_BACKUP_KEY, &backup_us);
         if (r < 0)
                 return r;
-        r = backup_us >= 0 ? 1 : evidence_shows_restore(tx->store, w->evidence);
+        r = backup_us >= 0 ? 1 : evidence_shows_unrecorded_restore(tx->store, w->evidence);
         if (r <= 0)
                 return r;
         w->found = (Discontinuity){ .kind = DISCONTINUITY_RESTORE,
@@ -130,7 +130,7 @@ static void restore_check_on_writer(void *userdata, Session *session, WallTime n
         const int r = cluster_begin(&tx);
         w->error = cluster_end(&tx, r < 0 ? r : restore_detect_and_record(&tx, w));
         if (w->error >= 0 && w->group_tries == 0)
-                outbox_set_restore_check(tx.writer->outbox, false);
+                outbox_set_awaits_restore_check(tx.writer->outbox, false);
 }
 
 /* Returns whether reading responses must wait for the restore check. Without an erasure journal, operators must

@@ -57,7 +57,7 @@ static void partition_report_schema_error(const SchemaLookup *l, const Bookmark 
 
 /* Resumes the partitions that wait for this lookup, or reports `error` for them. Returns whether any is still
  * waiting. */
-static bool waiting_partitions_update(const SchemaLookup *l, const char *error)
+static bool waiting_partitions_resume_or_report(const SchemaLookup *l, const char *error)
 {
         Feed *f = l->feed;
         bool is_awaited = false;
@@ -76,7 +76,7 @@ static bool waiting_partitions_update(const SchemaLookup *l, const char *error)
         return is_awaited;
 }
 
-static void lookup_finish(void *userdata)
+static void lookup_finish_or_schedule_retry(void *userdata)
 {
         SchemaLookup *l = userdata;
         CLEANUP(arena_freep) Arena *waiter_memory UNUSED = arena_ref(l->arena);
@@ -89,7 +89,7 @@ static void lookup_finish(void *userdata)
                 notice_log(NOTICE_SCHEMA_ID_AMBIGUOUS, ABOUT_NOTHING,
                            "reading it as a global id; set kafka.schema_registry.apicurio_ids to what the producers "
                            "write");
-        if (waiting_partitions_update(l, error))
+        if (waiting_partitions_resume_or_report(l, error))
                 l->retry_at = mono_add(clock_mono(), RETRY_DELAY);
         else
                 lookup_free(l);
@@ -107,7 +107,7 @@ static void schema_fetch_from_registry(void *userdata)
 
 /* Loads the schema from the database, unless it is cached. A cached schema has failed to decode a record, and only
  * the registry can show whether it is outdated. */
-static void schema_load_from_store(void *userdata, Session *session, WallTime now UNUSED)
+static void schema_load_from_store_unless_cached(void *userdata, Session *session, WallTime now UNUSED)
 {
         SchemaLookup *l = userdata;
         l->is_stored = !schema_cache_get(l->url, l->results).schema &&
@@ -121,9 +121,10 @@ static void on_store_lookup_done(void *userdata)
         if (!l->is_stored && !f->schemas.thread && job_thread_new(f->event, "registry", 0, &f->schemas.thread) < 0)
                 l->result.error = TEXT("could not start a thread for the Schema Registry");
         if (l->is_stored || l->result.error.data)
-                lookup_finish(l);
+                lookup_finish_or_schedule_retry(l);
         else
-                job_thread_add(f->schemas.thread, (Job){ schema_fetch_from_registry, lookup_finish, l });
+                job_thread_add(f->schemas.thread,
+                               (Job){ schema_fetch_from_registry, lookup_finish_or_schedule_retry, l });
 }
 
 static void lookup_run(SchemaLookup *l)
@@ -133,8 +134,9 @@ static void lookup_run(SchemaLookup *l)
         l->results = arena_new(16 * 1024);
         l->result = (RegistryResult){ 0 };
         l->retry_at.us = 0;
-        viewer_ask_short(l->feed->viewer, l->config,
-                         (Call){ .run = schema_load_from_store, .done = on_store_lookup_done, .userdata = l });
+        viewer_ask_short(
+                l->feed->viewer, l->config,
+                (Call){ .run = schema_load_from_store_unless_cached, .done = on_store_lookup_done, .userdata = l });
 }
 
 static SchemaLookup *lookup_join_or_start(Feed *f, Text url)
@@ -176,7 +178,7 @@ void schema_lookups_tick(Feed *f)
                 if (l->retry_at.us == 0 || f->is_stopping)
                         continue;
                 if (l->config != f->config) { /* the record may now need another registry, or none */
-                        (void)waiting_partitions_update(l, NULL);
+                        (void)waiting_partitions_resume_or_report(l, NULL);
                         lookup_free(l);
                 } else if (!mono_before(clock_mono(), l->retry_at)) {
                         lookup_run(l);

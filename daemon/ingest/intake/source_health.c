@@ -50,7 +50,7 @@ static bool has_mostly_dead_letters(const SourceHealth *h)
         return dead >= DEAD_MIN && dead * 2 > h->seen;
 }
 
-static bool has_conflict(const SourceHealth *h)
+static bool has_id_conflict(const SourceHealth *h)
 {
         return wall_is_set(h->conflict_at);
 }
@@ -58,7 +58,7 @@ static bool has_conflict(const SourceHealth *h)
 Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena)
 {
         const SourceHealth *h = &f->health.sources[source];
-        if (id == NOTICE_ID_CONFLICT && has_conflict(h))
+        if (id == NOTICE_ID_CONFLICT && has_id_conflict(h))
                 return arena_text(arena, text_from(h->conflict));
         if (id == NOTICE_MOSTLY_UNREADABLE && has_mostly_dead_letters(h))
                 return arena_textf(arena, "%d of the last %d records; latest reason: %s", __builtin_popcount(h->dead),
@@ -94,7 +94,7 @@ void source_health_replayed(Feed *f, const Source *source)
 int source_health_dismiss(Feed *f, const Source *source)
 {
         SourceHealth *h = health_of(f, source);
-        const int count = has_mostly_dead_letters(h) + has_conflict(h);
+        const int count = has_mostly_dead_letters(h) + has_id_conflict(h);
         h->dead = 0;
         h->conflict_at = WALL_NONE;
         h->needs_saving |= count > 0;

@@ -47,7 +47,8 @@ static int start_time_load_or_store(Store *store, const Source *source, WallTime
         r = store_first_start(store, source->topic, start);
         if (r != 0)
                 return r;
-        r = store_first_read(store, source->topic, start); /* releases before 0.3.0 did not record the start */
+        r = store_oldest_response_read_at(store, source->topic,
+                                          start); /* releases before 0.3.0 did not record the start */
         return r < 0 ? r : store_first_start_set(store, source->topic, *start);
 }
 

@@ -53,7 +53,7 @@ PollItem *poll_items_make(const Config *config, const Source *source, const Json
 
 /* Returns 1 if the item's customer was erased, 0 if not, or the store's error. An unreadable item gives 0, so that
  * it goes to Kafka and becomes a dead letter. */
-static int is_erased(const Txn *tx, const Source *source, Text json)
+static int item_customer_is_erased(const Txn *tx, const Source *source, Text json)
 {
         Response r;
         if (!txn_has_erasures(tx) || !item_parse_response(tx->config, source, json, tx->now, tx->arena, &r))
@@ -71,7 +71,8 @@ static bool item_is_historical(const Source *source, PollCutoff cutoff, const Po
         return source->start == START_TIME || (stored ? stored->digest == ~item->row.digest : cutoff.expects_older);
 }
 
-int poll_item_compare(Session *session, const Source *source, PollCutoff cutoff, WallTime now, PollItem *item)
+int poll_item_compare_with_stored(Session *session, const Source *source, PollCutoff cutoff, WallTime now,
+                                  PollItem *item)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         const Txn tx = txn_new(session, scratch, now);
@@ -89,7 +90,7 @@ int poll_item_compare(Session *session, const Source *source, PollCutoff cutoff,
                 item->needs_save = !is_unchanged || wall_before(stored.seen_at, wall_sub(now, SPAN_DAY));
                 return 0;
         }
-        r = is_erased(&tx, source, item->json);
+        r = item_customer_is_erased(&tx, source, item->json);
         item->is_wanted = r == 0;
         return MIN_OF(r, 0);
 }

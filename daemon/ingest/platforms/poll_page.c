@@ -286,7 +286,7 @@ PollPage poll_page_fetch(const PollRequest *request, Arena *arena)
                 .is_cancelled = request->is_cancelled,
         };
         HttpResponse response;
-        const int r = oauth_fetch(http->oauth, &get, arena, &response);
+        const int r = http_fetch_with_oauth(http->oauth, &get, arena, &response);
         if (r == -EFBIG && get.response_bytes_max < PAGE_MIB_MAX << 20)
                 return page_with_memory_error();
         if (r == -EFBIG)

@@ -48,7 +48,7 @@ WallTime poll_recheck_since(const Source *source, WallTime cursor)
 /* Allows half as many requests as there are regular polls, and at most a quarter of a configured rate limit. The
  * platform's daily quota is unknown, but `every` was chosen to fit it: SurveyMonkey's 500 allow 288 polls and 144
  * more requests. */
-int64_t poll_recheck_requests(const SourcePoll *poll)
+int64_t poll_recheck_daily_request_limit(const SourcePoll *poll)
 {
         const Channel *http = &poll->http;
         const int64_t requests = MAX_OF(SPAN_DAY.us / poll->every.us / 2, (int64_t)RECHECK_REQUESTS_MIN);

@@ -101,7 +101,7 @@ static void pass_end(PollPass *pass)
 }
 
 /* Returns whether the hash is new. */
-static bool hash_add(NumberSet *set, uint64_t hash)
+static bool hash_add_if_new(NumberSet *set, uint64_t hash)
 {
         const int64_t number = (int64_t)(hash >> 1) | 1;
         const bool is_new = !number_set_has(set, number);
@@ -117,7 +117,7 @@ static void pass_begin(PollPass *pass, Text url, bool is_recheck)
         pass->began_at = pass->platform_began_at = clock_wall();
         url_set(&pass->first_url, url);
         url_set(&pass->url, url);
-        (void)hash_add(&pass->urls, text_hash(url));
+        (void)hash_add_if_new(&pass->urls, text_hash(url));
 }
 
 static void source_set_idle(void *userdata)
@@ -208,7 +208,7 @@ static void poll_fail(SourcePoller *p, Text error, bool is_transient, Span retry
 
 /* Ends the completed pass, and begins the recheck's pass if one is due. A recheck with the same URL is skipped, as
  * it would find nothing new. */
-static void recheck_begin_if_due(SourcePoller *p)
+static void pass_end_and_begin_due_recheck(SourcePoller *p)
 {
         const Text url = source_poll_url(p->source->poll, poll_recheck_since(p->source, p->row.cursor), p->row_arena);
         if (text_equal(url, p->pass.first_url))
@@ -225,13 +225,13 @@ static void poll_complete(SourcePoller *p)
         if (p->row.error.data)
                 notice_log(NOTICE_POLL_RECOVERED, about_topic(p->source->topic), "source \"%s\"", p->source->name.data);
         if (poll_recheck_is_due(p->source, &p->row, p->pass.began_at))
-                p->recheck_requests = poll_recheck_requests(p->source->poll);
+                p->recheck_requests = poll_recheck_daily_request_limit(p->source->poll);
         p->row.cursor = wall_later(p->row.cursor, p->pass.platform_began_at);
         p->row.polled_at = p->pass.began_at;
         p->row.retry_at = p->row.failing_since = WALL_NONE;
         p->row.error = TEXT_NONE;
         p->failures = 0;
-        recheck_begin_if_due(p);
+        pass_end_and_begin_due_recheck(p);
         p->wake_at = mono_add(clock_mono(),
                               time_until_next_request(p, clock_wall())); /* also if the state cannot be saved */
         writer_call(p, state_save, source_set_idle);
@@ -255,8 +255,9 @@ static Text endless_paging_check(SourcePoller *p)
         uint64_t contents = 0;
         for (size_t i = 0; i < p->item_count; i++)
                 contents += (uint64_t)p->items[i].undated_item;
-        pass->barren_pages = p->item_count > 0 && hash_add(&pass->contents, contents) ? 0 : pass->barren_pages + 1;
-        if (!hash_add(&pass->urls, text_hash(p->page.next_url)))
+        pass->barren_pages =
+                p->item_count > 0 && hash_add_if_new(&pass->contents, contents) ? 0 : pass->barren_pages + 1;
+        if (!hash_add_if_new(&pass->urls, text_hash(p->page.next_url)))
                 return TEXT("the pages do not end: poll.next leads to an earlier page; check poll.more");
         if (pass->barren_pages >= (p->page.has_more ? VOUCHED_PAGES_MAX : BARREN_PAGES_MAX))
                 return arena_textf(p->page_arena,
@@ -270,7 +271,7 @@ static Text endless_paging_check(SourcePoller *p)
 
 /* Continues after a page has been processed: requests the next page, or ends the pass. An empty page that links to
  * itself is the last, as on some platforms. */
-static void page_end(SourcePoller *p)
+static void next_page_request_or_pass_end(SourcePoller *p)
 {
         const PollPage *page = &p->page;
         const bool is_last = !page->next_url.data || (p->item_count == 0 && text_equal(page->next_url, p->pass.url));
@@ -311,7 +312,7 @@ static void chunk_store(void *userdata, Session *session, WallTime now)
 
 /* Schedules a retry after a database error, and makes the source idle. If a page was already fetched, it has used
  * the platform's quota, so the retry waits a whole `every` instead of a second. */
-static void retry_schedule(SourcePoller *p)
+static void database_error_schedule_retry(SourcePoller *p)
 {
         p->wake_at = mono_add(clock_mono(), p->page_arena ? p->source->poll->every : SPAN_SECOND);
         source_set_idle(p);
@@ -321,7 +322,7 @@ static void on_chunk_stored(void *userdata)
 {
         SourcePoller *p = userdata;
         if (p->error < 0)
-                retry_schedule(p);
+                database_error_schedule_retry(p);
         else if (p->kafka_error < 0)
                 poll_fail(p,
                           arena_textf(p->page_arena, "could not write the responses to topic \"%s\": %s",
@@ -382,7 +383,7 @@ static void chunk_produce(void *userdata)
         char digits[ISO8601_BYTES];
         const Text previous_poll = wall_format(wall_later(p->row.polled_at, p->row.created_at), digits);
         if (p->error < 0 || atomic_load(&p->poller->is_cancelled)) {
-                retry_schedule(p);
+                database_error_schedule_retry(p);
                 return;
         }
         for (size_t i = p->chunk; i < p->chunk_end; i++) {
@@ -398,12 +399,12 @@ static void chunk_produce(void *userdata)
                 on_chunk_produced(p);
 }
 
-static void chunk_compare(void *userdata, Session *session, WallTime now)
+static void chunk_compare_with_stored(void *userdata, Session *session, WallTime now)
 {
         SourcePoller *p = userdata;
         p->error = session_reload(session, STALE_CUSTOMER);
         for (size_t i = p->chunk; i < p->chunk_end && p->error == 0; i++)
-                p->error = poll_item_compare(session, p->source, p->cutoff, now, &p->items[i]);
+                p->error = poll_item_compare_with_stored(session, p->source, p->cutoff, now, &p->items[i]);
 }
 
 static void next_chunk_start(SourcePoller *p)
@@ -413,9 +414,9 @@ static void next_chunk_start(SourcePoller *p)
         p->error = -EAGAIN;
         p->kafka_error = 0;
         if (p->chunk == p->item_count)
-                page_end(p);
+                next_page_request_or_pass_end(p);
         else
-                viewer_ask(p->poller->viewer, p->config, (Call){ chunk_compare, chunk_produce, p });
+                viewer_ask(p->poller->viewer, p->config, (Call){ chunk_compare_with_stored, chunk_produce, p });
 }
 
 /* ---- fetching --------------------------------------------------------------------------------------------------- */
@@ -478,7 +479,7 @@ static void on_recheck_count_saved(void *userdata)
 {
         SourcePoller *p = userdata;
         if (p->error < 0 || atomic_load(&p->poller->is_cancelled))
-                retry_schedule(p);
+                database_error_schedule_retry(p);
         else
                 page_request(p);
 }
@@ -490,7 +491,7 @@ static void recheck_request(SourcePoller *p)
         if (p->recheck_requests == 0) {
                 recheck_end(p,
                             arena_textf(p->row_arena, "the day's %lld requests are used up",
-                                        (long long)poll_recheck_requests(p->source->poll)),
+                                        (long long)poll_recheck_daily_request_limit(p->source->poll)),
                             true);
                 return;
         }
@@ -566,7 +567,7 @@ static void on_state_loaded(void *userdata)
         SourcePoller *p = userdata;
         const WallTime now = clock_wall();
         if (p->error < 0) {
-                retry_schedule(p);
+                database_error_schedule_retry(p);
                 return;
         }
         const Span wait = time_until_next_request(p, now);
@@ -605,7 +606,7 @@ static bool source_poller_stop_and_free(SourcePoller *p, Span timeout)
 }
 
 /* Creates a poller for the source, unless its topic has one. If no thread can be started, the next tick tries again. */
-static void source_poller_add(Poller *poller, const Source *source)
+static void source_poller_add_if_missing(Poller *poller, const Source *source)
 {
         JobThread *thread;
         for (const SourcePoller *p = poller->sources; p; p = p->next)
@@ -650,7 +651,7 @@ void poller_tick(Poller *poller)
         producer_tick(poller->producer);
         for (size_t i = 0; i < config->source_count; i++)
                 if (config->sources[i].poll)
-                        source_poller_add(poller, &config->sources[i]);
+                        source_poller_add_if_missing(poller, &config->sources[i]);
         if (!poller->sources)
                 committer_resign(poller->committer, DUTY_POLLS);
         const bool has_duty = poller->sources && feed_may_publish(poller->feed, DUTY_POLLS);

@@ -107,7 +107,7 @@ void webhook_queue_tick(WebhookQueue *q)
         }
 }
 
-void webhook_queue_stop(WebhookQueue *q)
+void webhook_queue_shorten_timeouts(WebhookQueue *q)
 {
         for (Pending *p = q->pending; p < q->pending + PENDING_MAX; p++)
                 p->deadline = mono_add(clock_mono(), STOP_TIMEOUT);

@@ -168,7 +168,7 @@ static bool shares_path(const Command *a, const Command *b)
 
 /* Writes a path with the operations of all commands that share it. Does nothing unless `first` is the first of those
  * commands, so that each path is written once. */
-static void path_write(JsonWriter *w, const Command *first)
+static void path_write_once(JsonWriter *w, const Command *first)
 {
         EACH_COMMAND (c)
                 if (c->id < first->id && shares_path(c, first))
@@ -183,7 +183,7 @@ static void path_write(JsonWriter *w, const Command *first)
 
 /* Writes a property of the Act schema, with the choices of all actions that have the field. Does nothing unless
  * `field` belongs to the first of those actions, so that each property is written once. */
-static void action_property_write(JsonWriter *w, const Parameter *field)
+static void action_property_write_once(JsonWriter *w, const Parameter *field)
 {
         Buffer choices = buffer_in(w->buffer->arena);
         const Parameter *first = NULL;
@@ -220,7 +220,7 @@ static void action_schema_write(JsonWriter *w)
         json_close(w, '}');
         EACH_ACTION (c)
                 for (const Parameter *p = c->parameters; p->member; p++)
-                        action_property_write(w, p);
+                        action_property_write_once(w, p);
         json_close(w, '}');
         json_close(w, '}');
 }
@@ -234,7 +234,7 @@ Text openapi_text(Arena *arena)
         EACH_COMMAND (c)
                 /* All actions share one path, which is written for the first action. */
                 if (c->route.path || c->id == 0)
-                        path_write(&w, c);
+                        path_write_once(&w, c);
         buffer_put_literal(&b, "},\"components\":{\"securitySchemes\":{\"token\":{\"type\":\"http\",\"scheme\":"
                                "\"bearer\"}},\"schemas\":{");
         w = json_writer(&b);

@@ -30,7 +30,7 @@ static void confirmation_enqueue(Request *q, Session *session, WallTime now)
 
 /* Returns whether the user needs a separate confirmation message. Slack shows no response to a press, so one is sent
  * for the results that do not update the original message. */
-static bool needs_confirmation(const Press *p)
+static bool press_needs_confirmation_message(const Press *p)
 {
         const MessageReply *r = &p->reply;
         if (p->route != REPLIES_BY_EVENT)
@@ -46,7 +46,7 @@ static void on_reply_step_done(MessageReply *r)
         Press *p = r->userdata;
         if (!r->said && r->case_number > 0) {
                 message_reply_act(r);
-        } else if (r->said && needs_confirmation(p)) {
+        } else if (r->said && press_needs_confirmation_message(p)) {
                 request_init(&p->q, p->backend, p->arena, on_confirmation_queued, p);
                 request_update(&p->q, confirmation_enqueue);
         } else {
@@ -56,7 +56,8 @@ static void on_reply_step_done(MessageReply *r)
 
 void press_take(Press *p, Text value, Text id)
 {
-        Text kind = TEXT(""), token = TEXT(""), person = value, chat = text_from(driver_of_route(p->route)->type);
+        Text kind = TEXT(""), token = TEXT(""), person = value,
+             chat = text_from(driver_of_reply_route_or_abort(p->route)->type);
         bool is_button = text_split(&person, '+', &kind) && text_split(&person, '@', &token) && person.data;
         p->config = config_ref(*p->backend->config);
         p->reply = (MessageReply){

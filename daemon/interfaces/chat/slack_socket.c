@@ -210,7 +210,7 @@ static void app_record_failure_and_retry(SlackApp *app, Text error, Span retry_a
 
 /* Schedules a new connection. Slack replaces connections every few hours, so a disconnect is reported as an error
  * only if it keeps happening or Socket Mode is disabled. */
-static void app_reconnect(SlackApp *app, Text reason)
+static void app_schedule_reconnect(SlackApp *app, Text reason)
 {
         if (app->is_expiring)
                 return;
@@ -241,7 +241,7 @@ static void on_text(void *userdata, WebSocket *socket, Text text)
                            TEXT_ARG(app->channel->name));
                 app->error[0] = '\0';
         } else if (text_is(type, "disconnect") && socket == app->socket) {
-                app_reconnect(app, json_text(json_get(root, TEXT("reason"))));
+                app_schedule_reconnect(app, json_text(json_get(root, TEXT("reason"))));
         } else if (id.data && app->owner->envelope_count < ENVELOPES_MAX) {
                 envelope_process(app->owner, socket, id, json_get(root, TEXT("payload")), steal(arena));
         }
@@ -257,7 +257,7 @@ static void on_close(void *userdata, WebSocket *socket, const char *reason)
         }
         app->socket = socket_close(app->owner, socket);
         if (app->channel)
-                app_reconnect(app, text_from(reason));
+                app_schedule_reconnect(app, text_from(reason));
 }
 
 static void app_switch_to_socket(SlackApp *app, WebSocket *socket)

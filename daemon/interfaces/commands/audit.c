@@ -48,7 +48,7 @@ static void on_dismissal_published(void *userdata)
 
 static void audit_state_publish(Request *q)
 {
-        auditor_publish(q->backend->auditor, on_dismissal_published, q);
+        auditor_reload_findings(q->backend->auditor, on_dismissal_published, q);
 }
 
 bool command_audit(Request *q, const AuditArgs *a)

@@ -25,7 +25,7 @@ static const char *denial_message(Operation operation)
 }
 
 /* Fails the request with "there is no case" if its case does not exist or the principal has no access to it. */
-static void case_check(Request *q, Session *session, WallTime now UNUSED)
+static void case_access_check(Request *q, Session *session, WallTime now UNUSED)
 {
         Case c;
         const int64_t *number = arguments_find(q, PARAMETER_CASE);
@@ -47,7 +47,7 @@ static void argument_names_canonicalize(const Request *q, const Roster *roster)
 }
 
 /* Defaults the ACTOR argument to the principal's own person, and checks that the principal may act as that person. */
-static bool actor_check(Request *q, const Roster *roster)
+static bool actor_default_and_authorize(Request *q, const Roster *roster)
 {
         Text *actor = arguments_find(q, PARAMETER_ACTOR);
         if (!actor)
@@ -151,7 +151,7 @@ static void command_start(Request *q)
         q->then = NULL;
         q->is_long = !command_is_short_query(q);
         argument_names_canonicalize(q, roster);
-        if (q->error || !actor_check(q, roster) || !arguments_check(q) || !handler_start(q))
+        if (q->error || !actor_default_and_authorize(q, roster) || !arguments_check(q) || !handler_start(q))
                 request_end(q);
 }
 
@@ -173,7 +173,7 @@ void command_run(const Principal *principal, Request *q)
         } else if (names_case && (level == ACCESS_PARTIAL || q->interface == INTERFACE_API)) {
                 /* The API returns 404 for an unknown case, even if the request has other errors. */
                 q->then = command_start;
-                request_query(q, case_check);
+                request_query(q, case_access_check);
         } else {
                 command_start(q);
         }

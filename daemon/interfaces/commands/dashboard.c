@@ -50,7 +50,7 @@ static int top_improvements_write(const Dashboard *d)
                 json_open(d->w, '{');
                 if (d->improvements[i].state == IMPROVEMENT_OPEN)
                         improvement_write(d->view, &d->improvements[i]);
-                else if (!improvement_write_in_full(d->view, &d->improvements[i]))
+                else if (!improvement_write_with_effect_and_cost(d->view, &d->improvements[i]))
                         return -EIO;
                 json_close(d->w, '}');
         }
@@ -136,7 +136,7 @@ static int top_topics_write(const Dashboard *d, Text numbers)
         int64_t most = 0;
         if (taxonomy->topic_count == 0)
                 return 0;
-        const int r = reach_count_topics(d->request->store, d->view->config, d->query, numbers, scratch, &found);
+        const int r = comment_topics_count(d->request->store, d->view->config, d->query, numbers, scratch, &found);
         if (r < 0)
                 return r;
         json_field_bool(d->w, "is_estimate", found.sample_step > 1);

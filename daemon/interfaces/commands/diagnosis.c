@@ -449,7 +449,7 @@ int diagnose_record(Session *session, const Source *source, const Place *place, 
 
 /* ---- Output ---- */
 
-static int diagnosis_compare(const void *left, const void *right)
+static int diagnosis_compare_unsettled_first(const void *left, const void *right)
 {
         const CallDiagnosis *a = left, *b = right;
         return a->is_settled != b->is_settled ? a->is_settled - b->is_settled
@@ -459,7 +459,7 @@ static int diagnosis_compare(const void *left, const void *right)
 void diagnoses_write(JsonWriter *w, CallDiagnosis *list, size_t count)
 {
         if (count > 0) /* An empty list may be NULL, which qsort() does not allow. */
-                qsort(list, count, sizeof(*list), diagnosis_compare);
+                qsort(list, count, sizeof(*list), diagnosis_compare_unsettled_first);
         json_field_open(w, "reasons", '[');
         for (const CallDiagnosis *d = list; d < list + count; d++)
                 json_object(w, J_WORD("code", d->code), J_TEXT("who", d->who), J_INTEGER("case", d->case_number),

@@ -184,7 +184,7 @@ static bool edit_authorize_and_load(const PageView *p, int64_t number, Improveme
         if (number == 0)
                 return improvement_may_create(&p->principal) ||
                        request_fail(p->q, ERROR_FORBIDDEN, "starting an improvement needs access to reports");
-        return improvement_find(p, number, m) &&
+        return improvement_load_or_fail_request(p, number, m) &&
                (improvement_allows(m, &p->principal, OPERATION_EDIT_IMPROVEMENTS) ||
                 request_fail(p->q, ERROR_FORBIDDEN, "this improvement belongs to another team"));
 }

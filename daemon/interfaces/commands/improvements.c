@@ -41,7 +41,7 @@ bool improvement_is_own(const Improvement *m, const Principal *principal)
         return principal->kind == PRINCIPAL_PERSON && text_equal(m->owner, principal->person);
 }
 
-bool improvement_find(const PageView *p, int64_t number, Improvement *ret)
+bool improvement_load_or_fail_request(const PageView *p, int64_t number, Improvement *ret)
 {
         const int r = store_improvement_load(session_store(p->session), number, p->q->arena, ret);
         if (r == -ENOENT || (r >= 0 && !improvement_allows(ret, &p->principal, OPERATION_READ_IMPROVEMENTS)))
@@ -51,7 +51,7 @@ bool improvement_find(const PageView *p, int64_t number, Improvement *ret)
 
 /* The day is rounded down to the first of a month. Otherwise, comparing the costs of two periods that differ by one
  * day would reveal that day's few cases. */
-int64_t improvement_first_day(const PageView *p, const Improvement *m)
+int64_t improvement_matching_first_day(const PageView *p, const Improvement *m)
 {
         const int64_t created = zone_day(p->config->zone, m->created_at);
         const Civil first = civil_from_days((m->done_day > 0 ? MIN_OF(m->done_day, created) : created) - RATE_DAYS_MAX);
@@ -158,7 +158,7 @@ static bool cost_write(const PageView *p, const Improvement *m)
         const AccessLevel level = improvement_is_own(m, &p->principal)
                                           ? ACCESS_FULL
                                           : access_decide(&p->principal, OPERATION_READ_REPORTS, NULL);
-        const FigureQuery query = { .from = zone_day_begins(p->eyes.zone, improvement_first_day(p, m)),
+        const FigureQuery query = { .from = zone_day_begins(p->eyes.zone, improvement_matching_first_day(p, m)),
                                     .now = p->now,
                                     .under = level == ACCESS_FULL ? (Leaders){ .count = 0 } : p->principal.teams };
         Figures figures;
@@ -176,10 +176,10 @@ static bool cost_write(const PageView *p, const Improvement *m)
         return true;
 }
 
-bool improvement_write_in_full(const PageView *p, const Improvement *m)
+bool improvement_write_with_effect_and_cost(const PageView *p, const Improvement *m)
 {
         improvement_write(p, m);
-        day_write(p, "since", improvement_first_day(p, m));
+        day_write(p, "since", improvement_matching_first_day(p, m));
         return effect_write(p, m) && cost_write(p, m);
 }
 
@@ -210,7 +210,7 @@ void command_improvement(Request *q, const ImprovementArgs *a, Session *session,
         const PageView p = page_view(q, session, now);
         Improvement m;
         json_open(&q->json, '{');
-        if (improvement_find(&p, a->number, &m) && improvement_write_in_full(&p, &m))
+        if (improvement_load_or_fail_request(&p, a->number, &m) && improvement_write_with_effect_and_cost(&p, &m))
                 json_close(&q->json, '}');
 }
 

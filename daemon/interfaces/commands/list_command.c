@@ -53,7 +53,7 @@ void command_cases(Request *q, const CasesArgs *a, Session *session, WallTime no
         Listing l = {
                 page_view(q, session, now),
                 { [FILTER_SEARCH] = a->search,
-                  [FILTER_STATE] = listing_state(a->state, a->open, a->overdue),
+                  [FILTER_STATE] = state_filter_from_flags(a->state, a->open, a->overdue),
                   [FILTER_OWNER] = a->owner,
                   [FILTER_UNIT] = a->unit,
                   [FILTER_TERRITORY] = a->territory,

@@ -33,21 +33,21 @@ static void response_cells_write(Spreadsheet *s, const PageView *p, ListRow *row
 {
         const TextList topics = list_row_topics(p, row, scratch);
         Buffer joined = buffer_in(scratch);
-        spreadsheet_number(s, row->is_masked ? NAN : (double)row->c.number, 0);
-        spreadsheet_time(s, p->eyes.zone, row->submitted_at);
-        spreadsheet_text(s, row->customer);
-        spreadsheet_text(s, row->account);
-        spreadsheet_text(s, row->status);
-        spreadsheet_text(s, row->unit);
-        spreadsheet_text(s, row->c.territory);
+        spreadsheet_put_number(s, row->is_masked ? NAN : (double)row->c.number, 0);
+        spreadsheet_put_time(s, p->eyes.zone, row->submitted_at);
+        spreadsheet_put_text(s, row->customer);
+        spreadsheet_put_text(s, row->account);
+        spreadsheet_put_text(s, row->status);
+        spreadsheet_put_text(s, row->unit);
+        spreadsheet_put_text(s, row->c.territory);
         for (int field = FIELD_NPS; field <= FIELD_CES; field++) {
                 const Value *score = response_value(&row->response, (FieldId)field);
-                spreadsheet_number(s, score->type == VALUE_NUMBER ? score->number : NAN, 1);
+                spreadsheet_put_number(s, score->type == VALUE_NUMBER ? score->number : NAN, 1);
         }
-        spreadsheet_text(s, row->comment);
+        spreadsheet_put_text(s, row->comment);
         for (size_t i = 0; i < topics.count; i++)
                 buffer_putf(&joined, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(topics.texts[i]));
-        spreadsheet_text(s, buffer_text(&joined));
+        spreadsheet_put_text(s, buffer_text(&joined));
 }
 
 static void case_cells_write(Spreadsheet *s, const PageView *p, ListRow *row)
@@ -55,17 +55,17 @@ static void case_cells_write(Spreadsheet *s, const PageView *p, ListRow *row)
         const Case *c = &row->c;
         const Span wait = wall_since(c->contacted_at, c->submitted_at);
         const Text cause = row->is_full ? c->cause : config_cause(p->config, c->cause);
-        spreadsheet_text(s, page_name(p, c->owner));
-        spreadsheet_phrase(s, severity_text(c->severity));
-        spreadsheet_time(s, p->eyes.zone, c->mode == MODE_UNIT ? WALL_NONE : c->window_ends_at);
-        spreadsheet_text(s, row->is_full ? response_text(&row->response, FIELD_PHONE) : TEXT_NONE);
-        spreadsheet_text(s, row->is_full ? response_text(&row->response, FIELD_EMAIL) : TEXT_NONE);
-        spreadsheet_number(s, c->attempts, 0);
-        spreadsheet_time(s, p->eyes.zone, c->contacted_at);
-        spreadsheet_number(s, wall_is_set(c->contacted_at) ? (double)wait.us / (double)SPAN_HOUR.us : NAN, 1);
-        spreadsheet_time(s, p->eyes.zone, c->closed_at);
-        spreadsheet_text(s, row->outcome);
-        spreadsheet_text(s, cause.data ? cause_label(p->config, cause, p->eyes.language) : TEXT_NONE);
+        spreadsheet_put_text(s, page_name(p, c->owner));
+        spreadsheet_put_phrase(s, severity_text(c->severity));
+        spreadsheet_put_time(s, p->eyes.zone, c->mode == MODE_UNIT ? WALL_NONE : c->window_ends_at);
+        spreadsheet_put_text(s, row->is_full ? response_text(&row->response, FIELD_PHONE) : TEXT_NONE);
+        spreadsheet_put_text(s, row->is_full ? response_text(&row->response, FIELD_EMAIL) : TEXT_NONE);
+        spreadsheet_put_number(s, c->attempts, 0);
+        spreadsheet_put_time(s, p->eyes.zone, c->contacted_at);
+        spreadsheet_put_number(s, wall_is_set(c->contacted_at) ? (double)wait.us / (double)SPAN_HOUR.us : NAN, 1);
+        spreadsheet_put_time(s, p->eyes.zone, c->closed_at);
+        spreadsheet_put_text(s, row->outcome);
+        spreadsheet_put_text(s, cause.data ? cause_label(p->config, cause, p->eyes.language) : TEXT_NONE);
 }
 
 static void custom_field_cells_write(Spreadsheet *s, const ListExport *export, ListRow *row, Arena *scratch)
@@ -77,9 +77,9 @@ static void custom_field_cells_write(Spreadsheet *s, const ListExport *export, L
                         i++;
                 const Value *value = i < details.count ? response_value(&row->response, details.items[i].field) : NULL;
                 if (value && value->type == VALUE_NUMBER)
-                        spreadsheet_number(s, value->number, 2);
+                        spreadsheet_put_number(s, value->number, 2);
                 else
-                        spreadsheet_text(s, value ? details.items[i].value : TEXT_NONE);
+                        spreadsheet_put_text(s, value ? details.items[i].value : TEXT_NONE);
         }
 }
 
@@ -105,14 +105,14 @@ void list_export_begin(const Listing *l, Buffer *out, ListExport *ret)
         custom_field_labels_collect(l->view.config, l->view.q->arena, ret);
         buffer_put_literal(out, SPREADSHEET_BOM);
         for (size_t i = 0; i < COUNT_OF(RESPONSE_HEADINGS); i++)
-                spreadsheet_phrase(&s, RESPONSE_HEADINGS[i]);
+                spreadsheet_put_phrase(&s, RESPONSE_HEADINGS[i]);
         for (size_t i = 0; i < COUNT_OF(CASE_HEADINGS) && !ret->lists_comments; i++)
-                spreadsheet_phrase(&s, CASE_HEADINGS[i]);
+                spreadsheet_put_phrase(&s, CASE_HEADINGS[i]);
         for (size_t i = 0; i < ret->label_count; i++)
-                spreadsheet_text(&s, ret->labels[i]);
-        spreadsheet_phrase(&s, PHRASE("Source"));
+                spreadsheet_put_text(&s, ret->labels[i]);
+        spreadsheet_put_phrase(&s, PHRASE("Source"));
         if (ret->has_amounts)
-                spreadsheet_phrase(&s, PHRASE("Included in the total"));
+                spreadsheet_put_phrase(&s, PHRASE("Included in the total"));
         spreadsheet_end_row(&s);
 }
 
@@ -133,11 +133,11 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
                 if (!export->lists_comments)
                         case_cells_write(&s, p, &row);
                 custom_field_cells_write(&s, export, &row, scratch);
-                spreadsheet_text(&s, export->lists_comments && row.response.source->name.len > 0
-                                             ? row.response.source->name
-                                             : row.c.source);
+                spreadsheet_put_text(&s, export->lists_comments && row.response.source->name.len > 0
+                                                 ? row.response.source->name
+                                                 : row.c.source);
                 if (export->has_amounts)
-                        spreadsheet_number(&s, row.counted.is_known ? row.counted.number : NAN, 2);
+                        spreadsheet_put_number(&s, row.counted.is_known ? row.counted.number : NAN, 2);
                 spreadsheet_end_row(&s);
         }
         return 0;

@@ -77,7 +77,7 @@ const FilterKind FILTER_KINDS[FILTER_MAX] = {
         [FILTER_GROUP] = { "group", PHRASE("Report row") },
 };
 
-bool listing_reject(const Listing *l, Text name, Text value)
+bool listing_reject_filter_value(const Listing *l, Text name, Text value)
 {
         Request *q = l->view.q;
         const Text message =
@@ -91,7 +91,7 @@ bool listing_reject(const Listing *l, Text name, Text value)
 static bool filter_reject(const Listing *l, FilterId id, Text expected)
 {
         Request *q = l->view.q;
-        (void)listing_reject(l, text_from(FILTER_KINDS[id].name), l->values[id]);
+        (void)listing_reject_filter_value(l, text_from(FILTER_KINDS[id].name), l->values[id]);
         if (expected.len > 0)
                 q->reason = arena_join(q->arena, q->reason, TEXT(" "),
                                        phrase_with(q->arena, l->view.eyes.language,
@@ -171,7 +171,7 @@ static bool topic_filter_apply(Listing *l)
         return topic || filter_reject(l, FILTER_TOPIC, buffer_text(&valid));
 }
 
-Text listing_state(Text state, bool is_open, bool is_overdue)
+Text state_filter_from_flags(Text state, bool is_open, bool is_overdue)
 {
         if (is_overdue)
                 return TEXT("overdue");
@@ -260,7 +260,7 @@ static bool token_scope_check(const Listing *l)
 
 /* Checks an owner, unit or cause that the configuration does not have. The name is accepted if a stored case has it;
  * otherwise it is reported, so that a typo does not look like an empty list. */
-static bool unknown_name_check(const Listing *l, FilterId id, CaseFilter only_by_name)
+static bool filter_name_check_used_by_cases(const Listing *l, FilterId id, CaseFilter only_by_name)
 {
         const PageView *p = &l->view;
         const CaseQuery query = { p->principal, p->config, only_by_name, .lists_comments = l->query.lists_comments };
@@ -286,14 +286,14 @@ static bool filter_names_check(const Listing *l)
         const Text owner = l->query.filter.owner, unit = l->query.filter.unit, cause = l->query.filter.cause;
         const bool is_owner_unknown =
                 owner.data && !roster_person_last(roster, owner, WALL_NEVER) && !roster_group(roster, owner);
-        if (is_owner_unknown && !unknown_name_check(l, FILTER_OWNER, (CaseFilter){ .owner = owner }))
+        if (is_owner_unknown && !filter_name_check_used_by_cases(l, FILTER_OWNER, (CaseFilter){ .owner = owner }))
                 return false;
         const bool is_unit_unknown = unit.data && !text_is(unit, FILTER_UNSET) && !roster_has_unit(roster, unit);
-        if (is_unit_unknown && !unknown_name_check(l, FILTER_UNIT, (CaseFilter){ .unit = unit }))
+        if (is_unit_unknown && !filter_name_check_used_by_cases(l, FILTER_UNIT, (CaseFilter){ .unit = unit }))
                 return false;
         const bool is_cause_unknown = cause.data && !text_is(cause, FILTER_UNSET) &&
                                       !text_is_among(cause, config->causes, config->cause_count);
-        return !is_cause_unknown || unknown_name_check(l, FILTER_CAUSE, (CaseFilter){ .cause = cause });
+        return !is_cause_unknown || filter_name_check_used_by_cases(l, FILTER_CAUSE, (CaseFilter){ .cause = cause });
 }
 
 static bool fact_matches_unit_and_access(const Fact *f, const void *userdata)
@@ -302,8 +302,8 @@ static bool fact_matches_unit_and_access(const Fact *f, const void *userdata)
         const Text unit = query->filter.unit;
         if (unit.data && !text_equal(unit, f->unit.data ? f->unit : TEXT(FILTER_UNSET)))
                 return false;
-        return reach_includes(&query->principal, query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES,
-                              f);
+        return reader_has_owner_or_rep_access(
+                &query->principal, query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES, f);
 }
 
 /* Fails the request if the user has no access to reports and the filter would reveal a colleague's performance. */

@@ -89,7 +89,7 @@ static bool positive_number_parse(Request *q, const Parameter *p, Text value, in
 
 /* Returns today's date (days since 1970) in the machine's time zone, because some commands run without a
  * configuration. */
-static int64_t local_today(void)
+static int64_t machine_zone_today(void)
 {
         const time_t now = clock_wall().us / SPAN_SECOND.us;
         struct tm t;
@@ -108,7 +108,7 @@ static bool since_parse(Text since, WallTime *ret)
                 *ret = wall_sub(clock_wall(), ago.span);
                 return true;
         }
-        if (day_said(since, local_today(), false, &day))
+        if (day_said(since, machine_zone_today(), false, &day))
                 t.civil = civil_from_days(day);
         else if (!datetime_parse(since, DATE_ORDER_UNKNOWN, &t) || t.civil.year < 1970)
                 return false;
@@ -124,8 +124,9 @@ static bool offset_or_day_parse(Request *q, const Parameter *p, Text value, Opti
                         text_integer(value, &ret->value) && ret->value >= 0 && (p->max == 0 || ret->value <= p->max);
                 return is_valid || argument_reject(q, p, "takes a number from 0 on", value);
         }
-        const char *fault =
-                day_said(value, local_today(), false, &ret->value) ? NULL : date_parse(value, q->arena, &ret->value);
+        const char *fault = day_said(value, machine_zone_today(), false, &ret->value)
+                                    ? NULL
+                                    : date_parse(value, q->arena, &ret->value);
         return !fault || request_fail(q, ERROR_USAGE, "--%s \"" TEXT_F "\" %s", parameter_name(p, '-', q->arena).data,
                                       TEXT_ARG(value), fault);
 }

@@ -101,7 +101,7 @@ static void side_add_to_simulation(Effect *e, Side *side, const Source *source, 
                 past_add(&side->rehearsal->past, source, &place, record->value, sifted);
 }
 
-static void owner_change_record(Effect *e, Text from, Text to)
+static void owner_change_count(Effect *e, Text from, Text to)
 {
         size_t i = 0;
         while (i < e->move_count && !(text_equal(e->moves[i].from, from) && text_equal(e->moves[i].to, to)))
@@ -139,7 +139,7 @@ static void on_response(RecentScan *recent, const Record *record, const char *er
         const Text former =
                 roster_id_in(&e->sides[NEXT].config->roster, &e->sides[RUNNING].config->roster, t[RUNNING].owner);
         if (former.data && t[NEXT].owner.data && !text_equal(former, t[NEXT].owner))
-                owner_change_record(e, former, t[NEXT].owner);
+                owner_change_count(e, former, t[NEXT].owner);
 }
 
 static void simulation_run(void *userdata, Session *session UNUSED, WallTime now UNUSED)

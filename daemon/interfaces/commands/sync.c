@@ -6,7 +6,7 @@
 #include "outbox/sync.h"
 #include "store/cases.h"
 
-static int case_resend(Txn *tx, int64_t number, const Channel *only)
+static int case_resend_to_sync_channels(Txn *tx, int64_t number, const Channel *only)
 {
         Case c;
         const int r = store_case_load(tx->store, number, tx->arena, &c);
@@ -19,7 +19,8 @@ static int sync_enqueue(Txn *tx, const SyncArgs *a, const Channel *only)
 {
         int queued = cluster_begin(tx);
         if (queued >= 0)
-                queued = a->number > 0 ? case_resend(tx, a->number, only) : sync_pass_start(tx, only, a->all);
+                queued = a->number > 0 ? case_resend_to_sync_channels(tx, a->number, only)
+                                       : sync_pass_start(tx, only, a->all);
         const int r = cluster_end(tx, MIN_OF(queued, 0));
         return r < 0 ? r : queued;
 }

@@ -22,7 +22,7 @@ static bool extra_argument_reject(Request *q, Text word)
 
 /* Sets an option. If the value is invalid but the option has .unused_with, the error is deferred: *unused points to
  * the option, and q->warning holds the message. */
-static bool option_set(Request *q, const Parameter *p, Text value, const Parameter **unused)
+static bool option_set_or_defer_error(Request *q, const Parameter *p, Text value, const Parameter **unused)
 {
         if (arguments_set(q, p, value) || !p->unused_with)
                 return q->error == 0;
@@ -50,8 +50,8 @@ static bool option_read(Request *q, const Text *words, size_t count, size_t *at,
         if (!parameter_is_flag(p) && p->type != PARAMETER_LIST && arguments_have_any(q, p->member))
                 *repeated = name;
         if (parameter_is_flag(p) || value.data)
-                return option_set(q, p, value, unused);
-        return ++*at < count ? option_set(q, p, words[*at], unused)
+                return option_set_or_defer_error(q, p, value, unused);
+        return ++*at < count ? option_set_or_defer_error(q, p, words[*at], unused)
                              : request_misused(q, arena_textf(q->arena, "option \"--" TEXT_F "\" needs a value",
                                                               TEXT_ARG(name)));
 }

@@ -35,13 +35,14 @@ static Text customer_text_extract(const Txn *tx, const MailMessage *mail, Text k
 {
         const Channel *channel = tx->config->customers.channel;
         const Text subject = subject_own_text(mail->subject, &(bool){ false });
-        const Text body = words_new(customer_links_remove(mail->whole_text, tx->arena), known,
+        const Text body = words_new(customer_link_tokens_remove(mail->whole_text, tx->arena), known,
                                     channel ? channel->from_address : TEXT_NONE,
                                     channel ? channel->from_name : TEXT_NONE, tx->arena);
         const bool has_subject = subject.len > 0 && !memmem(known.data, known.len, subject.data, subject.len);
         if (!body.data)
-                return customer_links_remove(mail->subject, tx->arena);
-        return has_subject ? arena_join(tx->arena, customer_links_remove(subject, tx->arena), TEXT("\n"), body) : body;
+                return customer_link_tokens_remove(mail->subject, tx->arena);
+        return has_subject ? arena_join(tx->arena, customer_link_tokens_remove(subject, tx->arena), TEXT("\n"), body)
+                           : body;
 }
 
 int customer_mail_read(Txn *tx, const MailMessage *mail, int64_t case_number, CustomerMail *ret)
@@ -51,8 +52,8 @@ int customer_mail_read(Txn *tx, const MailMessage *mail, int64_t case_number, Cu
         int r = customer_history_load(tx, case_number, &history);
         if (r < 0 || (r = subject_load(tx, case_number, true, &s)) < 0)
                 return r;
-        const bool is_theirs =
-                mail->from.data && text_equal(customer_address_digest(tx, mail->from), customer_address_hash(tx, &s));
+        const bool is_theirs = mail->from.data &&
+                               text_equal(address_stored_hash(tx, mail->from), customer_current_address_hash(tx, &s));
         const Text from = is_theirs ? TEXT("")
                                     : arena_join(tx->arena, TEXT(OTHER_SENDER_MARK),
                                                  mail->from.data ? mail->from : TEXT("?"), TEXT("] "));

@@ -47,7 +47,7 @@ static bool graph_request_send(MailReader *r, const char *method, Text url, cons
                 .response_bytes_max = MAIL_BYTES_MAX,
                 .is_cancelled = &r->session.is_cancelled,
         };
-        int result = oauth_fetch(inbox->oauth, &http, arena, ret);
+        int result = http_fetch_with_oauth(inbox->oauth, &http, arena, ret);
         if (result < 0 && result != -EFBIG)
                 return session_fail(&r->session, result == -EACCES ? MAIL_FAULT_LOGIN : MAIL_FAULT_UNREACHABLE,
                                     ret->error);
@@ -165,7 +165,7 @@ static bool messages_list(MailReader *r)
 
 /* Downloads a message into r->mail. A failure that affects only this message is counted in m->tries and returns
  * true, so that it does not block the other messages. */
-static bool message_fetch(MailReader *r, ListedMail *m)
+static bool message_fetch_or_count_failure(MailReader *r, ListedMail *m)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         HttpResponse response;
@@ -199,7 +199,7 @@ bool graph_step(MailReader *r, Arena *scratch)
                         if (!message_update_or_delete(r, m->uid, "PATCH", set_aside, scratch))
                                 return false;
                         r->broken = m->uid;
-                } else if (!message_fetch(r, m)) {
+                } else if (!message_fetch_or_count_failure(r, m)) {
                         return false;
                 }
         }

@@ -19,7 +19,7 @@ enum {
 static const PageKind FORM_OF_OWN_PAGE = { absence_page, PAGE_ABSENCE_HTML, "absence" };
 
 /* Returns a field from the posted form, or else from the URL. An empty field is absent. */
-static Text field_read(const Visit *v, const char *name)
+static Text form_or_url_field_read(const Visit *v, const char *name)
 {
         const Text posted = web_field(v->request, name);
         const Text value = text_trim(posted.data ? posted : visit_parameter(v, name));
@@ -28,12 +28,12 @@ static Text field_read(const Visit *v, const char *name)
 
 static AwayArgs form_read(const Visit *v)
 {
-        const Text person = field_read(v, "person");
+        const Text person = form_or_url_field_read(v, "person");
         const bool is_end = web_field(v->request, "back").data != NULL;
         return (AwayArgs){ .person = person.data ? roster_canonical_id(&v->config->roster, person) : v->link.person,
-                           .from = field_read(v, is_end ? "back" : "from"),
-                           .until = field_read(v, "until"),
-                           .delegate = roster_canonical_id(&v->config->roster, field_read(v, "to")),
+                           .from = form_or_url_field_read(v, is_end ? "back" : "from"),
+                           .until = form_or_url_field_read(v, "until"),
+                           .delegate = roster_canonical_id(&v->config->roster, form_or_url_field_read(v, "to")),
                            .back = is_end };
 }
 
@@ -136,7 +136,7 @@ static void members_write(const PageView *p)
         json_field_open(&p->q->json, "members", '[');
         for (size_t i = 0; i < members.count; i++) {
                 json_open(&p->q->json, '{');
-                team_member_write(p, members.texts[i]);
+                person_and_absences_write(p, members.texts[i]);
                 json_close(&p->q->json, '}');
         }
         json_close(&p->q->json, ']');
@@ -147,10 +147,10 @@ int absence_page(const PageView *p)
         const Visit *v = p->q->userdata;
         JsonWriter *w = &p->q->json;
         const Person *person = roster_person(&p->config->roster, form_read(v).person, p->now);
-        if (!person || !team_manages(p, person->id))
+        if (!person || !person_is_user_or_team_member(p, person->id))
                 return -ENOENT;
         json_open(w, '{');
-        team_member_write(p, person->id);
+        person_and_absences_write(p, person->id);
         json_members(w, J_BOOL("is_own", person == p->reader), J_TEXT("saved", visit_parameter(v, "saved")));
         if (person == p->reader)
                 members_write(p);

@@ -33,14 +33,14 @@ static int case_row_write(const PageView *p, int64_t number, Arena *scratch)
 static int account_overview_write(const PageView *p, const Account *account, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
-        json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money(p, account->value)),
+        json_members(w, J_INTEGER("key", account->key), J_TEXT("value_text", page_money_rounded(p, account->value)),
                      J_BOOL("has_more_owners", account->has_more_owners));
         /* Show the sum of a value class only if the account's status and value do not already imply it. */
         static const char *const PARTS[VALUE_CLASS_MAX] = { "kept_part", "at_risk_part", "lost_part" };
         for (ValueClass i = 0; i < VALUE_CLASS_MAX; i++) {
                 const double sum = account->sums[i];
                 if (sum > 0 && (i != account->status || fabs(sum - account->value.number) >= 0.5))
-                        json_field_text(w, PARTS[i], page_money(p, (Real){ sum, true }));
+                        json_field_text(w, PARTS[i], page_money_rounded(p, (Real){ sum, true }));
         }
         json_field_open(w, "owners", '[');
         for (size_t i = 0; i < account->owner_count; i++)
@@ -83,7 +83,7 @@ int accounts_page(const PageView *p)
         AccountList list;
         int64_t page = 1, with_open = 0;
         if (given.len > 0 && (!text_integer(given, &page) || page < 1))
-                return listing_reject(&(Listing){ *p }, TEXT("page"), given) ? 0 : -EINVAL;
+                return listing_reject_filter_value(&(Listing){ *p }, TEXT("page"), given) ? 0 : -EINVAL;
         int r = account_list(session_store(p->session), &(CaseQuery){ p->principal, p->config, { .now = p->now } },
                              lists, &list);
         if (r < 0)

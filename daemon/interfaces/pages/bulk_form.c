@@ -182,7 +182,8 @@ void list_post(Visit *v)
 {
         const WebRequest *r = v->request;
         BulkForm *form = arena_new_of(r->arena, BulkForm);
-        const Text to = form_field(v, "to", PHRASE("Choose a colleague")), note = form_field(v, "note", NULL);
+        const Text to = form_field_read_and_validate(v, "to", PHRASE("Choose a colleague")),
+                   note = form_field_read_and_validate(v, "note", NULL);
         form->visit = v;
         form->skipped = buffer_in(r->arena);
         form->request = (Reassignment){ .by = v->link.person,

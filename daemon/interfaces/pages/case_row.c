@@ -49,15 +49,15 @@ static void reply_and_call_times_write(const PageView *p, const Case *c)
 static int amounts_write(const PageView *p, ListRow *row)
 {
         Case *c = &row->c;
-        json_field_text(&p->q->json, "counted", page_money(p, row->counted));
+        json_field_text(&p->q->json, "counted", page_money_rounded(p, row->counted));
         if (row->counted.is_known || !row->is_full) {
                 /* Write null, or the template would use the value of the enclosing case page. */
                 json_field_text(&p->q->json, "case_value", TEXT_NONE);
                 return 0;
         }
         const int r = c->measure.value.number > 0 ? 0 : case_value_resolve(session_store(p->session), p->config, c);
-        json_field_text(&p->q->json, "case_value", page_money(p, c->measure.value));
-        json_field_text(&p->q->json, "closing_amount", page_money(p, c->measure.amount));
+        json_field_text(&p->q->json, "case_value", page_money_rounded(p, c->measure.value));
+        json_field_text(&p->q->json, "closing_amount", page_money_rounded(p, c->measure.amount));
         return r;
 }
 

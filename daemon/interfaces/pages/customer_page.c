@@ -104,7 +104,7 @@ static void on_recorded(void *userdata, Act *act)
 
 static Text comment_read(const Visit *v)
 {
-        return customer_links_remove(form_lines(v, "comment"), v->request->arena);
+        return customer_link_tokens_remove(form_lines(v, "comment"), v->request->arena);
 }
 
 /* Submits the customer's action to the writer. `key` is its idempotency key, so that a double click records one
@@ -173,7 +173,8 @@ static void posted_form_handle(CustomerVisit *x)
 static void messages_resume(Request *q, Session *session, WallTime now)
 {
         const CustomerVisit *x = q->userdata;
-        (void)store_answered(q, session, customer_resume(session, x->address_hash, x->is_valid ? x->c.number : 0, now));
+        (void)store_answered(q, session,
+                             customer_resubscribe(session, x->address_hash, x->is_valid ? x->c.number : 0, now));
 }
 
 static void on_resumed(Request *q)
@@ -198,7 +199,7 @@ static void on_unsubscribed(Request *q)
 
 /* Returns the sequence number of the conversation's last event, or 0. A recently stored copy of the posted message
  * is skipped, so that a double click gets the same number, and so the same idempotency key. */
-static int32_t previous_event_sequence(const CustomerVisit *x, const Conversation *all, WallTime now)
+static int32_t last_event_sequence_ignoring_repeat(const CustomerVisit *x, const Conversation *all, WallTime now)
 {
         const Text comment = comment_read(x->v);
         for (size_t i = all->count; i-- > 0;) {
@@ -229,7 +230,7 @@ static int view_load(CustomerVisit *x, const Txn *tx, const Subject *s)
         FutureTime t;
         if (when.len > 0)
                 x->due = future_time_read(when, &context, tx->arena, &t) || t.is_day ? WALL_NONE : t.at;
-        x->follows = previous_event_sequence(x, &all, tx->now);
+        x->follows = last_event_sequence_ignoring_repeat(x, &all, tx->now);
         return 0;
 }
 
@@ -239,7 +240,7 @@ static void case_and_view_load(Request *q, Session *session, WallTime now)
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Txn tx = txn_new(session, scratch, now);
         Subject s;
-        int r = customer_hash_state(&tx, x->address_hash, &x->address_state);
+        int r = customer_address_state_by_hash(&tx, x->address_hash, &x->address_state);
         x->is_valid = false;
         if (r >= 0)
                 r = link_resolve_case(tx.store, &x->v->link, scratch);

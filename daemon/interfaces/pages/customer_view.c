@@ -94,7 +94,7 @@ static void progress_write(const Writing *x)
 
 /* Returns the earliest due time of a commitment on a later day than `after`, or unset if there is none. Tasks
  * referred to colleagues are internal, and are ignored. */
-static WallTime next_commitment_due_at(const Writing *x, WallTime after)
+static WallTime commitment_due_on_later_day(const Writing *x, WallTime after)
 {
         const FollowUpList list = x->s->c.follow_ups;
         WallTime next = WALL_NONE;
@@ -117,7 +117,8 @@ static void dates_write(const Writing *x)
         json_members(x->w, J_TEXT("zone", x->reader.zone->name),
                      J_TEXT("appointment", time_text(x, appointment ? appointment->due_at : WALL_NONE)));
         json_field_open(x->w, "promised", '[');
-        for (WallTime t = next_commitment_due_at(x, WALL_NONE); wall_is_set(t); t = next_commitment_due_at(x, t))
+        for (WallTime t = commitment_due_on_later_day(x, WALL_NONE); wall_is_set(t);
+             t = commitment_due_on_later_day(x, t))
                 json_put_text(x->w, full_day_text(x, t));
         json_close(x->w, ']');
 }
@@ -127,7 +128,7 @@ static void dates_write(const Writing *x)
 static bool entry_belongs_to_current_address(const Writing *x, const ConversationEntry *e)
 {
         const CustomerHistory *h = &x->all->history;
-        const CustomerLogRow *sent = e->row ? customer_history_entry(h, e->row) : NULL;
+        const CustomerLogRow *sent = e->row ? customer_history_last_log_row(h, e->row) : NULL;
         for (int i = 0; !e->row && i < h->log_count; i++)
                 if (h->log[i].delivery != 0 && !wall_before(e->at, h->log[i].at) &&
                     (!sent || h->log[i].row > sent->row))

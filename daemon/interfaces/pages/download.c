@@ -53,7 +53,7 @@ static int export_begin(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         Listing l;
-        if (listing_begin_page(p, v->kind->data == feedback_page, &l) && listing_run(&l))
+        if (listing_init_from_url(p, v->kind->data == feedback_page, &l) && listing_run(&l))
                 list_export_begin(&l, &p->q->data, &v->download->export);
         return 0;
 }
@@ -84,5 +84,5 @@ void list_get(Visit *v)
         }
         v->download = arena_new_of(v->request->arena, ListDownload);
         v->download->visit = v;
-        visit_run(v, request_query, export_begin, csv_stream_start);
+        visit_run_on_database_thread(v, request_query, export_begin, csv_stream_start);
 }

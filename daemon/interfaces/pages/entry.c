@@ -100,7 +100,7 @@ static void visit_context_load(Request *q, Session *session, WallTime now)
         if (r >= 0 && text_integer(web_field(v->request, "restored"), &seen) && seen != restore.at.us)
                 r = -ESTALE;
         if (r >= 0)
-                r = store_improvements_owned(session_store(session), v->link.person, &v->improvements_owned);
+                r = store_improvements_count_of_owner(session_store(session), v->link.person, &v->improvements_owned);
         if (r >= 0 && v->is_signed_in)
                 r = navigation_case_flags_load(v, session);
         if (r >= 0 && v->kind->resolve && !v->link.is_stable)
@@ -166,9 +166,9 @@ static void reauthentication_page_respond(Visit *v, unsigned status, const char 
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
         if (v->config->web.user_header.data)
-                json_members(&w, J_TEXT("login", login_url_prepare(v, tokenless_url(v))),
+                json_members(&w, J_TEXT("login", login_url_and_return_cookie_make(v, tokenless_url(v))),
                              J_TEXT("address", tokenless_url(v)));
-        if (v->request->is_post && (!v->config->web.user_header.data || login_is_same_origin(v)))
+        if (v->request->is_post && (!v->config->web.user_header.data || visit_is_same_origin(v)))
                 unsaved_form_write(v, &w);
         json_close(&w, '}');
         visit_notice_with(v, status, what, buffer_text(&b));
@@ -179,14 +179,15 @@ static void reauthentication_page_respond(Visit *v, unsigned status, const char 
 static void tokenless_url_or_login_redirect(Visit *v)
 {
         if (v->is_signed_in)
-                visit_forward(v, arena_join(v->request->arena, TEXT("../"),
-                                            login_return_url(v).data ? login_return_url(v) : tokenless_url(v)));
+                visit_redirect_keeping_method(
+                        v, arena_join(v->request->arena, TEXT("../"),
+                                      login_return_url(v).data ? login_return_url(v) : tokenless_url(v)));
         else if (v->request->is_post)
                 reauthentication_page_respond(v, 403, "needs_login");
         else if (login_return_url(v).data) /* The user has logged in, but the browser did not keep the cookie. */
                 visit_notice(v, 403, "needs_cookies");
         else
-                visit_redirect(v, login_url_prepare(v, tokenless_url(v)));
+                visit_redirect(v, login_url_and_return_cookie_make(v, tokenless_url(v)));
 }
 
 static void link_target_resolve(Request *q, Session *session, WallTime now UNUSED)
@@ -264,7 +265,7 @@ static void tokenless_url_serve(Visit *v, const Person *reader)
 {
         if (!reader) {
                 tokenless_url_or_login_redirect(v);
-        } else if (v->request->is_post && !login_is_same_origin(v)) {
+        } else if (v->request->is_post && !visit_is_same_origin(v)) {
                 visit_notice(v, 403, "is_foreign");
         } else {
                 v->link.person = reader->id;
@@ -309,7 +310,7 @@ void start_page_serve(Visit *v)
         if (v->request->path.len > 0) {
                 visit_notice(v, 404, "is_wrong");
         } else if (person) {
-                login_begin(v, person);
+                login_set_cookie_and_redirect(v, person);
         } else if (email.len > 0 && memchr(email.data, '@', email.len) && !v->config->web.requires_login) {
                 new_link_send(v);
         } else {

@@ -29,7 +29,7 @@ static void number_argument_set(Visit *v, const int64_t *member, Text value)
         (void)arguments_parse(&v->actions[v->action_count - 1], member, text_trim(value));
 }
 
-Text form_field(Visit *v, const char *field, const char *missing)
+Text form_field_read_and_validate(Visit *v, const char *field, const char *missing)
 {
         const Text value = text_trim(web_field(v->request, field));
         if (value.len == 0 && missing)
@@ -61,7 +61,7 @@ static const char *commitment_due_time_of_day(const Visit *v, Text due)
 
 static Text due_time_read(Visit *v, const char *field)
 {
-        const Text due = form_field(v, field, PHRASE("Enter a due date"));
+        const Text due = form_field_read_and_validate(v, field, PHRASE("Enter a due date"));
         return arena_textf(v->request->arena, TEXT_F " %s", TEXT_ARG(due), commitment_due_time_of_day(v, due));
 }
 
@@ -73,13 +73,13 @@ static bool commitment_is_entered(const Visit *v)
 static void commitment_action_add(Visit *v)
 {
         ActionArgs *a = action_add(v, COMMAND_COMMIT);
-        a->what = form_field(v, "promise", PHRASE("Describe what needs to be done"));
+        a->what = form_field_read_and_validate(v, "promise", PHRASE("Describe what needs to be done"));
         a->due = due_time_read(v, "due");
 }
 
 /* Returns the ID of the colleague whose name or email address was typed, as users do in a large company. Unknown or
  * ambiguous text is returned unchanged, for the command to check. */
-static Text colleague_id(const Visit *v, Text typed)
+static Text colleague_id_from_name_or_email(const Visit *v, Text typed)
 {
         const Roster *roster = &v->config->roster;
         const WallTime now = clock_wall();
@@ -99,16 +99,16 @@ static void close_arguments_fill(Visit *v, ActionArgs *a, Text outcome)
 {
         double amount;
         a->outcome = outcome;
-        a->cause = form_field(v, "cause", NULL);
-        a->amount = form_field(v, "amount", NULL);
+        a->cause = form_field_read_and_validate(v, "cause", NULL);
+        a->amount = form_field_read_and_validate(v, "amount", NULL);
         if (a->amount.data && amount_parse(a->amount, &amount))
                 a->amount = number_written(amount, v->request->arena);
         else if (a->amount.data)
                 visit_field_error_add(v, "amount", PHRASE("Enter the amount as a number"));
         if (v->actions[v->action_count - 1].command->id == COMMAND_AMEND)
                 return;
-        a->reference = form_field(v, "reference", NULL);
-        a->credit = form_field(v, "credit", NULL);
+        a->reference = form_field_read_and_validate(v, "reference", NULL);
+        a->credit = form_field_read_and_validate(v, "credit", NULL);
         a->may_quote = web_field(v->request, "may-quote").data != NULL;
 }
 
@@ -119,7 +119,8 @@ static Text changed_field_read(Visit *v, const char *field, const char *shown)
         const Text typed = web_field(v->request, field);
         if (!typed.data || text_equal(text_trim(typed), text_trim(web_field(v->request, shown))))
                 return TEXT_NONE;
-        return form_field(v, field, web_field(v->request, shown).len > 0 ? PHRASE("This field cannot be blank") : NULL);
+        return form_field_read_and_validate(
+                v, field, web_field(v->request, shown).len > 0 ? PHRASE("This field cannot be blank") : NULL);
 }
 
 static void correct_arguments_fill(Visit *v, ActionArgs *a)
@@ -134,7 +135,7 @@ static void correct_arguments_fill(Visit *v, ActionArgs *a)
 /* An empty "cause" field removes the case's cause; a form without that field leaves the cause unchanged. */
 static void amend_arguments_fill(Visit *v, ActionArgs *a)
 {
-        close_arguments_fill(v, a, form_field(v, "outcome", NULL));
+        close_arguments_fill(v, a, form_field_read_and_validate(v, "outcome", NULL));
         if (!a->cause.data && web_field(v->request, "cause").data)
                 a->cause = TEXT("");
         if (!a->outcome.data && !a->cause.data && !a->amount.data && !a->note.data)
@@ -223,12 +224,12 @@ static const char *new_owner_field(const Visit *v)
 
 static void call_arguments_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
 {
-        a->at = form_field(v, choice->time, choice->missing);
+        a->at = form_field_read_and_validate(v, choice->time, choice->missing);
         a->channel = text_from(choice->channel);
         a->result = choice->result ? text_from(choice->result) : web_field(v->request, "result");
         if (!text_is(a->result, "spoke"))
                 return;
-        a->channel = form_field(v, "channel", NULL);
+        a->channel = form_field_read_and_validate(v, "channel", NULL);
         if (text_is(a->channel, "email") || text_is(a->channel, "visit"))
                 a->result = text_is(a->channel, "email") ? TEXT("customer-replied") : TEXT("visited");
         number_argument_set(v, &a->minutes, web_field(v->request, "minutes"));
@@ -240,14 +241,16 @@ static void chosen_action_add(Visit *v, const FormChoice *choice)
                 choice->command == COMMAND_NOT_MINE && new_owner_field(v) ? COMMAND_ASSIGN : choice->command;
         ActionArgs *a = action_add(v, id);
         if (id == COMMAND_REFER || id == COMMAND_ASSIGN)
-                a->to = colleague_id(v, form_field(v, id == COMMAND_REFER ? "refer-to" : new_owner_field(v),
-                                                   PHRASE("Choose a colleague")));
+                a->to = colleague_id_from_name_or_email(
+                        v, form_field_read_and_validate(v, id == COMMAND_REFER ? "refer-to" : new_owner_field(v),
+                                                        PHRASE("Choose a colleague")));
         if (choice->note)
-                a->note = form_field(v, field_name_with_commitment_number(v, choice->note), choice->missing);
+                a->note = form_field_read_and_validate(v, field_name_with_commitment_number(v, choice->note),
+                                                       choice->missing);
         if (id == COMMAND_CONTACT || id == COMMAND_ATTEMPT)
                 call_arguments_fill(v, choice, a);
         else if (id == COMMAND_PLAN || id == COMMAND_APPOINTMENT)
-                a->at = form_field(v, choice->time, PHRASE("Enter a date and time"));
+                a->at = form_field_read_and_validate(v, choice->time, PHRASE("Enter a date and time"));
         else if (choice->time)
                 a->due = due_time_read(v, field_name_with_commitment_number(v, choice->time));
         if (id == COMMAND_UNDO)
@@ -275,7 +278,7 @@ static void follow_up_action_add(Visit *v)
                 commitment_action_add(v);
         else if (text_is(next, "appointment"))
                 ((ActionArgs *)action_add(v, COMMAND_APPOINTMENT))->at =
-                        form_field(v, "next-at", PHRASE("Enter a date and time"));
+                        form_field_read_and_validate(v, "next-at", PHRASE("Enter a date and time"));
         else if (choices_have(OUTCOME_NAMES, next))
                 close_arguments_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
@@ -451,7 +454,7 @@ static void closing_form_check(Visit *v, const JsonValue *page)
         const Text chosen_outcome = text_is(result, "spoke") ? web_field(v->request, "next") : result;
         if (needs_cause && outcome_parse(chosen_outcome, &outcome)) {
                 if (outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY || outcome == OUTCOME_LOST)
-                        (void)form_field(v, "cause", PHRASE("Choose a cause"));
+                        (void)form_field_read_and_validate(v, "cause", PHRASE("Choose a cause"));
         }
         if (!text_is(result, "partly") || !web_field(v->request, "form-name").data)
                 return;
@@ -475,7 +478,7 @@ static bool undo_is_offered(const Visit *v, const JsonValue *page)
         return true;
 }
 
-static void team_undo_check_and_run(Request *q)
+static void team_link_undo_check_and_run(Request *q)
 {
         Visit *v = q->userdata;
         const JsonValue *page = NULL;
@@ -530,11 +533,12 @@ void case_form_post(Visit *v)
         if (v->errors.len > 0)
                 visit_show(v);
         else if (v->link.team.data)
-                visit_run(v, request_query, team_case_page, is_undo ? team_undo_check_and_run : form_check_and_run);
+                visit_run_on_database_thread(v, request_query, team_case_page,
+                                             is_undo ? team_link_undo_check_and_run : form_check_and_run);
         else if (is_undo) /* Undo needs no ownership check: users may undo their own action, even a hand-over. */
                 next_action_run(v);
         else
-                visit_run(v, request_query, case_form_context, form_check_and_run);
+                visit_run_on_database_thread(v, request_query, case_form_context, form_check_and_run);
 }
 
 static int promoter_thanked_save(const PageView *p)
@@ -545,7 +549,7 @@ static int promoter_thanked_save(const PageView *p)
         if (!text_integer(web_field(v->request, "thanked"), &number))
                 return 0;
         const int r = store_begin(store);
-        return store_end(store, r < 0 ? r : store_promoter_thank(store, number, p->reader->id, p->now));
+        return store_end(store, r < 0 ? r : store_promoter_mark_thanked(store, number, p->reader->id, p->now));
 }
 
 static int digest_rating_save(const PageView *p)
@@ -554,7 +558,7 @@ static int digest_rating_save(const PageView *p)
         return digest_rate(p, web_field(v->request, "rating"));
 }
 
-void list_redirect_to_entry(Visit *v, const char *field, const char *anchor)
+void grouped_page_redirect_to_entry(Visit *v, const char *field, const char *anchor)
 {
         int64_t number, skip;
         if (text_integer(web_field(v->request, field), &number))
@@ -570,7 +574,7 @@ static void on_saved(Request *q)
         if (q->error)
                 visit_render(q);
         else
-                list_redirect_to_entry(q->userdata, "thanked", "thanks");
+                grouped_page_redirect_to_entry(q->userdata, "thanked", "thanks");
 }
 
 /* Handles a form on a grouped notification's page: opens a review's case, or records that a promoter was thanked. */
@@ -579,10 +583,10 @@ void list_form_post(Visit *v)
         if (web_field(v->request, "review").data)
                 review_form_post(v);
         else
-                visit_run(v, request_update, promoter_thanked_save, on_saved);
+                visit_run_on_database_thread(v, request_update, promoter_thanked_save, on_saved);
 }
 
 void rating_form_post(Visit *v)
 {
-        visit_run(v, request_update, digest_rating_save, on_saved);
+        visit_run_on_database_thread(v, request_update, digest_rating_save, on_saved);
 }

@@ -41,7 +41,7 @@ static void on_saved(Request *q)
 static void argument_set_from_field(Visit *v, Request *q, const char *name, const char *missing)
 {
         const Text value = web_field(v->request, name);
-        (void)form_field(v, name, missing);
+        (void)form_field_read_and_validate(v, name, missing);
         if (value.data)
                 (void)arguments_set(q, arguments_option(q, text_from(name)), value);
 }

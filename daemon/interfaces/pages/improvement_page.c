@@ -90,7 +90,7 @@ static void unit_options_write(const PageView *p, const Improvement *m)
 }
 
 /* Writes a form field's posted value if there is one, as after a refusal, and otherwise its stored value. */
-static void field_write(const PageView *p, const char *name, Text stored)
+static void posted_or_stored_field_write(const PageView *p, const char *name, Text stored)
 {
         const Visit *v = p->q->userdata;
         const Text typed = web_field(v->request, name);
@@ -101,17 +101,18 @@ static void form_write(const PageView *p, const Improvement *m)
 {
         Arena *arena = p->q->arena;
         json_field_open(&p->q->json, "form", '{');
-        field_write(p, "title", m->title);
-        field_write(p, "subject",
-                    m->cause.data   ? arena_join(arena, TEXT("cause:"), m->cause)
-                    : m->topic.data ? arena_join(arena, TEXT("topic:"), m->topic)
-                                    : TEXT_NONE);
-        field_write(p, "unit", m->unit);
-        field_write(p, "owner", m->owner);
-        field_write(p, "department", m->department);
-        field_write(p, "due", m->due_day > 0 ? tally_day_text(arena, m->due_day) : TEXT_NONE);
-        field_write(p, "notes", m->notes);
-        field_write(p, "on", tally_day_text(arena, m->done_day > 0 ? m->done_day : zone_day(p->eyes.zone, p->now)));
+        posted_or_stored_field_write(p, "title", m->title);
+        posted_or_stored_field_write(p, "subject",
+                                     m->cause.data   ? arena_join(arena, TEXT("cause:"), m->cause)
+                                     : m->topic.data ? arena_join(arena, TEXT("topic:"), m->topic)
+                                                     : TEXT_NONE);
+        posted_or_stored_field_write(p, "unit", m->unit);
+        posted_or_stored_field_write(p, "owner", m->owner);
+        posted_or_stored_field_write(p, "department", m->department);
+        posted_or_stored_field_write(p, "due", m->due_day > 0 ? tally_day_text(arena, m->due_day) : TEXT_NONE);
+        posted_or_stored_field_write(p, "notes", m->notes);
+        posted_or_stored_field_write(
+                p, "on", tally_day_text(arena, m->done_day > 0 ? m->done_day : zone_day(p->eyes.zone, p->now)));
         cause_and_topic_options_write(p, m);
         owner_options_write(p, m);
         unit_options_write(p, m);
@@ -127,7 +128,7 @@ static bool matching_rows_write(const PageView *p, const Improvement *m, const c
                                     .unit = m->unit,
                                     .cause = m->cause,
                                     .limit = p->principal.has_counted_cases ? OWNER_ROWS_SHOWN : ROWS_SHOWN,
-                                    .from = zone_day_begins(p->eyes.zone, improvement_first_day(p, m)) };
+                                    .from = zone_day_begins(p->eyes.zone, improvement_matching_first_day(p, m)) };
         const CaseQuery query = { p->principal,
                                   p->config,
                                   filter,
@@ -164,7 +165,7 @@ static bool improvement_details_write(const PageView *p, int64_t number)
 {
         Arena *arena = p->q->arena;
         Improvement m;
-        if (!improvement_find(p, number, &m) || !improvement_write_in_full(p, &m))
+        if (!improvement_load_or_fail_request(p, number, &m) || !improvement_write_with_effect_and_cost(p, &m))
                 return false;
         if (improvement_allows(&m, &p->principal, OPERATION_EDIT_IMPROVEMENTS))
                 form_write(p, &m);
@@ -196,7 +197,7 @@ static bool improvement_list_write(const PageView *p)
         return improvements_write(p, is_starting ? TEXT("open") : TEXT_NONE);
 }
 
-int page_improvements_write(const PageView *p)
+int page_own_open_improvements_write(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         Improvement *rows = NULL;

@@ -34,7 +34,7 @@ static bool flag_is_set(const PageView *p, const char *name)
         return value.data && !text_is(value, "0") && !text_is(value, "false");
 }
 
-bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret)
+bool listing_init_from_url(const PageView *p, bool lists_comments, Listing *ret)
 {
         Arena *arena = p->q->arena;
         *ret = (Listing){ *p, .query = { .lists_comments = lists_comments, .filter.is_urgent_first = true } };
@@ -45,12 +45,12 @@ bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret)
                                                         PHRASE("There is no filter called “%name%”."), { "name", name })
                                                     .data);
                 if (name.len > 0 && !value.data)
-                        return listing_reject(ret, name, TEXT("\ufffd"));
+                        return listing_reject_filter_value(ret, name, TEXT("\ufffd"));
         }
         for (FilterId id = 0; id < FILTER_MAX; id++)
                 ret->values[id] = web_parameter(arena, p->query, FILTER_KINDS[id].name);
         ret->values[FILTER_STATE] =
-                listing_state(ret->values[FILTER_STATE], flag_is_set(p, "open"), flag_is_set(p, "overdue"));
+                state_filter_from_flags(ret->values[FILTER_STATE], flag_is_set(p, "open"), flag_is_set(p, "overdue"));
         return true;
 }
 
@@ -202,7 +202,7 @@ static bool listing_write(Listing *l)
         const Text given = web_parameter(q->arena, l->view.query, "page");
         int64_t wanted = 1;
         if (given.len > 0 && (!text_integer(given, &wanted) || wanted < 1))
-                return listing_reject(l, TEXT("page"), given);
+                return listing_reject_filter_value(l, TEXT("page"), given);
         l->query.is_counted = true;
         l->query.filter.skip = (size_t)(MIN_OF(wanted, (int64_t)INT32_MAX) - 1) * PAGE_ROWS;
         l->query.filter.limit = PAGE_ROWS;
@@ -318,7 +318,7 @@ static int bulk_form_write(const Listing *l)
 int cases_page(const PageView *p)
 {
         Listing l;
-        if (!listing_begin_page(p, false, &l) || !listing_write(&l))
+        if (!listing_init_from_url(p, false, &l) || !listing_write(&l))
                 return filter_error_page_write(&l);
         metric_count_write(&l);
         int r = bulk_result_write(p);
@@ -374,7 +374,7 @@ int feedback_page(const PageView *p)
 {
         Request *q = p->q;
         Listing l;
-        if (!listing_begin_page(p, true, &l) || !listing_write(&l))
+        if (!listing_init_from_url(p, true, &l) || !listing_write(&l))
                 return filter_error_page_write(&l);
         topics_write(&l);
         json_members(&q->json, J_BOOL("has_previous", wall_is_set(l.query.previous_until)),

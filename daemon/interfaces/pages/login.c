@@ -63,7 +63,7 @@ static void cookie_set(Visit *v, const char *name, Text value, int seconds)
 
 /* Returns the web settings with the keys that sign login cookies. They differ from the keys for links, so that a
  * link cannot be used as a login cookie. */
-static WebAccess login_keys(const Visit *v)
+static WebAccess web_access_with_login_keys(const Visit *v)
 {
         WebAccess web = v->config->web;
         Text *keys[] = { &web.key.value, &web.old_key.value };
@@ -85,7 +85,7 @@ Login login_read(const Visit *v, const Person *holder)
 {
         const Roster *roster = &v->config->roster;
         const WallTime now = clock_wall();
-        const WebAccess keys = login_keys(v);
+        const WebAccess keys = web_access_with_login_keys(v);
         Link cookie;
         const LinkState state = link_read(&keys, cookie_get(v, LOGIN_COOKIE), now, v->request->arena, &cookie);
         const Person *known =
@@ -103,7 +103,7 @@ Login login_read(const Visit *v, const Person *holder)
 
 /* Protects against cross-site request forgery in the same way as Go's net/http. Browsers send one of these two
  * headers with every form. SameSite cookies alone would also admit the company's other subdomains. */
-bool login_is_same_origin(const Visit *v)
+bool visit_is_same_origin(const Visit *v)
 {
         const Text site = web_header(v->request, "Sec-Fetch-Site"), origin = web_header(v->request, "Origin");
         if (site.data)
@@ -135,7 +135,7 @@ Text login_return_url(const Visit *v)
         return return_url_validate(visit_parameter(v, "return"));
 }
 
-Text login_url_prepare(Visit *v, Text to)
+Text login_url_and_return_cookie_make(Visit *v, Text to)
 {
         Arena *arena = v->request->arena;
         const Text encoded = sink_url(arena, to);
@@ -145,10 +145,10 @@ Text login_url_prepare(Visit *v, Text to)
         return arena_join(arena, TEXT("../?return="), encoded);
 }
 
-void login_begin(Visit *v, const Person *person)
+void login_set_cookie_and_redirect(Visit *v, const Person *person)
 {
         Arena *arena = v->request->arena;
-        const WebAccess keys = login_keys(v);
+        const WebAccess keys = web_access_with_login_keys(v);
         const Link link = { .key = person_key(person),
                             .until = wall_add(clock_wall(), span_times(SPAN_HOUR, LOGIN_HOURS)) };
         const Text kept = cookie_get(v, RETURN_COOKIE);

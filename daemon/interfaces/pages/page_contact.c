@@ -17,7 +17,7 @@ void page_contact_write(const CasePage *page, Response *response)
         Arena *arena = p->q->arena;
         const Text phone = page->s->values[WORDING_PHONE], email = page->s->values[WORDING_EMAIL];
         const AddressState state = page->conversation.address_state;
-        const bool by_email = customer_uses_email(p->config);
+        const bool by_email = customer_channel_is_email(p->config);
         const bool is_phone_dead = phone.len > 0 && detail_has_bounced(page->newest, page->count, DETAIL_PHONE,
                                                                        response_text(response, FIELD_PHONE), arena);
         const bool is_email_reported = detail_has_bounced(page->newest, page->count, DETAIL_EMAIL,
@@ -31,7 +31,7 @@ void page_contact_write(const CasePage *page, Response *response)
                      J_BOOL("is_phone_dead", is_phone_dead), J_BOOL("is_email_dead", is_email_dead),
                      J_BOOL("can_report_email", email.len > 0 && !is_email_reported),
                      J_BOOL("offers_email", offers_email),
-                     J_BOOL("is_dead_end", contact_is_dead_end(page->newest, page->count, response, arena)));
+                     J_BOOL("is_dead_end", preferred_contact_has_bounced(page->newest, page->count, response, arena)));
         if (page->has_messages && page->has_words && !case_page_is_cut(page))
                 page_address_write(page, response, by_email ? is_email_reported : is_phone_dead);
 }

@@ -87,7 +87,7 @@ static bool is_hidden_from_team(const CasePage *page, const CaseEvent *e)
         return page->p->link.team.data && !page_shows_note(page, e);
 }
 
-static bool hides_latest_message(const CasePage *page)
+static bool latest_message_is_hidden_from_team(const CasePage *page)
 {
         for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
                 if (case_event_is_customers(&row->event) && row->event.note.len > 0)
@@ -116,7 +116,7 @@ static int32_t unanswered_messages_write(const CasePage *page, const FollowUp *r
         json_field_open(w, "waiting", '{');
         json_members(w, J_TEXT("answer_by", page_deadline(p, reply->due_at)),
                      J_BOOL("is_overdue", wall_before(reply->due_at, p->now)),
-                     J_BOOL("hides_latest", hides_latest_message(page)),
+                     J_BOOL("hides_latest", latest_message_is_hidden_from_team(page)),
                      J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < all->count; i++)
@@ -177,7 +177,7 @@ static void mark_buttons_write(const CasePage *page)
         const bool takes_no = case_accepts_mark(page, EVENT_REJECT);
         if (!(takes_no || (waits && case_accepts_mark(page, EVENT_UNSUBSCRIBE))))
                 return;
-        const bool has_message = mark_has_message(page->c, page->newest, page->count) || !takes_no;
+        const bool has_message = case_has_message_markable_as_no(page->c, page->newest, page->count) || !takes_no;
         const bool takes_yes =
                 case_accepts_mark(page, EVENT_CONFIRM) && (waits || page->c->customer_view != CUSTOMER_CONFIRMS);
         const bool takes_stop = has_message && (waits || page->conversation.address_state < ADDRESS_STOPPED);
@@ -221,7 +221,7 @@ void page_messages_write(const CasePage *page)
 void page_conversation_write(const CasePage *page)
 {
         const Conversation *all = &page->conversation;
-        const bool can_converse = page->has_words && !hides_latest_message(page);
+        const bool can_converse = page->has_words && !latest_message_is_hidden_from_team(page);
         page_messages_write(page);
         if (can_converse)
                 mark_buttons_write(page);
@@ -229,7 +229,7 @@ void page_conversation_write(const CasePage *page)
                 resolved_question_status_write(page);
         json_members(&page->p->q->json, J_BOOL("can_converse", can_converse), J_BOOL("settles_reply", page->has_words),
                      J_BOOL("confirms_appointment", page->confirms_appointment),
-                     J_BOOL("is_contact_promised", customer_contact_is_promised(&all->history, page->c)));
+                     J_BOOL("is_contact_promised", customer_awaits_promised_contact(&all->history, page->c)));
 }
 
 /* ---- Writing to the customer ---- */
@@ -254,7 +254,7 @@ void page_address_write(const CasePage *page, Response *response, bool is_report
 {
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
-        const bool is_email = customer_uses_email(p->config);
+        const bool is_email = customer_channel_is_email(p->config);
         const bool is_otherwise_usable =
                 all->address_state == ADDRESS_WORKING || all->address_state == ADDRESS_AT_LIMIT;
         const bool is_dead = is_reported_dead && is_otherwise_usable;

@@ -109,7 +109,7 @@ void page_fields_write(const PageView *p, int32_t commitment)
 
 /* Several forms share field names. Every form except the posted one therefore gets a prefix for its element IDs, and
  * does not show the posted values and errors. */
-void page_form_write(const CasePage *page, Text name)
+void page_form_state_write(const CasePage *page, Text name)
 {
         const Visit *v = page->p->q->userdata;
         JsonWriter *w = &page->p->q->json;
@@ -128,7 +128,7 @@ static void amount_label_data_write(const CasePage *page)
         json_members(&p->q->json, J_BOOL("is_value_per_case", p->config->reports.is_value_per_case),
                      J_BOOL("lacks_value", p->config->reports.value != FIELD_ID && !(value > 0)),
                      J_TEXT("whole_value",
-                            page->has_words && value > 0 ? page_money(p, page->c->measure.value) : TEXT_NONE));
+                            page->has_words && value > 0 ? page_money_rounded(p, page->c->measure.value) : TEXT_NONE));
 }
 
 void page_forms_write(const CasePage *page)
@@ -142,7 +142,7 @@ void page_forms_write(const CasePage *page)
         json_field_open(w, "forms", '{');
         for (size_t i = 0; i < COUNT_OF(FORMS); i++) {
                 json_field_open(w, FORMS[i], '{');
-                page_form_write(page, text_from(FORMS[i]));
+                page_form_state_write(page, text_from(FORMS[i]));
                 json_close(w, '}');
         }
         json_close(w, '}');

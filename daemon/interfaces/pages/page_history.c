@@ -35,18 +35,18 @@ const CaseEvent *page_last_event(const CasePage *page, EventKind kind)
         return &NO_EVENT;
 }
 
-bool page_event_is_by_person(const PageView *p, const CaseEvent *e)
+bool page_event_is_by_staff(const PageView *p, const CaseEvent *e)
 {
         return text_is(e->by, "administrator") || roster_named(&p->config->roster, e->by);
 }
 
-Text page_amount(const PageView *p, double amount)
+Text page_money_exact(const PageView *p, double amount)
 {
         const Notation notation = { p->eyes.language, p->config->reports.currency };
         return localize_money(amount, MONEY_CENTS, &notation, p->q->arena);
 }
 
-Text page_money(const PageView *p, Real amount)
+Text page_money_rounded(const PageView *p, Real amount)
 {
         const Notation notation = { p->eyes.language, p->config->reports.currency };
         return amount.is_known ? quantity_text(QUANTITY_MONEY, amount.number, &notation, p->q->arena) : TEXT_NONE;
@@ -75,7 +75,7 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
                 J_TEXT("recorded", page_time(p, wall_since(e->at, done_at).us < SPAN_MINUTE.us ? WALL_NONE : e->at)),
                 J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", who),
                 J_BOOL("is_you", text_equal(e->by, p->reader->id)),
-                J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
+                J_BOOL("is_by_person", page_event_is_by_staff(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
                 J_BOOL("is_customers", case_event_is_customers(e) || quotes_response));
         json_members(w, J_BOOL("is_manual", source_is_manual(e->source)), J_TEXT("via_team", event_team_channel(e)),
                      J_BOOL("is_mark", e->is_mark));
@@ -90,7 +90,7 @@ static void event_object_open(const PageView *p, const CaseEvent *e, bool has_wo
                                           ? person_labels_insert(&p->config->roster, e->note, p->q->arena)
                                           : e->note;
                 json_members(w, J_TEXT("note", note), J_TEXT("commitment", commitment),
-                             J_TEXT("amount", e->has_amount ? page_amount(p, e->amount) : TEXT_NONE),
+                             J_TEXT("amount", e->has_amount ? page_money_exact(p, e->amount) : TEXT_NONE),
                              J_TEXT("cause",
                                     e->cause.data ? cause_label(p->config, e->cause, p->eyes.language) : TEXT_NONE));
                 page_correction_write(p, &e->correction);
@@ -182,7 +182,7 @@ void page_saved_write(const CasePage *page)
 
 /* Writes a history entry for each escalation notification that the event caused. It uses the replayed outcome,
  * because a step that the event lists as due may still have been held back. */
-static void notification_entries_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
+static void escalation_entries_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
 {
         if (e->kind != EVENT_DUE && e->kind != EVENT_FLAGGED)
                 return;
@@ -202,7 +202,7 @@ static void notification_entries_write(const PageView *p, const CaseEvent *e, co
 
 /* If the case has several responses, loads the comment of this event's response into e->note. The top of the page
  * shows only one response, so the history quotes each. */
-static int comment_load(const CasePage *page, CaseEvent *e)
+static int event_comment_load_if_several(const CasePage *page, CaseEvent *e)
 {
         const PageView *p = page->p;
         const bool is_only = page_last_event(page, EVENT_FLAGGED) == page_event(page, 1);
@@ -247,7 +247,7 @@ static int history_entry_write(const CasePage *page, const EventRow *row)
         const ConversationEntry *said = page_conversation_entry(page, row->sequence);
         const bool is_own = text_equal(row->event.by, p->reader->id);
         CaseEvent quoted = row->event;
-        const int r = comment_load(page, &quoted);
+        const int r = event_comment_load_if_several(page, &quoted);
         if (r < 0 || quoted.kind == EVENT_DUE)
                 return r;
         const bool shows_note = page->has_words && (is_own || row->sequence < end);
@@ -284,7 +284,7 @@ int page_history_write(const CasePage *page)
                 const int r = history_entry_write(page, row);
                 if (r < 0)
                         return r;
-                notification_entries_write(p, &row->event, &outcome);
+                escalation_entries_write(p, &row->event, &outcome);
         }
         for (; next < all->count; next++)
                 eventless_entry_write(page, &all->entries[next]);

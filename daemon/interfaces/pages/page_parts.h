@@ -29,7 +29,7 @@ int feedback_page(const PageView *p) MUST_CHECK;
 int improvements_page(const PageView *p) MUST_CHECK;
 
 /* Initializes a Listing with the filters in the URL (list_pages.c). Returns false after failing the request. */
-bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret);
+bool listing_init_from_url(const PageView *p, bool lists_comments, Listing *ret);
 bool page_can_reassign(const PageView *p, const Case *c);
 int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch) MUST_CHECK;
 /* Adds the customer's preferred time for the call, if the case is open, for part-row-wish.html (case_row.c). */
@@ -89,9 +89,9 @@ const Person *team_link_locale_person(const Principal *p, const Link *link);
 const CaseEvent *page_event(const CasePage *page, int32_t sequence);
 /* Returns the latest event of this kind that was not undone, or an empty event. */
 const CaseEvent *page_last_event(const CasePage *page, EventKind kind);
-Text page_amount(const PageView *p, double amount); /* Formats an exact amount with its currency. */
-Text page_money(const PageView *p, Real amount);    /* Formats an amount rounded as in reports; absent if the amount is unknown. */
-bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
+Text page_money_exact(const PageView *p, double amount); /* Formats an exact amount with its currency. */
+Text page_money_rounded(const PageView *p, Real amount);    /* Formats an amount rounded as in reports; absent if the amount is unknown. */
+bool page_event_is_by_staff(const PageView *p, const CaseEvent *e);
 /* Returns whether the user may see the event's note. */
 bool page_shows_note(const CasePage *page, const CaseEvent *e);
 /* Writes the event as the member `key`, or as an array element if `key` is NULL. Writes nothing for an empty event. */
@@ -102,7 +102,7 @@ int page_history_write(const CasePage *page) MUST_CHECK;
 
 /* Adds the case's status and the tasks that wait for the user, and sets page->focus (page_status.c). */
 void page_status_write(CasePage *page);
-void page_progress_write(const CasePage *page); /* Adds only the case's deadlines and planned calls. */
+void page_deadlines_and_calls_write(const CasePage *page); /* Adds only the case's deadlines and planned calls. */
 
 /* Defined in page_conversation.c: */
 int page_conversation_load(CasePage *page) MUST_CHECK;
@@ -145,7 +145,7 @@ int page_next_write(const PageView *p, int64_t current) MUST_CHECK;
 int page_account_write(const PageView *p, const Case *c) MUST_CHECK;
 
 /* Defined in improvement_page.c: */
-int page_improvements_write(const PageView *p) MUST_CHECK; /* Adds the open improvements that the user owns. */
+int page_own_open_improvements_write(const PageView *p) MUST_CHECK; /* Adds the open improvements that the user owns. */
 
 /* Defined in page_contact.c: */
 void page_contact_write(const CasePage *page, Response *response);
@@ -158,7 +158,7 @@ void page_correction_write(const PageView *p, const Correction *correction);
 /* Adds the input fields of one commitment, given by its event number, or those of the case itself if `commitment` is
  * 0. */
 void page_fields_write(const PageView *p, int32_t commitment);
-void page_form_write(const CasePage *page, Text name);         /* Adds the state of one form, for part-form.html. */
+void page_form_state_write(const CasePage *page, Text name);         /* Adds the state of one form, for part-form.html. */
 void page_forms_write(const CasePage *page);
 /* Returns the label of a field of the case page, or NULL if there is no such field. */
 const char *page_field_label(Text name);

@@ -87,7 +87,7 @@ static void notes_before_call_write(const CasePage *page)
                 page_event_write(
                         page, "verdict",
                         page_last_event(page, c->customer_view == CUSTOMER_REJECTS ? EVENT_REJECT : EVENT_CONFIRM));
-        if (got && got->event.kind == EVENT_ASSIGN && page_event_is_by_person(page->p, &got->event))
+        if (got && got->event.kind == EVENT_ASSIGN && page_event_is_by_staff(page->p, &got->event))
                 page_event_write(page, "hand_over", &got->event);
         if (unread->kind == EVENT_NOTE && !case_event_is_customers(unread) && page->s->role == RECIPIENT_OWNER)
                 page_event_write(page, "unread", unread);
@@ -178,7 +178,7 @@ static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
                      J_BOOL("is_you", is_own),
                      J_TEXT("reschedule", arena_textf(arena, "reschedule-%d", (int)f->number)),
                      J_TEXT("decline", arena_textf(arena, "decline-%d", (int)f->number)));
-        page_form_write(page, form);
+        page_form_state_write(page, form);
         page_fields_write(p, f->number);
         json_close(w, '}');
 }
@@ -250,7 +250,7 @@ static void closing_details_write(CasePage *page)
                     J_TEXT("cause", c->cause.data ? cause_label(p->config, c->cause, p->eyes.language) : TEXT_NONE),
                     J_BOOL("is_unlisted",
                            c->cause.data && !text_is_among(c->cause, p->config->causes, p->config->cause_count)),
-                    J_TEXT("amount", has_amount ? page_amount(p, c->measure.amount.number) : TEXT_NONE),
+                    J_TEXT("amount", has_amount ? page_money_exact(p, c->measure.amount.number) : TEXT_NONE),
                     J_TEXT("reference", e->reference), J_TEXT("credit", e->credit), J_BOOL("may_quote", e->may_quote),
                     J_TEXT("note", e->note));
 }
@@ -265,7 +265,7 @@ static bool has_new_response_since_contact(const CasePage *page)
         return false;
 }
 
-void page_progress_write(const CasePage *page)
+void page_deadlines_and_calls_write(const CasePage *page)
 {
         dates_and_deadlines_write(page);
         if (!case_page_is_cut(page) && !case_is_forgotten(page->c))
@@ -276,7 +276,7 @@ void page_status_write(CasePage *page)
 {
         const Case *c = page->c;
         const bool is_shown = !case_page_is_cut(page) && !case_is_forgotten(c);
-        page_progress_write(page);
+        page_deadlines_and_calls_write(page);
         if (is_shown) {
                 help_requests_write(page);
                 notes_before_call_write(page);

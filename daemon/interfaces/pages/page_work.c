@@ -20,7 +20,7 @@ void page_facts_write(const PageView *p, const CaseSight *s)
         json_field_text(w, "severity", s->values[WORDING_SEVERITY]);
         json_field_bool(w, "is_severe", c->severity >= SEVERITY_HIGH);
         if (c->measure.value.is_known && s->role != RECIPIENT_INFORM)
-                json_field_text(w, "case_value", page_money(p, c->measure.value));
+                json_field_text(w, "case_value", page_money_rounded(p, c->measure.value));
         if (c->attempts == 0 || c->state != CASE_OPEN)
                 return;
         /* The last attempt used the phone number from before the correction. */
@@ -157,7 +157,7 @@ static int next_due_item_write(const PageView *p, const WorkQueue *queue, int64_
 int page_next_write(const PageView *p, int64_t current)
 {
         WorkQueue *queue = NULL;
-        const int r = work_queue_head(p->session, p->reader->id, p->now, p->q->arena, &queue);
+        const int r = work_queue_build_first_items(p->session, p->reader->id, p->now, p->q->arena, &queue);
         return r < 0 ? r : next_due_item_write(p, queue, current);
 }
 
@@ -242,7 +242,7 @@ int own_page(const PageView *p)
         r = next_due_item_write(p, queue, 0);
         if (r < 0)
                 return r;
-        r = page_improvements_write(p);
+        r = page_own_open_improvements_write(p);
         if (r < 0)
                 return r;
         if (principal_has_team(&p->principal)) {

@@ -66,7 +66,7 @@ static void commitment_outcome_tally(RepHistory *h, const EventRow *newest, int 
         }
 }
 
-static void case_events_collect(RepHistory *h, const EventRow *newest, int count)
+static void commitments_and_notes_collect(RepHistory *h, const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
@@ -111,15 +111,15 @@ static int commitments_and_notes_write(const PageView *p, const FigureQuery *que
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         RepHistory h = { p, query->name, query->from, query->until };
         EventRow *acts = NULL;
-        const int count =
-                store_acts_involving(session_store(p->session), h.id,
-                                     wall_sub(h.from, (Span){ CASE_AGE_DAYS * SPAN_DAY.us }), h.until, scratch, &acts);
+        const int count = store_actions_in_cases_involving(session_store(p->session), h.id,
+                                                           wall_sub(h.from, (Span){ CASE_AGE_DAYS * SPAN_DAY.us }),
+                                                           h.until, scratch, &acts);
         if (count < 0)
                 return count;
         for (int first = 0, end = 0; first < count; first = end) {
                 while (end < count && acts[end].case_number == acts[first].case_number)
                         end++;
-                case_events_collect(&h, acts + first, end - first);
+                commitments_and_notes_collect(&h, acts + first, end - first);
         }
         json_members(&p->q->json, J_INTEGER("kept_in_time", h.kept_in_time), J_INTEGER("kept_late", h.kept_late),
                      J_INTEGER("declined", h.declined));
@@ -200,7 +200,7 @@ static int open_work_write(const PageView *p, Text id)
         tasks_filter_by_person(&tasks.commitments, id);
         tasks_filter_by_person(&tasks.requests, id);
         tasks_filter_by_person(&tasks.replies, id);
-        team_load_write(&p->q->json, count > 0 ? load : &(OwnerLoad){ 0 });
+        owner_case_counts_write(&p->q->json, count > 0 ? load : &(OwnerLoad){ 0 });
         return team_tasks_write(p, &tasks);
 }
 
@@ -208,14 +208,15 @@ static bool day_read(const PageView *p, const char *name, int64_t *day)
 {
         const Text value = web_parameter(p->q->arena, p->query, name);
         return value.len == 0 || (!date_parse(value, p->q->arena, day) && *day > 0) ||
-               listing_reject(&(Listing){ *p }, text_from(name), value);
+               listing_reject_filter_value(&(Listing){ *p }, text_from(name), value);
 }
 
 static bool period_read(const PageView *p, Text name, ReportPeriod *ret)
 {
         int64_t last = zone_day(p->eyes.zone, p->now);
         if (name.len > 0)
-                return report_period_named(name, last, ret) || listing_reject(&(Listing){ *p }, TEXT("period"), name);
+                return report_period_named(name, last, ret) ||
+                       listing_reject_filter_value(&(Listing){ *p }, TEXT("period"), name);
         if (!day_read(p, "until", &last))
                 return false;
         const Civil end = civil_from_days(last);
@@ -235,7 +236,7 @@ static bool owner_is_known(const PageView *p, Text id)
 {
         const Roster *roster = &p->config->roster;
         return roster_person_last(roster, id, WALL_NEVER) || roster_group(roster, id) ||
-               team_has_cases(p, id, STATE_FILTER_ANY) > 0;
+               owner_has_cases_in_state(p, id, STATE_FILTER_ANY) > 0;
 }
 
 int rep_page(const PageView *p)
@@ -261,8 +262,9 @@ int rep_page(const PageView *p)
         request.reach.has_cases =
                 text_equal(id, p->reader->id) || p->principal.is_case_reader || principal_has_team(&p->principal);
         json_open(w, '{');
-        team_member_write(p, id);
-        json_members(w, J_BOOL("is_own", text_equal(id, p->reader->id)), J_BOOL("is_person", team_manages(p, id)));
+        person_and_absences_write(p, id);
+        json_members(w, J_BOOL("is_own", text_equal(id, p->reader->id)),
+                     J_BOOL("is_person", person_is_user_or_team_member(p, id)));
         int r = open_work_write(p, id);
         if (r < 0)
                 return r;

@@ -10,7 +10,7 @@
 
 /* Writes the review's number as the request's result. The form names the review's delivery, which proves that the
  * review was sent to this user; otherwise the function returns -ENOENT. */
-static int review_number_from_delivery(const PageView *p)
+static int delivered_review_number_write(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         Delivery row;
@@ -28,7 +28,7 @@ static int review_number_from_delivery(const PageView *p)
 
 /* Writes the posted review number as the request's result, or 0 if the review is not the user's. A review that
  * already has a case is accepted, so that a double click is harmless. */
-static int own_review_number_check(const PageView *p)
+static int own_review_number_write(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         ReviewItem *own = NULL;
@@ -55,7 +55,7 @@ static void on_case_opened(Request *q)
         } else if (v->kind->post == own_form_post) {
                 visit_redirect(v, v->request->path);
         } else {
-                list_redirect_to_entry(v, "review", "review");
+                grouped_page_redirect_to_entry(v, "review", "review");
         }
 }
 
@@ -81,13 +81,13 @@ static void review_case_open(Request *found)
 
 void review_form_post(Visit *v)
 {
-        visit_run(v, request_query, review_number_from_delivery, review_case_open);
+        visit_run_on_database_thread(v, request_query, delivered_review_number_write, review_case_open);
 }
 
 void own_form_post(Visit *v)
 {
         if (web_field(v->request, "review").data)
-                visit_run(v, request_query, own_review_number_check, review_case_open);
+                visit_run_on_database_thread(v, request_query, own_review_number_write, review_case_open);
         else
                 absence_form_post(v);
 }

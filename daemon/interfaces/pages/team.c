@@ -9,7 +9,7 @@ enum {
         SECTION_ROWS_MAX = 200
 };
 
-bool team_manages(const PageView *p, Text id)
+bool person_is_user_or_team_member(const PageView *p, Text id)
 {
         return roster_person(&p->config->roster, id, p->now) &&
                access_decide(&p->principal, OPERATION_RECORD_ABSENCE, &(Case){ .owner = id }) != ACCESS_NONE;
@@ -21,18 +21,18 @@ TextList team_members(const PageView *p)
         TextList members = { arena_array(p->q->arena, Text, roster->person_count), 0 };
         for (const Person *person = roster->persons; person < roster->persons + roster->person_count; person++)
                 if (person != p->reader && person == roster_person(roster, person->id, p->now) &&
-                    team_manages(p, person->id))
+                    person_is_user_or_team_member(p, person->id))
                         members.texts[members.count++] = person->id;
         return members;
 }
 
-int team_has_cases(const PageView *p, Text owner, StateFilter state)
+int owner_has_cases_in_state(const PageView *p, Text owner, StateFilter state)
 {
         const CaseFilter filter = { state, .owner = owner, .visible = { .hides_drills = true, .hides_silent = true } };
         return store_case_exists(session_store(p->session), &filter);
 }
 
-void team_member_write(const PageView *p, Text id)
+void person_and_absences_write(const PageView *p, Text id)
 {
         json_members(&p->q->json, J_TEXT("id", id), J_TEXT("name", page_name(p, id)));
         json_key(&p->q->json, "absences");
@@ -92,14 +92,14 @@ int team_queue_page(const PageView *p)
         JsonWriter *w = &p->q->json;
         Text person = web_parameter(p->q->arena, p->query, "person");
         WorkQueue *queue = NULL;
-        if (!team_manages(p, person))
+        if (!person_is_user_or_team_member(p, person))
                 return -ENOENT;
         int r = work_queues(p->session, (TextList){ &person, 1 }, p->now, p->q->arena, &queue);
         if (r < 0)
                 return r;
         json_open(w, '{');
-        team_member_write(p, person);
-        json_field_bool(w, "has_open", team_has_cases(p, person, STATE_FILTER_OPEN) > 0);
+        person_and_absences_write(p, person);
+        json_field_bool(w, "has_open", owner_has_cases_in_state(p, person, STATE_FILTER_OPEN) > 0);
         json_field_open(w, "sections", '[');
         for (WorkSection section = 0; section < WORK_REFERRED; section++) {
                 r = section_write(p, queue, section);

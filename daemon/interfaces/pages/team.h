@@ -8,13 +8,13 @@
 #include "query/work_queue.h"
 #include "store/case_scan.h"
 
-bool team_manages(const PageView *p, Text id); /* Returns whether `id` is the user or a current member of their team. */
+bool person_is_user_or_team_member(const PageView *p, Text id); /* Returns whether `id` is the user or a current member of their team. */
 TextList team_members(const PageView *p);      /* Returns the IDs of the team's members, sorted, without the user. */
 /* Returns 1 if the owner has a case in this state, 0 if not, or a negative errno. */
-int team_has_cases(const PageView *p, Text owner, StateFilter state) MUST_CHECK;
+int owner_has_cases_in_state(const PageView *p, Text owner, StateFilter state) MUST_CHECK;
 
 /* Adds the person's ID, name and absences to the open JSON object. */
-void team_member_write(const PageView *p, Text id);
+void person_and_absences_write(const PageView *p, Text id);
 
 /* Writes a work item as an array element for part-team-items.html. `person` is the ID of the person to name in the
  * row, and may be absent. */
@@ -35,7 +35,7 @@ typedef struct TeamTasks {
 int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret) MUST_CHECK;
 /* Adds the three lists. A list is expanded if its name is a parameter of the URL. */
 int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK;
-void team_load_write(JsonWriter *w, const OwnerLoad *load);
+void owner_case_counts_write(JsonWriter *w, const OwnerLoad *load);
 int team_workload_write(const PageView *p, const CaseFilter *open) MUST_CHECK;
 
 /* Defined in team_outcomes.c: */

@@ -68,7 +68,7 @@ static int case_details_write(CasePage *page)
         if (p->principal.person.data) {
                 page_status_write(page);
         } else {
-                page_progress_write(page);
+                page_deadlines_and_calls_write(page);
                 page_messages_write(page);
         }
         page_facts_write(p, page->s);

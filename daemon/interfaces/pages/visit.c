@@ -131,7 +131,7 @@ static void page_layout_write(const Visit *v, JsonWriter *w)
 Principal visit_principal(const Visit *v)
 {
         if (v->link.team.data)
-                return principal_of_team(v->config, &v->link, visit_parameter(v, "as"), clock_wall());
+                return principal_of_team_link(v->config, &v->link, visit_parameter(v, "as"), clock_wall());
         Principal p = principal_of_person(v->config, v->link.person, clock_wall());
         principal_add_covered_teams(&p, &v->teams);
         return p;
@@ -217,7 +217,7 @@ static void redirect(Visit *v, unsigned status, Text where)
         visit_respond_and_release(v, status, WEB_PLAIN, TEXT(""), response_headers(v));
 }
 
-void visit_forward(Visit *v, Text where)
+void visit_redirect_keeping_method(Visit *v, Text where)
 {
         redirect(v, v->request->is_post ? 307 : 303, where);
 }
@@ -372,9 +372,9 @@ void visit_command_run(const Visit *v, Request *q)
 static void page_work_run(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
-        q->principal = v->link.team.data
-                               ? principal_of_team(session_config(session), &v->link, visit_parameter(v, "as"), now)
-                               : principal_at_work(session, v->link.person, now);
+        q->principal = v->link.team.data ? principal_of_team_link(session_config(session), &v->link,
+                                                                  visit_parameter(v, "as"), now)
+                                         : principal_at_work(session, v->link.person, now);
         PageView p = page_view(q, session, now);
         p.link = v->link;
         p.query = v->request->query;
@@ -393,7 +393,8 @@ static bool visit_is_long_query(const Visit *v)
         return is_long;
 }
 
-void visit_run(Visit *v, void (*where)(Request *q, RequestRun run), PageData work, void (*answered)(Request *q))
+void visit_run_on_database_thread(Visit *v, void (*where)(Request *q, RequestRun run), PageData work,
+                                  void (*answered)(Request *q))
 {
         visit_request_init(v, &v->q, answered);
         v->work = work;
@@ -403,5 +404,5 @@ void visit_run(Visit *v, void (*where)(Request *q, RequestRun run), PageData wor
 
 void visit_show(Visit *v)
 {
-        visit_run(v, request_query, v->kind->data, visit_render);
+        visit_run_on_database_thread(v, request_query, v->kind->data, visit_render);
 }

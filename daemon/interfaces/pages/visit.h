@@ -45,7 +45,7 @@ struct Visit {
         Leaders teams; /* The user's Principal.teams, kept here because it depends on absences, which need a database session. */
         const Language *language;
         Request q;
-        PageData work;      /* The function that visit_run() runs. */
+        PageData work;      /* The function that visit_run_on_database_thread() runs. */
         Request actions[2]; /* The actions that one submitted form records, such as a contact and a commitment. */
         size_t action_count, done;
         Text form; /* The name of the case page's form that was posted. */
@@ -69,13 +69,13 @@ Principal visit_principal(const Visit *v);
 void visit_command_run(const Visit *v, Request *q); /* Runs the request's command with the rights of the visiting user. */
 /* Runs `work` with the user's PageView on a database thread, and then calls `answered`. `where` selects the thread:
  * request_query or request_update. */
-void visit_run(Visit *v, void (*where)(Request *q, RequestRun run), PageData work, void (*answered)(Request *q));
+void visit_run_on_database_thread(Visit *v, void (*where)(Request *q, RequestRun run), PageData work, void (*answered)(Request *q));
 /* Loads the page's data and responds with the rendered page. */
 void visit_show(Visit *v);
 void visit_render(Request *q); /* Responds with the page rendered from the request's result, or with its error. */
 void visit_redirect(Visit *v, Text location);
 /* Redirects like visit_redirect(), but makes the browser repeat a POST at the new location (HTTP 307). */
-void visit_forward(Visit *v, Text location);
+void visit_redirect_keeping_method(Visit *v, Text location);
 void visit_header_add(Visit *v, const char *name, const char *value);
 /* Returns a query parameter of the URL, or absent if it is not given. */
 Text visit_parameter(const Visit *v, const char *name);
@@ -93,12 +93,12 @@ typedef struct Login {
 } Login;
 Login login_read(const Visit *v, const Person *holder);
 Text login_header_email(const Visit *v); /* Returns the email address in the proxy's single sign-on header. */
-bool login_is_same_origin(const Visit *v);
+bool visit_is_same_origin(const Visit *v);
 /* Returns the URL of a login that leads back to the page `to`, and also stores `to` in a cookie. */
-Text login_url_prepare(Visit *v, Text to);
+Text login_url_and_return_cookie_make(Visit *v, Text to);
 /* Returns the page to go to after the login, from ?return=, or absent if it is missing or invalid. */
 Text login_return_url(const Visit *v);
-void login_begin(Visit *v, const Person *person); /* Sets the login cookie and responds with a redirect. */
+void login_set_cookie_and_redirect(Visit *v, const Person *person); /* Sets the login cookie and responds with a redirect. */
 void login_end(Visit *v);
 
 /* Defined in forms.c: */
@@ -107,12 +107,12 @@ void login_end(Visit *v);
 void visit_field_error_add(Visit *v, const char *field, const char *phrase);
 /* Returns a posted field, trimmed, or absent if it is empty. Adds an error if the field is too long, or if it is
  * empty and `missing`, the text of that error, is not NULL. */
-Text form_field(Visit *v, const char *field, const char *missing);
+Text form_field_read_and_validate(Visit *v, const char *field, const char *missing);
 Text form_lines(const Visit *v, const char *field); /* Returns a posted multi-line field, trimmed and without carriage returns. */
 void case_form_post(Visit *v);
 void list_form_post(Visit *v);
 /* Redirects back to a grouped notification's page, to the entry whose number is in the posted `field`. */
-void list_redirect_to_entry(Visit *v, const char *field, const char *anchor);
+void grouped_page_redirect_to_entry(Visit *v, const char *field, const char *anchor);
 void rating_form_post(Visit *v);
 
 /* Defined in review_form.c: */

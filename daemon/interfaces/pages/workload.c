@@ -210,10 +210,10 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
 {
         JsonWriter *w = &p->q->json;
         const Text id = row->load.owner;
-        const bool is_person = team_manages(p, id);
+        const bool is_person = person_is_user_or_team_member(p, id);
         json_open(w, '{');
-        team_member_write(p, id);
-        team_load_write(w, &row->load);
+        person_and_absences_write(p, id);
+        owner_case_counts_write(w, &row->load);
         json_members(w, J_INTEGER("overdue_commitments", row->commitments), J_INTEGER("help_requests", row->requests),
                      J_INTEGER("messages_waiting", row->replies), J_WORD("fold", FOLD_NAMES[fold]),
                      J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
@@ -255,7 +255,7 @@ static int rows_write(const PageView *p, OwnerRows rows)
                 else if (is_by_name || sizes[FOLD_FIRST] < UNFOLDED_MAX)
                         fold = FOLD_FIRST;
                 const bool is_probed = ++sizes[fold] <= PROBED_MAX && fold == FOLD_IDLE;
-                r = is_probed ? team_has_cases(p, row->load.owner, STATE_FILTER_ANY) : 1;
+                r = is_probed ? owner_has_cases_in_state(p, row->load.owner, STATE_FILTER_ANY) : 1;
                 if (r < 0)
                         return r;
                 row_write(p, row, fold, r > 0, queues ? &queues[i] : NULL);
@@ -268,7 +268,7 @@ static int rows_write(const PageView *p, OwnerRows rows)
         return r;
 }
 
-void team_load_write(JsonWriter *w, const OwnerLoad *load)
+void owner_case_counts_write(JsonWriter *w, const OwnerLoad *load)
 {
         json_members(w, J_INTEGER("open", load->cases), J_INTEGER("waiting", load->waiting),
                      J_INTEGER("overdue", load->overdue), J_INTEGER("unresolved", load->unresolved));
@@ -289,7 +289,7 @@ int team_workload_write(const PageView *p, const CaseFilter *open)
                 total.unresolved += loads[i].unresolved;
         }
         json_field_open(&p->q->json, "total", '{');
-        team_load_write(&p->q->json, &total);
+        owner_case_counts_write(&p->q->json, &total);
         json_close(&p->q->json, '}');
         r = rows_write(p, owner_rows_build(p, loads, (size_t)count, &tasks));
         return r < 0 ? r : team_tasks_write(p, &tasks);

@@ -15,7 +15,7 @@ bool customer_equal(Text a, Text b)
         return true;
 }
 
-uint64_t customer_hash(Text id)
+uint64_t customer_key_hash(Text id)
 {
         char lower[320]; /* No valid email address is longer. */
         if (id.len > sizeof(lower) || !customer_is_address(id))

@@ -225,7 +225,7 @@ bool datetime_parse(Text text, DateOrder order, DateTime *ret)
         return spreadsheet_date_parse(plain, ret) || (parts_read(plain, &parts) && parts_resolve(&parts, order, ret));
 }
 
-bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret)
+bool datetime_parse_skipping_unknown_zone(Text text, DateOrder order, DateTime *ret)
 {
         enum {
                 ZONE_WORDS_MAX = 5 /* A zone name can be as long as "(hora de verano del Pacífico)". */
@@ -253,8 +253,8 @@ bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret)
 DateOrder datetime_order(Text text)
 {
         DateTime t;
-        bool is_day_first = datetime_parse_any_zone(text, DATE_ORDER_DAY_FIRST, &t);
-        if (is_day_first == datetime_parse_any_zone(text, DATE_ORDER_MONTH_FIRST, &t))
+        bool is_day_first = datetime_parse_skipping_unknown_zone(text, DATE_ORDER_DAY_FIRST, &t);
+        if (is_day_first == datetime_parse_skipping_unknown_zone(text, DATE_ORDER_MONTH_FIRST, &t))
                 return DATE_ORDER_UNKNOWN;
         return is_day_first ? DATE_ORDER_DAY_FIRST : DATE_ORDER_MONTH_FIRST;
 }

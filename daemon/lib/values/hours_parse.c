@@ -227,7 +227,7 @@ static bool read_week(HoursReader *r, Hours *hours)
 
 /* Tries English day names first. Otherwise all languages that can parse the text must give the same hours, because
  * "Do" is Thursday in German and Sunday in Spanish. */
-static bool read_any_language(HoursReader *r, Hours *ret)
+static bool read_week_in_any_language(HoursReader *r, Hours *ret)
 {
         const Text text = r->rest;
         bool is_read = false;
@@ -250,7 +250,7 @@ bool hours_parse(Text text, Hours *ret, size_t *reterr_offset, const char **rete
 {
         HoursReader r = { .rest = text };
         Hours hours = { .is_always = spelling_is_one_of(text_trim(text), "|24/7|24x7|always") };
-        if (!hours.is_always && !read_any_language(&r, &hours)) {
+        if (!hours.is_always && !read_week_in_any_language(&r, &hours)) {
                 *reterr_offset = (size_t)(r.fault_at - text.data);
                 *reterr_message = r.fault;
                 return false;

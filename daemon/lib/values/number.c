@@ -35,7 +35,7 @@ static bool affix_read(Text affix, Affixes *a)
 
 /* Accepts plain digits, or groups of three with one kind of separator. Indian numbers have groups of two before the
  * last. */
-static bool is_whole_number(Text text)
+static bool is_plain_or_grouped_digits(Text text)
 {
         size_t first = MIN_OF(strspn(text.data, DIGITS), text.len);
         if (first == text.len)
@@ -65,14 +65,15 @@ static bool digits_to_double(Text text, size_t point, double *ret)
 }
 
 /* Parses digits and separators in both interpretations of Number. The text must end with a digit. */
-static bool digits_parse_both_ways(Text text, Number *ret)
+static bool digits_parse_as_grouped_and_decimal(Text text, Number *ret)
 {
         size_t point = text.len - 1;
         while (point > 0 && char_is_digit(text.data[point]))
                 point--;
-        bool is_grouped = is_whole_number(text) && digits_to_double(text, SIZE_MAX, &ret->grouped);
+        bool is_grouped = is_plain_or_grouped_digits(text) && digits_to_double(text, SIZE_MAX, &ret->grouped);
         bool is_decimal = strchr(".,", text.data[point]) && !memchr(text.data, text.data[point], point) &&
-                          is_whole_number((Text){ text.data, point }) && digits_to_double(text, point, &ret->decimal);
+                          is_plain_or_grouped_digits((Text){ text.data, point }) &&
+                          digits_to_double(text, point, &ret->decimal);
         if (!is_decimal)
                 ret->decimal = ret->grouped;
         if (!is_grouped)
@@ -99,7 +100,7 @@ bool number_parse(Text text, Number *ret)
         Text suffix = text_from_offset(plain, end);
         affixes.has_currency = text_scan(&suffix, ",-") || text_scan(&suffix, ".-");
         if (!affix_read((Text){ plain.data, first }, &affixes) || !affix_read(suffix, &affixes) ||
-            !digits_parse_both_ways((Text){ plain.data + first, end - first }, &n))
+            !digits_parse_as_grouped_and_decimal((Text){ plain.data + first, end - first }, &n))
                 return false;
         double sign = affixes.is_negative ? -1 : 1;
         *ret = (Number){ sign * (affixes.has_currency ? n.grouped : n.decimal), sign * n.grouped };
@@ -157,7 +158,7 @@ static bool scale_suffix_skip(Text *rest, double scale_max)
 
 /* Returns true if the text after a number is empty or a score's label, as in "0 - Not at all likely" and "0 Not at
  * all likely", but not in "10 days late". */
-static bool suffix_is_score_label(Text after)
+static bool suffix_is_empty_or_score_label(Text after)
 {
         Text label = text_trim(after), rest = label;
         if (label.len == 0 || strchr("-:=.()[]|", label.data[0]) || after.data[0] == '\n' ||
@@ -187,7 +188,8 @@ bool score_parse(Text text, double scale_max, double *ret)
         const bool follows_other_text = before.len > 0 && !strchr("-:=([|\n", before.data[before.len - 1]);
         if (follows_other_text || strpbrk(plain.data, "<>"))
                 return false;
-        if (!number_take(&rest, &score) || !scale_suffix_skip(&rest, scale_max) || !suffix_is_score_label(rest))
+        if (!number_take(&rest, &score) || !scale_suffix_skip(&rest, scale_max) ||
+            !suffix_is_empty_or_score_label(rest))
                 return false;
         *ret = is_negative ? -score : score;
         return true;
@@ -211,7 +213,7 @@ static size_t digits_multiply_add(uint8_t *digits, size_t count, unsigned factor
 }
 
 /* The conversion is exact, because database connectors write integer keys as decimals. */
-void decimal_put(JsonWriter *w, Text unscaled, int64_t scale)
+void json_put_unscaled_decimal(JsonWriter *w, Text unscaled, int64_t scale)
 {
         if (unscaled.len > DECIMAL_BYTES_MAX || scale < -DECIMAL_DIGITS_MAX || scale > DECIMAL_DIGITS_MAX) {
                 json_put_null(w);

@@ -93,7 +93,7 @@ bool placeholder_is_value(Text text)
 
 /* Returns the text in lower case, without ASCII punctuation and leading zeros. Returns TEXT_NONE if it contains a
  * digit from 1 to 9, as most real IDs do. */
-static Text identity_normalize(Text text, char buffer[static PLACEHOLDER_BYTES_MAX])
+static Text placeholder_candidate_normalize(Text text, char buffer[static PLACEHOLDER_BYTES_MAX])
 {
         size_t len = 0;
         for (size_t i = 0; i < text.len; i++) {
@@ -123,8 +123,8 @@ bool placeholder_is_identity(Text text)
         if (looks_like_variable(text) || text_is(text, "-1"))
                 return true;
         if (customer_is_address(text) && text_split(&text, '@', &mailbox))
-                return text_is_one_of(identity_normalize(mailbox, buffer), MAILBOXES);
-        const Text letters = identity_normalize(text, buffer);
+                return text_is_one_of(placeholder_candidate_normalize(mailbox, buffer), MAILBOXES);
+        const Text letters = placeholder_candidate_normalize(text, buffer);
         if (!letters.data)
                 return false;
         return letters.len == 0 || is_masked_with_x(letters) || text_is_one_of(letters, IDENTITIES) ||

@@ -3,7 +3,7 @@
 #define DRIVER_ADDRESS(name) &(name),
 const ChannelDriver *const CHANNEL_DRIVERS[] = { DRIVER_ROWS(DRIVER_ADDRESS) NULL };
 
-const ChannelDriver *driver_of_route(ReplyRoute route)
+const ChannelDriver *driver_of_reply_route_or_abort(ReplyRoute route)
 {
         for (const ChannelDriver *const *driver = CHANNEL_DRIVERS; *driver; driver++)
                 if ((*driver)->replies == route)

@@ -23,7 +23,7 @@ static const char QUOTE[] = "{\"type\":\"rich_text\",\"elements\":[{\"type\":\"r
 
 /* Slack's rich text has no escape syntax, so a line is altered only if it has a pair of angle brackets, which could
  * be read as a mention or a link. */
-static Text quote_escape(Arena *arena, Text line)
+static Text quoted_line_escape(Arena *arena, Text line)
 {
         const char *open = memchr(line.data, '<', line.len);
         return open && memchr(open, '>', line.len - (size_t)(open - line.data)) ? sink_plain(arena, line) : line;
@@ -54,10 +54,11 @@ static bool is_member_id(Text name)
         return is_id;
 }
 
-#define BLOCK_KIT                                                                                                  \
-        .body = BODY, .line = LINE, .quote = { QUOTE, .escape = quote_escape }, .reply = "*<{{link}}|{{label}}>*", \
-        .escape = sink_slack, .table = { FIELD, FIELDS, .rows_max = 10, .inert = link_escape },                    \
-        .summary = { HEADING, ENTRY, .has_free_links = true }, .mention = "<@{{to}}>",                             \
+#define BLOCK_KIT                                                                      \
+        .body = BODY, .line = LINE, .quote = { QUOTE, .escape = quoted_line_escape },  \
+        .reply = "*<{{link}}|{{label}}>*", .escape = sink_slack,                       \
+        .table = { FIELD, FIELDS, .rows_max = 10, .inert = link_escape },              \
+        .summary = { HEADING, ENTRY, .has_free_links = true }, .mention = "<@{{to}}>", \
         .limits = { UNIT_UTF16, .title = 150, .text = 3000, .small = 2000, .bytes = 65536 }
 
 static const Receiver INCOMING_WEBHOOK = {

@@ -16,14 +16,15 @@ struct SlotHolder {
         MonoTime active_at; /* the time of the last result, or when the first slot was taken */
 };
 
-static bool is_stalled(const SlotHolder *h)
+static bool holder_last_request_failed_slowly(const SlotHolder *h)
 {
         return !h->has_succeeded && h->last_took.us > 0;
 }
 
 static bool is_expired(const SlotHolder *h, MonoTime now)
 {
-        const int64_t memory_us = is_stalled(h) ? STALL_MEMORY.us : MAX_OF(h->pace.us, SPAN_SECOND.us);
+        const int64_t memory_us =
+                holder_last_request_failed_slowly(h) ? STALL_MEMORY.us : MAX_OF(h->pace.us, SPAN_SECOND.us);
         return h->slots == 0 && mono_since(now, h->active_at).us >= memory_us;
 }
 
@@ -37,7 +38,7 @@ static SlotHolder *holder_find(const Fairness *f, uint64_t recipient, MonoTime n
 
 static bool holder_may_acquire(const SlotHolder *h, size_t used_slots, size_t free_slots)
 {
-        if (is_stalled(h))
+        if (holder_last_request_failed_slowly(h))
                 return h->slots == 0 && (free_slots > 1 || used_slots == 0);
         if (h->slots == 0 || !h->has_succeeded || h->pace.us > 0)
                 return h->slots == 0;
@@ -55,7 +56,8 @@ SlotOffer fairness_offer(const Fairness *f, uint64_t recipient, size_t used_slot
         if (mono_before(now, ready_at))
                 return (SlotOffer){ .paced_until = ready_at };
         return (SlotOffer){ .is_allowed = true,
-                            .rank = is_stalled(h) ? STALL_MEMORY.us + h->active_at.us : h->last_took.us };
+                            .rank = holder_last_request_failed_slowly(h) ? STALL_MEMORY.us + h->active_at.us
+                                                                         : h->last_took.us };
 }
 
 Responsiveness fairness_state(const Fairness *f, uint64_t recipient, MonoTime now)
@@ -63,7 +65,7 @@ Responsiveness fairness_state(const Fairness *f, uint64_t recipient, MonoTime no
         const SlotHolder *h = holder_find(f, recipient, now);
         if (!h)
                 return RESPONSIVENESS_FAST;
-        if (is_stalled(h))
+        if (holder_last_request_failed_slowly(h))
                 return RESPONSIVENESS_STALLED;
         const bool is_slow = h->pace.us > 0 || h->last_took.us > 0 || mono_since(now, h->active_at).us >= SLOW.us;
         return is_slow ? RESPONSIVENESS_SLOW : RESPONSIVENESS_FAST;
@@ -100,7 +102,7 @@ void fairness_release(Fairness *f, uint64_t recipient, const Fate *fate, bool ha
         h->has_succeeded = fate->kind == FATE_ACCEPTED;
         h->last_took = fate->took.us >= SLOW.us ? fate->took : SPAN_ZERO;
         h->active_at = now;
-        if (--h->slots == 0 && !has_backlog && !is_stalled(h) && h->pace.us == 0)
+        if (--h->slots == 0 && !has_backlog && !holder_last_request_failed_slowly(h) && h->pace.us == 0)
                 *h = f->holders[--f->count];
 }
 

@@ -19,7 +19,7 @@ enum {
 };
 
 /* Accepts any visible ASCII character. RFC 6750 allows fewer, but Salesforce tokens contain "!". */
-static bool token_is_valid(Text token)
+static bool token_is_well_formed(Text token)
 {
         for (size_t i = 0; i < token.len; i++)
                 if (token.data[i] <= ' ' || token.data[i] > '~')
@@ -42,7 +42,7 @@ static int token_file_read(const OAuthClient *client, Arena *arena, OAuthToken *
         const char *fault = NULL;
         if (r < 0)
                 fault = strerrordesc_np(-r);
-        else if (!token_is_valid(token))
+        else if (!token_is_well_formed(token))
                 fault = "it must hold one token on one line";
         else if (lifetime.us <= 0)
                 fault = "the token has expired; check the job that renews it";
@@ -210,7 +210,7 @@ static int provider_token_fetch(const OAuthClient *client, const atomic_bool *is
         const JsonValue *root = response_json(&response, arena);
         Text token = json_text(json_get(root, TEXT("access_token")));
         Text refresh_token = json_text(json_get(root, TEXT("refresh_token")));
-        if (response.status / 100 != 2 || !token_is_valid(token))
+        if (response.status / 100 != 2 || !token_is_well_formed(token))
                 return refusal_read(client, credential, &response, arena, ret);
         if (refresh_token.len > 0)
                 state->refresh_token = refresh_token;
@@ -218,8 +218,8 @@ static int provider_token_fetch(const OAuthClient *client, const atomic_bool *is
         return 0;
 }
 
-int grant_request(const OAuthClient *client, const atomic_bool *is_cancelled, GrantState *state, Arena *arena,
-                  OAuthToken *ret)
+int grant_obtain_token(const OAuthClient *client, const atomic_bool *is_cancelled, GrantState *state, Arena *arena,
+                       OAuthToken *ret)
 {
         *ret = (OAuthToken){ 0 };
         int r = client->grant == OAUTH_TOKEN_FILE ? token_file_read(client, arena, ret)

@@ -113,7 +113,7 @@ static void *request_run(void *userdata)
         CLEANUP(arena_freep) Arena *arena = arena_new(0);
         GrantState state = e->state;
         OAuthToken token;
-        int r = grant_request(e->requesting, &cache.is_stopping, &state, arena, &token);
+        int r = grant_obtain_token(e->requesting, &cache.is_stopping, &state, arena, &token);
         cache_lock();
         entry_update(e, r, &token, state);
         client_config_unref(steal(e->requesting));
@@ -140,7 +140,7 @@ static void entry_renew_if_due(TokenEntry *e, const OAuthClient *client, MonoTim
 {
         if (client->grant == OAUTH_TOKEN_FILE) {
                 OAuthToken token;
-                int r = grant_request(client, NULL, &e->state, arena, &token);
+                int r = grant_obtain_token(client, NULL, &e->state, arena, &token);
                 entry_update(e, r, &token, e->state);
         } else if (!e->requesting && !mono_before(now, e->renew_at) && !mono_before(now, e->retry_at)) {
                 request_start(e, client);
@@ -212,7 +212,7 @@ bool oauth_renew_after(const OAuthClient *client, Text token, int status)
         return !is_current || (!is_trusted && client->grant != OAUTH_TOKEN_FILE);
 }
 
-int oauth_fetch(const OAuthClient *client, const HttpRequest *request, Arena *arena, HttpResponse *ret)
+int http_fetch_with_oauth(const OAuthClient *client, const HttpRequest *request, Arena *arena, HttpResponse *ret)
 {
         if (!client)
                 return http_fetch(request, arena, ret);

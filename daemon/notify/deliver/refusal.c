@@ -31,7 +31,7 @@ static RefusalScope scope_find(const KnownCodes *table, Text code)
 
 /* Returns whether the text is several words in snake_case or CamelCase, and so safe to log. A single word or a
  * number could be customer data. */
-static bool is_error_code(Text text)
+static bool is_loggable_error_code(Text text)
 {
         bool is_compound = false;
         for (size_t i = 1; i < text.len; i++)
@@ -74,7 +74,7 @@ Refusal refusal_of_http(const Reply *reply, const Channel *channel, Arena *arena
         const JsonValue *error = error_object(reply->body, arena);
         const KnownCodes *own_codes = channel->driver->error_codes;
         Text code = first_nonempty_member(error, "error errorCode code");
-        const bool is_identifier = is_error_code(code) || (own_codes && text_is_word(code, "_"));
+        const bool is_identifier = is_loggable_error_code(code) || (own_codes && text_is_word(code, "_"));
         Refusal refusal = {
                 .scope = scope_find(own_codes ? own_codes : HTTP_CODES, code),
                 .code = is_identifier ? code : TEXT_NONE,

@@ -3,7 +3,7 @@
 #include "store/id.h"
 #include "values/contact_address.h"
 
-static WallTime morning_after(const Zone *zone, WallTime now, int64_t days)
+static WallTime ten_am_after_days(const Zone *zone, WallTime now, int64_t days)
 {
         Civil morning = civil_from_days(zone_day(zone, now) + days);
         morning.hour = 10;
@@ -14,7 +14,7 @@ void sample_fill(Delivery *d, About *about, Message message)
 {
         const CustomerPlan *plan = &about->config->customers;
         const Person *colleague = about->reader;
-        const WallTime now = d->due_at, appointment = morning_after(colleague->zone, now, 2);
+        const WallTime now = d->due_at, appointment = ten_am_after_days(colleague->zone, now, 2);
         const Text url = arena_join(d->memory, plan->url, TEXT("/customer/sample"));
         const Language *language = colleague->language.len > 0 ? language_find(colleague->language) : plan->language;
         const bool is_closed = message == MESSAGE_CUSTOMER_RESOLVED;

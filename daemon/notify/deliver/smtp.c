@@ -88,7 +88,7 @@ static void session_watch_socket(SmtpSession *s)
         must(sd_event_source_set_io_events(s->socket, s->unsent.len > 0 ? EPOLLIN | EPOLLOUT : EPOLLIN) >= 0);
 }
 
-static void session_finish(SmtpSession *s, Reply reply)
+static void session_finish_exchange(SmtpSession *s, Reply reply)
 {
         SmtpDone done = s->pool->done;
         Exchange *x = steal(s->exchange);
@@ -107,9 +107,9 @@ static void session_finish(SmtpSession *s, Reply reply)
 
 static void session_fail(SmtpSession *s, Fault fault)
 {
-        session_finish(s, (Reply){ .fault = fault,
-                                   .was_sent = s->unsent.len == 0 && s->dialogue.steps == DIALOGUE_END,
-                                   .is_of_recipient = s->dialogue.steps >= DIALOGUE_RCPT });
+        session_finish_exchange(s, (Reply){ .fault = fault,
+                                            .was_sent = s->unsent.len == 0 && s->dialogue.steps == DIALOGUE_END,
+                                            .is_of_recipient = s->dialogue.steps >= DIALOGUE_RCPT });
 }
 
 /* Sends s->unsent. Returns CURLE_AGAIN if a part of it could not be sent yet. */
@@ -160,9 +160,9 @@ static void session_continue(SmtpSession *s)
         } else if (code != CURLE_OK) {
                 session_fail(s, FAULT_LOST);
         } else {
-                session_finish(s, (Reply){ .status = d->status,
-                                           .line = dialogue_line(d),
-                                           .is_of_recipient = d->steps == DIALOGUE_RCPT });
+                session_finish_exchange(s, (Reply){ .status = d->status,
+                                                    .line = dialogue_line(d),
+                                                    .is_of_recipient = d->steps == DIALOGUE_RCPT });
         }
 }
 
@@ -233,22 +233,22 @@ static void on_connected(void *userdata, CURLcode code)
             (fd == CURL_SOCKET_BAD || sd_event_add_io(s->pool->event, &s->socket, fd, EPOLLIN, on_socket, s) < 0))
                 code = CURLE_RECV_ERROR;
         if (code != CURLE_OK)
-                session_finish(s, connect_failure_reply(s, code));
+                session_finish_exchange(s, connect_failure_reply(s, code));
         else if (s->exchange->only_connects)
-                session_finish(s, (Reply){ 0 });
+                session_finish_exchange(s, (Reply){ 0 });
         else
                 session_begin_mail(s);
 }
 
 /* A local relay's certificate is usually self-signed, and not issued for "localhost". Verifying it protects nothing if
  * the channel would also send without TLS. */
-static bool accepts_any_certificate(const Channel *channel)
+static bool channel_skips_certificate_check(const Channel *channel)
 {
         Network address;
         const bool is_tls_optional = channel->tls == MAIL_TLS_OPPORTUNISTIC && text_starts(channel->url, TEXT("smtp:"));
         if (!is_tls_optional || channel->ca_file.len > 0)
                 return false;
-        return url_address(channel->proxy, channel->url, &address) && network_is_loopback(&address);
+        return url_direct_ip_address(channel->proxy, channel->url, &address) && network_is_loopback(&address);
 }
 
 static void session_connect(SmtpSession *s)
@@ -271,7 +271,7 @@ static void session_connect(SmtpSession *s)
         EASY_SET(e, CURLOPT_CONNECT_ONLY, 1L);
         EASY_SET(e, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
         EASY_SET(e, CURLOPT_USE_SSL, TLS[channel->tls]);
-        if (accepts_any_certificate(channel)) {
+        if (channel_skips_certificate_check(channel)) {
                 EASY_SET(e, CURLOPT_SSL_VERIFYPEER, 0L);
                 EASY_SET(e, CURLOPT_SSL_VERIFYHOST, 0L);
         }

@@ -86,7 +86,7 @@ PersonIndex *person_index_new(const Roster *roster, Arena *arena)
 
 /* Returns the next index entry with this key whose person is employed, or NULL at the end. Pass NULL as `previous`
  * for the first entry. */
-static const PersonKey *key_next(const PersonSearch *s, Text key, const PersonKey *previous)
+static const PersonKey *employed_person_key_next(const PersonSearch *s, Text key, const PersonKey *previous)
 {
         const PersonKey *keys = s->index->keys;
         size_t at = previous ? (size_t)(previous - keys) + 1
@@ -114,7 +114,7 @@ static bool begins_with_id(const PersonSearch *s, Text id, size_t words)
                 return true;
         if (title.data[id.len] != ' ')
                 return false;
-        const bool surname_follows = character_is_capital(rest.data) && title_may_be_name(&s->title, words);
+        const bool surname_follows = character_is_capital(rest.data) && title_word_may_be_name(&s->title, words);
         return !surname_follows;
 }
 
@@ -135,7 +135,7 @@ static bool person_find_by_words(const PersonSearch *s, size_t first, size_t cou
 {
         Text key = key_from_words(&s->title, first, count, s->scratch);
         unsigned best = 0;
-        for (const PersonKey *k = key_next(s, key, NULL); k; k = key_next(s, key, k)) {
+        for (const PersonKey *k = employed_person_key_next(s, key, NULL); k; k = employed_person_key_next(s, key, k)) {
                 if (k->form == FORM_ID && (first > 0 || !begins_with_id(s, k->person->id, count)))
                         continue;
                 unsigned rank = key_rank(s, k);
@@ -151,7 +151,7 @@ static const Person *person_of_address(const PersonSearch *s, Text address)
         const TitleWords words = title_words(address, s->scratch);
         Text key = key_from_words(&words, 0, words.count, s->scratch);
         const Person *found = NULL;
-        for (const PersonKey *k = key_next(s, key, NULL); k; k = key_next(s, key, k)) {
+        for (const PersonKey *k = employed_person_key_next(s, key, NULL); k; k = employed_person_key_next(s, key, k)) {
                 if (k->form != FORM_ADDRESS || !has_address(k->person, address))
                         continue;
                 if (found)
@@ -165,7 +165,7 @@ static bool title_mentions(const PersonSearch *s, Text name)
 {
         const TitleWords words = title_words(name, s->scratch);
         for (size_t i = 0; i < s->title.count; i++)
-                if (title_has_word(&words, s->title.list[i].key) && title_may_be_name(&s->title, i))
+                if (title_has_word(&words, s->title.list[i].key) && title_word_may_be_name(&s->title, i))
                         return true;
         return false;
 }
@@ -179,11 +179,11 @@ static bool title_names_someone_else(const PersonSearch *s, const Person *p)
         for (size_t i = 0; i < title->count; i++) {
                 if (title_has_word(&own, title->list[i].key))
                         return false;
-                if (!title_may_be_name(title, i))
+                if (!title_word_may_be_name(title, i))
                         continue;
                 bool is_label = i == 0 && (title->list[1].sign == ':' || text_is(title->list[1].key, "s"));
                 if (name_index_has(s->index->given_names, title->list[i].key) ||
-                    (is_leave && (is_label || title_may_be_name(title, i + 1))))
+                    (is_leave && (is_label || title_word_may_be_name(title, i + 1))))
                         return true;
         }
         return false;
@@ -220,7 +220,7 @@ const Person *event_person(const PersonIndex *index, const IcsEvent *e, WallTime
 {
         PersonSearch s = { index, e, at, scratch, title_words(e->summary, scratch) };
         const Person *named = NULL;
-        title_cut_stand_in(&s.title);
+        title_remove_substitute(&s.title);
         for (size_t first = 0; first < s.title.count; first++)
                 for (size_t count = MIN_OF(s.title.count - first, (size_t)NAME_WORDS_MAX); count > 0; count--)
                         if (person_find_by_words(&s, first, count, &named) ||

@@ -108,7 +108,7 @@ bool title_says_at_work(const TitleWords *title)
 }
 
 /* Removes the substitute's name from a title such as "Ben covers for Ana", because the event is Ana's absence. */
-static void leading_stand_in_cut(TitleWords *title)
+static void leading_substitute_remove(TitleWords *title)
 {
         size_t at = phrase_find(title, 0, COVERS_FOR);
         if (at >= phrase_find(title, 0, LEAVE))
@@ -120,15 +120,15 @@ static void leading_stand_in_cut(TitleWords *title)
         memmove(title->list, title->list + at, title->count * sizeof(TitleWord));
 }
 
-void title_cut_stand_in(TitleWords *title)
+void title_remove_substitute(TitleWords *title)
 {
-        leading_stand_in_cut(title);
+        leading_substitute_remove(title);
         size_t at = phrase_find(title, 1, STAND_IN);
         if (at < title->count && (title->list[at].sign || phrase_is_at(title, at - 1, LEAVE)))
                 title->count = at;
 }
 
-bool title_may_be_name(const TitleWords *title, size_t at)
+bool title_word_may_be_name(const TitleWords *title, size_t at)
 {
         if (at >= title->count || !title->list[at].is_capitalised)
                 return false;

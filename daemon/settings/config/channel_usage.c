@@ -35,7 +35,7 @@ void load_channel_usage(Loader *l)
 
 /* Returns whether the channel's readers have a way to record a call. A webhook that does not send an SMS leads to
  * another system, which is assumed to have its own way. */
-static bool readers_can_respond(const Config *config, const Channel *channel)
+static bool recipients_can_record_call(const Config *config, const Channel *channel)
 {
         const bool can_reply_by_mail = config->inbox.address.data && !channel->is_team;
         if (config->web.listen.data || can_reply_by_mail || channel->has_buttons)
@@ -61,10 +61,10 @@ void channel_warnings_write(const Config *config, Buffer *b)
                         continue;
                 Text place = arena_textf(b->arena, TEXT_F ":%u: warning: in channel \"" TEXT_F "\"",
                                          TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name));
-                if (!readers_can_respond(config, channel) && channel->is_team)
+                if (!recipients_can_record_call(config, channel) && channel->is_team)
                         buffer_putf(b, "%s: people cannot respond from a team channel; add web (the case page)\n",
                                     place.data);
-                else if (!readers_can_respond(config, channel))
+                else if (!recipients_can_record_call(config, channel))
                         buffer_putf(b,
                                     "%s: people cannot respond without a shell on this server; add %sinbox "
                                     "(replies by e-mail) or web (the case page)\n",

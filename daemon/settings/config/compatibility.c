@@ -75,7 +75,7 @@ static bool has_more_than_two_routes(const Config *config)
         return config->routes.count > 2;
 }
 
-static bool has_inform_without_step(const Config *config)
+static bool has_inform_route_without_policy_step(const Config *config)
 {
         bool informs = false, lacks_step = false;
         for (size_t i = 0; i < config->routes.count; i++)
@@ -122,7 +122,8 @@ static const struct {
         { maps_contact_details, "a phone number or email address would stand in for an empty customer ID" },
         { has_more_than_two_routes, "the next matching route would replace an unknown owner" },
         { has_territory_code, "a territory such as 07-04 would match the rows 07 and 01-12" },
-        { has_inform_without_step, "people in a route's inform would get the alert (now they get nothing)" },
+        { has_inform_route_without_policy_step,
+          "people in a route's inform would get the alert (now they get nothing)" },
         { has_label_without_in_alerts, "alerts would show the fields that have a label" },
         { team_channel_would_be_detected, "a chat channel that several people list would be a team channel" },
         { has_step_skipped_after_miss,

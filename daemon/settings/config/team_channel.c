@@ -151,7 +151,7 @@ static void names_write(const char *lead, const NoticeNames *list, const char *e
 }
 
 /* Chat services notify only of mentions by default, so an escalation without one may go unseen. */
-static void mention_warning_write(const Config *config, const Setting *group, WallTime now, Buffer *b)
+static void missing_mention_warning_write(const Config *config, const Setting *group, WallTime now, Buffer *b)
 {
         const Channel *channel = channel_of(config, group);
         NoticeNames people = { 0 };
@@ -184,7 +184,7 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
                                     TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name),
                                     has_credentials ? " and let any reader act as that person" : "");
                 if (channel->is_team && channel->driver->can_mention)
-                        mention_warning_write(config, group, now, b);
+                        missing_mention_warning_write(config, group, now, b);
                 if (readers == 1 && config->defaults.detects_team_channels && has_credentials)
                         name_add(&single, channel->name);
         }

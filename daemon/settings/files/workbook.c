@@ -378,7 +378,7 @@ static bool on_sheet_element_end(void *userdata, Text name, Text content)
         return !p->fault && (p->is_preview ? p->filled_rows < TESTED_ROWS : p->csv || p->filled_rows < PREVIEW_ROWS);
 }
 
-static const char *sheet_read(SheetPass *p)
+static const char *sheet_measure_or_convert(SheetPass *p)
 {
         static const XmlHandlers CELLS = { on_sheet_element_start, on_sheet_element_end, SHEET_MIB_MAX };
         const char *fault = p->sheet->path.data ? xml_part_read(p->w->archive, p->sheet->path, &CELLS, p) : NULL;
@@ -396,7 +396,7 @@ static const char *sheet_names(const Workbook *w, const Sheet *except, bool need
         return buffer_text(&b).data;
 }
 
-static const char *sheet_find(Workbook *w, Text name, WorkbookResult *result, Sheet **ret)
+static const char *sheet_find_and_measure(Workbook *w, Text name, WorkbookResult *result, Sheet **ret)
 {
         size_t index = 0;
         int64_t number;
@@ -410,7 +410,7 @@ static const char *sheet_find(Workbook *w, Text name, WorkbookResult *result, Sh
                                    report_quote(w->arena, name), sheet_names(w, NULL, false))
                         .data;
         *ret = &w->sheets[index];
-        return sheet_read(&(SheetPass){ w, *ret });
+        return sheet_measure_or_convert(&(SheetPass){ w, *ret });
 }
 
 /* Converts the sheet's first rows, at most TESTED_BYTES, and passes them to the caller's test for a score. */
@@ -420,7 +420,7 @@ static bool sheet_has_score(Workbook *w, Sheet *s, SheetWanted wanted)
         char *bytes = arena_alloc(scratch, TESTED_BYTES + 1);
         FILE *csv = fmemopen(bytes, TESTED_BYTES, "w");
         must(csv != NULL);
-        const char *fault = sheet_read(&(SheetPass){ w, s, csv, .is_preview = true });
+        const char *fault = sheet_measure_or_convert(&(SheetPass){ w, s, csv, .is_preview = true });
         (void)fclose(csv);
         return !fault && wanted.has_score(wanted.userdata, text_from(bytes));
 }
@@ -430,7 +430,7 @@ static const char *sheet_choose(Workbook *w, SheetWanted wanted, WorkbookResult 
         Sheet *largest = w->sheets, *chosen = w->sheets;
         size_t filled = 0, scored = 0;
         for (Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++) {
-                const char *fault = s->is_hidden ? NULL : sheet_read(&(SheetPass){ w, s });
+                const char *fault = s->is_hidden ? NULL : sheet_measure_or_convert(&(SheetPass){ w, s });
                 if (fault)
                         return fault;
                 filled += s->cells > 0;
@@ -472,10 +472,10 @@ const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena,
                 return NULL;
         fault = fault ? fault : styles_and_strings_read(w);
         if (!fault)
-                fault = sheet.name.data ? sheet_find(w, sheet.name, result, &pass.sheet)
+                fault = sheet.name.data ? sheet_find_and_measure(w, sheet.name, result, &pass.sheet)
                                         : sheet_choose(w, sheet, result, &pass.sheet);
         must(fault || pass.sheet);
-        fault = fault ? fault : sheet_read(&pass);
+        fault = fault ? fault : sheet_measure_or_convert(&pass);
         if (!fault && (fflush(csv) != 0 || ferror(csv)))
                 fault = arena_textf(memory, "could not write a temporary file: %s", strerror(errno)).data;
         result->other_sheets = arena_text(arena, result->other_sheets);

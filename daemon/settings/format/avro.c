@@ -65,7 +65,7 @@ static void bytes_decode(AvroReader *r, const AvroType *type)
 {
         const Text bytes = type->kind == AVRO_FIXED ? cursor_bytes(&r->in, type->size) : bytes_read(r);
         if (type->logical == AVRO_DECIMAL)
-                decimal_put(r->out, bytes, type->scale);
+                json_put_unscaled_decimal(r->out, bytes, type->scale);
         else if (type->logical == AVRO_UUID)
                 json_put_text(r->out, uuid_format(bytes, r->out->buffer->arena));
         else if (type->logical == AVRO_DURATION)
@@ -96,7 +96,7 @@ static void fields_decode(AvroReader *r, const AvroType *type, unsigned depth)
         if (type->logical == AVRO_DECIMAL) {
                 const int64_t scale = cursor_zigzag(&again.in);
                 json_key(r->out, CONNECT_DECIMAL_KEY);
-                decimal_put(r->out, bytes_read(&again), scale);
+                json_put_unscaled_decimal(r->out, bytes_read(&again), scale);
         }
         json_close(r->out, '}');
 }

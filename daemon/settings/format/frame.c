@@ -116,7 +116,7 @@ static const ProtoType *nested_message_at(const ProtoType *scope, int64_t index)
 
 /* Reads Confluent's message selector: a count, then the message's index at each level of nesting. A count of 0 means
  * the first message. */
-static const ProtoType *message_by_indexes(ByteCursor *in, const ProtoSchema *schema)
+static const ProtoType *message_type_read_by_indexes(ByteCursor *in, const ProtoSchema *schema)
 {
         uint64_t count = (uint64_t)cursor_zigzag(in);
         const ProtoType *type = count == 0 ? nested_message_at(&schema->file, 0) : &schema->file;
@@ -127,7 +127,7 @@ static const ProtoType *message_by_indexes(ByteCursor *in, const ProtoSchema *sc
 
 /* Reads Apicurio's message selector: a length-delimited message whose only field is the type's name. Returns NULL
  * and consumes nothing if there is none. */
-static const ProtoType *message_by_reference(ByteCursor *in, const ProtoSchema *schema)
+static const ProtoType *message_type_read_by_name(ByteCursor *in, const ProtoSchema *schema)
 {
         ByteCursor after = *in;
         ByteCursor reference = { cursor_bytes(&after, cursor_varint(&after)) };
@@ -139,7 +139,8 @@ static const ProtoType *message_by_reference(ByteCursor *in, const ProtoSchema *
                 return NULL;
         *in = after;
         /* Indexes may follow. They cannot be mistaken for a message, because no field has the number 0. */
-        if (after.rest.len > 0 && (uint8_t)after.rest.data[0] < 8 && message_by_indexes(&after, schema) == type)
+        if (after.rest.len > 0 && (uint8_t)after.rest.data[0] < 8 &&
+            message_type_read_by_indexes(&after, schema) == type)
                 *in = after;
         return type;
 }
@@ -149,18 +150,18 @@ const ProtoType *frame_take_message_type(RecordFrame *frame, const ProtoSchema *
         ByteCursor in = { frame->payload };
         const ProtoType *type;
         if (frame->indexes.len > 0) {
-                type = message_by_indexes(&(ByteCursor){ frame->indexes }, schema);
+                type = message_type_read_by_indexes(&(ByteCursor){ frame->indexes }, schema);
         } else if (frame->kind == FRAME_GLUE) {
                 const uint64_t index = cursor_varint(&in);
                 type = !in.error && index < schema->own_count ? schema->messages[index] : NULL;
         } else if (frame->kind == FRAME_ID) {
-                type = message_by_reference(&in, schema);
+                type = message_type_read_by_name(&in, schema);
                 if (!type)
-                        type = message_by_indexes(&in, schema);
+                        type = message_type_read_by_indexes(&in, schema);
         } else if (frame->message_type.len > 0) {
                 type = proto_message_find(schema, frame->message_type);
                 ByteCursor after = in; /* Apicurio 3 repeats the name before the message */
-                if (message_by_reference(&after, schema) == type)
+                if (message_type_read_by_name(&after, schema) == type)
                         in = after;
         } else {
                 type = default_name.data ? proto_message_find(schema, default_name)

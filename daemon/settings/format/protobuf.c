@@ -132,7 +132,7 @@ static void slot_add(ProtoReader *r, const ProtoType *type, const ProtoValue *v,
 }
 
 /* Sorts a message's fields into one slot each. If the message occurs in several parts, they are merged. */
-static const ProtoSlot *slots_fill(ProtoReader *r, const ProtoType *type, const ProtoValue *parts)
+static const ProtoSlot *message_fields_read_into_slots(ProtoReader *r, const ProtoType *type, const ProtoValue *parts)
 {
         ProtoSlot *slots = arena_array(r->arena, ProtoSlot, type->field_count);
         for (; parts; parts = parts->next) {
@@ -244,7 +244,7 @@ static void map_put(ProtoReader *r, const ProtoType *type, const ProtoValue *v)
         ProtoMapEntry *entries = NULL;
         size_t count = 0, capacity = 0;
         for (; v; v = v->next, count++) {
-                const ProtoSlot *slots = slots_fill(r, type, &(ProtoValue){ .bytes = v->bytes });
+                const ProtoSlot *slots = message_fields_read_into_slots(r, type, &(ProtoValue){ .bytes = v->bytes });
                 const Text key = map_key_text(type->fields[0].kind, slot_value(&slots[0]), r->arena);
                 entries = arena_grow(r->arena, entries, count, &capacity, sizeof(*entries));
                 entries[count] = (ProtoMapEntry){ key, count, slot_value(&slots[1]) };
@@ -282,7 +282,7 @@ static void object_put(ProtoReader *r, const ProtoType *type, const ProtoSlot *s
         }
         if (type->form == PROTO_AS_VARIABLE_DECIMAL) {
                 json_key(r->out, CONNECT_DECIMAL_KEY);
-                decimal_put(r->out, slot_value(&slots[1])->bytes, slot_int32(&slots[0]));
+                json_put_unscaled_decimal(r->out, slot_value(&slots[1])->bytes, slot_int32(&slots[0]));
         }
         json_close(r->out, '}');
 }
@@ -302,7 +302,7 @@ static void message_put(ProtoReader *r, const ProtoType *type, const ProtoValue 
                 reader_fail(r, json_fault_text(JSON_FAULT_TOO_DEEP));
                 return;
         }
-        const ProtoSlot *slots = slots_fill(r, type, parts);
+        const ProtoSlot *slots = message_fields_read_into_slots(r, type, parts);
         r->depth++;
         switch (type->form) {
         case PROTO_AS_WRAPPER: {
@@ -321,7 +321,7 @@ static void message_put(ProtoReader *r, const ProtoType *type, const ProtoValue 
                                                   slot_int32(&slots[1]), slot_int32(&slots[2])));
                 break;
         case PROTO_AS_DECIMAL:
-                decimal_put(r->out, slot_value(&slots[0])->bytes, slot_int32(&slots[1]));
+                json_put_unscaled_decimal(r->out, slot_value(&slots[0])->bytes, slot_int32(&slots[1]));
                 break;
         case PROTO_AS_OBJECT:
         case PROTO_AS_VARIABLE_DECIMAL:

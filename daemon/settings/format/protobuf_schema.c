@@ -84,7 +84,7 @@ static const char *qualified_name_get(ProtoParser *p, Text descriptor, int32_t n
 }
 
 /* With editions, presence is a feature that fields inherit from their file. */
-static bool presence_get(ProtoParser *p, Text options, int32_t features, bool inherited)
+static bool field_presence_resolve(ProtoParser *p, Text options, int32_t features, bool inherited)
 {
         const uint64_t presence = member_get(p, member_get(p, options, features).bytes, FEATURE_PRESENCE).bits;
         return presence == 0 ? inherited : presence != PRESENCE_IMPLICIT;
@@ -123,8 +123,8 @@ static ProtoType file_declare(ProtoParser *p, Text descriptor)
 {
         ProtoType file = { qualified_name_get(p, descriptor, FILE_PACKAGE, "") };
         const bool is_proto3 = text_is(member_get(p, descriptor, FILE_SYNTAX).bytes, "proto3");
-        p->has_presence =
-                presence_get(p, member_get(p, descriptor, FILE_OPTIONS).bytes, FILE_OPTION_FEATURES, !is_proto3);
+        p->has_presence = field_presence_resolve(p, member_get(p, descriptor, FILE_OPTIONS).bytes, FILE_OPTION_FEATURES,
+                                                 !is_proto3);
         scope_declare(p, descriptor, FILE_MESSAGE, FILE_ENUM, &file);
         return file;
 }
@@ -167,7 +167,7 @@ static ProtoKind kind_of_named_type(const ProtoType *type)
         return !type ? PROTO_OPAQUE : type->form == PROTO_AS_ENUM ? PROTO_ENUM : PROTO_MESSAGE;
 }
 
-static ProtoField map_entry_field_define(ProtoParser *p, int32_t number, Text type_name, Text scope)
+static ProtoField map_entry_field_from_type_name(ProtoParser *p, int32_t number, Text type_name, Text scope)
 {
         static const char *const SCALARS[PROTO_KIND_MAX] = {
                 "", "double", "float", "int64",  "uint64", "int32",    "fixed64",  "fixed32", "bool",   "string",
@@ -185,15 +185,15 @@ static ProtoField map_entry_field_define(ProtoParser *p, int32_t number, Text ty
 
 /* Builds the entry message for a type name "map<KEY, VALUE>", or returns NULL for any other name. Karapace writes a
  * map as a single field of such a type, without an entry message. */
-static const ProtoType *map_entry_define(ProtoParser *p, Text type_name, Text scope)
+static const ProtoType *map_entry_from_type_name(ProtoParser *p, Text type_name, Text scope)
 {
         if (!text_starts(type_name, TEXT("map<")) || !text_ends(type_name, TEXT(">")))
                 return NULL;
         Text value = { type_name.data + strlen("map<"), type_name.len - strlen("map<>") }, key = TEXT("");
         (void)text_split(&value, ',', &key);
         ProtoField *fields = arena_array(p->arena, ProtoField, 2);
-        fields[0] = map_entry_field_define(p, 1, text_trim(key), scope);
-        fields[1] = map_entry_field_define(p, 2, text_trim(value), scope);
+        fields[0] = map_entry_field_from_type_name(p, 1, text_trim(key), scope);
+        fields[1] = map_entry_field_from_type_name(p, 2, text_trim(value), scope);
         if (fields[0].type)
                 parser_fail(p, "invalid map in descriptor");
         ProtoType *entry = arena_new_of(p->arena, ProtoType);
@@ -201,7 +201,7 @@ static const ProtoType *map_entry_define(ProtoParser *p, Text type_name, Text sc
         return entry;
 }
 
-static ProtoField field_define(ProtoParser *p, const ProtoDeclaration *owner, Text descriptor)
+static ProtoField field_parse(ProtoParser *p, const ProtoDeclaration *owner, Text descriptor)
 {
         ProtoField field = { qualified_name_get(p, descriptor, ANY_NAME, "") };
         if (owner->type.form == PROTO_AS_ENUM) {
@@ -209,7 +209,7 @@ static ProtoField field_define(ProtoParser *p, const ProtoDeclaration *owner, Te
                 return field;
         }
         const Text scope = text_from(owner->type.name);
-        const ProtoType *entry = map_entry_define(p, member_get(p, descriptor, FIELD_TYPE_NAME).bytes, scope);
+        const ProtoType *entry = map_entry_from_type_name(p, member_get(p, descriptor, FIELD_TYPE_NAME).bytes, scope);
         const Text type_name = entry ? TEXT_NONE : text_from(qualified_name_get(p, descriptor, FIELD_TYPE_NAME, ""));
         const uint64_t kind = member_get(p, descriptor, FIELD_TYPE).bits;
         if (entry)
@@ -230,18 +230,18 @@ static ProtoField field_define(ProtoParser *p, const ProtoDeclaration *owner, Te
         field.oneof = oneof.number != 0 ? (size_t)oneof.bits + 1 : 0;
         field.has_presence = field.kind == PROTO_MESSAGE || field.oneof > 0 ||
                              member_get(p, descriptor, FIELD_PROTO3_OPTIONAL).bits != 0 ||
-                             presence_get(p, options, FIELD_OPTION_FEATURES, owner->has_presence);
+                             field_presence_resolve(p, options, FIELD_OPTION_FEATURES, owner->has_presence);
         return field;
 }
 
-static void type_define(ProtoParser *p, ProtoDeclaration *d)
+static void type_fields_parse(ProtoParser *p, ProtoDeclaration *d)
 {
         ProtoField *fields = NULL;
         size_t count = 0, capacity = 0;
         ProtoValue v;
         for (ByteCursor in = { d->descriptor }; member_next(p, &in, ANY_MEMBER, &v);) {
                 fields = arena_grow(p->arena, fields, count, &capacity, sizeof(ProtoField));
-                fields[count++] = field_define(p, d, v.bytes);
+                fields[count++] = field_parse(p, d, v.bytes);
         }
         for (size_t i = 0; i < count; i++)
                 if (fields[i].oneof > count)
@@ -271,7 +271,7 @@ const ProtoSchema *proto_schema_parse(const Text *files, size_t count, Arena *ar
         }
         schema->messages = arena_array(arena, const ProtoType *, p.message_count);
         for (ProtoDeclaration *d = p.last; d; d = d->previous) {
-                type_define(&p, d);
+                type_fields_parse(&p, d);
                 if (d->type.form != PROTO_AS_ENUM)
                         schema->messages[schema->message_count++] = &d->type;
         }

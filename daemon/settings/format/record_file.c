@@ -99,7 +99,7 @@ static bool length_prefixed_next(Text *rest, Text *ret)
         return true;
 }
 
-static bool prefixed_json_next(Text *rest, Text *ret)
+static bool schema_prefixed_json_next(Text *rest, Text *ret)
 {
         const Text json = json_unframed(*rest);
         const size_t length = json.len < rest->len ? value_end(json) : 0;
@@ -126,7 +126,7 @@ RecordFile record_file_open(const Source *source, Text bytes)
         if (!record_file_is_binary(bytes) && (!has_schema || begins_like_json(text_without_bom(bytes))))
                 return (RecordFile){ RECORD_FILE_JSON,
                                      is_array ? text_without_bom(bytes) : bom_and_opening_bracket_skip(bytes) };
-        if (consists_of(bytes, prefixed_json_next))
+        if (consists_of(bytes, schema_prefixed_json_next))
                 return (RecordFile){ RECORD_FILE_PREFIXED_JSON, bytes };
         return (RecordFile){ consists_of(bytes, length_prefixed_next) ? RECORD_FILE_LENGTHS : RECORD_FILE_SINGLE,
                              bytes };
@@ -139,7 +139,7 @@ bool record_file_next(RecordFile *file, Text *ret_value)
         if (file->layout == RECORD_FILE_JSON)
                 return json_text_next_value(&file->rest, ret_value);
         if (file->layout == RECORD_FILE_PREFIXED_JSON)
-                return prefixed_json_next(&file->rest, ret_value);
+                return schema_prefixed_json_next(&file->rest, ret_value);
         if (file->layout == RECORD_FILE_LENGTHS)
                 return length_prefixed_next(&file->rest, ret_value);
         *ret_value = file->rest;

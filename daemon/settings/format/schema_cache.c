@@ -110,7 +110,7 @@ bool schema_cache_put(Text url, Text bundle, WallTime checked_at)
         return schema != NULL;
 }
 
-void schema_cache_fail(Text url, const char *error, WallTime checked_at)
+void schema_cache_put_failure(Text url, const char *error, WallTime checked_at)
 {
         SchemaEntry *entry = entry_new(url, TEXT_NONE, checked_at);
         entry->cached.error = arena_text(entry->arena, text_from(error)).data;

@@ -38,7 +38,7 @@ Db *db_free(Db *db)
 int db_begin(Db *db)
 {
         must(!db->has_begun && !db->ahead);
-        int r = db_failure(db);
+        int r = db_check_fatal_error(db);
         if (r >= 0)
                 r = db->driver->begin(db);
         db->asks_first = NULL;
@@ -105,7 +105,7 @@ int db_damaged(Db *db, const char *format, ...)
         return -EUCLEAN;
 }
 
-int db_failure(Db *db)
+int db_check_fatal_error(Db *db)
 {
         int error = atomic_load(&db->failure->error);
         return error < 0 ? db_refuse(db, error, "%s", db->failure->words) : 0;

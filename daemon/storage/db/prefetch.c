@@ -12,8 +12,8 @@ struct Known {
         uint64_t subject; /* hash of statement and keys */
         Text whole;       /* the statement's index and all parameters */
         int64_t era;      /* the statement's entry in Ahead.eras when this was added */
-        Cursor *cursor;   /* NULL for entries of prefetch_write_record() and prefetch_assume() */
-        bool is_learnt;   /* added by prefetch_assume() */
+        Cursor *cursor;   /* NULL for entries of prefetch_written_key_add() and prefetch_assume_result() */
+        bool is_learnt;   /* added by prefetch_assume_result() */
         /* The number of the only row of the result that was written since; 0: none was; -1: several or unknown ones
          * were. */
         int64_t written;
@@ -25,7 +25,7 @@ struct Ahead {
         /* The statements whose Lookup names a table. The list ends with NULL. */
         const Statement *lookups[STATEMENTS_MAX + 1];
         int64_t eras[STATEMENTS_MAX];  /* incremented to invalidate all results of a statement */
-        int64_t lasts[STATEMENTS_MAX]; /* See prefetch_highest_number(). */
+        int64_t lasts[STATEMENTS_MAX]; /* See prefetch_highest_number_slot(). */
         Known *buckets[BUCKETS];
 };
 
@@ -60,7 +60,7 @@ static Text query_key(Ahead *a, const Statement *statement, const BoundValue *ma
         return buffer_text(&b);
 }
 
-static void known_add(Ahead *a, Known known)
+static void cache_entry_add(Ahead *a, Known known)
 {
         Known **first = &a->buckets[known.subject % BUCKETS];
         known.next = *first;
@@ -69,17 +69,17 @@ static void known_add(Ahead *a, Known known)
 }
 
 /* A write to the row `ignored_row` does not invalidate the entry. */
-static bool known_is_valid(const Ahead *a, const Statement *q, const Known *k, int64_t ignored_row)
+static bool cache_entry_is_valid(const Ahead *a, const Statement *q, const Known *k, int64_t ignored_row)
 {
         return k->era == a->eras[q->index] && (k->written == 0 || k->written == ignored_row);
 }
 
-static const Known *known_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
+static const Known *cache_entry_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
 {
         ArenaMark start = arena_mark(a->memory);
         Text whole = query_key(a, q, marks);
         const Known *k = a->buckets[lookup_hash(q, marks) % BUCKETS];
-        while (k && !(known_is_valid(a, q, k, but_for) && text_equal(k->whole, whole)))
+        while (k && !(cache_entry_is_valid(a, q, k, but_for) && text_equal(k->whole, whole)))
                 k = k->next;
         arena_rewind(a->memory, start);
         return k;
@@ -87,7 +87,7 @@ static const Known *known_find(Ahead *a, const Statement *q, const BoundValue *m
 
 static Cursor *result_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
 {
-        const Known *k = known_find(a, q, marks, but_for);
+        const Known *k = cache_entry_find(a, q, marks, but_for);
         return k ? k->cursor : NULL;
 }
 
@@ -121,7 +121,7 @@ bool prefetch_send(Db *db, const Statement *statement, const BoundValue *marks)
                         known.cursor = db->driver->ask_ahead(db, statement, marks);
                 else
                         known.cursor = db->driver->ask(db, statement, marks, false);
-                known_add(a, known);
+                cache_entry_add(a, known);
         }
         return a->is_asking;
 }
@@ -131,11 +131,11 @@ Cursor *prefetch_result(Db *db, const Statement *statement, const BoundValue *ma
         return db->ahead && statement->prefetch ? result_find(db->ahead, statement, marks, 0) : NULL;
 }
 
-bool prefetch_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number)
+bool prefetch_finds_no_other_row(Db *db, const Statement *statement, const BoundValue *marks, int64_t number)
 {
         const Driver *d = db->driver;
         Ahead *a = db->ahead;
-        const Known *k = a && !a->is_asking ? known_find(a, statement, marks, number) : NULL;
+        const Known *k = a && !a->is_asking ? cache_entry_find(a, statement, marks, number) : NULL;
         if (!k || k->is_learnt)
                 return k != NULL;
         Cursor *s = k->cursor;
@@ -146,21 +146,21 @@ bool prefetch_finds_only(Db *db, const Statement *statement, const BoundValue *m
         return r == 0;
 }
 
-void prefetch_assume(Db *db, const Statement *statement, const BoundValue *marks)
+void prefetch_assume_result(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
         if (a)
-                known_add(a, (Known){ NULL, lookup_hash(statement, marks), query_key(a, statement, marks),
-                                      a->eras[statement->index], .is_learnt = true });
+                cache_entry_add(a, (Known){ NULL, lookup_hash(statement, marks), query_key(a, statement, marks),
+                                            a->eras[statement->index], .is_learnt = true });
 }
 
-bool prefetch_is_assumed(Db *db, const Statement *statement, const BoundValue *marks)
+bool prefetch_result_is_assumed(Db *db, const Statement *statement, const BoundValue *marks)
 {
-        const Known *k = db->ahead ? known_find(db->ahead, statement, marks, 0) : NULL;
+        const Known *k = db->ahead ? cache_entry_find(db->ahead, statement, marks, 0) : NULL;
         return k && k->is_learnt;
 }
 
-int64_t *prefetch_highest_number(Db *db, const Statement *statement)
+int64_t *prefetch_highest_number_slot(Db *db, const Statement *statement)
 {
         return &db->ahead->lasts[statement->index];
 }
@@ -179,7 +179,7 @@ void ahead_end(Db *db)
 
 /* ---- writing ----------------------------------------------------------------------------------------------------- */
 
-static void row_invalidate(Ahead *a, const Statement *q, const Table *t, const void *row)
+static void results_invalidate_for_row(Ahead *a, const Statement *q, const Table *t, const void *row)
 {
         const int64_t number = *(const int64_t *)((const char *)row + t->columns->offset);
         BoundValue marks[COUNT_OF(q->prefetch->keys)] = { 0 };
@@ -226,7 +226,7 @@ void prefetch_invalidate(Db *db, const Statement *statement, const void *row)
                 if (table.data && !text_is(table, q->prefetch->table))
                         continue;
                 if (is_of_row && q->prefetch->keys[0].kind) {
-                        row_invalidate(a, q, statement_table(db, statement), row);
+                        results_invalidate_for_row(a, q, statement_table(db, statement), row);
                 } else if (!is_of_row || db->bindings[statement->index].how == '?') {
                         a->eras[q->index]++;
                         a->lasts[q->index] = 0;
@@ -234,13 +234,13 @@ void prefetch_invalidate(Db *db, const Statement *statement, const void *row)
         }
 }
 
-void prefetch_write_record(Db *db, const Statement *statement, const BoundValue *marks)
+void prefetch_written_key_add(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Text whole = query_key(db->ahead, statement, marks);
-        known_add(db->ahead, (Known){ .subject = text_hash(whole), .whole = whole });
+        cache_entry_add(db->ahead, (Known){ .subject = text_hash(whole), .whole = whole });
 }
 
-int prefetch_write_count(Db *db, const Statement *statement, const BoundValue *marks)
+int prefetch_written_key_count(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
         ArenaMark start = arena_mark(a->memory);

@@ -107,9 +107,9 @@ int row_add(Db *db, const Statement *statement, void *row)
         return write_and_wait(db, statement, row, NULL, row_number_member(db, statement, row));
 }
 
-int row_add_new(Db *db, const Statement *statement, const Statement *last, void *row)
+int row_add_deferred(Db *db, const Statement *statement, const Statement *last, void *row)
 {
-        int64_t *number = row_number_member(db, statement, row), *highest = prefetch_highest_number(db, last);
+        int64_t *number = row_number_member(db, statement, row), *highest = prefetch_highest_number_slot(db, last);
         if (*number != 0)
                 return row_add(db, statement, row);
         int r = *highest != 0 ? 0 : number_find(db, last, NULL, 0, highest);

@@ -58,7 +58,7 @@ static bool is_loss(const RevenueCase *c)
 }
 
 /* Returns whether the case is in the period, is kept or at risk, and began no earlier than `since`. */
-static bool may_share_value(const RevenueCase *c, WallTime since)
+static bool is_kept_or_at_risk_since(const RevenueCase *c, WallTime since)
 {
         return c->class < VALUE_LOST && c->role == REVENUE_IN_PERIOD && !wall_before(c->asked_at, since);
 }
@@ -76,7 +76,7 @@ static double value_latest(CaseRange cases, bool with_all, double otherwise)
 /* Returns what the losses among these cases leave of the value, for a case that began at `at`; infinity if the value
  * is unknown. A value that has fallen since a loss may already reflect it, so the loss is then taken from the former
  * value. */
-static double value_left(CaseRange cases, double value, WallTime at)
+static double value_left_after_losses(CaseRange cases, double value, WallTime at)
 {
         double left = value > 0 ? value : INFINITY, taken = 0;
         for (const RevenueCase *c = cases.end; c > cases.first && left > 0;) {
@@ -100,7 +100,7 @@ static double amount_capped(double amount, double sum, double left)
 
 /* Sets the worth of the round's losses with this role, and returns what is left. Losses without an amount share what
  * those with one leave. */
-static double losses_settle(CaseRange round, RevenueRole role, double left)
+static double losses_allocate_value(CaseRange round, RevenueRole role, double left)
 {
         double sum = 0, wholes = 0;
         EACH_CASE (c, round)
@@ -127,7 +127,7 @@ static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
         WallTime risk_until = WALL_NONE;
         bool has_unclosed = false;
         EACH_CASE (c, cases) {
-                if (!may_share_value(c, since) && !(with_losses && is_loss(c)))
+                if (!is_kept_or_at_risk_since(c, since) && !(with_losses && is_loss(c)))
                         continue;
                 latest = c;
                 has_unclosed |= c->is_unclosed;
@@ -144,7 +144,7 @@ static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
 }
 
 /* Settles the cases that are not lost, of which only those in `tail` get a share. Returns the group's status. */
-static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
+static ValueClass unlost_cases_allocate_value(CaseRange all, CaseRange tail, double value)
 {
         WallTime since = WALL_NONE; /* when the last loss of the whole value expires */
         WallTime latest_at = WALL_NONE;
@@ -153,21 +153,21 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
                 has_loss |= is_loss(c);
                 if (is_loss(c) && isnan(c->amount))
                         since = wall_later(since, loss_expires_at(c->lost_at));
-                if (is_loss(c) || may_share_value(c, WALL_NONE))
+                if (is_loss(c) || is_kept_or_at_risk_since(c, WALL_NONE))
                         latest_at = c->asked_at;
         }
-        const double left = value_left(all, value, latest_at);
+        const double left = value_left_after_losses(all, value, latest_at);
         const ValueClass status = left > 0 ? status_of(tail, since, false) : VALUE_CLASS_MAX;
         double sum = 0, deciding = 0, sharing = 0;
         EACH_CASE (c, all)
-                if (may_share_value(c, since)) {
+                if (is_kept_or_at_risk_since(c, since)) {
                         const bool decides = c >= tail.first && c->class == status;
                         sum += fmax(c->amount, 0);
                         deciding += decides;
                         sharing += decides && isnan(c->amount);
                 }
         EACH_CASE (c, all) {
-                if (!may_share_value(c, since))
+                if (!is_kept_or_at_risk_since(c, since))
                         continue;
                 const bool decides = c >= tail.first && c->class == status;
                 if (!isnan(c->amount))
@@ -179,7 +179,7 @@ static ValueClass others_settle(CaseRange all, CaseRange tail, double value)
 }
 
 /* Returns the round that begins with the first of these cases. *ret_last_loss is NULL if it has no loss. */
-static CaseRange round_first(CaseRange cases, const RevenueCase **ret_last_loss)
+static CaseRange first_loss_round_find(CaseRange cases, const RevenueCase **ret_last_loss)
 {
         CaseRange round = { cases.first, cases.first };
         *ret_last_loss = NULL;
@@ -206,7 +206,7 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
         CaseRange tail = all;
         for (CaseRange round = { cases, cases }; round.end < all.end;) {
                 const RevenueCase *loss;
-                round = round_first((CaseRange){ round.end, all.end }, &loss);
+                round = first_loss_round_find((CaseRange){ round.end, all.end }, &loss);
                 value = value_latest(round, false, value);
                 EACH_CASE (c, round) {
                         c->value = value > 0 ? value : c->value;
@@ -214,13 +214,13 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
                 }
                 if (!loss)
                         break;
-                double left = value_left((CaseRange){ cases, round.first }, value, loss->asked_at);
+                double left = value_left_after_losses((CaseRange){ cases, round.first }, value, loss->asked_at);
                 for (RevenueRole role = REVENUE_PRIOR_LOSS; role <= REVENUE_EARLIER_LOSS; role++)
-                        left = losses_settle(round, role, left);
+                        left = losses_allocate_value(round, role, left);
                 if (!(left > 0))
                         tail.first = round.end;
         }
-        const ValueClass status = others_settle(all, tail, value);
+        const ValueClass status = unlost_cases_allocate_value(all, tail, value);
         double lost_value = 0;
         EACH_CASE (c, all)
                 if (status == VALUE_LOST && is_loss(c) && c->worth > 0)

@@ -42,7 +42,7 @@ static Truth fact_matches(const MatchScan *scan, const Fact *f)
  * like a decline. */
 static int facts_scan(Store *store, MatchScan *scan, WallTime from, WallTime until, FactVisit visit)
 {
-        return (scan->improvement->topic.data ? store_fact_responses : store_facts)(store, from, until, visit, scan);
+        return (scan->improvement->topic.data ? store_response_facts : store_facts)(store, from, until, visit, scan);
 }
 
 /* Returns NULL if the day is in neither period. */
@@ -91,7 +91,7 @@ int improvement_effect(Store *store, const Config *config, const Improvement *m,
         int r = store_scores(store, done - RATE_DAYS_MAX, done + 1 + RATE_DAYS_MAX, cell_add_to_rates, &scan);
         if (r < 0)
                 return r;
-        const int64_t days = rate_series_days(&scan.own, elapsed);
+        const int64_t days = rate_series_comparable_days(&scan.own, elapsed);
         r = facts_scan(store, &scan, zone_day_begins(zone, done - days), zone_day_begins(zone, done + 1 + days),
                        case_add_to_rates);
         if (r < 0)

@@ -73,7 +73,7 @@ size_t ledger_group_size(const Ledger *ledger, size_t first)
 }
 
 /* Returns a JSON array of the groups in which a case has no value, or an absent Text if there are none. */
-static Text groups_unvalued(const Ledger *ledger, Arena *arena)
+static Text groups_missing_value_json(const Ledger *ledger, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
@@ -98,7 +98,7 @@ static int earlier_value_add(const void *f, void *userdata)
                        : 0;
 }
 
-static bool shares_values(const Config *config)
+static bool value_is_per_revenue_group(const Config *config)
 {
         return config->reports.value != FIELD_ID && !config->reports.is_value_per_case;
 }
@@ -109,8 +109,9 @@ int ledger_settle(Ledger *ledger, Store *store)
         int r = ledger_add_unlinked_losses(ledger, store);
         ledger_sort(ledger);
         const size_t sorted = ledger->count;
-        const Text unvalued =
-                shares_values(ledger->config) && ledger->from.us > 0 ? groups_unvalued(ledger, scratch) : TEXT_NONE;
+        const Text unvalued = value_is_per_revenue_group(ledger->config) && ledger->from.us > 0
+                                      ? groups_missing_value_json(ledger, scratch)
+                                      : TEXT_NONE;
         if (r >= 0 && unvalued.data)
                 r = store_group_values(store, unvalued, ledger->from, earlier_value_add, ledger);
         if (r < 0)
@@ -126,12 +127,12 @@ int ledger_settle(Ledger *ledger, Store *store)
 
 int case_value_resolve(Store *store, const Config *config, Case *copy)
 {
-        if (!shares_values(config) || case_is_forgotten(copy))
+        if (!value_is_per_revenue_group(config) || case_is_forgotten(copy))
                 return 0;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         CLEANUP(ledger_done) Ledger ledger = { config };
         Fact *rows = NULL;
-        const int count = store_group_latest(store, copy->number, scratch, &rows);
+        const int count = store_group_latest_cases(store, copy->number, scratch, &rows);
         if (count <= 0)
                 return count;
         for (int i = 0; i < count; i++) {

@@ -20,7 +20,7 @@ static const char *const score_grouping_texts[SCORES_BY_MAX] = { "unit", "territ
 DEFINE_TEXT(ScoreGrouping, score_grouping)
 DEFINE_PARSE(ScoreGrouping, score_grouping)
 
-Text score_time_name(ScoreGrouping by, int64_t day, Arena *arena)
+Text score_period_name(ScoreGrouping by, int64_t day, Arena *arena)
 {
         const Civil c = civil_from_days(day);
         if (by == SCORES_BY_YEAR)
@@ -39,10 +39,10 @@ static Text territory_name(const ScoreScan *scan, Text written)
         return row && names_match(row->pattern, written) ? row->pattern : written;
 }
 
-static Text cell_name(const ScoreScan *scan, const ScoreCell *cell, ScoreGrouping by)
+static Text cell_group_name(const ScoreScan *scan, const ScoreCell *cell, ScoreGrouping by)
 {
         if (by >= SCORES_BY_DAY)
-                return score_time_name(by, cell->day, scan->scratch);
+                return score_period_name(by, cell->day, scan->scratch);
         if (by == SCORES_BY_TERRITORY)
                 return territory_name(scan, cell->territory);
         if (by == SCORES_BY_UNIT)
@@ -83,7 +83,7 @@ static ScoreGroup *group_find_or_add(ScoreScan *scan, Text name)
 static bool is_selected(const ScoreScan *scan, const ScoreCell *cell)
 {
         const ScoreQuery *q = scan->query;
-        if (q->selection.name.data && !text_equal(cell_name(scan, cell, q->selection.scope), q->selection.name))
+        if (q->selection.name.data && !text_equal(cell_group_name(scan, cell, q->selection.scope), q->selection.name))
                 return false;
         return !q->under.count || roster_is_under_any(&scan->config->roster, cell->owner, &q->under, q->now);
 }
@@ -100,11 +100,12 @@ static int cell_add(const void *row, void *userdata)
         if (cell->day < scan->query->from) {
                 score_counts_add(&t->total.previous, &cell->counts);
                 if (by < SCORES_BY_DAY)
-                        score_counts_add(&group_find_or_add(scan, cell_name(scan, cell, by))->previous, &cell->counts);
+                        score_counts_add(&group_find_or_add(scan, cell_group_name(scan, cell, by))->previous,
+                                         &cell->counts);
                 return 0;
         }
         score_counts_add(&t->total.current, &cell->counts);
-        score_counts_add(&group_find_or_add(scan, cell_name(scan, cell, by))->current, &cell->counts);
+        score_counts_add(&group_find_or_add(scan, cell_group_name(scan, cell, by))->current, &cell->counts);
         if (t->day_count == 0 || t->days[t->day_count - 1].day != cell->day) {
                 t->days = arena_grow(scan->arena, t->days, t->day_count, &scan->day_capacity, sizeof(ScoreDay));
                 t->days[t->day_count++] = (ScoreDay){ cell->day };

@@ -119,7 +119,8 @@ STATEMENT(SQL_FIRST_OFFSETS, SCAN,
           "SELECT {first_offset} FROM response WHERE topic = ? AND recorded_at >= ? AND recorded_at - submitted_at <= ? "
           "GROUP BY partition", .rows = &FIRST_OFFSET);
 
-int store_first_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena, OffsetMark **ret_rows)
+int store_lowest_response_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
+                                  OffsetMark **ret_rows)
 {
         int64_t number;
         const int r = number_of_name(store, topic, &number);
@@ -234,7 +235,7 @@ int store_discarded_add(Store *store, Text mark, WallTime record_time)
 
 STATEMENT(SQL_DISCARDED_AT, KEYED, "SELECT record_at FROM discarded WHERE mark = ?");
 
-int store_discarded_at(Store *store, Text mark, WallTime *ret)
+int store_discarded_record_time(Store *store, Text mark, WallTime *ret)
 {
         return number_find(store->db, &SQL_DISCARDED_AT, VALUES(V_TEXT(mark)), 0, &ret->us);
 }
@@ -248,7 +249,7 @@ ROW_TYPE(RECORD_TRACE, "record_trace", RecordTrace,
          { AS(COUNT_WHERE(LETTER_AT " AND state = " N_DEAD_LETTER_LEFT), RecordTrace, dismissed_letters) });
 STATEMENT(SQL_RECORD_TRACE, SCAN, "SELECT {record_trace}", .rows = &RECORD_TRACE);
 
-int store_record_trace(Store *store, const Place *place, Arena *arena, RecordTrace *ret)
+int store_gaps_and_dead_letters_count(Store *store, const Place *place, Arena *arena, RecordTrace *ret)
 {
         return row_find(store->db, &SQL_RECORD_TRACE,
                         VALUES(V_TEXT(place->topic), V_INTEGER(place->partition), V_INTEGER(place->offset),
@@ -275,7 +276,7 @@ STATEMENT(SQL_EXPIRED_COUNT, SCAN,
           "SELECT " TYPED("sum(to_offset - from_offset)", "bigint") " FROM kafka_gap "
           "WHERE topic = ? AND why = " N_GAP_EXPIRED " AND found_at >= ?");
 
-int store_expired_count(Store *store, Text topic, WallTime since, int64_t *ret)
+int store_expired_offsets_count(Store *store, Text topic, WallTime since, int64_t *ret)
 {
         return number_find(store->db, &SQL_EXPIRED_COUNT, VALUES(V_TEXT(topic), V_TIME(since)), 0, ret);
 }

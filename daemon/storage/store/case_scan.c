@@ -304,7 +304,7 @@ int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret)
         return number_find(store->db, &statement, s.values, 0, ret);
 }
 
-static int limited_row_exists(Store *store, const CaseFilter *filter, const char *limit)
+static int case_exists_with_limit_clause(Store *store, const CaseFilter *filter, const char *limit)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
@@ -317,12 +317,13 @@ static int limited_row_exists(Store *store, const CaseFilter *filter, const char
 
 int store_case_exists(Store *store, const CaseFilter *filter)
 {
-        return limited_row_exists(store, filter, " LIMIT 1");
+        return case_exists_with_limit_clause(store, filter, " LIMIT 1");
 }
 
-int store_selects_most(Store *store, const CaseFilter *filter)
+int store_filter_selects_most_cases(Store *store, const CaseFilter *filter)
 {
-        return limited_row_exists(store, filter, " LIMIT 1 OFFSET (SELECT coalesce(max(number), 0) / 2 FROM cases)");
+        return case_exists_with_limit_clause(store, filter,
+                                             " LIMIT 1 OFFSET (SELECT coalesce(max(number), 0) / 2 FROM cases)");
 }
 
 ROW_TYPE(OWNER_LOAD, "owner_load", OwnerLoad, { OF(OwnerLoad, owner) }, { AS("sum(n)", OwnerLoad, cases) },
@@ -464,7 +465,7 @@ STATEMENT(SQL_WORK_OF_OWNER, SCAN,
           " AND (mode <> " N_MODE_TOO_OLD " OR state = " N_CASE_CONTACTED " OR attempts > 0 OR follow_ups IS NOT NULL)"
           " ORDER BY state, mode, window_ends_at LIMIT ?", .rows = &CASE_WORK);
 
-int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena, Case **ret_rows)
+int store_work_queue_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena, Case **ret_rows)
 {
         return rows_find(store->db, &SQL_WORK_OF_OWNER,
                          VALUES(V_TEXT(owner), V_INTEGER(are_critical), V_INTEGER(limit)), arena, ret_rows);
@@ -483,7 +484,7 @@ STATEMENT(SQL_SCAN_TASKS, SCAN,
           "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_follow_up", "") " WHERE has_tasks = 1 "
           "AND " NEEDS_CALL " AND is_drill = 0");
 
-int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata)
+int store_scan_cases_with_follow_ups(Store *store, ScanVisitor visit_case, void *userdata)
 {
         return rows_visit(store->db, &SQL_SCAN_TASKS, NULL, visit_case, userdata);
 }
@@ -527,7 +528,7 @@ STATEMENT(SQL_CASES_WITH_OUTCOME_EVENTS, SCAN,
           "OR (customer_view = " N_CUSTOMER_SILENT " AND informs_customer = 1 AND EXISTS "
           "(SELECT 1 FROM case_event AS e WHERE e.case_number = number AND detail LIKE '%\"unmarked\":1%'))) ORDER BY last_at DESC, number", .rows = &CASE_WORK);
 
-int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows)
+int store_cases_with_notable_outcomes(Store *store, WallTime since, Arena *arena, Case **ret_rows)
 {
         return rows_find(store->db, &SQL_CASES_WITH_OUTCOME_EVENTS, VALUES(V_TIME(since)), arena, ret_rows);
 }

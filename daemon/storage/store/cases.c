@@ -18,8 +18,8 @@ int store_case_add(Store *store, const Case *c)
         if (r < 0)
                 return r;
         if (store->db->ahead) {
-                prefetch_write_record(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(c->number)));
-                prefetch_assume(store->db, &SQL_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
+                prefetch_written_key_add(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(c->number)));
+                prefetch_assume_result(store->db, &SQL_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
         }
         counters_add_case(store, 1, c);
         return 0;
@@ -68,14 +68,14 @@ static int case_row_update(Store *store, const Case *before, const Case *c)
 STATEMENT(SQL_CASE_FORGET, KEYED, "UPDATE cases SET customer = NULL, account = 0, forgotten_at = ? WHERE number = ?");
 
 /* An ordinary save never writes the customer, the account or the revenue group. */
-static int case_identity_update(Store *store, const Case *before, const Case *c)
+static int case_identity_update_or_erase(Store *store, const Case *before, const Case *c)
 {
         if (!case_is_forgotten(c)) {
                 const bool has_moved = c->account != before->account || !text_equal(c->customer, before->customer);
-                return has_moved ? store_group_move(store, c) : 0;
+                return has_moved ? store_case_move_to_group(store, c) : 0;
         }
         if (!case_is_forgotten(before)) {
-                const int r = store_group_leave(store, before);
+                const int r = store_group_detach_erased_case(store, before);
                 if (r < 0)
                         return r;
         }
@@ -90,7 +90,7 @@ int store_case_save(Store *store, const Case *before, const Case *c)
                                  (long long)c->number);
         if (r < 0)
                 return r;
-        r = case_identity_update(store, before, c);
+        r = case_identity_update_or_erase(store, before, c);
         if (r < 0)
                 return r;
         counters_add_case(store, -1, before);
@@ -149,11 +149,11 @@ int store_cases_newest(Store *store, Arena *arena, Case **ret_rows)
         return rows_find(store->db, &SQL_CASES_NEWEST, NULL, arena, ret_rows);
 }
 
-static int in_touch_cases_find(Store *store, const Statement *id, BoundValue whose, InTouch which, Arena *arena,
-                               Case **ret_rows)
+static int waiting_or_contacted_cases_find(Store *store, const Statement *id, BoundValue whose, InTouch which,
+                                           Arena *arena, Case **ret_rows)
 {
         const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));
-        if (prefetch_finds_only(store->db, id, values, which.beside))
+        if (prefetch_finds_no_other_row(store->db, id, values, which.beside))
                 return 0;
         return rows_find(store->db, id, values, arena, ret_rows);
 }
@@ -171,7 +171,8 @@ STATEMENT(SQL_CUSTOMER_IN_TOUCH, KEYED, IN_TOUCH(THEIRS("?1") NEWEST_FIRST),
 
 int store_customer_in_touch(Store *store, Text customer, InTouch which, Arena *arena, Case **ret_rows)
 {
-        return in_touch_cases_find(store, &SQL_CUSTOMER_IN_TOUCH, (BoundValue)V_TEXT(customer), which, arena, ret_rows);
+        return waiting_or_contacted_cases_find(store, &SQL_CUSTOMER_IN_TOUCH, (BoundValue)V_TEXT(customer), which,
+                                               arena, ret_rows);
 }
 
 STATEMENT(SQL_ACCOUNT_IN_TOUCH, KEYED, IN_TOUCH("account = ?1 AND account <> 0 ORDER BY number DESC"),
@@ -179,8 +180,8 @@ STATEMENT(SQL_ACCOUNT_IN_TOUCH, KEYED, IN_TOUCH("account = ?1 AND account <> 0 O
 
 int store_account_in_touch(Store *store, int64_t account, InTouch which, Arena *arena, Case **ret_rows)
 {
-        return in_touch_cases_find(store, &SQL_ACCOUNT_IN_TOUCH, (BoundValue)V_INTEGER(account), which, arena,
-                                   ret_rows);
+        return waiting_or_contacted_cases_find(store, &SQL_ACCOUNT_IN_TOUCH, (BoundValue)V_INTEGER(account), which,
+                                               arena, ret_rows);
 }
 
 STATEMENT(SQL_CASE_NEXT_DUE, KEYED, "SELECT due_at FROM cases WHERE due_at > ? ORDER BY due_at LIMIT 1");
@@ -291,7 +292,7 @@ Case case_copy(Arena *arena, const Case *c)
 ROW_TYPE(IDENTITY, "identity", CaseIdentity, { OF(CaseIdentity, number) }, { OF(CaseIdentity, id) });
 STATEMENT(SQL_CASES_WITH_ID, KEYED, "SELECT {identity} FROM cases WHERE id >= ? AND id <= ?", .rows = &IDENTITY);
 
-int store_cases_with_id(Store *store, CaseId id, size_t prefix_bytes, Arena *arena, CaseIdentity **ret_rows)
+int store_cases_with_id_prefix(Store *store, CaseId id, size_t prefix_bytes, Arena *arena, CaseIdentity **ret_rows)
 {
         char last[sizeof(id.bytes)];
         memset(last, 0xff, sizeof(last));
@@ -306,7 +307,7 @@ int store_case_number(Store *store, CaseId id, int64_t *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
         CaseIdentity *cases;
-        const int count = store_cases_with_id(store, id, sizeof(id.bytes), arena, &cases);
+        const int count = store_cases_with_id_prefix(store, id, sizeof(id.bytes), arena, &cases);
         if (count > 0)
                 *ret = cases->number;
         return count == 0 ? -ENOENT : MIN_OF(count, 0);

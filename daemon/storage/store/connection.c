@@ -52,7 +52,7 @@ const char *store_error(const Store *store)
 
 int store_failure(Store *store)
 {
-        return db_failure(store->db);
+        return db_check_fatal_error(store->db);
 }
 
 const char *store_path(const Store *store)
@@ -145,13 +145,13 @@ int store_peek(Store *store, StoreTurn *ret)
 int store_probe(Store *store, WallTime now)
 {
         StoreTurn turn;
-        const int r = counters_probe(store, now);
+        const int r = counters_refresh_overdue(store, now);
         return r < 0 ? r : store_peek(store, &turn);
 }
 
 int store_checkpoint(Store *store)
 {
-        const int r = db_failure(store->db);
+        const int r = db_check_fatal_error(store->db);
         return r < 0 || store->db->is_shared ? r : sqlite_checkpoint(store->db);
 }
 

@@ -130,7 +130,7 @@ static int overdue_update(Store *store, WallTime now)
         return 0;
 }
 
-int counters_probe(Store *store, WallTime now)
+int counters_refresh_overdue(Store *store, WallTime now)
 {
         store->counters->probed_at = now;
         return store->db->is_shared ? 0 : overdue_update(store, now);

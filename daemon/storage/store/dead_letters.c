@@ -42,7 +42,7 @@ STATEMENT(SQL_DEAD_LETTERS_OPEN, SCAN, "SELECT {dead_letter_line} " OPEN_LETTERS
 STATEMENT(SQL_DEAD_LETTERS_OPEN_COUNT, SCAN, "SELECT count(*) " OPEN_LETTERS);
 STATEMENT(SQL_DEAD_LETTER_NEWEST, KEYED, "SELECT max(number) FROM dead_letter");
 
-int store_dead_letters_open(Store *store, const DeadLetterFilter *filter, Arena *arena, OpenDeadLetters *ret)
+int store_unhandled_dead_letters(Store *store, const DeadLetterFilter *filter, Arena *arena, OpenDeadLetters *ret)
 {
         const int64_t after = filter->after_number, since = filter->recorded_since.us;
         int r = ret->row_count =

@@ -38,7 +38,8 @@ STATEMENT(SQL_CASES_IN_FUTURE, KEYED,
           "SELECT {number} FROM cases WHERE number > ?1 AND number <= ?2 "
           "AND (SELECT max(at) FROM case_event WHERE case_number = cases.number) > ?3");
 
-int store_cases_in_future(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena, int64_t **ret_numbers)
+int store_cases_with_future_events(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena,
+                                   int64_t **ret_numbers)
 {
         return rows_find(store->db, &SQL_CASES_IN_FUTURE, VALUES(V_INTEGER(after), V_INTEGER(up_to), V_INTEGER(now.us)),
                          arena, ret_numbers);
@@ -51,7 +52,7 @@ STATEMENT(SQL_CASES_DUE_LATE, SCAN,
           " AND mode = " N_MODE_LIVE " AND resolve_by IS NOT NULL "
           " AND +due_at IS NULL) AS late ORDER BY number");
 
-int store_cases_due_late(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers)
+int store_cases_due_after_horizon(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers)
 {
         return rows_find(store->db, &SQL_CASES_DUE_LATE, VALUES(V_INTEGER(horizon.us)), arena, ret_numbers);
 }

@@ -98,7 +98,7 @@ STATEMENT(SQL_KAFKA_EVENT_LAST, KEYED, "SELECT max(number) FROM kafka_event");
 
 /* Loads the last queue number on first use. The publisher tracks its progress by these numbers, so none is reused,
  * even after a rollback or when the table is empty. */
-static int event_out_last_load(Store *store)
+static int kafka_event_last_number_load(Store *store)
 {
         int64_t *last = &store->db->sequence;
         return *last != 0 ? 0 : number_find(store->db, &SQL_KAFKA_EVENT_LAST, NULL, 0, last);
@@ -109,7 +109,7 @@ STATEMENT(SQL_KAFKA_EVENT_ADD, KEYED, "INSERT INTO kafka_event ({kafka_event}) V
 
 int store_event_out_add(Store *store, EventOut *row)
 {
-        int r = event_out_last_load(store);
+        int r = kafka_event_last_number_load(store);
         if (r < 0)
                 return r;
         row->row = ++store->db->sequence;
@@ -129,7 +129,7 @@ STATEMENT(SQL_KAFKA_EVENTS_TRIM, KEYED, "DELETE FROM kafka_event WHERE number <=
 
 int store_events_out_trim(Store *store, int64_t up_to)
 {
-        int r = event_out_last_load(store);
+        int r = kafka_event_last_number_load(store);
         if (r < 0)
                 return r;
         store->db->sequence = MAX_OF(store->db->sequence, up_to);

@@ -112,7 +112,7 @@ STATEMENT(SQL_ENTRIES_OF_CASE, KEYED,
 int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows)
 {
         const BoundValue *marks = VALUES(V_INTEGER(case_number));
-        if (prefetch_finds_only(store->db, &SQL_ENTRIES_OF_CASE, marks, beside))
+        if (prefetch_finds_no_other_row(store->db, &SQL_ENTRIES_OF_CASE, marks, beside))
                 return 0;
         return rows_find(store->db, &SQL_ENTRIES_OF_CASE, marks, arena, ret_rows);
 }
@@ -144,7 +144,7 @@ int store_sweep_entries(Store *store, const SweepRow *sweep, size_t limit, Arena
                 VALUES(V_INTEGER(sweep->list), V_INTEGER(sweep->state), V_INTEGER(sweep->after), V_INTEGER(limit)),
                 arena, ret_rows);
         for (int i = 0; i < count && sweep->state == DELIVERY_PENDING; i++)
-                prefetch_assume(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER((*ret_rows)[i].row)));
+                prefetch_assume_result(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER((*ret_rows)[i].row)));
         return count;
 }
 
@@ -160,7 +160,8 @@ STATEMENT(SQL_ESCALATIONS, KEYED,
           "AND " IS_ABOUT_MISSED_DEADLINE " AND rung >= 0 AND why > " N_RECIPIENT_MANAGER " "
           "ORDER BY due_at DESC LIMIT ?");
 
-int store_escalations(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows)
+int store_escalations_beyond_manager(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena,
+                                     Delivery **ret_rows)
 {
         return rows_find(store->db, &SQL_ESCALATIONS, VALUES(V_TEXT(recipient), V_TIME(since), V_INTEGER(limit)), arena,
                          ret_rows);

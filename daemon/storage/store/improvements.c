@@ -38,7 +38,7 @@ int store_improvement_next_reminder(Store *store, Arena *arena, Improvement *ret
 
 STATEMENT(SQL_IMPROVEMENTS_OWNED, SCAN, "SELECT count(*) FROM improvement WHERE owner = ?");
 
-int store_improvements_owned(Store *store, Text owner, int64_t *ret_count)
+int store_improvements_count_of_owner(Store *store, Text owner, int64_t *ret_count)
 {
         return number_find(store->db, &SQL_IMPROVEMENTS_OWNED, VALUES(V_TEXT(owner)), 0, ret_count);
 }

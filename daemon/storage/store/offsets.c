@@ -135,7 +135,7 @@ int store_first_start_set(Store *store, Text topic, WallTime at)
 
 STATEMENT(SQL_FIRST_READ, SCAN, "SELECT recorded_at FROM response WHERE topic = ? ORDER BY number LIMIT 1");
 
-int store_first_read(Store *store, Text topic, WallTime *ret)
+int store_oldest_response_read_at(Store *store, Text topic, WallTime *ret)
 {
         int64_t name;
         const int r = number_of_name(store, topic, &name);

@@ -44,8 +44,8 @@ static int prefetched_channel_count(Store *store, const Delivery *row)
 {
         if (!store->db->ahead)
                 return -1;
-        int ways = prefetch_write_count(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row)), count = 0, r;
-        if (prefetch_write_count(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(row->case_number))) > 0)
+        int ways = prefetch_written_key_count(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row)), count = 0, r;
+        if (prefetch_written_key_count(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(row->case_number))) > 0)
                 return ways;
         const Driver *d = store->db->driver;
         Cursor *s = prefetch_result(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(row->case_number));
@@ -62,7 +62,7 @@ static bool prefetched_state_is(Store *store, int64_t row, DeliveryState wanted)
 {
         const BoundValue *marks = VALUES(V_INTEGER(row));
         int64_t state;
-        if (prefetch_is_assumed(store->db, &SQL_DELIVERY_STATE, marks))
+        if (prefetch_result_is_assumed(store->db, &SQL_DELIVERY_STATE, marks))
                 return wanted == DELIVERY_PENDING;
         return prefetch_result(store->db, &SQL_DELIVERY_STATE, marks) &&
                number_find(store->db, &SQL_DELIVERY_STATE, marks, -1, &state) >= 0 && state == wanted;
@@ -87,15 +87,15 @@ int store_delivery_add(Store *store, Delivery *row)
                 row->occurrence = (int32_t)(last + 1);
         }
         if (prefetched_channel_count(store, row) == 0)
-                r = row_add_new(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row);
+                r = row_add_deferred(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row);
         else
                 r = row_add(store->db, &SQL_DELIVERY_ADD, row);
         if (r <= 0)
                 return r;
         if (store->db->ahead) {
-                prefetch_write_record(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row));
+                prefetch_written_key_add(store->db, &SQL_DELIVERY_ADD, MESSAGE_OF(row));
                 if (row->state == DELIVERY_PENDING)
-                        prefetch_assume(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
+                        prefetch_assume_result(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
         }
         counters_add_delivery(store, 1, row->state);
         return r;
@@ -105,7 +105,7 @@ STATEMENT(SQL_DELIVERY_SAVE, KEYED, "UPDATE delivery SET {delivery=} WHERE numbe
           .row_key = { -2, 1 });
 
 /* Returns 1, or 0 if the delivery is missing or not in the state `from`. */
-static int delivery_save_from(Store *store, const Delivery *row, DeliveryState from)
+static int delivery_save_if_in_state(Store *store, const Delivery *row, DeliveryState from)
 {
         const BoundValue *which = VALUES(V_INTEGER(row->row), V_INTEGER(from));
         int r = prefetched_state_is(store, row->row, from)
@@ -125,7 +125,7 @@ int store_delivery_save(Store *store, const Delivery *row)
         must(row->state == DELIVERY_PENDING ? wall_is_set(row->next_at) == (row->list == 0)
                                             : wall_is_set(row->ended_at));
         int64_t state = -1;
-        int r = delivery_save_from(store, row, DELIVERY_PENDING);
+        int r = delivery_save_if_in_state(store, row, DELIVERY_PENDING);
         if (r != 0)
                 return MIN_OF(r, 0);
         r = number_find(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)), -1, &state);
@@ -134,17 +134,17 @@ int store_delivery_save(Store *store, const Delivery *row)
         if (state < 0)
                 return db_refuse(store->db, -ENOENT, "there is no delivery %lld", (long long)row->row);
         if (state == DELIVERY_FAILED || state == DELIVERY_DROPPED)
-                r = delivery_save_from(store, row, (DeliveryState)state);
+                r = delivery_save_if_in_state(store, row, (DeliveryState)state);
         return MIN_OF(r, 0);
 }
 
 int store_delivery_record_bounce(Store *store, const Delivery *row)
 {
         must(row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED);
-        return MIN_OF(delivery_save_from(store, row, DELIVERY_ACCEPTED), 0);
+        return MIN_OF(delivery_save_if_in_state(store, row, DELIVERY_ACCEPTED), 0);
 }
 
-static int drops_count(Store *store, int r)
+static int counters_subtract_dropped(Store *store, int r)
 {
         counters_add_delivery(store, -MAX_OF(r, 0), DELIVERY_PENDING);
         return MIN_OF(r, 0);
@@ -155,8 +155,8 @@ STATEMENT(SQL_DELIVERY_DROP, KEYED,
 
 int store_delivery_drop(Store *store, int64_t row, WallTime now)
 {
-        return drops_count(store,
-                           statement_change(store->db, &SQL_DELIVERY_DROP, NULL, VALUES(V_TIME(now), V_INTEGER(row))));
+        return counters_subtract_dropped(
+                store, statement_change(store->db, &SQL_DELIVERY_DROP, NULL, VALUES(V_TIME(now), V_INTEGER(row))));
 }
 
 STATEMENT(SQL_DELIVERY_DROP_OTHERS, KEYED,
@@ -167,11 +167,12 @@ int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime 
 {
         if (prefetched_channel_count(store, accepted) == 1)
                 return 0;
-        return drops_count(store, statement_change(store->db, &SQL_DELIVERY_DROP_OTHERS, NULL,
-                                                   VALUES(V_TIME(now), V_INTEGER(accepted->case_number),
-                                                          V_INTEGER(accepted->epoch), V_INTEGER(accepted->rung),
-                                                          V_INTEGER(accepted->occurrence), V_TEXT(accepted->recipient),
-                                                          V_TEXT(accepted->channel))));
+        return counters_subtract_dropped(
+                store,
+                statement_change(store->db, &SQL_DELIVERY_DROP_OTHERS, NULL,
+                                 VALUES(V_TIME(now), V_INTEGER(accepted->case_number), V_INTEGER(accepted->epoch),
+                                        V_INTEGER(accepted->rung), V_INTEGER(accepted->occurrence),
+                                        V_TEXT(accepted->recipient), V_TEXT(accepted->channel))));
 }
 
 STATEMENT(SQL_DELIVERIES_SHIFT, SCAN,

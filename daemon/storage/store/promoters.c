@@ -24,7 +24,7 @@ STATEMENT(SQL_PROMOTER_THANK, KEYED,
           "UPDATE promoter SET thanked_at = ?1 WHERE number = ?2 AND thanked_at IS NULL "
           "AND (SELECT recipient FROM delivery WHERE number = ?2) = ?3");
 
-int store_promoter_thank(Store *store, int64_t number, Text by, WallTime now)
+int store_promoter_mark_thanked(Store *store, int64_t number, Text by, WallTime now)
 {
         return statement_run(store->db, &SQL_PROMOTER_THANK, NULL, VALUES(V_TIME(now), V_INTEGER(number), V_TEXT(by)));
 }

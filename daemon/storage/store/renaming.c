@@ -138,7 +138,7 @@ static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
         r = x->has_changed ? store_case_save(x->store, &before, &c) : 0;
         if (r < 0)
                 return r;
-        r = text_equal(before.owner, c.owner) ? 0 : store_syncs_renew(x->store, number, x->now, arena);
+        r = text_equal(before.owner, c.owner) ? 0 : store_syncs_requeue(x->store, number, x->now, arena);
         if (r < 0)
                 return r;
         const int count = store_events(x->store, number, PAGE_ALL, arena, &events);

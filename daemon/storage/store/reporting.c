@@ -84,7 +84,7 @@ static Deadline fact_first_deadline(const Fact *f)
                                       .promised_at = f->promised_at,
                                       .unit = f->unit,
                                       .lacks_time = f->deadline.lacks_time } };
-        return deadline_implied(&c);
+        return deadline_from_case_fields(&c);
 }
 
 static int fact_visit(const void *row, void *userdata)
@@ -179,7 +179,7 @@ STATEMENT(SQL_FACT_RESPONSES, SCAN,
           "SELECT {response} FROM response AS r CROSS JOIN cases AS c "
           "WHERE c.number = +r.case_number AND r.submitted_at BETWEEN ?1 AND ?2 AND " IS_FACT, .rows = &FACT_RESPONSE);
 
-int store_fact_responses(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+int store_response_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
 {
         return rows_visit(store->db, &SQL_FACT_RESPONSES, VALUES(V_PERIOD(from, until)), fact_visit,
                           &(FactWalk){ visit, userdata });
@@ -210,7 +210,8 @@ STATEMENT(SQL_ACTS_INVOLVING, SCAN,
                   " AND (" MEMBER("detail", "by") " = ?3 OR " MEMBER("detail", "keeper") " = ?3)")
           " ORDER BY case_number, sequence DESC");
 
-int store_acts_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows)
+int store_actions_in_cases_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena,
+                                     EventRow **ret_rows)
 {
         NumberRange range;
         const int r = case_number_range_find(store, from, until, &range);

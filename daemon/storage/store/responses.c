@@ -51,7 +51,7 @@ int store_response_add(Store *store, ResponseRow *row)
         const int64_t by_id = prefetched_row_number(store, &SQL_RESPONSE_FIND, BY_ID(row->id, source));
         const int64_t by_place = prefetched_row_number(store, &SQL_RESPONSE_AT, BY_PLACE(row->place, topic));
         if (by_id == 0 && by_place == 0)
-                return row_add_new(store->db, &SQL_RESPONSE_ADD, &SQL_RESPONSE_LAST, row);
+                return row_add_deferred(store->db, &SQL_RESPONSE_ADD, &SQL_RESPONSE_LAST, row);
         return by_id > 0 || by_place > 0 ? 0 : row_add(store->db, &SQL_RESPONSE_ADD, row);
 }
 
@@ -143,7 +143,7 @@ enum {
 #define IS_MANUAL "topic = ?1 AND partition = 0"
 STATEMENT(SQL_MANUAL_SERIAL, KEYED, "SELECT max(record_offset) FROM response WHERE " IS_MANUAL);
 
-int store_manual_serial(Store *store, int64_t *ret)
+int store_last_manual_serial(Store *store, int64_t *ret)
 {
         int64_t topic;
         const int r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
@@ -160,7 +160,7 @@ STATEMENT(SQL_RESPONSES_ENTERED_BY, SCAN,
 int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *arena, ResponseRow **ret_rows)
 {
         int64_t topic, serial;
-        int r = store_manual_serial(store, &serial);
+        int r = store_last_manual_serial(store, &serial);
         if (r < 0 || serial == 0)
                 return MIN_OF(r, 0);
         r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
@@ -185,7 +185,7 @@ int store_customer_current_id(Store *store, Text customer, Arena *arena, Text *r
         int r = store_case_exists(store, &(CaseFilter){ .customer = customer });
         if (r != 0)
                 return MIN_OF(r, 0);
-        r = store_manual_serial(store, &serial);
+        r = store_last_manual_serial(store, &serial);
         if (r < 0 || serial == 0)
                 return r;
         r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
@@ -221,7 +221,7 @@ STATEMENT(SQL_CASES_MOST_JOINED, SCAN,
           "SELECT {number} FROM cases WHERE " IS_UNCLOSED " AND responses >= ? ORDER BY responses DESC, number "
           "LIMIT ?");
 
-int store_cases_most_joined(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows)
+int store_cases_with_most_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows)
 {
         return rows_find(store->db, &SQL_CASES_MOST_JOINED, VALUES(V_INTEGER(responses_min), V_LIMIT(limit)), arena,
                          ret_rows);
@@ -241,7 +241,7 @@ STATEMENT(SQL_SCAN_CLOSED, SCAN,
           SELECT_CURRENT(" NOT INDEXED", "cases.number > (SELECT max(number) FROM cases) - 20000 AND closed_at >= ? AND "
                                          "outcome <> 'duplicate' AND forgotten_at IS NULL"), .rows = &CURRENT_RESPONSE);
 
-int store_scan_case_contacts(Store *store, WallTime closed_since, RowVisit visit, void *userdata)
+int store_scan_worked_case_responses(Store *store, WallTime closed_since, RowVisit visit, void *userdata)
 {
         return wall_is_set(closed_since)
                        ? rows_visit(store->db, &SQL_SCAN_CLOSED, VALUES(V_TIME(closed_since)), visit, userdata)
@@ -264,7 +264,7 @@ int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_
                 SEARCHED_MAX = 1000
         };
         int64_t topic, serial;
-        int r = store_manual_serial(store, &serial);
+        int r = store_last_manual_serial(store, &serial);
         if (r < 0 || serial == 0)
                 return MIN_OF(r, 0);
         r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);

@@ -202,7 +202,7 @@ int store_sources(Store *store, Arena *arena, Text **ret_rows)
 /* ---- the erasure queue ------------------------------------------------------------------------------------------ */
 
 /* Queues up to `limit` rows after *up_to, and advances it. Returns 1 if there are more. */
-static int ageing_fill(Store *store, const Statement *last, const Statement *add, int64_t limit, int64_t *up_to)
+static int ageing_queue_fill(Store *store, const Statement *last, const Statement *add, int64_t limit, int64_t *up_to)
 {
         int64_t all, after = *up_to;
         int r = number_find(store->db, last, NULL, 0, &all);
@@ -232,9 +232,10 @@ STATEMENT(SQL_AGEING_OF_LETTERS, KEYED,
 
 int store_ageing_fill(Store *store, int64_t limit, ForgettingRow *so_far)
 {
-        int r = ageing_fill(store, &SQL_CASE_LAST, &SQL_AGEING_OF_CASES, limit, &so_far->last_case);
+        int r = ageing_queue_fill(store, &SQL_CASE_LAST, &SQL_AGEING_OF_CASES, limit, &so_far->last_case);
         return r != 0 ? r
-                      : ageing_fill(store, &SQL_DEAD_LETTER_LAST, &SQL_AGEING_OF_LETTERS, limit, &so_far->last_letter);
+                      : ageing_queue_fill(store, &SQL_DEAD_LETTER_LAST, &SQL_AGEING_OF_LETTERS, limit,
+                                          &so_far->last_letter);
 }
 
 STATEMENT(SQL_AGEING_ADD, KEYED,
@@ -272,7 +273,7 @@ STATEMENT(SQL_AGEING_COMMENTS_COUNT, SCAN,
 STATEMENT(SQL_AGEING_PEOPLE_COUNT, SCAN,
           COUNT_NOT_IN_USE "(SELECT max(submitted_at) FROM response WHERE case_number = cases.number) < ?2");
 
-int store_ageing_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret)
+int store_retention_affected_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret)
 {
         if (erasure == ERASURE_PERSON)
                 return number_find(store->db, &SQL_AGEING_PEOPLE_COUNT, VALUES(V_TEXT(source), V_TIME(new)), 0, ret);
@@ -370,6 +371,6 @@ int store_dead_letter_erase(Store *store, int64_t row)
 
 int store_wipe(Store *store)
 {
-        int r = db_failure(store->db);
+        int r = db_check_fatal_error(store->db);
         return r < 0 || store->db->is_shared ? r : sqlite_wipe(store->db);
 }

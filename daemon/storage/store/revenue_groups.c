@@ -29,7 +29,7 @@ int store_group_choose(Store *store, const Case *c, int64_t *ret)
 
 STATEMENT(SQL_GROUP_MOVE, KEYED, "UPDATE cases SET customer = ?, account = ?, revenue_group = ? WHERE number = ?");
 
-int store_group_move(Store *store, const Case *c)
+int store_case_move_to_group(Store *store, const Case *c)
 {
         int64_t group;
         const int r = store_group_choose(store, c, &group);
@@ -46,7 +46,7 @@ STATEMENT(SQL_GROUP_STAYS_IDENTIFIED, KEYED,
           "(SELECT kind FROM ageing WHERE ageing.number = cases.number "
           "AND " NOT_BY("kind") " = " N_AGEING_ASKED ") IS NULL LIMIT 1");
 
-int store_group_leave(Store *store, const Case *c)
+int store_group_detach_erased_case(Store *store, const Case *c)
 {
         if (c->account != 0 || !c->customer.data)
                 return 0;
@@ -55,7 +55,7 @@ int store_group_leave(Store *store, const Case *c)
                                   VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), 0, &other);
         if (r < 0 || other == 0)
                 return r;
-        return store_group_move(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
+        return store_case_move_to_group(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
 }
 
 #define FIRST_NUMBER(which) "(SELECT min(" which ") FROM cases AS other WHERE "
@@ -78,7 +78,7 @@ STATEMENT(SQL_GROUPS_COMPLETE, SCAN,
           "WHEN customer IS NOT NULL THEN " GROUP_AMONG(OF_CUSTOMER("cases.customer"))
           "ELSE number END WHERE revenue_group = 0");
 
-int store_groups_complete(Store *store)
+int store_groups_assign_missing(Store *store)
 {
         int64_t missing = 0;
         int r = number_find(store->db, &SQL_GROUP_MISSING, NULL, 0, &missing);
@@ -106,7 +106,7 @@ int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor vi
 STATEMENT(SQL_GROUP_LATEST, KEYED,
           GROUP_CASES " = (SELECT revenue_group FROM cases WHERE number = ?) ORDER BY asked_at DESC LIMIT 200", .rows = &GROUP_CASE);
 
-int store_group_latest(Store *store, int64_t case_number, Arena *arena, Fact **ret_rows)
+int store_group_latest_cases(Store *store, int64_t case_number, Arena *arena, Fact **ret_rows)
 {
         return rows_find(store->db, &SQL_GROUP_LATEST, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }

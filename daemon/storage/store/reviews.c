@@ -75,7 +75,7 @@ STATEMENT(SQL_REVIEWS_UNOPENED, KEYED,
           "WHERE response.source = review.source AND response.response_id = review.response_id) IS NULL "
           "ORDER BY submitted_at DESC, number DESC LIMIT ?");
 
-int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows)
+int store_reviews_without_case(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows)
 {
         return rows_find(store->db, &SQL_REVIEWS_UNOPENED, VALUES(V_TIME(since), V_INTEGER(limit)), arena, ret_rows);
 }

@@ -16,7 +16,7 @@ STATEMENT(SQL_SYNC_RENEW, KEYED,
           "UPDATE delivery SET occurrence = ?, sequence = ?, due_at = ?, state = " N_DELIVERY_PENDING ", "
           "next_at = ?, detail = NULL WHERE number = ?");
 
-int store_sync_renew(Store *store, Delivery *row, int32_t sequence, WallTime now)
+int store_sync_requeue(Store *store, Delivery *row, int32_t sequence, WallTime now)
 {
         const DeliveryState before = row->state;
         row->occurrence++;
@@ -34,14 +34,14 @@ int store_sync_renew(Store *store, Delivery *row, int32_t sequence, WallTime now
         return store_delivery_save(store, row);
 }
 
-int store_syncs_renew(Store *store, int64_t case_number, WallTime now, Arena *arena)
+int store_syncs_requeue(Store *store, int64_t case_number, WallTime now, Arena *arena)
 {
         Delivery *rows = NULL;
         const int count = store_syncs(store, case_number, arena, &rows);
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {
-                const int r = store_sync_renew(store, &rows[i], rows[i].sequence, now);
+                const int r = store_sync_requeue(store, &rows[i], rows[i].sequence, now);
                 if (r < 0)
                         return r;
         }

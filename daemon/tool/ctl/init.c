@@ -165,7 +165,8 @@ static bool source_ask(InitRun *x)
                 x->source.split = TEXT_NONE; /* a sample may be a whole page, but the poller produces single items */
         if (!init_mapping_ask(&x->prompt, &x->input.sample, &x->source, &x->answers.rule) || !config_refresh(x))
                 return false;
-        if (!init_ids_ask(&x->prompt, &x->input.sample, x->config->sources, &x->source) || !config_refresh(x))
+        if (!init_ids_and_territory_ask(&x->prompt, &x->input.sample, x->config->sources, &x->source) ||
+            !config_refresh(x))
                 return false;
         if (!init_value_ask(&x->prompt, &x->input.sample, x->config, x->answers.rule, &x->source))
                 return false;
@@ -260,7 +261,7 @@ static bool people_check_and_warnings_print(InitRun *x)
 {
         if (!init_people_check(x->q, &x->answers, &x->preview.warnings))
                 return false;
-        init_columns_explain(&x->prompt, &x->answers);
+        init_unused_columns_print(&x->prompt, &x->answers);
         warning_lines_print(x, buffer_text(&x->preview.warnings));
         return true;
 }
@@ -437,8 +438,9 @@ static bool preview_print_and_confirm(InitRun *x)
 
 static Text webhook_url(const InitRun *x)
 {
-        Text base =
-                x->answers.url.len > 0 && !init_web_is_direct(&x->answers) ? x->answers.url : TEXT("https://YOUR_HOST");
+        Text base = x->answers.url.len > 0 && !init_web_is_exposed_without_proxy(&x->answers)
+                            ? x->answers.url
+                            : TEXT("https://YOUR_HOST");
         base.len -= text_ends(base, TEXT("/"));
         return x->answers.webhook_secret.data ? arena_join(x->q->arena, base, TEXT("/intake/"), x->answers.source_name)
                                               : TEXT_NONE;
@@ -571,7 +573,7 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
                 .preview.warnings = buffer_in(arena),
         };
         Text files;
-        if (init_directory_is_free(q, a->directory, a->people.data != NULL) && all_questions_ask(&x) &&
+        if (init_directory_check_no_config(q, a->directory, a->people.data != NULL) && all_questions_ask(&x) &&
             preview_print_and_confirm(&x) && init_files_write(q, &x.answers, &files))
                 result_print(&x, files);
         (void)fflush(x.prompt.out);

@@ -198,7 +198,7 @@ bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help)
         return column_ask(p, a, &(ColumnQuestion){ LIST_PEOPLE, PERSON_CHAT_NAME, content }, &(bool){ false });
 }
 
-void init_columns_explain(InitPrompt *p, const InitAnswers *a)
+void init_unused_columns_print(InitPrompt *p, const InitAnswers *a)
 {
         for (size_t i = 0; i < COUNT_OF(TABLES); i++) {
                 const char *name = list_name(TABLES[i]);

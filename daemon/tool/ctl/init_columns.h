@@ -15,4 +15,4 @@ bool init_chat_column_ask(InitPrompt *p, InitAnswers *a, const char *help);
 
 /* Prints the headings that stay unused in each file that has a `columns` mapping, because the configuration loader
  * does not warn about such a file's extra columns. */
-void init_columns_explain(InitPrompt *p, const InitAnswers *a);
+void init_unused_columns_print(InitPrompt *p, const InitAnswers *a);

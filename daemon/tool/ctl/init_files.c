@@ -459,7 +459,7 @@ static void request_fail_with_config_errors(Request *q, Report *report)
                            TEXT_ARG(text_trim(buffer_text(&b))), columns_advice(&b));
 }
 
-bool init_directory_is_free(Request *q, Text directory, bool may_have_people)
+bool init_directory_check_no_config(Request *q, Text directory, bool may_have_people)
 {
         static const char *const names[] = { "closedloopd.conf", "people.csv" };
         if (text_is_empty(directory))

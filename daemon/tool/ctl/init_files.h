@@ -53,7 +53,7 @@ typedef struct InitUrl {
 InitUrl init_url_split(Text url);
 
 /* Fails the request if the directory has a closedloopd.conf, or a people.csv unless may_have_people is set. */
-bool init_directory_is_free(Request *q, Text directory, bool may_have_people);
+bool init_directory_check_no_config(Request *q, Text directory, bool may_have_people);
 
 /* Writes the files to a temporary directory, loads them and removes them. The caller releases the result. */
 Config *init_config_try_load(Request *q, const InitAnswers *a);

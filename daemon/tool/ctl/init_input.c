@@ -93,7 +93,7 @@ static bool split_ask(SampleReader *x)
 
 /* Returns true if the file's pages, or its several arrays, may each be one record of the topic. They cannot be if
  * they are too large for Kafka. */
-static bool file_may_hold_batched_records(const ResponseFile *f)
+static bool file_pages_may_be_kafka_records(const ResponseFile *f)
 {
         enum {
                 KAFKA_RECORD_BYTES = 1 << 20
@@ -124,7 +124,7 @@ static bool sample_records_from_open_file(SampleReader *x, ResponseFile *f)
                 f->options = (SurveyOptions){ x->config, x->config->sources };
         const char *fault = response_file_read(f, reservoir_add, &r);
         const bool has_split_path = a->split.data && !text_is(a->split, "none");
-        if (!fault && f->arrays > 0 && (file_may_hold_batched_records(f) || has_split_path)) {
+        if (!fault && f->arrays > 0 && (file_pages_may_be_kafka_records(f) || has_split_path)) {
                 f->split = text_is(a->split, ".") || (f->pages == 0 && f->arrays > 1) ? &ROOT : &MEMBER;
                 Reservoir batches = { x->q->arena };
                 fault = response_file_read(f, reservoir_add, &batches);

@@ -65,7 +65,7 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
                 *ret = found.leaves.items[0];
                 return true;
         }
-        const LeafList choices = score_choices(x->sample, found);
+        const LeafList choices = score_menu_leaves(x->sample, found);
         const char *problem = score_uncertainty_message(x->sample, found), *list = leaves_text(x->q->arena, choices);
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
@@ -78,7 +78,7 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
         const ResponseSample *s = x->sample;
         if (!x->prompt->is_interactive || s->count == 0 || x->source->chosen[field])
                 return true;
-        const LeafList choices = sample_leaves(s);
+        const LeafList choices = sample_menu_leaves(s);
         fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_text(s->arena, choices));
         Text prompt = arena_textf(s->arena, "Which field is the %s? Enter its number or path", name);
         return sample_field_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
@@ -90,7 +90,7 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
 {
         const LeafList comments = source_plan_comments(x->source, x->q->arena);
         const ScoreChoice detected = *score;
-        score_direction_check(x->sample, comments, NULL, score);
+        score_direction_check_and_correct(x->sample, comments, NULL, score);
         const Text proposed = score_scale_text(score, x->q->arena);
         Text scale = proposed;
         const bool is_answered = x->prompt->is_interactive || x->prompt->args->scale.data;
@@ -112,7 +112,7 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
         if (x->prompt->args->scale.data || !text_equal(scale, proposed)) {
                 *score = detected;
                 must(score_scale_set(score, scale));
-                score_direction_check(x->sample, comments, NULL, score);
+                score_direction_check_and_correct(x->sample, comments, NULL, score);
         }
         score->doubt = is_answered ? NULL : doubt;
         return true;
@@ -122,18 +122,19 @@ static bool scale_and_threshold_ask(MappingDialog *x, const SampleLeaf *leaf)
 {
         ScoreChoice *score = x->source->scores;
         double highest;
-        *score = score_detect(x->sample, leaf);
+        *score = score_scale_detect(x->sample, leaf);
         const char *summary = contradiction_check_summary_table(x->sample, x->source);
         if (summary)
                 return request_fail(x->q, ERROR_REFUSED, "cannot use the sample: %s", summary);
         if (!scale_ask(x, score))
                 return false;
-        Text threshold = number_written(score_mirror(score, (double)score_threshold(score)), x->q->arena);
+        Text threshold =
+                number_written(score_mirror_if_reversed(score, (double)score_dissatisfied_max(score)), x->q->arena);
         if (!prompt_ask(x->prompt, score->is_reversed ? &REVERSED_THRESHOLD : &THRESHOLD, x->prompt->args->threshold,
                         &threshold))
                 return false;
         must(text_number(threshold, &highest));
-        highest = score_mirror(score, highest);
+        highest = score_mirror_if_reversed(score, highest);
         x->rule = arena_join(x->q->arena, text_from(field_known(score->field)->name), TEXT(" <= "),
                              number_written(highest, x->q->arena));
         return (highest >= (double)score->min && highest < (double)score->max) ||
@@ -157,7 +158,7 @@ static bool preset_threshold_ask(MappingDialog *x)
  * run other surveys too. */
 static bool preset_scale_fits(MappingDialog *x, const SampleLeaf *leaf)
 {
-        const ScoreChoice score = score_detect(x->sample, leaf);
+        const ScoreChoice score = score_scale_detect(x->sample, leaf);
         if (x->source->preset->score_words || leaf->filled == 0)
                 return true;
         const bool has_nps_scale = score.field == FIELD_NPS && score.max == 10 && !score.is_reversed;
@@ -173,8 +174,8 @@ static const SampleLeaf *nps_question_find(const ResponseSample *s)
         if (named.is_certain && score_kind(named.leaves.items[0]) == FIELD_NPS)
                 return named.leaves.items[0];
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (!leaf->is_question || !leaf_count_is_majority(leaf, leaf->numbers) || leaf->highest > 10 ||
-                    score_detect(s, leaf).field != FIELD_NPS)
+                if (!leaf->is_question || !count_is_majority_of_values(leaf, leaf->numbers) || leaf->highest > 10 ||
+                    score_scale_detect(s, leaf).field != FIELD_NPS)
                         continue;
                 if (found)
                         return NULL;
@@ -189,12 +190,12 @@ static const SampleLeaf *nps_question_find(const ResponseSample *s)
 static const SampleLeaf *preset_score_check_or_replace(MappingDialog *x, const SampleLeaf *assumed)
 {
         if (x->source->preset->has_one_score || x->prompt->args->scale.data || assumed->filled == 0 ||
-            leaf_count_is_majority(assumed, assumed->numbers))
+            count_is_majority_of_values(assumed, assumed->numbers))
                 return assumed;
         const SampleLeaf *found = nps_question_find(x->sample);
         if (found)
                 return found;
-        return score_detect(x->sample, assumed).doubt ? NULL : assumed;
+        return score_scale_detect(x->sample, assumed).doubt ? NULL : assumed;
 }
 
 /* Detects the fields other than the score. A --sample file is an export, so its times need not be recent. */
@@ -209,19 +210,19 @@ static void other_fields_detect(MappingDialog *x, const SampleLeaf *score)
 
 /* If the score field holds the answers to several questions, has the user choose one. With --yes, the preview only
  * warns. Presets are skipped, because their records hold whole responses. */
-static bool score_question_ask(MappingDialog *x, const SampleLeaf *score)
+static bool score_question_choose_if_mixed(MappingDialog *x, const SampleLeaf *score)
 {
         const InitArgs *a = x->prompt->args;
         if (x->source->preset != &PRESET_GENERIC)
                 return !a->question.data || request_fail(x->q, ERROR_USAGE, "--question does not apply to a preset");
-        const char *problem = contradiction_question_choose(x->sample, score, a->question, x->source);
+        const char *problem = sample_narrow_to_chosen_question(x->sample, score, a->question, x->source);
         if (problem && !x->prompt->is_interactive && (a->question.data || !a->yes))
                 return request_fail(x->q, ERROR_USAGE, "%s", problem);
         for (Text answer; problem && x->prompt->is_interactive;) {
                 fprintf(stderr, "%s\n", problem);
                 if (!prompt_line(x->prompt, "Which question is the score? Enter part of it, or all", TEXT(""), &answer))
                         return false;
-                problem = contradiction_question_choose(x->sample, score, answer, x->source);
+                problem = sample_narrow_to_chosen_question(x->sample, score, answer, x->source);
         }
         if (x->source->question.data) {
                 x->source->is_score_guessed = false;
@@ -271,7 +272,7 @@ static bool mapping_ask(MappingDialog *x)
         if (x->prompt->is_interactive && score && score->filled > 0)
                 fprintf(stderr, "The score is read from the field %s.\n", leaf_text(x->q->arena, score));
         other_fields_detect(x, score);
-        if (!score_question_ask(x, score))
+        if (!score_question_choose_if_mixed(x, score))
                 return false;
         return assumed && score == assumed && preset_scale_fits(x, score) ? preset_threshold_ask(x)
                                                                           : scale_and_threshold_ask(x, score);
@@ -294,10 +295,10 @@ static bool territory_ask(MappingDialog *x)
                request_fail(
                        x->q, ERROR_USAGE,
                        "--territories needs the field that holds the territory; choose it with --territory PATH%s%s",
-                       x->sample->count > 0 ? ":" : "", leaves_text(x->q->arena, sample_leaves(x->sample)));
+                       x->sample->count > 0 ? ":" : "", leaves_text(x->q->arena, sample_menu_leaves(x->sample)));
 }
 
-bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
+bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
 {
         MappingDialog x = { prompt->q, prompt, s, source };
         /* This is set only now, so that the user is first asked for a real customer ID. */
@@ -319,7 +320,7 @@ static const char *value_field_problem(const MappingDialog *x, const SampleLeaf 
                 return NULL;
         if (leaf == x->source->scores->leaf)
                 return arena_textf(arena, "%s is the score, not an amount of money", leaf->path.data).data;
-        if (value_column_is_readable(x->sample, leaf))
+        if (value_column_is_mostly_numeric(x->sample, leaf))
                 return NULL;
         return arena_textf(arena, "%s holds no numbers in the sample; choose a field with amounts of money",
                            leaf->path.data)
@@ -361,7 +362,7 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
         MappingDialog x = { prompt->q, prompt, s, source, rule };
         const InitArgs *a = prompt->args;
         ValueColumn found = { 0 }, v = { 0 };
-        value_column_complete(s, source, TEXT_NONE, &found);
+        value_column_detect_missing_settings(s, source, TEXT_NONE, &found);
         source->value.candidate = found.leaf;
         if (!path_option_read(&x, "value", a->value, &v.leaf) ||
             (!v.leaf && prompt->is_interactive && !value_field_ask(&x, config, &v.leaf)))
@@ -372,7 +373,7 @@ bool init_value_ask(InitPrompt *prompt, ResponseSample *s, const Config *config,
         const char *problem = value_field_problem(&x, v.leaf);
         if (problem)
                 return request_fail(x.q, ERROR_REFUSED, "--value: %s", problem);
-        value_column_complete(s, source, a->currency, &v);
+        value_column_detect_missing_settings(s, source, a->currency, &v);
         value_column_map(s, &v, source);
         if (prompt->is_interactive && source->value.unit.len == 0 &&
             !prompt_ask(prompt, &CURRENCY, TEXT_NONE, &source->value.unit))

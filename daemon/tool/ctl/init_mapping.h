@@ -11,7 +11,7 @@ bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source,
 
 /* Prompts for the response ID, the customer ID and, with --territories, the territory, unless they are already
  * mapped. `loaded` is the source as planned so far. */
-bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
+bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);
 
 /* Maps the field with the account's revenue, and its currency and account, but only if the user chooses such a
  * field. `config` is the configuration as planned so far. */

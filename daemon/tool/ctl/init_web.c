@@ -80,7 +80,7 @@ static const InitQuestion LISTEN = { "listen", "Listen on", listen_is_good,
 
 /* Explains the web pages and returns the URL to suggest, or "none". It never suggests a public address, because the
  * links are credentials and would cross the internet unencrypted. */
-static Text url_propose(HostAddresses host, Text listen, Arena *arena)
+static Text url_explain_and_propose(HostAddresses host, Text listen, Arena *arena)
 {
         fprintf(stderr, "\nEach alert links to a web page where the rep records the call.\n");
         if (!host.private_address.data || listen.data) {
@@ -119,7 +119,7 @@ bool init_web_ask(InitPrompt *p, InitAnswers *a)
         Arena *arena = p->q->arena;
         const HostAddresses host = p->is_interactive && !a->is_container ? host_addresses(arena) : (HostAddresses){ 0 };
         if (p->is_interactive && !p->args->url.data)
-                a->url = url_propose(host, p->args->listen, arena);
+                a->url = url_explain_and_propose(host, p->args->listen, arena);
         if (!prompt_ask(p, &PAGE_URL, p->args->url, &a->url))
                 return false;
         if (a->url.len == 0 || text_is(a->url, "none")) {
@@ -130,7 +130,7 @@ bool init_web_ask(InitPrompt *p, InitAnswers *a)
         return listen_ask(p, host, a);
 }
 
-bool init_web_is_direct(const InitAnswers *a)
+bool init_web_is_exposed_without_proxy(const InitAnswers *a)
 {
         return a->url.len > 0 && !a->is_container && init_url_split(a->url).is_plain_http &&
                !init_url_split(a->listen).is_loopback;
@@ -141,7 +141,7 @@ void init_web_explain(const InitPrompt *p, const InitAnswers *a)
         if (a->url.len == 0)
                 fprintf(p->out, "Without --url, alerts have no link, and reps cannot record their calls.\n"
                                 "An administrator can record them with closedloopctl contact.\n");
-        else if (init_web_is_direct(a))
+        else if (init_web_is_exposed_without_proxy(a))
                 fprintf(p->out,
                         "Reps record their calls at %s, from your network or VPN.\n"
                         "The service will listen on %s. Open that port in your firewall, but not to the internet.\n"

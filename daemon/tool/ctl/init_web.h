@@ -10,7 +10,7 @@
 bool init_web_ask(InitPrompt *p, InitAnswers *a);
 
 /* Returns true if other machines open the pages directly, without a reverse proxy. */
-bool init_web_is_direct(const InitAnswers *a);
+bool init_web_is_exposed_without_proxy(const InitAnswers *a);
 
 /* Prints who can open the links in alerts, and what remains to be set up. */
 void init_web_explain(const InitPrompt *p, const InitAnswers *a);

@@ -119,7 +119,7 @@ static bool sheet_has_score(const void *userdata, Text csv)
         if (!found.is_named && !found.is_certain)
                 return false;
         leaf = found.leaves.items[0];
-        SourcePlan plan = { .scores = { score_detect(&s, leaf) },
+        SourcePlan plan = { .scores = { score_scale_detect(&s, leaf) },
                             .detected = fields_detect(&s, leaf, WALL_NONE, false) };
         return !plan.scores->may_be_summary && !contradiction_check_summary_table(&s, &plan);
 }

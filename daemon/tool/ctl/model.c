@@ -311,7 +311,7 @@ static void prediction_print(void *userdata, const CommentRow *row)
         json_field_open(&w, "probabilities", '{');
         for (size_t i = 0; i < model->label_count; i++) {
                 json_key_text(&w, model->labels[i]);
-                json_put_number(&w, model_round(probabilities[i]));
+                json_put_number(&w, probability_round(probabilities[i]));
         }
         json_close(&w, '}');
         json_close(&w, '}');

@@ -23,7 +23,7 @@ static const SampleLeaf *overall_satisfaction_column_find(const ResponseSample *
         const SampleLeaf *found = NULL;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                 const Text words = arena_join(s->arena, leaf->words, leaf->about);
-                if (score_kind(leaf) != FIELD_CSAT || !score_is_named(s, leaf) ||
+                if (score_kind(leaf) != FIELD_CSAT || !leaf_is_labelled_as_score(s, leaf) ||
                     !(words_are_all(leaf->words, "csat|osat|satisf*|*zufriedenheit|customer|score|rating") ||
                       words_have(words, "overall|insgesamt|global*|general|geral")))
                         continue;
@@ -46,12 +46,13 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
         const bool is_pair = second && others.count == 1 && score_kind(others.items[0]) == FIELD_NPS;
         if (!is_pair && !found.is_certain)
                 return arena_textf(s->arena, "%s; choose one with --score COLUMN:%s",
-                                   score_uncertainty_message(s, found), leaves_text(s->arena, score_choices(s, found)))
+                                   score_uncertainty_message(s, found),
+                                   leaves_text(s->arena, score_menu_leaves(s, found)))
                         .data;
         *ret = is_pair ? others.items[0] : found.leaves.items[0];
         c->plan.is_score_guessed = !found.is_named;
         if (is_pair)
-                c->plan.scores[1] = score_detect(s, second);
+                c->plan.scores[1] = score_scale_detect(s, second);
         return NULL;
 }
 
@@ -80,9 +81,9 @@ static const char *rule_make(AssessColumns *c, Text threshold)
         const ScoreChoice *scores = c->plan.scores;
         double given = NAN;
         for (size_t i = 0; i < COUNT_OF(c->thresholds); i++)
-                c->thresholds[i] = (double)score_threshold(&scores[i]);
+                c->thresholds[i] = (double)score_dissatisfied_max(&scores[i]);
         if (threshold.data)
-                c->thresholds[0] = text_number(threshold, &given) ? score_mirror(scores, given) : INFINITY;
+                c->thresholds[0] = text_number(threshold, &given) ? score_mirror_if_reversed(scores, given) : INFINITY;
         if (c->thresholds[0] < (double)scores->min || c->thresholds[0] >= (double)scores->max)
                 return "--threshold takes a number that is on the scale and below its end";
         Buffer rule = buffer_in(arena);
@@ -123,20 +124,20 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         if (fault || !leaf || !leaf->path.data)
                 return fault ? fault : "--score takes a column";
         c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
-        if ((fault = contradiction_question_choose(&c->sample, leaf, o->question, &c->plan)))
+        if ((fault = sample_narrow_to_chosen_question(&c->sample, leaf, o->question, &c->plan)))
                 return fault;
         if (c->plan.question.data) {
                 c->plan.is_score_guessed = false;
                 c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
         }
-        scores[0] = score_detect(&c->sample, leaf);
+        scores[0] = score_scale_detect(&c->sample, leaf);
         if ((fault = contradiction_check_summary_table(&c->sample, &c->plan))) {
                 c->is_refused = true;
                 return fault;
         }
         if (o->scale.data && !score_scale_set(scores, o->scale))
                 return "--scale takes " SCALE_FORMS;
-        score_direction_check(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
+        score_direction_check_and_correct(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
         const UnreadAnswers unread = contradiction_check_off_scale_words(&c->sample, scores);
         if (unread.scale.data && !o->scale.data)
                 return unread.message;
@@ -144,7 +145,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
                 return uncertain_scale_message(scores, arena);
         c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
-                score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
+                score_direction_check_and_correct(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
         if (scores[1].leaf && !second_score_is_usable(&c->sample, &scores[0], &scores[1])) {
                 c->unused_score = scores[1].leaf;
                 scores[1].leaf = NULL;
@@ -159,7 +160,7 @@ static bool holds_ratings(const ResponseSample *s, const SampleLeaf *leaf)
         const ScoreChoice scale = { leaf, .max = 10 };
         size_t count = 0;
         for (size_t i = 0; i < s->count; i++)
-                count += isnan(score_value(&scale, leaf->values[i])) ? 0 : 1;
+                count += isnan(score_parse_and_mirror(&scale, leaf->values[i])) ? 0 : 1;
         return count == leaf->filled && leaf->distinct > 2;
 }
 
@@ -182,7 +183,7 @@ static const char *const UNIT_NAMES[] = {
         "territory|region|area|district|gebiet|territoire|secteur|territorio|regiao|zona|المنطقه",
 };
 
-static bool has_name_suffix(const SampleLeaf *leaf)
+static bool has_name_or_id_suffix(const SampleLeaf *leaf)
 {
         return words_have(words_last(leaf->words), "name|id|code|no|nr|number");
 }
@@ -191,7 +192,8 @@ static bool has_name_suffix(const SampleLeaf *leaf)
  * because "Distance to store" and "qualité service" are questions about a unit. */
 static bool heading_names_unit(const SampleLeaf *leaf)
 {
-        for (Text words = leaf->words; words.len > 1 && !has_name_suffix(leaf); words = words_without_last(words)) {
+        for (Text words = leaf->words; words.len > 1 && !has_name_or_id_suffix(leaf);
+             words = words_without_last(words)) {
                 bool fits = words_have(words_last(words), "business|sales|support|account|customer|hospital|home|"
                                                           "assigned|name|nom|nombre|nome|code|id|of|de|du|da|la|اسم");
                 for (size_t i = 0; i < COUNT_OF(UNIT_NAMES); i++)
@@ -208,7 +210,7 @@ static const SampleLeaf *unit_column_find(const AssessColumns *c, bool may_guess
         for (size_t i = 0; i < COUNT_OF(UNIT_NAMES); i++) {
                 const SampleLeaf *found = NULL;
                 for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                        const bool has_suffix = has_name_suffix(leaf);
+                        const bool has_suffix = has_name_or_id_suffix(leaf);
                         const Text name = has_suffix ? words_without_last(leaf->words) : leaf->words;
                         const bool has_several_values = leaf->distinct + (leaf->na_count > 0) > 1;
                         const bool is_mostly_filled = (leaf->filled + leaf->na_count) * 2 > s->count;
@@ -269,8 +271,8 @@ static const char *date_order_choose(ResponseFile *file, Text given, AssessColum
         }
         for (size_t i = 0; time && i < c->sample.count; i++) {
                 scan.order |= datetime_order(time->values[i]);
-                if (!datetime_parse_any_zone(time->values[i], DATE_ORDER_UNKNOWN, &t) &&
-                    datetime_parse_any_zone(time->values[i], DATE_ORDER_DAY_FIRST, &t))
+                if (!datetime_parse_skipping_unknown_zone(time->values[i], DATE_ORDER_UNKNOWN, &t) &&
+                    datetime_parse_skipping_unknown_zone(time->values[i], DATE_ORDER_DAY_FIRST, &t))
                         ambiguous = time->values[i];
         }
         if (ambiguous.data && scan.order == DATE_ORDER_UNKNOWN &&
@@ -303,13 +305,13 @@ static bool dates_seem_swapped(const AssessColumns *c)
         DateTime t;
         for (size_t i = 0; time && i < c->sample.count; i++) {
                 if (datetime_order(time->values[i]) == DATE_ORDER_UNKNOWN ||
-                    !datetime_parse_any_zone(time->values[i], c->date_order, &t))
+                    !datetime_parse_skipping_unknown_zone(time->values[i], c->date_order, &t))
                         continue;
                 first = MIN_OF(first, datetime_day(&t) - MARGIN_DAYS);
                 last = MAX_OF(last, datetime_day(&t) + MARGIN_DAYS);
         }
         for (size_t i = 0; first < last && i < c->sample.count; i++) {
-                if (!datetime_parse_any_zone(time->values[i], c->date_order, &t) || t.civil.day > 12 ||
+                if (!datetime_parse_skipping_unknown_zone(time->values[i], c->date_order, &t) || t.civil.day > 12 ||
                     (datetime_day(&t) >= first && datetime_day(&t) <= last))
                         continue;
                 const int64_t swapped = civil_days(t.civil.year, t.civil.day, t.civil.month);
@@ -324,7 +326,7 @@ bool columns_parse_time(const AssessColumns *c, Text text, WallTime *ret, int64_
 {
         DateTime t;
         int64_t count;
-        if (datetime_parse_any_zone(text, c->date_order, &t)) {
+        if (datetime_parse_skipping_unknown_zone(text, c->date_order, &t)) {
                 if (!t.has_time)
                         t.civil.hour = 12;
                 *ret = datetime_instant(&t, &ZONE_UTC);
@@ -369,7 +371,7 @@ static void unused_columns_collect(AssessColumns *c)
         const ResponseSample *s = &c->sample;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
                 if (!leaf->is_label && leaf->filled > 0 && !column_is_accounted_for(c, leaf))
-                        leaves_add(s->arena, score_is_rating(s, leaf) ? &c->unused_ratings : &c->unused, leaf);
+                        leaves_add(s->arena, leaf_looks_like_rating(s, leaf) ? &c->unused_ratings : &c->unused, leaf);
 }
 
 const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessColumns *c)
@@ -401,7 +403,7 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
         else if (!c->unit->path.data) /* The user gave --unit none. */
                 c->unit = NULL;
         c->value.is_per_case = text_is(o->value_per, "case");
-        value_column_complete(&c->sample, &c->plan, o->currency, &c->value);
+        value_column_detect_missing_settings(&c->sample, &c->plan, o->currency, &c->value);
         unused_columns_collect(c);
         c->plan.is_score_guessed |=
                 !o->score.data && c->unused_ratings.count > 0 && score_kind(c->plan.scores->leaf) != FIELD_NPS;

@@ -143,7 +143,7 @@ static void complaint_add_to_sample(Counter *x, Complaint c)
 static size_t quote_penalty(Counter *x, Text text)
 {
         const Tone tone = tone_of(text, x->scratch);
-        if (tone.praise > 0 || words_are_private(words_from(x->scratch, text)))
+        if (tone.praise > 0 || words_mention_sensitive_topic(words_from(x->scratch, text)))
                 return SIZE_MAX;
         const size_t length_penalty =
                 text.len > EXCERPT_BYTES_BEST ? text.len - EXCERPT_BYTES_BEST : EXCERPT_BYTES_BEST - text.len;
@@ -178,7 +178,7 @@ static bool topic_quote_replace_if_better(Counter *x, size_t topic, Response *r,
 
 /* Joins the comment columns, stores the result as the response's comment and returns it. Unlike a source's mapping,
  * this drops fillers such as "NA" and ".". */
-static Text comment_columns_join(Counter *x, Response *r)
+static Text response_set_joined_comment(Counter *x, Response *r)
 {
         Text all = TEXT_NONE;
         for (size_t i = 0; i < x->comment_count; i++) {
@@ -209,7 +209,7 @@ static void matched_keyword_tally(Counter *x, AssessedTopic *t, Text comment)
 
 static void comment_topics_tally(Counter *x, Response *r)
 {
-        const Text comment = comment_columns_join(x, r);
+        const Text comment = response_set_joined_comment(x, r);
         bool is_matched = false, is_quoted = false;
         if (!comment.data)
                 return;
@@ -252,7 +252,7 @@ static void response_revenue_add(Counter *x, Response *r, Text customer, Revenue
                         named.len > 0             ? named
                         : amount.currency.len > 0 ? amount.currency
                                                   : column->currency)) {
-                revenue_settle(&x->a.revenue, unit_add_revenue_share, x);
+                revenue_sum_and_free_entries(&x->a.revenue, unit_add_revenue_share, x);
                 x->a.has_forgotten = true;
         }
 }
@@ -346,7 +346,7 @@ static void scored_response_tally(Counter *x, Response *r, Text customer, bool i
  * comments count, because short ones such as "Good" recur by chance. */
 static bool lookalike_check_and_remember(Counter *x, Response *r, Text customer)
 {
-        const Text comment = comment_columns_join(x, r);
+        const Text comment = response_set_joined_comment(x, r);
         return comment.len >= TELLING_COMMENT_BYTES &&
                !hash_remember_if_new(x, &x->ids,
                                      mixed_hash(arena_join(x->scratch, comment, cell_text(x, &x->scores[0], r),
@@ -448,8 +448,9 @@ static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
                         words_are_question(leaf->words) ? REFERENT_UNKNOWN : words_referent(words_last(leaf->words));
                 const bool is_name = words_have(leaf->words, "*name|nom|prenom|nombre|apellido*|nome|sobrenome") &&
                                      may_name_person_or_account(leaf) && leaf != c->unit && leaf->sentences == 0;
-                const bool is_answer = leaf_count_is_majority(leaf, leaf->sentences) || score_is_named(s, leaf);
-                const bool holds_addresses = leaf->addresses > 0 && leaf_count_is_majority(leaf, leaf->addresses);
+                const bool is_answer =
+                        count_is_majority_of_values(leaf, leaf->sentences) || leaf_is_labelled_as_score(s, leaf);
+                const bool holds_addresses = leaf->addresses > 0 && count_is_majority_of_values(leaf, leaf->addresses);
                 const bool names_staff = referent == REFERENT_STAFF && !is_answer;
                 const bool is_detected_name =
                         leaf == d->first_name || leaf == d->last_name || leaf == d->fields[FIELD_NAME];
@@ -496,7 +497,7 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
         for (size_t i = 0; i < COUNT_OF(x.scores); i++)
                 score_tally_init(&x, i);
         const char *fault = response_file_read(file, row_classify_and_tally, &x);
-        revenue_settle(&x.a.revenue, unit_add_revenue_share, &x);
+        revenue_sum_and_free_entries(&x.a.revenue, unit_add_revenue_share, &x);
         number_set_done(&x.ids);
         number_set_done(&x.versions);
         number_set_done(&x.customers);

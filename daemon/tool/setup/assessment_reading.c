@@ -38,7 +38,7 @@ static Text score_question_text(const Writer *x, const SampleLeaf *leaf)
 
 static Text unmirrored_score_text(const Writer *x, const ScoreChoice *score, double mirrored)
 {
-        return number_written(score_mirror(score, mirrored), x->arena);
+        return number_written(score_mirror_if_reversed(score, mirrored), x->arena);
 }
 
 static Text score_title(const Writer *x, size_t index)
@@ -194,7 +194,7 @@ static void column_warnings_write(const Writer *x)
         const Assessment *a = x->a;
         if (x->plan->counts)
                 json_put_text(x->w, phrase_format(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
-        const SampleLeaf *twin = contradiction_find_twin_score_column(&a->columns->sample, x->plan);
+        const SampleLeaf *twin = contradiction_find_complementary_score(&a->columns->sample, x->plan);
         if (twin)
                 json_put_text(x->w, phrase_format(x, TWIN_WARNING, { "column", leaf_title(twin) }));
         if (a->columns->unused_score)

@@ -55,11 +55,12 @@ static const struct {
 static Estimate score_metric_estimate(const ScoreChoice *score, const ScoreHistogram *h)
 {
         if (score->field != FIELD_CES)
-                return score->field == FIELD_NPS ? score_nps(h) : score_satisfied(h);
+                return score->field == FIELD_NPS ? score_nps(h) : score_satisfied_percent(h);
         const Estimate e = score_mean(h, (double)score->min, (double)score->max);
-        return score->is_reversed ? (Estimate){ e.n, score_mirror(score, e.value), score_mirror(score, e.high),
-                                                score_mirror(score, e.low) }
-                                  : e;
+        return score->is_reversed
+                       ? (Estimate){ e.n, score_mirror_if_reversed(score, e.value),
+                                     score_mirror_if_reversed(score, e.high), score_mirror_if_reversed(score, e.low) }
+                       : e;
 }
 
 static void score_metrics_write(const Writer *x)

@@ -50,21 +50,21 @@ static HeadingLikeness heading_likeness_to_values(const ResponseSample *s, const
         Text heading = leaf->name;
         DateTime t;
         double number = 0;
-        if (leaf_count_is_majority(leaf, leaf->addresses))
+        if (count_is_majority_of_values(leaf, leaf->addresses))
                 return customer_is_address(heading) ? LIKENESS_CERTAIN : LIKENESS_UNLIKE;
-        if (leaf_count_is_majority(leaf, leaf->times) && !leaf_count_is_majority(leaf, leaf->numbers))
-                return datetime_parse_any_zone(heading, DATE_ORDER_DAY_FIRST, &t) ||
-                                       datetime_parse_any_zone(heading, DATE_ORDER_MONTH_FIRST, &t)
+        if (count_is_majority_of_values(leaf, leaf->times) && !count_is_majority_of_values(leaf, leaf->numbers))
+                return datetime_parse_skipping_unknown_zone(heading, DATE_ORDER_DAY_FIRST, &t) ||
+                                       datetime_parse_skipping_unknown_zone(heading, DATE_ORDER_MONTH_FIRST, &t)
                                ? LIKENESS_CERTAIN
                                : LIKENESS_UNLIKE;
         if (text_is_among(heading, leaf->values, s->count) && scale_is_worded_answer(heading) &&
-            !leaf_count_is_majority(leaf, leaf->numbers))
+            !count_is_majority_of_values(leaf, leaf->numbers))
                 return LIKENESS_ALIKE;
         /* The CSV reader appends the column number to a repeated heading, as in "5 (3)". */
         const char *bracket = memmem(heading.data, heading.len, " (", 2);
         heading.len = bracket ? (size_t)(bracket - heading.data) : heading.len;
         const bool is_number = text_number(heading, &number) || amount_parse(heading, &number);
-        if (leaf_count_is_majority(leaf, leaf->numbers))
+        if (count_is_majority_of_values(leaf, leaf->numbers))
                 return is_number && (leaf->highest > 10 || number <= 10) ? LIKENESS_ALIKE : LIKENESS_UNLIKE;
         return LIKENESS_UNKNOWN;
 }
@@ -136,8 +136,8 @@ static bool rows_are_sorted_by_score(const ResponseSample *s, const ScoreChoice 
 {
         size_t rises = 0, falls = 0;
         for (size_t i = 1; i < s->count; i++) {
-                const double step =
-                        score_value(score, score->leaf->values[i]) - score_value(score, score->leaf->values[i - 1]);
+                const double step = score_parse_and_mirror(score, score->leaf->values[i]) -
+                                    score_parse_and_mirror(score, score->leaf->values[i - 1]);
                 rises += step > 0;
                 falls += step < 0;
         }
@@ -146,7 +146,7 @@ static bool rows_are_sorted_by_score(const ResponseSample *s, const ScoreChoice 
 
 /* Returns true if no score repeats within a group of rows that agree in the other columns, apart from counts.
  * Summary tables look like that. */
-static bool has_each_score_once(const ResponseSample *s, const SampleLeaf *score)
+static bool has_each_score_once_per_group(const ResponseSample *s, const SampleLeaf *score)
 {
         Text *keys = arena_array(s->arena, Text, s->count + 1);
         memcpy(keys, score->values, s->count * sizeof(Text));
@@ -195,8 +195,8 @@ const char *contradiction_check_summary_table(const ResponseSample *s, SourcePla
                 const bool is_named = heading_clearly_names_count(leaf) ||
                                       (heading_names_count(leaf) && s->count >= 2 * SUMMARY_ROWS_MIN);
                 const bool lists_only_scale = lists_scale && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED);
-                const bool is_beside_scale = lists_only_scale && (largest > 10 || !score_is_named(s, leaf));
-                if (is_named ? has_each_score_once(s, score) : is_beside_scale && largest > 10)
+                const bool is_beside_scale = lists_only_scale && (largest > 10 || !leaf_is_labelled_as_score(s, leaf));
+                if (is_named ? has_each_score_once_per_group(s, score) : is_beside_scale && largest > 10)
                         return arena_textf(s->arena,
                                            "it is a summary: each score has one row, and \"%s\" seems to count its "
                                            "responses. Export one row per response; if the rows are single "
@@ -258,7 +258,7 @@ static bool heading_names_questions(const SampleLeaf *leaf)
 /* Returns true if one question gets mostly 4 and 5, and never more, while another uses the whole scale up to 10. A
  * column that merely groups the rows into detractors and others does not match, because the others would have no low
  * scores. */
-static bool has_two_scales(const QuestionList *list)
+static bool has_five_and_ten_point_scales(const QuestionList *list)
 {
         bool has_short = false, has_long = false;
         for (const SurveyQuestion *q = list->items; q < list->items + list->count; q++) {
@@ -283,8 +283,8 @@ static bool is_same_response(const SampleLeaf *id, const Detection *d, size_t a,
 static bool column_distinguishes_rows_of_response(const ResponseSample *s, const SampleLeaf *column,
                                                   const SampleLeaf *answers, const Detection *d)
 {
-        const SampleLeaf *id =
-                d->fields[FIELD_ID] ? d->fields[FIELD_ID] : sample_find_by_name(s, "response id|submission id|id");
+        const SampleLeaf *id = d->fields[FIELD_ID] ? d->fields[FIELD_ID]
+                                                   : sample_find_non_staff_leaf(s, "response id|submission id|id");
         size_t further = 0;
         for (size_t i = 0; i < s->count; i++) {
                 bool has_other_score = false;
@@ -346,7 +346,7 @@ static bool column_holds_questions(const ResponseSample *s, const SampleLeaf *co
         /* Under a heading such as "NPS", only the values can show that there are other questions. */
         const bool is_one_kind = score_kind_from_words(answers->words) != FIELD_KNOWN_MAX;
         const bool is_comment = leaves_have(d->comments, column) || leaves_have(d->other_texts, column);
-        return has_two_scales(&list) || column_distinguishes_rows_of_response(s, column, answers, d) ||
+        return has_five_and_ten_point_scales(&list) || column_distinguishes_rows_of_response(s, column, answers, d) ||
                (!is_one_kind && texts_read_as_different_questions(&list, is_named, is_comment, has_one_row_each));
 }
 
@@ -381,7 +381,7 @@ static Text question_find_by_text(const ResponseSample *s, const QuestionList *l
         return count == 1 ? found : TEXT_NONE;
 }
 
-const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan)
+const char *sample_narrow_to_chosen_question(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan)
 {
         const SampleLeaf *column = NULL;
         plan->questions = NULL;
@@ -414,18 +414,19 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
 
 /* ---- Scores in two columns ---- */
 
-const SampleLeaf *contradiction_find_twin_score_column(const ResponseSample *s, const SourcePlan *plan)
+const SampleLeaf *contradiction_find_complementary_score(const ResponseSample *s, const SourcePlan *plan)
 {
         const ScoreChoice *score = plan->scores;
         for (const SampleLeaf *leaf = s->leaves; score->leaf && leaf < s->leaves + s->leaf_count; leaf++) {
                 size_t on_scale = 0, shared = 0;
                 for (size_t i = 0; i < s->count; i++) {
-                        on_scale += isnan(score_value(score, leaf->values[i])) ? 0 : 1;
+                        on_scale += isnan(score_parse_and_mirror(score, leaf->values[i])) ? 0 : 1;
                         shared += leaf->values[i].len > 0 && score->leaf->values[i].len > 0;
                 }
                 const bool fills_score_gaps =
-                        shared == 0 && on_scale * 20 > s->count && leaf_count_is_majority(leaf, on_scale);
-                if (fills_score_gaps && leaf != plan->scores[1].leaf && (leaf->distinct > 2 || score_is_named(s, leaf)))
+                        shared == 0 && on_scale * 20 > s->count && count_is_majority_of_values(leaf, on_scale);
+                if (fills_score_gaps && leaf != plan->scores[1].leaf &&
+                    (leaf->distinct > 2 || leaf_is_labelled_as_score(s, leaf)))
                         return leaf;
         }
         return NULL;
@@ -445,7 +446,8 @@ static UnreadWords off_scale_words_collect(const ResponseSample *s, const ScoreC
         for (size_t i = 0; i < s->count && leaf->numbers < leaf->filled; i++) {
                 const Text cell = leaf->values[i];
                 size_t known = 0;
-                if (!scale_is_worded_answer(cell) || text_equal(cell, leaf->name) || !isnan(score_value(score, cell)))
+                if (!scale_is_worded_answer(cell) || text_equal(cell, leaf->name) ||
+                    !isnan(score_parse_and_mirror(score, cell)))
                         continue;
                 while (known < words.count && !names_match(words.items[known], cell))
                         known++;
@@ -476,7 +478,7 @@ static void scale_point_put(Buffer *b, const ResponseSample *s, const ScoreChoic
         const size_t before = b->len;
         for (size_t i = 0; i < s->count; i++)
                 if (is_first_row_with_value(score->leaf, i) && scale_is_worded_answer(score->leaf->values[i]) &&
-                    score_value(score, score->leaf->values[i]) == (double)point)
+                    score_parse_and_mirror(score, score->leaf->values[i]) == (double)point)
                         list_item_put(b, ",", score->leaf->values[i]);
         if (b->len == before)
                 list_item_put(b, ",", number_written((double)point, b->arena));

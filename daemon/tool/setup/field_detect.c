@@ -117,7 +117,8 @@ static bool is_external_id(const SampleLeaf *leaf)
 /* SurveyMonkey's export calls the response ID "Respondent ID". */
 static bool is_surveymonkey_response_id(const Detector *d, const SampleLeaf *leaf)
 {
-        return csv_heading_equal(leaf->name, TEXT("respondent id")) && sample_find_by_name(d->sample, "collector id");
+        return csv_heading_equal(leaf->name, TEXT("respondent id")) &&
+               sample_find_non_staff_leaf(d->sample, "collector id");
 }
 
 static bool values_are_present_and_differ(Text a, Text b)
@@ -185,7 +186,8 @@ static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Referent referent = leaf_referent(leaf);
         const int named = name_rank(d, leaf, field);
-        if (!leaf_count_is_majority(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
+        if (!count_is_majority_of_values(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) ||
+            leaf_is_constant(leaf))
                 return 0;
         if (words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
                 return 0;
@@ -263,7 +265,7 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
         /* Beside a response ID, as in Qualtrics exports, "start date" is when the survey was started, not a contract
          * or a job. */
         if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
-            sample_find_by_name(d->sample, "response id"))
+            sample_find_non_staff_leaf(d->sample, "response id"))
                 return TIME_UNNAMED;
         if (!is_own ||
             words_have(leaf->words, "start*|begin*|beginn|debut|inicio|landed|sent|opened|invit*|shown|seen|"
@@ -285,7 +287,7 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
 
 static int submission_time_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
-        const TimeTier tier = leaf_count_is_majority(leaf, leaf->times) ? time_tier(d, leaf) : TIME_NONE;
+        const TimeTier tier = count_is_majority_of_values(leaf, leaf->times) ? time_tier(d, leaf) : TIME_NONE;
         if (tier == TIME_NONE)
                 return 0;
         if (tier > TIME_UNNAMED)
@@ -335,7 +337,7 @@ static bool holds_phone_numbers(const Detector *d, const SampleLeaf *leaf)
                         digits += char_is_digit(value->data[i]);
                 count += digits >= DIGITS_MIN && digits * 2 > value->len;
         }
-        return leaf_count_is_majority(leaf, count) && leaf->times <= leaf->numbers;
+        return count_is_majority_of_values(leaf, count) && leaf->times <= leaf->numbers;
 }
 
 /* Returns true if the heading asks for the customer's name or phone number, like "Your name" or "Mobile (optional)".
@@ -345,7 +347,7 @@ static bool asks_for_name_or_phone(const Detector *d, const SampleLeaf *leaf, Fi
         const Text words = arena_join(d->arena, leaf->words, leaf->about);
         if (field == FIELD_NAME)
                 return (words_have(words, "your name|your full name") || words_have(leaf->about, "full name")) &&
-                       varies_by_person(d, leaf) && !leaf_count_is_majority(leaf, leaf->sentences);
+                       varies_by_person(d, leaf) && !count_is_majority_of_values(leaf, leaf->sentences);
         const bool is_asked = leaf->is_question || words_are_question(words) || words_have(words, "your");
         for (Text rest = is_asked ? words : words_first(words), word; text_split(&rest, ' ', &word);)
                 if (field_name_rank(field, word) > 0)
@@ -450,7 +452,7 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
                 return true;
         const bool is_grid_row = text_ends(leaf->name, TEXT("]"));
         const bool is_open_with_recurring_sentences =
-                is_open && leaf_count_is_majority(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN;
+                is_open && count_is_majority_of_values(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN;
         if (!is_grid_row && (is_called_comment || is_open_with_recurring_sentences))
                 return false;
         return has_only_choices(d->sample, leaf);
@@ -496,7 +498,8 @@ static bool is_write_in(const Detector *d, const SampleLeaf *leaf)
                         q->words.len > 1 && q->words.len < leaf->words.len && text_starts(leaf->words, q->words);
                 if (!is_prefix || !text_equal(q->holder, leaf->holder))
                         continue;
-                if (!is_mapped(d, q) && !score_is_named(d->sample, q) && !asks_for_comments(q, heading_words(d, q)))
+                if (!is_mapped(d, q) && !leaf_is_labelled_as_score(d->sample, q) &&
+                    !asks_for_comments(q, heading_words(d, q)))
                         return true;
         }
         return false;
@@ -510,7 +513,7 @@ static bool may_hold_complaints(const Detector *d, const SampleLeaf *leaf, Text 
 
 /* Returns true if "tell us" is the only sign that the heading asks for a comment, as in "Tell us about yourself" but
  * not in "Tell us why". */
-static bool only_says_tell_us(const Detector *d, const SampleLeaf *leaf, Text words)
+static bool tell_us_is_only_comment_cue(const Detector *d, const SampleLeaf *leaf, Text words)
 {
         const char *at = strstr(words.data, " tell us ");
         return at && !words_have(words, REASON_WORDS) &&
@@ -525,7 +528,7 @@ static bool is_explicit_comment(const Detector *d, const SampleLeaf *leaf)
         const Text words = heading_words(d, leaf);
         if (!asks_for_comments(leaf, words) || !may_hold_complaints(d, leaf, words))
                 return false;
-        if (is_write_in(d, leaf) || only_says_tell_us(d, leaf, words))
+        if (is_write_in(d, leaf) || tell_us_is_only_comment_cue(d, leaf, words))
                 return holds_opinions(d->sample, leaf);
         return words_have(words, COMMENT_WORDS) || field_name_rank(FIELD_COMMENT, leaf->name) > 1 ||
                !leaf_holds_short_labels(d->sample, leaf);
@@ -563,7 +566,7 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
         if (referent_is_not_response_or_customer(leaf->owner) && score_proximity_bonus(d, leaf) == 0 &&
             !leaf->is_question)
                 return false;
-        if (leaf_count_is_majority(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
+        if (count_is_majority_of_values(leaf, leaf->numbers + leaf->times + leaf->addresses) ||
             spelling_is_one_of(leaf->example, "true|false") ||
             words_have(leaf->about, "*choice*|radio|dropdown|checkbox*"))
                 return false;
@@ -572,7 +575,7 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
                                                              "code|category|sentiment|language|source|channel")))
                 return false;
         /* A text that has a matching ID field was chosen from a list. */
-        if (sample_find_by_name(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
+        if (sample_find_non_staff_leaf(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data))
                 return false;
         if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES))
                 return true;
@@ -621,7 +624,7 @@ static bool status_occurs(const Detector *d, const SampleLeaf *column, Text stat
         return false;
 }
 
-static void status_detect(Detector *d)
+static void ignored_statuses_detect(Detector *d)
 {
         static const struct {
                 const char *statuses;
@@ -631,7 +634,8 @@ static void status_detect(Detector *d)
                 { "not responded|no response|not answered|unanswered|not started|sent|invited|pending|bounced|expired",
                   status_marks_unanswered },
         };
-        const SampleLeaf *column = sample_find_by_name(d->sample, "response type|response status|survey status|status");
+        const SampleLeaf *column =
+                sample_find_non_staff_leaf(d->sample, "response type|response status|survey status|status");
         Buffer b = buffer_in(d->arena);
         for (size_t i = 0; column && referent_may_be_response(column->owner) && i < COUNT_OF(KINDS); i++)
                 for (Text rest = text_from(KINDS[i].statuses), status; text_split(&rest, '|', &status);)
@@ -654,12 +658,13 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
                                                       FIELD_SUBMITTED, &(int){ 0 });
         for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
                 d.found.fields[PLAIN[i]] = best_ranked_leaf(&d, simple_field_rank, PLAIN[i], &(int){ 0 });
-        d.found.first_name = sample_find_by_name(s, "first name|given name|recipient first name|vorname|prénom|first");
+        d.found.first_name =
+                sample_find_non_staff_leaf(s, "first name|given name|recipient first name|vorname|prénom|first");
         d.found.last_name =
-                sample_find_by_name(s, "last name|family name|surname|recipient last name|nachname|nom|last");
-        d.found.test_flag = sample_find_by_name(s, "is test|is test data|test mode|is preview");
-        d.found.channel = sample_find_by_name(s, "distribution channel|collection mode");
-        status_detect(&d);
+                sample_find_non_staff_leaf(s, "last name|family name|surname|recipient last name|nachname|nom|last");
+        d.found.test_flag = sample_find_non_staff_leaf(s, "is test|is test data|test mode|is preview");
+        d.found.channel = sample_find_non_staff_leaf(s, "distribution channel|collection mode");
+        ignored_statuses_detect(&d);
         LeafList texts = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
                 if (is_comment_candidate(&d, leaf))
@@ -700,10 +705,10 @@ static bool array_holds_responses(const ResponseSample *records, const JsonValue
         }
         sample_analyse(&items);
         const LeafList scores = score_candidates(&items).leaves;
-        if (scores.count == 0 && !sample_find_by_name(&items, "score"))
+        if (scores.count == 0 && !sample_find_non_staff_leaf(&items, "score"))
                 return false;
         const bool has_known_score = scores.count > 0 && score_kind(scores.items[0]) != FIELD_KNOWN_MAX;
-        const SampleLeaf *question = sample_find_by_name(&items, "question|question id");
+        const SampleLeaf *question = sample_find_non_staff_leaf(&items, "question|question id");
         const Detection found = fields_detect(&items, scores.count > 0 ? scores.items[0] : NULL, WALL_NONE, false);
         if (!has_known_score && has_record_level_customer(records))
                 return false;
@@ -734,7 +739,7 @@ Text split_path_detect(const ResponseSample *s)
                 path = response_array_path_find(s, TEXT(""), s->responses[i]);
         /* A record with a score of its own is a response, whatever else it lists. */
         for (size_t i = 0; i < s->leaf_count && path.data; i++)
-                if (!text_starts(s->leaves[i].path, path) && score_is_named(s, &s->leaves[i]))
+                if (!text_starts(s->leaves[i].path, path) && leaf_is_labelled_as_score(s, &s->leaves[i]))
                         return TEXT_NONE;
         return path;
 }

@@ -165,7 +165,7 @@ static const char *no_alerts_reason(const Preview *p)
                                : "the dissatisfied responses are too old. If they are recent, check --time";
 }
 
-static void outcome_warn(Previewer *x)
+static void alert_counts_warn(Previewer *x)
 {
         Preview *p = &x->p;
         if (p->alerted == 0)
@@ -212,7 +212,7 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (plan->counts)
                 buffer_putf(b, "%s\n",
                             phrase_with(b->arena, NULL, COUNTS_WARNING, { "column", leaf_title(plan->counts) }).data);
-        const SampleLeaf *twin = contradiction_find_twin_score_column(x->sample, plan);
+        const SampleLeaf *twin = contradiction_find_complementary_score(x->sample, plan);
         if (twin)
                 buffer_putf(b, "%s\n", phrase_with(b->arena, NULL, TWIN_WARNING, { "column", leaf_title(twin) }).data);
         const char *unread = score->leaf ? contradiction_check_off_scale_words(x->sample, score).message : NULL;
@@ -243,7 +243,7 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
         unused_fields_list(&x, plan);
         if (x.p.judged + x.p.ignored > 0) {
                 counts_put(&x.p, s->count, rule);
-                outcome_warn(&x);
+                alert_counts_warn(&x);
         }
         doubts_warn(&x, plan);
         return x.p;

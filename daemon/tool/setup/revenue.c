@@ -32,7 +32,7 @@ static int entry_order(const void *left, const void *right)
         return (a->row > b->row) - (a->row < b->row);
 }
 
-void revenue_settle(Revenue *r, RevenueShare *share, void *userdata)
+void revenue_sum_and_free_entries(Revenue *r, RevenueShare *share, void *userdata)
 {
         if (!r->entries)
                 return;

@@ -10,7 +10,7 @@
 static int score_half_sign(const ScoreChoice *score, size_t response)
 {
         const double middle = (double)(score->min + score->max) / 2,
-                     value = score_value(score, score->leaf->values[response]);
+                     value = score_parse_and_mirror(score, score->leaf->values[response]);
         return (value > middle) - (value < middle);
 }
 
@@ -45,7 +45,7 @@ static double sentiment_agreement_z_score(const ResponseSample *s, LeafList comm
 
 /* Returns true if high scores clearly outnumber low ones, or if there are too few to tell. That supports the assumed
  * direction, because most customers of most companies are satisfied. */
-static bool scores_lean_high(const ResponseSample *s, const ScoreChoice *score)
+static bool scores_lean_high_or_are_few(const ResponseSample *s, const ScoreChoice *score)
 {
         enum {
                 FEW = 5
@@ -58,7 +58,8 @@ static bool scores_lean_high(const ResponseSample *s, const ScoreChoice *score)
         return low + high < FEW || low * 3 <= high * 2;
 }
 
-void score_direction_check(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score)
+void score_direction_check_and_correct(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
+                                       ScoreChoice *score)
 {
         const double agreement = sentiment_agreement_z_score(s, comments, other, score);
         const bool is_assumed = score->evidence == EVIDENCE_NONE;
@@ -71,7 +72,7 @@ void score_direction_check(const ResponseSample *s, LeafList comments, const Sco
                 score->evidence = EVIDENCE_AGAINST;
         } else if (is_assumed && agreement >= 2) {
                 score->evidence = EVIDENCE_COMMENTS;
-        } else if (is_assumed && scores_lean_high(s, score) && !scale_measures_trouble(score->leaf)) {
+        } else if (is_assumed && scores_lean_high_or_are_few(s, score) && !scale_is_higher_worse(score->leaf)) {
                 score->evidence = EVIDENCE_VALUES;
         }
 }

@@ -45,7 +45,7 @@ const SourcePreset *preset_find(Text name)
 
 static bool score_words_fit(const SourcePreset *preset, const ResponseSample *s)
 {
-        const SampleLeaf *score = sample_find_by_name(s, "score");
+        const SampleLeaf *score = sample_find_non_staff_leaf(s, "score");
         return !preset->score_words || (score && spelling_is_one_of(score->example, preset->score_words));
 }
 
@@ -126,7 +126,7 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
 
 static bool holds_email_addresses(const SampleLeaf *leaf)
 {
-        return leaf->addresses > 0 && leaf_count_is_majority(leaf, leaf->addresses);
+        return leaf->addresses > 0 && count_is_majority_of_values(leaf, leaf->addresses);
 }
 
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
@@ -143,7 +143,8 @@ bool source_plan_leaf_is_available(const SourcePlan *plan, const ResponseSample 
         if (leaf->is_label || leaf->owner == REFERENT_STAFF)
                 return false;
         const bool is_planned_score = leaf == plan->scores[0].leaf || leaf == plan->scores[1].leaf;
-        return !is_planned_score && leaf != source_plan_leaf(plan, FIELD_CUSTOMER) && !score_is_named(s, leaf);
+        return !is_planned_score && leaf != source_plan_leaf(plan, FIELD_CUSTOMER) &&
+               !leaf_is_labelled_as_score(s, leaf);
 }
 
 LeafList source_plan_comments(const SourcePlan *plan, Arena *arena)
@@ -175,7 +176,8 @@ static void score_put(Buffer *b, const ScoreChoice *score)
         for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
                 if (score->end_words[i].data)
                         scale_label_put(b, score->end_words[i],
-                                        score_mirror(score, (double)(i == 0 ? score->min : score->max)), &count);
+                                        score_mirror_if_reversed(score, (double)(i == 0 ? score->min : score->max)),
+                                        &count);
         buffer_putf(b, "%s };\n", count > 0 ? " );" : "");
 }
 

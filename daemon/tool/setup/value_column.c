@@ -92,7 +92,7 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
                 years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
         }
         const bool look_like_years = years == count && leaf->distinct != 1;
-        return leaf_count_is_majority(leaf, count) &&
+        return count_is_majority_of_values(leaf, count) &&
                (column_currency(s->arena, leaf).data || (small < count && !look_like_years));
 }
 
@@ -106,7 +106,7 @@ bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
 
 /* Returns the words of a heading without its trailing year and currency, or TEXT_NONE if they name no amount of
  * money. */
-static Text money_heading_words(const SampleLeaf *leaf)
+static Text heading_words_if_money(const SampleLeaf *leaf)
 {
         Text words = leaf->words;
         while (words.len > 1 && (char_is_digit(words_last(words).data[1]) ||
@@ -128,7 +128,7 @@ static Text money_heading_words(const SampleLeaf *leaf)
  * people and counts, so they need a currency, or else every other word must fit money. */
 static int money_heading_rank(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const Text words = money_heading_words(leaf);
+        const Text words = heading_words_if_money(leaf);
         if (!words.data || words_are_question(leaf->words))
                 return 0;
         if (words_have(words, REVENUE_WORDS))
@@ -147,7 +147,7 @@ static void value_column_detect(const ResponseSample *s, const SourcePlan *plan,
         LeafList all = { 0 };
         int best = 0;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                if (!money_heading_words(leaf).data || !source_plan_leaf_is_available(plan, s, leaf) ||
+                if (!heading_words_if_money(leaf).data || !source_plan_leaf_is_available(plan, s, leaf) ||
                     !leaf_holds_amounts(s, leaf))
                         continue;
                 const int rank = money_heading_rank(s, leaf);
@@ -266,7 +266,7 @@ static const SampleLeaf *possible_account_column_find(const ResponseSample *s, c
                 const bool holds_ids_or_names = is_id || leaf->numbers + leaf->times == 0;
                 const bool has_fitting_values = amounts->distinct >= AMOUNTS_MIN && holds_ids_or_names;
                 const bool may_be_account = referent == REFERENT_UNKNOWN && has_fitting_values &&
-                                            !money_heading_words(leaf).data &&
+                                            !heading_words_if_money(leaf).data &&
                                             !words_have(leaf->words, "produ*|item|sku|arti*|model*|tari*|package|tier");
                 if (!is_named && !may_be_account)
                         continue;
@@ -277,7 +277,8 @@ static const SampleLeaf *possible_account_column_find(const ResponseSample *s, c
         return NULL;
 }
 
-void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v)
+void value_column_detect_missing_settings(const ResponseSample *s, const SourcePlan *plan, Text currency,
+                                          ValueColumn *v)
 {
         if (!v->leaf)
                 value_column_detect(s, plan, v);
@@ -318,12 +319,12 @@ bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena
 
 /* ---- The mapping ---- */
 
-bool value_column_is_readable(const ResponseSample *s, const SampleLeaf *leaf)
+bool value_column_is_mostly_numeric(const ResponseSample *s, const SampleLeaf *leaf)
 {
         size_t count = 0;
         for (size_t i = 0; i < s->count && leaf->filled > 0; i++)
                 count += number_parse(leaf->values[i], &(Number){ 0 }) || text_number(leaf->values[i], &(double){ 0 });
-        return count > 0 && leaf_count_is_majority(leaf, count);
+        return count > 0 && count_is_majority_of_values(leaf, count);
 }
 
 void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan *plan)

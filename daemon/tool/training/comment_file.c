@@ -28,13 +28,14 @@ static const char *columns_find(CommentFile *f, const Text *headings)
                         return fault;
                 if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && heading_is_repeated(s, f->leaves[i]))
                         return arena_textf(s->arena, "several columns are called %s; choose one by its number:%s",
-                                           report_quote(s->arena, headings[i]), leaves_text(s->arena, sample_leaves(s)))
+                                           report_quote(s->arena, headings[i]),
+                                           leaves_text(s->arena, sample_menu_leaves(s)))
                                 .data;
         }
         if (f->leaves[COMMENT_LABEL] == f->leaves[COMMENT_TEXT])
                 return "the text and the label are the same column";
         if (!f->leaves[COMMENT_SCORE])
-                f->leaves[COMMENT_SCORE] = sample_find_by_name(s, "nps|nps score|csat|score|rating");
+                f->leaves[COMMENT_SCORE] = sample_find_non_staff_leaf(s, "nps|nps score|csat|score|rating");
         return NULL;
 }
 
@@ -96,7 +97,7 @@ typedef struct Labeller {
 static void example_add(void *userdata, const CommentRow *row)
 {
         const Labeller *l = userdata;
-        const double score = score_value(&l->score, row->cells[COMMENT_SCORE]);
+        const double score = score_parse_and_mirror(&l->score, row->cells[COMMENT_SCORE]);
         if (!row->is_shifted)
                 examples_add(l->examples, row->cells[COMMENT_TEXT],
                              l->file->leaves[COMMENT_LABEL] ? row->cells[COMMENT_LABEL]
@@ -109,10 +110,10 @@ static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
         const SampleLeaf *text = f->leaves[COMMENT_TEXT], *leaf = f->leaves[COMMENT_SCORE];
         Arena *arena = f->sample.arena;
         ScoreChoice *score = &l->score;
-        *score = score_detect(&f->sample, leaf);
+        *score = score_scale_detect(&f->sample, leaf);
         if (scale.data && !score_scale_set(score, scale))
                 return "--scale takes " SCALE_FORMS;
-        score_direction_check(&f->sample, (LeafList){ &text, 1 }, NULL, score);
+        score_direction_check_and_correct(&f->sample, (LeafList){ &text, 1 }, NULL, score);
         if (score->doubt)
                 examples_warn(l->examples, "unsure of --scale %s: %s", score_scale_text(score, arena).data,
                               score->doubt);
@@ -120,10 +121,11 @@ static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
                 examples_warn(l->examples, "%s",
                               score_phrase_format(score, leaf_title(leaf), score_warning(score), NULL, arena).data);
         const bool is_given = !isnan(l->max_score);
-        l->max_score =
-                is_given ? score_mirror(score, l->max_score) : floor((double)(2 * score->min + 3 * score->max) / 5);
-        l->examples->flagged_by = arena_textf(l->examples->arena, TEXT_F " %s %g", TEXT_ARG(leaf_title(leaf)),
-                                              score->is_reversed ? ">=" : "<=", score_mirror(score, l->max_score));
+        l->max_score = is_given ? score_mirror_if_reversed(score, l->max_score)
+                                : floor((double)(2 * score->min + 3 * score->max) / 5);
+        l->examples->flagged_by =
+                arena_textf(l->examples->arena, TEXT_F " %s %g", TEXT_ARG(leaf_title(leaf)),
+                            score->is_reversed ? ">=" : "<=", score_mirror_if_reversed(score, l->max_score));
         /* Widen an uncertain scale, so that no score is mistaken for a code and discarded. */
         if (score->doubt && !score->is_reversed) {
                 score->min = INT32_MIN;

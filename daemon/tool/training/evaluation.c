@@ -46,7 +46,7 @@ static size_t main_label(const Examples *examples)
         double highest = 0;
         bool is_yes = false;
         for (size_t label = 0; label < examples->label_count; label++)
-                if ((model_label_is_flag(examples->labels[label], &is_yes) && is_yes) ||
+                if ((model_label_parse_as_boolean(examples->labels[label], &is_yes) && is_yes) ||
                     spelling_is_one_of(examples->labels[label], "negative|negativ|negativo|negatif|complaint|bad"))
                         best = label;
         for (size_t i = 0; i < examples->count; i++)

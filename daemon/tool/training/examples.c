@@ -95,9 +95,9 @@ static void yes_no_spellings_merge(LabelUse *uses, size_t count)
         size_t flags = 0;
         bool value = false;
         for (size_t i = 0; i < count; i++)
-                flags += model_label_is_flag(uses[i].key, &value);
+                flags += model_label_parse_as_boolean(uses[i].key, &value);
         for (size_t i = 0; i < count && flags * 10 >= count * 9; i++)
-                if (model_label_is_flag(uses[i].key, &value))
+                if (model_label_parse_as_boolean(uses[i].key, &value))
                         uses[i].key = value ? TEXT("yes") : TEXT("no");
 }
 

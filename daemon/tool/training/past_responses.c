@@ -6,7 +6,7 @@
 #include "intake/registry.h"
 #include "txn/batch.h"
 
-static Text response_label(const PastResponses *past, Response *r)
+static Text response_low_score_label(const PastResponses *past, Response *r)
 {
         for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++) {
                 const FieldPlace *place = past->source->place_of[field];
@@ -30,9 +30,9 @@ static void response_add(PastResponses *past, Text json, Arena *arena)
         if (json_read(arena, json_unframed(json), past->source->limits, &root) != JSON_FAULT_NONE ||
             response_read(past->source, &past->config->fields, root, &place, arena, &r)) {
                 past->unreadable++;
-        } else if (!response_is_ignored(&r) && response_is_complete(&r, arena) != TRUTH_FALSE) {
+        } else if (!response_is_ignored(&r) && response_complete_condition_eval(&r, arena) != TRUTH_FALSE) {
                 rules_judge(&past->config->rules, &r, arena, &verdict);
-                examples_add(past->examples, response_text(&r, FIELD_COMMENT), response_label(past, &r),
+                examples_add(past->examples, response_text(&r, FIELD_COMMENT), response_low_score_label(past, &r),
                              verdict.kind == VERDICT_CALL);
         }
 }

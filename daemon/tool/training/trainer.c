@@ -100,7 +100,7 @@ static struct feature_node *vector_build(Trainer *t, Text text, Arena *arena)
         arena_reset(t->scratch);
         const Features features = features_extract(text, t->scratch);
         ModelTerm *terms = arena_array(t->scratch, ModelTerm, features.count + 1);
-        const size_t count = model_terms(&t->model, &features, terms);
+        const size_t count = model_tf_idf_terms(&t->model, &features, terms);
         struct feature_node *vector = arena_array(arena, struct feature_node, count + 2);
         for (size_t i = 0; i < count; i++)
                 vector[i] = (struct feature_node){ (int)terms[i].feature + 1, terms[i].value };

@@ -67,9 +67,9 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
  * path. Returns NULL, or an error message. */
 const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const SampleLeaf **ret);
 /* Returns the first leaf with values that has one of the '|'-separated names and is not about staff, or NULL. */
-const SampleLeaf *sample_find_by_name(const ResponseSample *s, const char *names);
+const SampleLeaf *sample_find_non_staff_leaf(const ResponseSample *s, const char *names);
 /* Returns all leaves except question metadata, ordered by menu number. */
-LeafList sample_leaves(const ResponseSample *s);
+LeafList sample_menu_leaves(const ResponseSample *s);
 /* Returns the leaf's question, for example from a CSV file's second header row, or TEXT_NONE. */
 Text sample_question(const ResponseSample *s, const SampleLeaf *leaf);
 
@@ -86,7 +86,7 @@ Path leaf_path(Arena *arena, const SampleLeaf *leaf); /* Parses the leaf's path.
 /* Returns true if the leaf is in the part of a record that all its responses share. */
 bool leaf_is_in_envelope(const SampleLeaf *leaf);
 /* Returns true if count is more than half of the leaf's non-empty values. */
-bool leaf_count_is_majority(const SampleLeaf *leaf, size_t count);
+bool count_is_majority_of_values(const SampleLeaf *leaf, size_t count);
 /* Returns true if the leaf has only one value, and has it in at least three responses. */
 bool leaf_is_constant(const SampleLeaf *leaf);
 Referent leaf_referent(const SampleLeaf *leaf);  /* Returns the entity that the leaf's name refers to, or else leaf->owner. */

@@ -18,4 +18,4 @@ StatedScale scale_read_from_wording(const ResponseSample *s, const SampleLeaf *l
 bool scale_is_worded_answer(Text cell);
 
 /* Returns true if the leaf's question asks for the amount of something bad, such as effort. */
-bool scale_measures_trouble(const SampleLeaf *leaf);
+bool scale_is_higher_worse(const SampleLeaf *leaf);

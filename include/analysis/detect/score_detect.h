@@ -42,11 +42,11 @@ void score_renumber_candidates_first(ResponseSample *s);
 /* Returns a message that says why no score field was chosen. Call it only if candidates.is_certain is false. */
 const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates candidates);
 /* Returns true if the leaf's name, question or answer labels identify it as a score. */
-bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf);
+bool leaf_is_labelled_as_score(const ResponseSample *s, const SampleLeaf *leaf);
 /* Returns true if the leaf's name or values suggest a rating. */
-bool score_is_rating(const ResponseSample *s, const SampleLeaf *leaf);
+bool leaf_looks_like_rating(const ResponseSample *s, const SampleLeaf *leaf);
 /* Returns the leaves to offer to the user as the score, the most likely first. */
-LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates);
+LeafList score_menu_leaves(const ResponseSample *s, ScoreCandidates candidates);
 
 /* Returns FIELD_NPS, FIELD_CSAT or FIELD_CES according to the leaf's name or question, or FIELD_KNOWN_MAX if they do
  * not show the kind. */
@@ -56,7 +56,7 @@ FieldId score_kind_from_words(Text words); /* Like score_kind(), for a result of
 bool score_kinds_are_mixed(const SampleLeaf *leaf);
 
 /* Detects the scale of the scores in this leaf. */
-ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf);
+ScoreChoice score_scale_detect(const ResponseSample *s, const SampleLeaf *leaf);
 #define SCALE_FORMS "the scale from worst to best, such as 0-10, 1-5, 5-1 or \"bad|okay|good\""
 /* Overrides the detected scale with one that the user typed, which must be NUL-terminated. Returns false if it is
  * not in one of the SCALE_FORMS, or is narrower than the detected labels. */
@@ -64,8 +64,8 @@ bool score_scale_set(ScoreChoice *score, Text scale);
 Text score_scale_text(const ScoreChoice *score, Arena *arena); /* Formats the scale from worst to best: "1-5" or "5-1". */
 
 /* Mirrors a value on a reversed scale, so that higher is always better. Mirroring twice gives the original number. */
-double score_mirror(const ScoreChoice *score, double value);
+double score_mirror_if_reversed(const ScoreChoice *score, double value);
 /* Parses a cell into a mirrored score. Returns NAN if it is not on the scale. */
-double score_value(const ScoreChoice *score, Text cell);
+double score_parse_and_mirror(const ScoreChoice *score, Text cell);
 /* Returns the highest score that usually counts as dissatisfied on this scale. */
-int64_t score_threshold(const ScoreChoice *score);
+int64_t score_dissatisfied_max(const ScoreChoice *score);

@@ -21,4 +21,4 @@ static inline int tone_sign(Tone t)
 bool words_ask_for_praise(Text question);
 /* Returns true if the comment mentions violence, death, illness or relatives, and so should not be quoted to
  * management. The argument is a result of words_from(). */
-bool words_are_private(Text comment);
+bool words_mention_sensitive_topic(Text comment);

@@ -62,7 +62,7 @@ typedef struct WorkQueue {
         WorkItem *items;
         size_t count, capacity;
         size_t counts[WORK_SECTION_MAX];
-        /* Set only by work_queue_head(): cases with later deadlines are missing, and a planned call may be listed
+        /* Set only by work_queue_build_first_items(): cases with later deadlines are missing, and a planned call may be listed
          * twice. */
         bool is_partial;
 } WorkQueue;
@@ -72,7 +72,7 @@ typedef struct WorkQueue {
 int work_queues(Session *session, TextList people, WallTime now, Arena *arena, WorkQueue **ret) MUST_CHECK;
 
 /* Builds enough of a person's queue to find the next item, without reading a backlog of thousands. */
-int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, WorkQueue **ret) MUST_CHECK;
+int work_queue_build_first_items(Session *session, Text person, WallTime now, Arena *arena, WorkQueue **ret) MUST_CHECK;
 
 /* Loads the event that c->unread_note refers to. Sets *ret to NULL if there is none. */
 int work_unread_note_load(Store *store, const Case *c, Arena *arena, const CaseEvent **ret) MUST_CHECK;

@@ -18,7 +18,7 @@ typedef struct Reach {
 
 /* Returns true if the reader has access to the cases of this case's current owner, or of the rep for whom it is
  * counted. A list then shows the case, masked if it now has another owner. */
-bool reach_includes(const Principal *reader, Operation operation, const Fact *f);
+bool reader_has_owner_or_rep_access(const Principal *reader, Operation operation, const Fact *f);
 /* If the query's results would name accounts, limits it to the cases that the reader sees in full. Returns true if
  * that may leave some out. */
 bool reach_restrict(const Principal *reader, FigureQuery *query);
@@ -33,5 +33,5 @@ int reach_has_any(Store *store, const Config *config, const FigureQuery *query) 
 /* Returns 1 if a case with this cause has a comment, and otherwise 0. */
 int reach_has_comment(Store *store, const Config *config, const FigureQuery *query, Text numbers, Text cause) MUST_CHECK;
 /* Counts the topics of the comments. Only ret->topics and ret->sample_step are valid. */
-int reach_count_topics(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
+int comment_topics_count(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
                  CaseResults *ret) MUST_CHECK;

@@ -31,7 +31,7 @@ void report_head_write(const ReportRequest *request);
 Text report_day_text(Arena *arena, int64_t day);                 /* Formats a day as "2026-11-20". Returns TEXT_NONE if day <= 0. */
 /* Returns a URL parameter that limits a report to one group, such as "&only=unit%3DSouth", or TEXT_NONE if name is
  * absent. */
-Text report_scope_query(Text grouping, Text name, Arena *arena);
+Text report_scope_url_parameter(Text grouping, Text name, Arena *arena);
 /* Writes the JSON members for links to the case list. "list" has the URL filters for period and scope, and
  * "list_scope" those for the scope alone; each ends with "&". Also writes "has_links" and "has_comment_links". */
 void report_links_write(const ReportRequest *request, Text grouping, Text name);

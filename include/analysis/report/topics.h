@@ -18,7 +18,7 @@ typedef struct TopicRanking {
         int64_t comments, unmatched; /* The number of comments in the period, and how many of them match no topic. */
 } TopicRanking;
 
-/* Returns true if a response should be counted. Its argument is a row of store_fact_responses(). */
+/* Returns true if a response should be counted. Its argument is a row of store_response_facts(). */
 typedef bool (*TopicFilter)(const Fact *response, const void *userdata);
 
 int topics_rank(const ReportRequest *request, TopicFilter includes, const void *userdata, TopicRanking *ret) MUST_CHECK;

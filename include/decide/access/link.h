@@ -39,7 +39,7 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
 
 /* Returns the principal for the holder of a team link who claims to be `actor`. Unless `actor` belongs to the
  * channel, the principal can only read. */
-Principal principal_of_team(const Config *config, const Link *link, Text actor, WallTime now);
-/* Restricts a principal from principal_of_team() if the case's owner is outside the channel. The link then opens no
+Principal principal_of_team_link(const Config *config, const Link *link, Text actor, WallTime now);
+/* Restricts a principal from principal_of_team_link() if the case's owner is outside the channel. The link then opens no
  * more than its recipient's personal link would, and nothing once the recipient has left the channel. */
 int access_team_narrow(Session *session, const Link *link, Arena *arena, Principal *p) MUST_CHECK;

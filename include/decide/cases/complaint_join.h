@@ -18,15 +18,15 @@ int complaint_case_adopt_customer_id(Txn *tx, const Case *c, Text customer) MUST
 
 /* Returns whether the complaint's author may act on the case. Anybody may add a complaint to a case, but only such
  * an author may change anything else in it. */
-bool complaint_may_change(const StaffComplaint *complaint, const Case *c);
+bool complaint_author_may_act_on(const StaffComplaint *complaint, const Case *c);
 
 /* Returns whether the author may act on a new case of this owner, but not on the customer's last case. They would then learn
  * whatever the new case took over from the last one. */
-bool complaint_would_disclose(const StaffComplaint *complaint, const Case *last, Party new_owner);
+bool complaint_would_disclose_last_case(const StaffComplaint *complaint, const Case *last, Party new_owner);
 
 /* Returns whether a person has entered the complaint and has shown that they know the customer whom `view` describes. A
  * customer ID alone does not show that, because it can be guessed. */
-bool complaint_identifies_customer(Txn *tx, const StaffComplaint *complaint, Response *view);
+bool complaint_author_knows_customer(Txn *tx, const StaffComplaint *complaint, Response *view);
 
 /* Gives the complaint's response the language of the customer's last case, and its account unless the complaint names one. */
 void complaint_inherit_account(const Response *last_view, Response *response);

@@ -5,4 +5,4 @@
 #include "txn/txn.h"
 
 /* Adds a note about the request to each unclosed live case of the customer. */
-int contact_wish_record(Txn *tx, Response *response) MUST_CHECK;
+int no_contact_request_record(Txn *tx, Response *response) MUST_CHECK;

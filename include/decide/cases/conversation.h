@@ -18,11 +18,11 @@ int customer_rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event
 /* conversation.c */
 /* Returns how many of the customer's messages await a reply, and points *ret_first at the oldest. The reply with the
  * sequence `undelivered` is ignored; pass 0 to ignore none. */
-int unanswered_find(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first);
+int unanswered_messages_count(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first);
 /* Returns a threat to leave from the customer's unanswered messages; absent if there is none. */
 Text unanswered_threat(const EventRow *newest, int count, Arena *arena);
 /* If the owner has left, addresses the subject's notifications to their successor. The case's owner is not changed. */
-void subject_redirect_from_leaver(Txn *tx, Subject *s);
+void subject_use_successor_if_owner_left(Txn *tx, Subject *s);
 /* Starts the reply deadline for the customer's message with the sequence `number`, unless an earlier message already
  * has one. */
 void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event);

@@ -5,8 +5,8 @@
 #include "txn/subject.h"
 
 /* Adds the batch's score versions to the histograms, in place of earlier versions. Call it before the batch's responses. */
-int corrections_store(Txn *tx) MUST_CHECK;
-void corrections_prefetch(Txn *tx);
+int score_versions_store(Txn *tx) MUST_CHECK;
+void score_versions_prefetch(Txn *tx);
 
 /* Makes the age and the deadline of a flagged response that is not stored yet count from the last edit of its score.
  * If there was such an edit, updates the response's submission time and *is_too_old; otherwise changes neither. */

@@ -11,11 +11,11 @@
 /* Searches the unclosed cases, and then the recently closed ones, for the complaint's email address, or its phone
  * number and name. Returns 1 and sets *ret to the customer's newest such case if exactly one customer matches;
  * otherwise 0. */
-int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret) MUST_CHECK;
+int complaint_match_case_by_contact(Txn *tx, const StaffComplaint *complaint, Case *ret) MUST_CHECK;
 
-/* Matches a survey response by the rule of customer_match(). Succeeds only if that finds the unclosed case of a
+/* Matches a survey response by the rule of complaint_match_case_by_contact(). Succeeds only if that finds the unclosed case of a
  * complaint without a real customer ID, and nothing suggests a different person. Otherwise returns -ENOENT. */
-int customer_match_response(Txn *tx, Response *r, Case *ret) MUST_CHECK;
+int response_match_complaint_by_contact(Txn *tx, Response *r, Case *ret) MUST_CHECK;
 
 /* Returns whether the complaint has the name, the phone number or the email address of the customer in `view`. */
 bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response *view);

@@ -15,7 +15,7 @@ bool mark_parse(Text meaning, Act *act);
 
 /* Returns whether the customer has written a message that can be marked as a no. Even without one, a case that was
  * closed as resolved accepts a no, which then came by phone or letter. */
-bool mark_has_message(const Case *c, const EventRow *newest, int count);
+bool case_has_message_markable_as_no(const Case *c, const EventRow *newest, int count);
 /* Returns a translatable reason why the case cannot take a mark of this kind, or NULL if it can. */
 const char *mark_refusal(const Case *c, const EventRow *newest, int count, EventKind kind);
 /* Returns a translatable reason why the mark with this sequence cannot be undone, or NULL if it can. */

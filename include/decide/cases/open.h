@@ -42,4 +42,4 @@ int case_on_request(Txn *tx, const CaseRequest *request, CaseResult *ret) MUST_C
 
 /* Looks for the case that the request would join or reopen on a live route, and writes nothing. Returns 1 and sets *ret if
  * there is one, and 0 if the request would open a new case. */
-int case_find_joined(Txn *tx, const CaseRequest *request, Case *ret) MUST_CHECK;
+int request_find_case_to_join(Txn *tx, const CaseRequest *request, Case *ret) MUST_CHECK;

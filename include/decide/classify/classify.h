@@ -51,7 +51,7 @@ bool classification_needs_review(Classification *c);
 bool classification_needs_case(Classification *c);
 
 /* Returns whether the rule pilot.left says that the customer has left. */
-bool classification_has_left(const Classification *c);
+bool classification_says_customer_left(const Classification *c);
 
 /* Returns a bit for each field that is unreadable and that a rule, a route or the alert would have needed. */
 uint64_t classification_unreadable_fields(Classification *c);
@@ -65,7 +65,7 @@ bool response_is_anonymous(Response *r);
 bool response_is_ignored(Response *r);
 
 /* Evaluates the source's `complete` condition for the response. The result is unknown if there is no such condition. */
-Truth response_is_complete(Response *r, Arena *scratch);
+Truth response_complete_condition_eval(Response *r, Arena *scratch);
 
 /* Returns whether the source's `settle` option makes the response wait for further pages. */
 bool response_is_partial(Response *r, Arena *scratch);

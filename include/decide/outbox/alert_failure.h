@@ -10,4 +10,4 @@ int alert_failure_notify(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK
 /* Returns whether the notice should be dropped: the alert has been accepted, or the notice is caught in the same
  * outage and would only arrive together with the alert. If the alert is still undelivered, the case's next DUE event
  * creates a new notice. */
-bool alert_failure_is_obsolete(const Txn *tx, const Delivery *notice);
+bool alert_failure_notice_is_redundant(const Txn *tx, const Delivery *notice);

@@ -16,7 +16,7 @@ bool is_channel_problem(const ProblemType *type);
  * recorded instead. Unless has_lasted, a problem that recurs within an hour of its last notification is ignored. */
 int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted) MUST_CHECK;
 /* Records the problem that none of the recipient's channels works for this message. */
-int channel_problem_unreachable(Txn *tx, const Delivery *row) MUST_CHECK;
+int unreachable_person_problem_begin(Txn *tx, const Delivery *row) MUST_CHECK;
 /* Ends the problems that the accepted delivery disproves. If `accepted` is NULL, the host has merely responded, and
  * only its own problem ends. */
 int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted) MUST_CHECK;

@@ -34,7 +34,7 @@ int customer_message_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
 /* Subscribes the address again at the customer's request, and queues a message about the case's current state. This
  * also lifts a stop by staff and a bounce, since the customer has received the link. case_number is 0 if the link is
  * no longer valid for a case. */
-int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
+int customer_resubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
 /* Notifies the operators, at most once a day, that an incoming mail could not be added to its case. case_number is 0
  * if the case is unknown. */
 int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now) MUST_CHECK;

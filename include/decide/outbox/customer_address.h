@@ -10,17 +10,17 @@ enum {
         CUSTOMER_LIMIT_DAYS = 7 /* the period of the limit customer_messages.per_address */
 };
 
-bool customer_uses_email(const Config *config); /* False means that customers get SMS. */
+bool customer_channel_is_email(const Config *config); /* False means that customers get SMS. */
 /* Returns the customer's email address or phone number, whichever the channel uses; absent unless the response has
  * exactly one valid value. */
 Text customer_address(const Config *config, Response *response, Arena *arena);
 Text customer_address_choose(const Config *config, Text email, Text phone, Arena *arena);
 bool customer_address_is_staffs(const Txn *tx, Text address);
-Text customer_address_digest(const Txn *tx, Text address);
+Text address_stored_hash(const Txn *tx, Text address);
 /* Returns whether this hash, from a link, belongs to the current address of the subject's customer. */
 bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash);
 /* Returns the hash of the current address of the subject's customer; absent if they have no valid address. */
-Text customer_address_hash(const Txn *tx, const Subject *s);
+Text customer_current_address_hash(const Txn *tx, const Subject *s);
 
 /* Whether an address gets messages. If several states apply, the later one wins. */
 typedef enum AddressState {
@@ -42,13 +42,13 @@ const char *address_state_problem(AddressState state);
 /* Finds the state of the current address of the subject's customer. */
 int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret) MUST_CHECK;
 /* Finds the state of the address with this hash, which usually comes from a link. */
-int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret) MUST_CHECK;
+int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressState *ret) MUST_CHECK;
 
 /* Sets *ret to the case of the last message that was sent to this email address within 90 days, or to 0. */
-int customer_case_of_address(const Txn *tx, Text address, int64_t *ret) MUST_CHECK;
+int customer_last_messaged_case_find(const Txn *tx, Text address, int64_t *ret) MUST_CHECK;
 
 /* Carries out an EVENT_UNSUBSCRIBE or EVENT_UNBLOCK. */
-int customer_consent_record(Txn *tx, const Subject *s, EventKind kind) MUST_CHECK;
+int customer_address_stop_or_unblock(Txn *tx, const Subject *s, EventKind kind) MUST_CHECK;
 /* Allows messages to the address again after a bounce or a stop by staff. */
 int customer_address_unblock(Txn *tx, Text address_hash) MUST_CHECK;
 /* Records the customer's own unsubscription, in a transaction of its own. case_number is 0 if the case is unknown. */

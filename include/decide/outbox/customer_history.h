@@ -21,10 +21,10 @@ typedef struct CustomerHistory {
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret) MUST_CHECK;
 const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence);         /* NULL if there is no such event */
 /* Returns the log entry of the delivery's last attempt, or NULL if it was never sent. */
-const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row);
+const CustomerLogRow *customer_history_last_log_row(const CustomerHistory *h, const Delivery *row);
 /* Returns whether the message was accepted for this address. If the log no longer has the message's address, it is
  * assumed to be the same. */
-bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash);
+bool message_was_accepted_for_address(const CustomerHistory *h, const Delivery *row, Text address_hash);
 
 /* Returns the person's name if the customer may be told that they will act: the person knows of the case, from a
  * notification or their own action, and is not away at `at`. Otherwise, and for a group, returns absent, and the
@@ -40,7 +40,7 @@ typedef struct AppointmentTold {
 } AppointmentTold;
 
 /* Returns the last appointment that was announced to this address, ignoring the message `before`. */
-AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *h, const Delivery *before,
+AppointmentTold customer_last_announced_appointment(const Txn *tx, const CustomerHistory *h, const Delivery *before,
                                           Text address_hash);
 /* Returns whether the customer was told that somebody would contact them, and nobody has tried yet. */
-bool customer_contact_is_promised(const CustomerHistory *h, const Case *c);
+bool customer_awaits_promised_contact(const CustomerHistory *h, const Case *c);

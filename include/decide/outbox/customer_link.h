@@ -6,4 +6,4 @@
 
 /* Returns the text without the tokens of such links, even if a mail program has wrapped or quoted a link, or a link
  * scanner has encoded it. Returns absent for an empty text. */
-Text customer_links_remove(Text text, Arena *arena);
+Text customer_link_tokens_remove(Text text, Arena *arena);

@@ -68,7 +68,7 @@ Text problem_message(const ProblemRow *row, bool is_over, Arena *arena);
 int problem_begin(Txn *tx, const ProblemRow *found) MUST_CHECK;
 /* Like problem_begin(), but notifies the operators even if the problem is already open. Use it for a further loss of
  * data. */
-int problem_repeat(Txn *tx, const ProblemRow *found) MUST_CHECK;
+int problem_begin_or_notify_again(Txn *tx, const ProblemRow *found) MUST_CHECK;
 /* Ends an open problem and notifies the operators that it is resolved. key->detail may describe the evidence. Does
  * nothing if the problem is not open. */
 int problem_end(Txn *tx, const ProblemRow *key) MUST_CHECK;
@@ -77,4 +77,4 @@ int problem_close(Txn *tx, const ProblemRow *key, const char *why) MUST_CHECK;
 /* Records the problem as ended without notifying anybody, as after a dismissal. */
 int problem_forget(Txn *tx, const ProblemRow *row) MUST_CHECK;
 /* Sends the operators a summary of the new hints, if there are any and the last summary is at least a week old. */
-int hints_summarise(Txn *tx) MUST_CHECK;
+int hints_send_weekly_summary(Txn *tx) MUST_CHECK;

@@ -44,12 +44,12 @@ typedef enum Quoting {
 Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const Delivery *row);
 
 /* Returns who is responsible for the follow-up, or for the case if `work` is NULL. Substitutes are not considered. */
-Party recipient_assignee(Txn *tx, const Subject *s, const FollowUp *work);
+Party responsible_party(Txn *tx, const Subject *s, const FollowUp *work);
 /* Returns why a substitute gets this person's messages at `at`, or COVER_NONE if the person gets them. */
-CoverWhy recipient_cover(const Txn *tx, Text person, WallTime at);
-/* Like recipient_cover(), but also counts the person as unreachable if this message has failed on all their
+CoverWhy recipient_cover_reason(const Txn *tx, Text person, WallTime at);
+/* Like recipient_cover_reason(), but also counts the person as unreachable if this message has failed on all their
  * channels. */
-CoverWhy recipient_message_cover(const Txn *tx, const Delivery *row, Text person, WallTime at);
+CoverWhy recipient_message_cover_reason(const Txn *tx, const Delivery *row, Text person, WallTime at);
 /* Returns the substitute who gets the person's messages at `at`, which may be nobody. `excluded` is never chosen,
  * and may be absent. `row` may be NULL. */
 Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at);

@@ -11,7 +11,7 @@ Outbox *outbox_free(Outbox *outbox);
 int outbox_reload(Session *session, unsigned stale) MUST_CHECK;
 int outbox_poll(Txn *tx) MUST_CHECK; /* Queries when each channel's next delivery is due. */
 
-void outbox_hand_over(Txn *tx, Delivery *d); /* Adds the delivery to those that the event loop gets after the commit. */
+void outbox_add_to_batch_result(Txn *tx, Delivery *d); /* Adds the delivery to those that the event loop gets after the commit. */
 void outbox_committed(Txn *tx);
 void outbox_rolled_back(Txn *tx);
 /* Returns whether any instance is sending the delivery, or this transaction has handed it over. */
@@ -24,5 +24,5 @@ void outbox_set_has_problems(Outbox *outbox, bool has_problems);
 bool outbox_has_problems(const Outbox *outbox);
 
 /* After startup, messages to customers wait until it is known whether the database was restored from a backup. */
-void outbox_set_restore_check(Outbox *outbox, bool is_pending);
+void outbox_set_awaits_restore_check(Outbox *outbox, bool is_pending);
 bool outbox_awaits_restore_check(const Outbox *outbox);

@@ -23,21 +23,21 @@ int contact_corrections_load(Store *store, const Case *c, Arena *arena, Correcti
 /* Returns whether two responses of a case are from the same person, either as given or after corrections. They are
  * if both the customer ID and the email address match, unless the ID is that address. Otherwise the names decide or,
  * without names, the addresses. If the addresses differ, a short form of the name is not enough. */
-Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena *scratch);
+Truth responses_are_from_same_person(Corrections known, Response *a, Response *b, Arena *scratch);
 
 /* Applies the corrections to r, for case_view_load(). is_shared says that the case also has a response from a
  * colleague of the customer. */
-void contact_details_apply(Corrections known, bool is_shared, Response *r, Arena *scratch);
+void contact_corrections_apply(Corrections known, bool is_shared, Response *r, Arena *scratch);
 /* Compares the contact details that staff have entered with r, the case's view. Records each difference as a
  * correction in the event, and applies it to r. */
-void contact_details_correct(Response *entered, Response *r, CaseEvent *event);
+void contact_corrections_from_complaint(Response *entered, Response *r, CaseEvent *event);
 /* Carries corrections over from the customer's earlier case to r, the first response of a new case, wherever r
  * repeats a value that was corrected. *ret lists the changes. */
-int contact_details_inherit(Store *store, int64_t earlier_case, Response *r, Correction *ret) MUST_CHECK;
+int contact_corrections_inherit(Store *store, int64_t earlier_case, Response *r, Correction *ret) MUST_CHECK;
 
 /* The following functions take a case's events, newest first, and skip those that were undone. */
 const Correction *correction_latest(const EventRow *newest, int count, ContactDetail detail); /* NULL if there is none */
 /* Returns whether the last attempt to use this phone number or email address bounced. */
 bool detail_has_bounced(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch);
 /* Returns whether the phone number has bounced or, if there is no number, the email address has. r may be NULL. */
-bool contact_is_dead_end(const EventRow *newest, int count, Response *r, Arena *scratch);
+bool preferred_contact_has_bounced(const EventRow *newest, int count, Response *r, Arena *scratch);

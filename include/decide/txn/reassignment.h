@@ -7,6 +7,6 @@
 
 /* Returns 1 if a bulk reassignment caused this notification, 0 if not, or a negative errno. c may be NULL. */
 int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row) MUST_CHECK;
-/* Calls situation_describe(). For a new assignee, also lists the case's appointments and commitments, and sets
+/* Calls occasion_and_next_steps_describe(). For a new assignee, also lists the case's appointments and commitments, and sets
  * s->handover to who passed the case on and why, in the recipient's language. */
 int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row) MUST_CHECK;

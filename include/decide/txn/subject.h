@@ -29,7 +29,7 @@ typedef struct Subject {
         const AboutCustomer *customer; /* of a message to the customer */
         Text handover, next_steps; /* see reassignment_describe() */
         Text unquoted_next_steps;  /* the same without the customer's words */
-        Occasion occasion;         /* see situation_describe() */
+        Occasion occasion;         /* see occasion_and_next_steps_describe() */
 } Subject;
 
 /* NULL: it is a response to be thanked for or reviewed. */

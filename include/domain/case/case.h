@@ -271,7 +271,7 @@ typedef struct Measure {
         WallTime asked_at, promised_at; /* the first answer, and the end of its window */
         Text rep;                       /* who had it at the contact, or when the window ended; absent: its owner */
         Real amount;                    /* of the close, as amended */
-        DeadlineList deadlines;         /* empty: the only one is deadline_implied() */
+        DeadlineList deadlines;         /* empty: the only one is deadline_from_case_fields() */
 
         /* these come with an event */
         Text unit; /* of the rep */

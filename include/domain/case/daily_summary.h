@@ -38,8 +38,8 @@ SummarySection daily_summary_section(const Delivery *entry);
 
 /* Returns the kind of message that reports the work as overdue. Here and in the next function, a NULL work stands
  * for the first contact with the customer. */
-Message daily_summary_message(const FollowUp *work);
-bool daily_summary_is_overdue(const Case *c, const FollowUp *work, WallTime now);
+Message overdue_work_message_kind(const FollowUp *work);
+bool work_or_first_contact_is_overdue(const Case *c, const FollowUp *work, WallTime now);
 /* Returns whether the contact met the response deadline, but was recorded after the deadline had passed. */
 bool daily_summary_is_correction(const Case *c, WallTime recorded_at);
 /* Returns the time of the first summary after `after` that may be sent because of a missed deadline. One of the

@@ -14,7 +14,7 @@
 #include "case/ladder.h"
 
 /* Derives the single deadline of a case that stores no list of deadlines. */
-Deadline deadline_implied(const Case *c);
+Deadline deadline_from_case_fields(const Case *c);
 Deadline deadline_current(const Case *c); /* Returns the case's latest deadline. */
 size_t deadline_count(const Case *c); /* A case has one deadline for each opening, so this is at least 1. */
 /* Returns whether the current deadline was met only after it had passed. A backdated contact can still correct that. */

@@ -49,7 +49,7 @@ DeliveryKey delivery_key_plain(int64_t number);
 DeliveryKey delivery_key_unique(void);
 
 /* Returns the key of a sign-in link. All requests within one period of this length get the same key. */
-DeliveryKey delivery_key_of_link(WallTime now, Span period);
+DeliveryKey delivery_key_of_sign_in_link(WallTime now, Span period);
 
 DeliveryKey delivery_key_of_digest(int64_t digest);
 DeliveryKey delivery_key_of_sync(void);
@@ -64,7 +64,7 @@ DeliveryKey delivery_key_of_summary_line(int64_t day, const FollowUp *follow_up)
 DeliveryKey delivery_key_for_customer(Message message, int32_t sequence, const FollowUp *appointment, bool is_repeat);
 
 /* Returns the key of the message that notifies a delegate of a follow-up that falls due during an absence. */
-DeliveryKey delivery_key_of_cover(int64_t first_day_away, const FollowUp *follow_up);
+DeliveryKey delivery_key_of_delegate_notice(int64_t first_day_away, const FollowUp *follow_up);
 DeliveryKey delivery_key_of_receipt(CaseId reply);
 
 /* Adds to the number of responses that an update reports, when it replaces an earlier update. See
@@ -147,7 +147,7 @@ static inline bool delivery_is_customer_note(const Delivery *d)
 }
 
 /* Returns whether both are the same notification, perhaps on different channels. */
-static inline bool delivery_is_sibling(const Delivery *a, const Delivery *b)
+static inline bool delivery_is_same_notification(const Delivery *a, const Delivery *b)
 {
         const bool has_same_key = a->rung == b->rung && a->occurrence == b->occurrence;
         const bool has_same_opening = a->case_number == b->case_number && a->epoch == b->epoch;
@@ -188,7 +188,7 @@ static inline int32_t delivery_response_count(const Delivery *d)
 }
 
 /* Returns the sequence of the event in which staff wrote a MESSAGE_CUSTOMER_MESSAGE. */
-static inline int32_t delivery_written_event(const Delivery *d)
+static inline int32_t delivery_staff_message_event(const Delivery *d)
 {
         return d->occurrence;
 }

@@ -16,7 +16,7 @@
 
 /* Returns whether this kind of follow-up gets reminders and escalations by the rule above. */
 bool overdue_applies(FollowUpKind kind);
-Message overdue_message(FollowUpKind kind);
+Message overdue_message_kind(FollowUpKind kind);
 /* Returns the interval at which the notifications about overdue work repeat. */
 Delay overdue_interval(const Policy *policy, FollowUpKind kind);
 
@@ -25,7 +25,7 @@ Delay overdue_interval(const Policy *policy, FollowUpKind kind);
 FollowUp overdue_schedule(const LadderScene *scene, FollowUp work);
 /* Returns a new follow-up for replying to the customer's message in event `number`. It is due after the policy's
  * response deadline. */
-FollowUp overdue_reply_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at);
+FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t number, WallTime written_at);
 
 /* Returns the messages to send now, and sets work->next_at to the time of the next ones. Call it at work->next_at. */
 StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena);

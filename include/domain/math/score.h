@@ -67,5 +67,5 @@ void score_counts_add(ScoreCounts *to, const ScoreCounts *more);
 int64_t score_count(const ScoreHistogram *h, int from_bucket, int until_bucket); /* until_bucket is excluded. */
 
 Estimate score_nps(const ScoreHistogram *h);       /* Returns the Net Promoter Score, from -100 to 100. */
-Estimate score_satisfied(const ScoreHistogram *h); /* Returns the share of satisfied responses, in percent. */
+Estimate score_satisfied_percent(const ScoreHistogram *h); /* Returns the share of satisfied responses, in percent. */
 Estimate score_mean(const ScoreHistogram *h, double scale_min, double scale_max);

@@ -31,7 +31,7 @@ typedef struct ModelTerm {
 
 /* Computes the text's vector by sublinear TF-IDF, with each FeatureKind scaled to unit length. ret must have room
  * for features->count terms. Returns the number of terms. */
-size_t model_terms(const Model *model, const Features *features, ModelTerm *ret);
+size_t model_tf_idf_terms(const Model *model, const Features *features, ModelTerm *ret);
 
 /* Converts each label's score from log-odds to a probability, in place. */
 void model_scores_to_probabilities(const Model *model, double *scores);
@@ -39,7 +39,7 @@ void model_scores_to_probabilities(const Model *model, double *scores);
 /* Writes label_count probabilities. Returns false, and writes zeros, if the text has no word or symbol. */
 bool model_predict(const Model *model, Text text, Arena *scratch, double *ret_probabilities);
 
-double model_round(double probability); /* Rounds to four decimals, the precision that rules and reports use. */
+double probability_round(double probability); /* Rounds to four decimals, the precision that rules and reports use. */
 
 /* Returns a mask in which bit n is set if label n applies. The most probable label always applies; in a multi-label
  * model, so does every label with a probability of at least 0.5. */
@@ -52,7 +52,7 @@ size_t model_heaviest_words(const Model *model, Text text, size_t label, bool is
 /* Returns a normalised key for comparing labels, so that "Waiting time" and "waiting_time" are the same label. */
 Text model_label_key(Text label, Arena *arena);
 /* Returns whether the label is a Boolean word, such as "yes", "N", "true", "1" or "ja", and stores its value. */
-bool model_label_is_flag(Text label, bool *ret_value);
+bool model_label_parse_as_boolean(Text label, bool *ret_value);
 
 /* Finds a label's index by comparing keys. In a model with two labels, "yes" and "no" also match other Boolean
  * words. */

@@ -18,9 +18,9 @@ typedef struct Spreadsheet {
 } Spreadsheet;
 
 /* Writes a quoted cell. Text that would be run as a formula, or mangled as a number, gets a leading apostrophe. */
-void spreadsheet_text(Spreadsheet *s, Text text);
-void spreadsheet_unquoted(Spreadsheet *s, Text text);
-void spreadsheet_phrase(Spreadsheet *s, const char *english);
-void spreadsheet_number(Spreadsheet *s, double number, int decimals); /* NAN gives an empty cell. */
-void spreadsheet_time(Spreadsheet *s, const Zone *zone, WallTime t);  /* An unset time gives an empty cell. */
+void spreadsheet_put_text(Spreadsheet *s, Text text);
+void spreadsheet_put_unquoted_cell(Spreadsheet *s, Text text);
+void spreadsheet_put_phrase(Spreadsheet *s, const char *english);
+void spreadsheet_put_number(Spreadsheet *s, double number, int decimals); /* NAN gives an empty cell. */
+void spreadsheet_put_time(Spreadsheet *s, const Zone *zone, WallTime t);  /* An unset time gives an empty cell. */
 void spreadsheet_end_row(Spreadsheet *s);

@@ -49,4 +49,4 @@ static inline bool territory_part_is_whole_row(const TerritoryPart *part)
 
 /* Compares two parts that both match a value. Returns a negative number if a wins, a positive one if b wins, and 0
  * for a tie. */
-int territory_part_precedence(const TerritoryPart *a, const TerritoryPart *b);
+int territory_part_compare_precedence(const TerritoryPart *a, const TerritoryPart *b);

@@ -196,7 +196,7 @@ typedef struct Audit {
 int audit_open(Audit *a, Session *session, WallTime now) MUST_CHECK;
 /* Reloads the rule history. Call it between two batches, after replacing a->config and a->source. The source must
  * keep its topic. */
-int audit_reconfigure(Audit *a, Session *session) MUST_CHECK;
+int audit_rule_history_reload(Audit *a, Session *session) MUST_CHECK;
 /* Classifies one response and adds it to the batch. */
 void audit_add(const Audit *a, AuditBatch *batch, Classifier *classifier, const Place *place, Text json, WallTime now);
 /* Adds an item whose outcome is known without classifying it, such as a drill or an undecodable record. */
@@ -222,7 +222,7 @@ int audit_dismiss(Session *session, Text source, WallTime now) MUST_CHECK;
 /* The meta key that lists the channels whose warning about HTML responses was dismissed. Each name is between line
  * feeds. */
 #define HTML_ACCEPTED_KEY "html_accepted"
-bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch);
+bool audit_html_warning_is_dismissed(Text accepted, Text channel, Arena *scratch);
 /* Returns whether the row's source was removed and no other source reads its topic, unless that was dismissed. */
 bool audit_source_is_removed(const AuditRow *row, const Config *config);
 Text audit_missing_text(const OpenFindings *open, Arena *arena); /* Returns a text such as "3 flagged responses since ...". */

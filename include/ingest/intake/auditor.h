@@ -39,6 +39,6 @@ Auditor *auditor_free(Auditor *auditor);
 void auditor_submit(Auditor *auditor, AuditRequest *request);
 /* Calls changed(), and then done() once the reader has reloaded the findings, so that `status` is up to date when a
  * command returns. */
-void auditor_publish(Auditor *auditor, void (*done)(void *userdata), void *userdata);
+void auditor_reload_findings(Auditor *auditor, void (*done)(void *userdata), void *userdata);
 void auditor_tick(Auditor *auditor); /* call it every second */
 bool auditor_is_busy(const Auditor *auditor);

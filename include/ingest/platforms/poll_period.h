@@ -23,4 +23,4 @@ PollCutoff poll_cutoff(const Source *source, const PollRow *row, WallTime lost_s
 bool poll_recheck_is_due(const Source *source, const PollRow *row, WallTime now);
 WallTime poll_recheck_since(const Source *source, WallTime cursor);
 /* Returns how many requests the recheck may make in a day, including retries. */
-int64_t poll_recheck_requests(const SourcePoll *poll);
+int64_t poll_recheck_daily_request_limit(const SourcePoll *poll);

@@ -12,13 +12,13 @@ bool improvement_allows(const Improvement *m, const Principal *principal, Operat
  * masked comments of all matching cases. */
 bool improvement_is_own(const Improvement *m, const Principal *principal);
 /* Loads an improvement. Fails with ERROR_NOT_FOUND if it does not exist or the user may not read it. */
-bool improvement_find(const PageView *p, int64_t number, Improvement *ret);
+bool improvement_load_or_fail_request(const PageView *p, int64_t number, Improvement *ret);
 /* Returns the first day (since 1970) of the period whose matching cases are shown with the improvement. */
-int64_t improvement_first_day(const PageView *p, const Improvement *m);
+int64_t improvement_matching_first_day(const PageView *p, const Improvement *m);
 
 /* Adds the improvement's own fields to the open JSON object. */
 void improvement_write(const PageView *p, const Improvement *m);
 /* Adds the same fields, and also the measured effect and the cost. Call it on a reader connection. */
-bool improvement_write_in_full(const PageView *p, const Improvement *m);
+bool improvement_write_with_effect_and_cost(const PageView *p, const Improvement *m);
 /* Writes a JSON array of the improvements in `state` that the user may read. An absent state selects all. */
 bool improvements_write(const PageView *p, Text state);

@@ -57,9 +57,9 @@ typedef struct Listing {
  * values, and the query's paging and default order. */
 bool listing_run(Listing *l);
 /* Returns the state filter that results from `state` and the flags "open" and "overdue". */
-Text listing_state(Text state, bool is_open, bool is_overdue);
+Text state_filter_from_flags(Text state, bool is_open, bool is_overdue);
 /* Fails the request because `value` is invalid for the filter `name`. Returns false. */
-bool listing_reject(const Listing *l, Text name, Text value);
+bool listing_reject_filter_value(const Listing *l, Text name, Text value);
 
 /* One case or comment of a list, reduced to what the user may see. list_rows.c loads it. */
 typedef struct ListRow {

@@ -9,4 +9,4 @@ bool customer_equal(Text a, Text b);
 
 /* Returns the form to hash or index: an email address in lower case, or any other ID unchanged. */
 Text customer_key(Arena *arena, Text id);
-uint64_t customer_hash(Text id); /* Returns the hash of customer_key(id), without allocating. */
+uint64_t customer_key_hash(Text id); /* Returns the hash of customer_key(id), without allocating. */

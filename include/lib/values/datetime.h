@@ -25,7 +25,7 @@ bool datetime_parse(Text text, DateOrder order, DateTime *ret);
 
 /* Like datetime_parse(), but skips an unknown time zone after the time ("CST", "America/Chicago"). This is for
  * exports, in which the day as written matters and there is no other time to fall back on. */
-bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret);
+bool datetime_parse_skipping_unknown_zone(Text text, DateOrder order, DateTime *ret);
 
 /* Returns the only order in which the text is a valid date (month first for 12/31/2026), or DATE_ORDER_UNKNOWN. */
 DateOrder datetime_order(Text text);

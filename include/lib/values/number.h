@@ -23,4 +23,4 @@ bool amount_parse(Text text, double *ret);
 bool score_parse(Text text, double scale_max, double *ret);
 
 /* Writes a binary decimal (two's complement, big endian) as a JSON number, or null if it is out of range. */
-void decimal_put(JsonWriter *w, Text unscaled, int64_t scale);
+void json_put_unscaled_decimal(JsonWriter *w, Text unscaled, int64_t scale);

@@ -21,4 +21,4 @@
 DRIVER_ROWS(DRIVER_DECLARE)
 
 /* Returns the first driver whose replies arrive by this route. Aborts if there is none. */
-const ChannelDriver *driver_of_route(ReplyRoute route);
+const ChannelDriver *driver_of_reply_route_or_abort(ReplyRoute route);

@@ -29,7 +29,7 @@ bool oauth_renew_after(const OAuthClient *client, Text token, int status);
 
 /* Calls http_fetch() with a bearer token, and repeats it once with a new token after a 401 or, if due, a 403. A NULL
  * client sends no token. */
-int oauth_fetch(const OAuthClient *client, const HttpRequest *request, Arena *arena, HttpResponse *ret) MUST_CHECK;
+int http_fetch_with_oauth(const OAuthClient *client, const HttpRequest *request, Arena *arena, HttpResponse *ret) MUST_CHECK;
 
 /* Returns why the client's last token request failed, or TEXT_NONE if it succeeded or none was made. After a failure
  * it also starts a retry when one is due. */

@@ -29,7 +29,7 @@ bool title_says_at_work(const TitleWords *title); /* The event is no absence, fo
 
 /* Removes the words that name a substitute: "(cover: Ben)" with everything after it, or the "Ben" of "Ben covers for
  * Ana". */
-void title_cut_stand_in(TitleWords *title);
+void title_remove_substitute(TitleWords *title);
 /* Returns whether word `at` could be a person's name: it is capitalised, is no common word or word for leave, and
  * follows no preposition ("in New York"). */
-bool title_may_be_name(const TitleWords *title, size_t at);
+bool title_word_may_be_name(const TitleWords *title, size_t at);

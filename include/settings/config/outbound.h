@@ -21,7 +21,7 @@ struct Proxy {
 const Proxy *proxy_for(const Proxy *proxy, Text url);
 /* Finds the IP address to which a request for the URL connects. Returns false if that depends on DNS or on the
  * proxy. */
-bool url_address(const Proxy *proxy, Text url, Network *ret);
+bool url_direct_ip_address(const Proxy *proxy, Text url, Network *ret);
 
 typedef enum OAuthGrant {
         OAUTH_CLIENT_CREDENTIALS,

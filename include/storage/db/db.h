@@ -72,10 +72,10 @@ bool db_was_committed(const Db *db, int64_t ticket);
 
 /* Sets db->error and returns error. */
 int db_refuse(Db *db, int error, const char *format, ...) PRINTF_LIKE(3, 4);
-/* Makes this error and the current message fatal: db_failure() then returns it on every connection, and nothing is
+/* Makes this error and the current message fatal: db_check_fatal_error() then returns it on every connection, and nothing is
  * written. */
 void db_leave(Db *db, int error);
 /* Records a fatal -EUCLEAN with this message, and returns -EUCLEAN. */
 int db_damaged(Db *db, const char *format, ...) PRINTF_LIKE(2, 3);
 /* Returns the fatal error and copies its message to db->error, or returns 0 if there is none. */
-int db_failure(Db *db);
+int db_check_fatal_error(Db *db);

@@ -10,7 +10,7 @@ typedef struct Ahead Ahead;
  * that never change, and that all rows behind the result share. Without keys, the result depends only on which rows
  * exist. */
 typedef struct Lookup {
-        const char *table; /* NULL: the caller tracks writes itself, with prefetch_write_record() */
+        const char *table; /* NULL: the caller tracks writes itself, with prefetch_written_key_add() */
         struct {
                 ColumnKind kind; /* 0 if this key is unused */
                 size_t offset;
@@ -33,18 +33,18 @@ Cursor *prefetch_result(Db *db, const Statement *statement, const BoundValue *ma
 void ahead_end(Db *db);
 /* Returns true if the query is known to find no row other than the one with this number. Writes to that row do not
  * matter. */
-bool prefetch_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number);
+bool prefetch_finds_no_other_row(Db *db, const Statement *statement, const BoundValue *marks, int64_t number);
 /* Records, without running the query, that this transaction knows its result: the state "pending" for
  * SQL_DELIVERY_STATE, and no rows for any other statement. */
-void prefetch_assume(Db *db, const Statement *statement, const BoundValue *marks);
+void prefetch_assume_result(Db *db, const Statement *statement, const BoundValue *marks);
 /* Returns whether such a record exists, and no write has invalidated it. */
-bool prefetch_is_assumed(Db *db, const Statement *statement, const BoundValue *marks);
+bool prefetch_result_is_assumed(Db *db, const Statement *statement, const BoundValue *marks);
 /* The functions below require db->ahead.
  *
  * Invalidates the results that this write may have changed. `row` may be NULL. */
 void prefetch_invalidate(Db *db, const Statement *statement, const void *row);
 /* Returns the cached result of a statement that finds a table's highest row number. The value is 0 if it is unknown. */
-int64_t *prefetch_highest_number(Db *db, const Statement *statement);
-/* prefetch_write_record() records that the statement has written a row with this key, and prefetch_write_count() counts those records. */
-void prefetch_write_record(Db *db, const Statement *statement, const BoundValue *marks);
-int prefetch_write_count(Db *db, const Statement *statement, const BoundValue *marks);
+int64_t *prefetch_highest_number_slot(Db *db, const Statement *statement);
+/* prefetch_written_key_add() records that the statement has written a row with this key, and prefetch_written_key_count() counts those records. */
+void prefetch_written_key_add(Db *db, const Statement *statement, const BoundValue *marks);
+int prefetch_written_key_count(Db *db, const Statement *statement, const BoundValue *marks);

@@ -69,7 +69,7 @@ int statement_change_one(Db *db, const Statement *statement, const void *row, co
 int row_add(Db *db, const Statement *statement, void *row) MUST_CHECK;
 /* Like row_add(), but without waiting, for a row that prefetching has shown to be new. The statement `last` finds
  * the table's highest row number. */
-int row_add_new(Db *db, const Statement *statement, const Statement *last, void *row) MUST_CHECK;
+int row_add_deferred(Db *db, const Statement *statement, const Statement *last, void *row) MUST_CHECK;
 /* Runs a query, copies its rows to the arena, and returns their count. *ret_rows points to the first. */
 int rows_find(Db *db, const Statement *statement, const BoundValue *values, Arena *arena, void *ret_rows) MUST_CHECK;
 /* Reads the first row of a query. Returns -ENOENT if there is none. */

@@ -22,7 +22,7 @@ typedef enum ScoreGrouping {
 const char *score_grouping_text(ScoreGrouping by);
 bool score_grouping_parse(Text text, ScoreGrouping *ret);
 /* Returns the name of the day's group: "2026-11-20", a week's Monday, "2026-11", "2026-Q4" or "2026". */
-Text score_time_name(ScoreGrouping by, int64_t day, Arena *arena);
+Text score_period_name(ScoreGrouping by, int64_t day, Arena *arena);
 
 typedef struct ScoreSelection {
         ScoreGrouping by;

@@ -68,7 +68,7 @@ int store_offset_mark_add(Store *store, const OffsetMark *mark, WallTime expired
 int store_offset_marks(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows) MUST_CHECK;
 /* Lists each partition's lowest offset among the responses that were stored since then and were not too old. This
  * scans the responses. */
-int store_first_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
+int store_lowest_response_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
                         OffsetMark **ret_rows) MUST_CHECK;
 int store_source_day_add(Store *store, Text source, int64_t day, int64_t records, int64_t expired_day) MUST_CHECK;
 int store_source_days(Store *store, Text source, Arena *arena, Tally **ret_rows) MUST_CHECK; /* newest first */
@@ -111,16 +111,16 @@ int store_rule_history(Store *store, size_t limit, Arena *arena, RuleHistoryRow 
 
 /* A partial response that was no longer flagged when it settled leaves only its id_mark() and the time of its last record. */
 int store_discarded_add(Store *store, Text mark, WallTime record_time) MUST_CHECK;
-int store_discarded_at(Store *store, Text mark, WallTime *ret) MUST_CHECK; /* *ret is unset if it was not discarded. */
+int store_discarded_record_time(Store *store, Text mark, WallTime *ret) MUST_CHECK; /* *ret is unset if it was not discarded. */
 
 /* The gaps and dead letters that cover a place. */
 typedef struct RecordTrace {
         int64_t gaps, letters, dismissed_letters;
 } RecordTrace;
-int store_record_trace(Store *store, const Place *place, Arena *arena, RecordTrace *ret) MUST_CHECK;
+int store_gaps_and_dead_letters_count(Store *store, const Place *place, Arena *arena, RecordTrace *ret) MUST_CHECK;
 int store_response_at(Store *store, const Place *place, Arena *arena, ResponseRow *ret) MUST_CHECK; /* -ENOENT */
 /* Counts the topic's offsets that expired unread, in the gaps that were found since then. */
-int store_expired_count(Store *store, Text topic, WallTime since, int64_t *ret) MUST_CHECK;
+int store_expired_offsets_count(Store *store, Text topic, WallTime since, int64_t *ret) MUST_CHECK;
 
 typedef struct FunnelRow {
         Text stage;

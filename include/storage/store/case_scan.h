@@ -97,7 +97,7 @@ int store_cases_visit(Store *store, CaseFilter filter, ScanVisitor visit_case, v
 int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret) MUST_CHECK;
 int store_case_exists(Store *store, const CaseFilter *filter) MUST_CHECK; /* Returns 1 or 0. */
 /* Returns 1 if the filter selects more than about half of all cases, else 0. */
-int store_selects_most(Store *store, const CaseFilter *filter) MUST_CHECK;
+int store_filter_selects_most_cases(Store *store, const CaseFilter *filter) MUST_CHECK;
 /* Counts each owner's cases, sorted by owner. */
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK;
 /* Visits a CaseKey for each case, in no order. */
@@ -118,7 +118,7 @@ int store_scan_promoters_and_reviews(Store *store, ScanVisitor visit_key, void *
 /* The next two functions serve work queues. They leave out drills, shadow and control cases, and read only the
  * members that a queue needs.
  * Lists the owner's critical or other cases: open ones by deadline, then contacted ones. */
-int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena,
+int store_work_queue_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena,
                         Case **ret_rows) MUST_CHECK;
 /* Lists the cases, in any state, that have pending follow-ups. */
 int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows) MUST_CHECK;
@@ -127,11 +127,11 @@ int store_response_by_number(Store *store, int64_t number, Arena *arena, Respons
 /* Lists, latest first, the cases whose outcome deserves a look because of an event since then: staff have reopened
  * or amended the case, closed it as other than recovered or partly, declined a commitment, or left a reply to its
  * closing unmarked. Only the members that a work queue needs are read. */
-int store_cases_with_outcome_events(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
+int store_cases_with_notable_outcomes(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* The next two functions serve daily summaries, and leave out drills, shadow and control cases.
  * Visits the cases with pending follow-ups. */
-int store_scan_tasks(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK;
+int store_scan_cases_with_follow_ups(Store *store, ScanVisitor visit_case, void *userdata) MUST_CHECK;
 /* Lists the owner's cases that are past their response or resolution deadline. */
 int store_overdue_of_owner(Store *store, Text owner, WallTime now, Arena *arena, Case **ret_rows) MUST_CHECK;
 

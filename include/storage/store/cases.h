@@ -21,7 +21,7 @@ typedef struct CaseIdentity {
         CaseId id;
 } CaseIdentity;
 /* Lists the cases whose IDs start with the first prefix_bytes of `id`. */
-int store_cases_with_id(Store *store, CaseId id, size_t prefix_bytes, Arena *arena, CaseIdentity **ret_rows) MUST_CHECK;
+int store_cases_with_id_prefix(Store *store, CaseId id, size_t prefix_bytes, Arena *arena, CaseIdentity **ret_rows) MUST_CHECK;
 int store_case_number(Store *store, CaseId id, int64_t *ret) MUST_CHECK; /* -ENOENT */
 
 /* Identifies an event of a case. opened_at distinguishes the case from another that gets its number after a restore. */

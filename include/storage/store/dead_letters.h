@@ -69,4 +69,4 @@ typedef struct OpenDeadLetters {
 
 /* Finds the dead letters that were neither replayed nor dismissed. Poison records are left out, because they are
  * reported as a separate problem. */
-int store_dead_letters_open(Store *store, const DeadLetterFilter *filter, Arena *arena, OpenDeadLetters *ret) MUST_CHECK;
+int store_unhandled_dead_letters(Store *store, const DeadLetterFilter *filter, Arena *arena, OpenDeadLetters *ret) MUST_CHECK;

@@ -11,11 +11,11 @@ int store_case_recheck_set(Store *store, int64_t number, WallTime at) MUST_CHECK
 int store_case_is_held(Store *store, int64_t number, bool *ret) MUST_CHECK; /* false if there is no such case */
 
 /* Lists the cases with a number in (after, up_to] that have an event later than now. */
-int store_cases_in_future(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena,
+int store_cases_with_future_events(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena,
                           int64_t **ret_numbers) MUST_CHECK;
 /* Lists, by number, the live cases that are next due after the horizon, or are never due although they have
  * follow-ups or a resolution deadline. */
-int store_cases_due_late(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers) MUST_CHECK;
+int store_cases_due_after_horizon(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers) MUST_CHECK;
 
 typedef struct ChannelDue {
         Text channel;
@@ -37,7 +37,7 @@ typedef struct CaseNumbers {
 typedef struct Inconsistencies {
         int64_t cases_without_step, steps_overdue, deliveries_without_attempt;
         CaseNumbers cases; /* the cases without a step, or with an overdue one */
-        CaseNumbers too_far; /* see stranded_find(); store_inconsistencies() leaves it alone */
+        CaseNumbers too_far; /* see cases_due_too_late_find(); store_inconsistencies() leaves it alone */
 } Inconsistencies;
 
 /* Counts the work that nothing will pick up. The cases of `catch_all`, the owner of last resort, may have run out of

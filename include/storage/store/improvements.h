@@ -37,4 +37,4 @@ int store_improvement_load(Store *store, int64_t number, Arena *arena, Improveme
 /* Lists the open improvements by due date, then the completed and the dropped ones, each latest first. */
 int store_improvements(Store *store, Arena *arena, Improvement **ret_rows) MUST_CHECK;
 int store_improvement_next_reminder(Store *store, Arena *arena, Improvement *ret) MUST_CHECK; /* -ENOENT */
-int store_improvements_owned(Store *store, Text owner, int64_t *ret_count) MUST_CHECK;
+int store_improvements_count_of_owner(Store *store, Text owner, int64_t *ret_count) MUST_CHECK;

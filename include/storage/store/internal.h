@@ -134,7 +134,7 @@ void numbered_doubt(Store *store); /* Marks the cache as possibly incomplete, be
 
 Counters *counters_new(Db *db); /* release with free() */
 int counters_load(Store *store) MUST_CHECK;
-int counters_probe(Store *store, WallTime now) MUST_CHECK; /* updates the overdue count; if shared, in the next transaction */
+int counters_refresh_overdue(Store *store, WallTime now) MUST_CHECK; /* updates the overdue count; if shared, in the next transaction */
 const StoreCounts *counters_get(const Store *store);
 
 /* The counters are committed and rolled back with the transaction. */

@@ -67,4 +67,4 @@ int store_first_start(Store *store, Text topic, WallTime *ret) MUST_CHECK;
 int store_first_start_set(Store *store, Text topic, WallTime at) MUST_CHECK;
 /* Finds when the topic's oldest stored response was read; *ret is unchanged if there is none. This scans the
  * responses. */
-int store_first_read(Store *store, Text topic, WallTime *ret) MUST_CHECK;
+int store_oldest_response_read_at(Store *store, Text topic, WallTime *ret) MUST_CHECK;

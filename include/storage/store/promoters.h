@@ -17,4 +17,4 @@ typedef struct PromoterRow {
 int store_promoter_add(Store *store, const PromoterRow *row, WallTime kept_from) MUST_CHECK;
 int store_promoter_load(Store *store, int64_t number, Arena *arena, PromoterRow *ret) MUST_CHECK; /* -ENOENT */
 /* Records the thanks. It does nothing if they are already recorded, or if `by` is not the person who was asked. */
-int store_promoter_thank(Store *store, int64_t number, Text by, WallTime now) MUST_CHECK;
+int store_promoter_mark_thanked(Store *store, int64_t number, Text by, WallTime now) MUST_CHECK;

@@ -28,7 +28,7 @@ typedef struct ResponseRow {
 int store_response_add(Store *store, ResponseRow *row) MUST_CHECK;
 int store_response_find(Store *store, Text source, Text id, Arena *arena, ResponseRow *ret) MUST_CHECK; /* -ENOENT */
 /* Finds the last serial number of a manual complaint, or 0. Such complaints use it in place of a Kafka offset. */
-int store_manual_serial(Store *store, int64_t *ret) MUST_CHECK;
+int store_last_manual_serial(Store *store, int64_t *ret) MUST_CHECK;
 /* Lists the complaints that this person has entered, newest first, among the last 10,000 manual complaints. */
 int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *arena, ResponseRow **ret_rows) MUST_CHECK;
 /* A complaint entered without a customer ID gets one, which a survey's ID may replace later. *ret is that survey's ID if no
@@ -71,7 +71,7 @@ int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret
 void store_response_prefetch(Store *store, Text source, Text id, const Place *place);
 
 /* Lists the numbers of the unclosed cases with at least responses_min responses, those with the most first. */
-int store_cases_most_joined(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
+int store_cases_with_most_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 
 typedef struct CurrentResponse {
         int64_t case_number;
@@ -80,7 +80,7 @@ typedef struct CurrentResponse {
 } CurrentResponse;
 /* Visits the responses of the unclosed cases that staff work on, the newest case first. With closed_since, instead those of
  * the cases among the last 20,000 that were closed since then, except as duplicates. */
-int store_scan_case_contacts(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
+int store_scan_worked_case_responses(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
                        void *userdata) MUST_CHECK;
 /* Lists those of the last 1,000 manual complaints that are in unclosed cases without a survey response, newest case
  * first. */

@@ -63,7 +63,7 @@ int store_case_answered_at(Store *store, int64_t case_number, WallTime *ret) MUS
 
 /* Counts the source's cases that this kind of erasure would reach if its cut-off moved from `old`, which may be
  * unset, to `new`. Cases that are still in use do not count. */
-int store_ageing_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret) MUST_CHECK;
+int store_retention_affected_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret) MUST_CHECK;
 
 /* These list the rows after the given one, in order. Dead letters are listed only if they still have their bytes,
  * and fewer than `limit` if they are large. */

@@ -22,7 +22,7 @@ int store_review_find(Store *store, Text source, Text id, Arena *arena, ReviewRo
 int store_reviews(Store *store, size_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK; /* newest first */
 
 /* Lists the reviews that were submitted after `since` and are in no case, newest first. */
-int store_reviews_unopened(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK;
+int store_reviews_without_case(Store *store, WallTime since, int64_t limit, Arena *arena, ReviewRow **ret_rows) MUST_CHECK;
 
 int store_review_requests(Store *store, int64_t number, int32_t epoch, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 /* Loads the newest delivery that asks for this review. Returns -ENOENT if there is none. */

@@ -10,9 +10,9 @@
 int store_syncs(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 /* Makes the row pending again with the next occurrence, after the case has changed. A row that waits for a retry
  * keeps its time. */
-int store_sync_renew(Store *store, Delivery *row, int32_t sequence, WallTime now) MUST_CHECK;
+int store_sync_requeue(Store *store, Delivery *row, int32_t sequence, WallTime now) MUST_CHECK;
 /* Renews all rows of a case, after a change that is not an event. */
-int store_syncs_renew(Store *store, int64_t case_number, WallTime now, Arena *arena) MUST_CHECK;
+int store_syncs_requeue(Store *store, int64_t case_number, WallTime now, Arena *arena) MUST_CHECK;
 /* Lists the sync deliveries that have failed since then, newest first. An absent channel matches all. */
 int store_syncs_failed(Store *store, Text channel, WallTime since, size_t limit, Arena *arena,
                        Delivery **ret_rows) MUST_CHECK;

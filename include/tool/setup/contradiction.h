@@ -19,10 +19,10 @@ const char *contradiction_check_summary_table(const ResponseSample *s, SourcePla
 /* Checks whether the column `answers` mixes several questions, and if so sets plan->questions. `given` is the user's
  * choice: a question, a part of one, "all", or absent. If it selects one question, sets plan->question and narrows
  * the sample to it. The plan must have the detected fields. */
-const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan);
+const char *sample_narrow_to_chosen_question(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan);
 
 /* Returns a column that has scores only where the first score is missing, as with one column per language, or NULL. */
-const SampleLeaf *contradiction_find_twin_score_column(const ResponseSample *s, const SourcePlan *plan);
+const SampleLeaf *contradiction_find_complementary_score(const ResponseSample *s, const SourcePlan *plan);
 #define TWIN_WARNING PHRASE("Some responses only have a score in “%column%” and are not counted. If it is the same question, merge the two columns")
 
 typedef struct UnreadAnswers {

@@ -1,5 +1,5 @@
 /* revenue.h - adds up the revenue at risk of an export: each account's latest value once, and each currency by itself.
- * Owns:    the waiting entries (malloc), until revenue_settle(). Names are copied into the arena. */
+ * Owns:    the waiting entries (malloc), until revenue_sum_and_free_entries(). Names are copied into the arena. */
 #pragma once
 
 #include "setup/value_column.h"
@@ -38,11 +38,11 @@ typedef struct Revenue {
 typedef void RevenueShare(void *userdata, int64_t unit, double value);
 
 /* Stores the entry, and sets its row and currency. Returns true if the table is now full, so that the caller must
- * call revenue_settle(). */
+ * call revenue_sum_and_free_entries(). */
 bool revenue_add(Revenue *r, RevenueEntry entry, Text currency);
 /* Adds each account's latest value to its currency's sum, calls `share` for each of that account's responses, and
  * frees the entries. */
-void revenue_settle(Revenue *r, RevenueShare *share, void *userdata);
+void revenue_sum_and_free_entries(Revenue *r, RevenueShare *share, void *userdata);
 
 /* Sets *ret to the sum of all values, or returns false if they are in several currencies. Values without a currency
  * join the only stated one. */

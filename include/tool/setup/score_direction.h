@@ -8,7 +8,7 @@
 /* Checks the scale's direction against the comments and `other`, an optional second score of the same responses, and
  * sets score->evidence. If the direction was only assumed and they contradict it, reverses the scale and sets a
  * doubt that the user must resolve. */
-void score_direction_check(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score);
+void score_direction_check_and_correct(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score);
 
 /* Returns a warning about the scale, as an English template for score_phrase_format(), or NULL if there is none. */
 const char *score_warning(const ScoreChoice *score);

@@ -27,13 +27,13 @@ typedef struct Amount {
 
 /* Detects the value column, unless the user chose it, and its account, currency and number format. On entry,
  * v->leaf, v->account and v->is_per_case hold the user's choices; a leaf without a path means "none". */
-void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v);
+void value_column_detect_missing_settings(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v);
 /* Parses a cell and multiplies it by v->factor. Returns false if the cell is not a number. */
 bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret);
 /* Returns true if most values are numbers that do not look like small counts, ratings or years. */
 bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf);
 /* Returns true if most of the leaf's values are numbers. */
-bool value_column_is_readable(const ResponseSample *s, const SampleLeaf *leaf);
+bool value_column_is_mostly_numeric(const ResponseSample *s, const SampleLeaf *leaf);
 /* Sets plan->value from a completed column, so that the daemon reads the same amounts in the same unit. */
 void value_column_map(const ResponseSample *s, const ValueColumn *v, SourcePlan *plan);
 

@@ -63,7 +63,7 @@ int response_find_complaint_case(Txn *tx, Response *response, Case *ret)
                 return r;
         if (r >= 0 && ret->state != CASE_CLOSED)
                 return 0;
-        return customer_match_response(tx, response, ret);
+        return response_match_complaint_by_contact(tx, response, ret);
 }
 
 int complaint_case_adopt_customer_id(Txn *tx, const Case *c, Text customer)
@@ -93,18 +93,18 @@ int complaint_case_adopt_customer_id(Txn *tx, const Case *c, Text customer)
 
 /* ---- the author's rights ----------------------------------------------------------------------------------------- */
 
-bool complaint_may_change(const StaffComplaint *complaint, const Case *c)
+bool complaint_author_may_act_on(const StaffComplaint *complaint, const Case *c)
 {
         return access_decide(&complaint->author, OPERATION_ACT, c) != ACCESS_NONE;
 }
 
-bool complaint_would_disclose(const StaffComplaint *complaint, const Case *last, Party new_owner)
+bool complaint_would_disclose_last_case(const StaffComplaint *complaint, const Case *last, Party new_owner)
 {
         const Case next = { .owner = party_id(new_owner), .territory = complaint->values[COMPLAINT_TERRITORY] };
-        return !complaint_may_change(complaint, last) && complaint_may_change(complaint, &next);
+        return !complaint_author_may_act_on(complaint, last) && complaint_author_may_act_on(complaint, &next);
 }
 
-bool complaint_identifies_customer(Txn *tx, const StaffComplaint *complaint, Response *view)
+bool complaint_author_knows_customer(Txn *tx, const StaffComplaint *complaint, Response *view)
 {
         if (complaint->author.kind != PRINCIPAL_PERSON)
                 return false;

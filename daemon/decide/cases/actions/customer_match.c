@@ -82,7 +82,7 @@ static bool view_matches(const CustomerScan *scan, const Case *c, Response *view
 }
 
 /* Returns the number of matching customers, up to 2. */
-static int candidates_match(CustomerScan scan, Case *ret)
+static int matching_candidates_count(CustomerScan scan, Case *ret)
 {
         Txn *tx = scan.tx;
         int matches = 0;
@@ -107,8 +107,8 @@ static int candidates_match(CustomerScan scan, Case *ret)
 
 static int matching_customers_count(CustomerScan scan, WallTime closed_since, Case *ret)
 {
-        const int r = store_scan_case_contacts(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
-        return r < 0 ? r : candidates_match(scan, ret);
+        const int r = store_scan_worked_case_responses(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
+        return r < 0 ? r : matching_candidates_count(scan, ret);
 }
 
 static CustomerScan scan_from_complaint(Txn *tx, const StaffComplaint *complaint, Arena *scratch)
@@ -127,7 +127,7 @@ bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response 
                scan_matches_email(&scan, response_text(view, FIELD_EMAIL));
 }
 
-int customer_match(Txn *tx, const StaffComplaint *complaint, Case *ret)
+int complaint_match_case_by_contact(Txn *tx, const StaffComplaint *complaint, Case *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         const CustomerScan scan = scan_from_complaint(tx, complaint, scratch);
@@ -151,7 +151,7 @@ static bool has_derived_id(const Txn *tx, const CurrentResponse *row)
 
 /* Returns whether the address is an office's shared mailbox, or a placeholder that people type when a form demands
  * an address. */
-static bool address_is_shared(Text address, Arena *arena)
+static bool address_is_generic_mailbox(Text address, Arena *arena)
 {
         static const char *const MAILBOXES[] = { "accounts", "admin",  "billing", "contact",   "contacto", "contato",
                                                  "email",    "hello",  "info",    "kontakt",   "mail",     "na",
@@ -168,7 +168,7 @@ static bool address_is_shared(Text address, Arena *arena)
 static bool response_may_be_from_complainant(const CustomerScan *scan, Response *view)
 {
         const Text name = response_text(view, FIELD_NAME);
-        const bool is_personal = scan->email.data && !address_is_shared(scan->email, scan->scratch);
+        const bool is_personal = scan->email.data && !address_is_generic_mailbox(scan->email, scan->scratch);
         if (!scan->name.data)
                 return is_personal;
         return is_personal || scan_matches_phone(scan, response_text(view, FIELD_PHONE))
@@ -176,7 +176,7 @@ static bool response_may_be_from_complainant(const CustomerScan *scan, Response 
                        : names_match(scan->name, name);
 }
 
-int customer_match_response(Txn *tx, Response *response, Case *ret)
+int response_match_complaint_by_contact(Txn *tx, Response *response, Case *ret)
 {
         if (!tx->complaints.is_loaded)
                 tx->complaints.count = store_unclosed_complaints(tx->store, tx->batch->arena, &tx->complaints.rows);
@@ -194,7 +194,7 @@ int customer_match_response(Txn *tx, Response *response, Case *ret)
                 if (has_derived_id(tx, &tx->complaints.rows[i]))
                         (void)candidate_add_if_plausible(&tx->complaints.rows[i], &manual);
         Response view;
-        int matches = candidates_match(manual, ret);
+        int matches = matching_candidates_count(manual, ret);
         if (matches != 1)
                 return matches < 0 ? matches : -ENOENT;
         const int r = case_view_load(tx, ret, scratch, &view);

@@ -64,7 +64,7 @@ const char *detail_parse(ContactDetail detail, Text typed, Arena *arena, Text *r
 static int opt_out_warn(const Txn *tx, const Subject *s, Act *act)
 {
         AddressState state = ADDRESS_WORKING;
-        const bool is_address = act->details[customer_uses_email(tx->config) ? DETAIL_EMAIL : DETAIL_PHONE].data;
+        const bool is_address = act->details[customer_channel_is_email(tx->config) ? DETAIL_EMAIL : DETAIL_PHONE].data;
         const int r = is_address && !act->is_repeated ? customer_address_state(tx, s, &state) : 0;
         if (address_is_opted_out(state))
                 act->customer_warning = PHRASE("messages to the customer are still stopped; only unblock them if the "
@@ -96,7 +96,7 @@ int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->resets_attempts |= d != DETAIL_NAME && !detail_equal(d, value, current, tx->arena);
         }
         const Text phone = event->correction.value[DETAIL_PHONE];
-        if (phone.data && !customer_uses_email(tx->config) &&
+        if (phone.data && !customer_channel_is_email(tx->config) &&
             !phone_normalise(phone, tx->config->customers.calling_code, tx->arena).data)
                 act->warning = PHRASE("we cannot text this number; enter it with + and the country code");
         act->is_done = act->is_repeated = is_given && !is_changed;

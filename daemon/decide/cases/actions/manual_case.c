@@ -42,7 +42,7 @@ const char *complaint_field_text(ComplaintField field)
 
 /* ---- checking ---------------------------------------------------------------------------------------------------- */
 
-static const char *single_line_check(Text *value, Arena *arena)
+static const char *single_line_clean_and_check(Text *value, Arena *arena)
 {
         *value = grapheme_clean(arena, *value, value->len);
         const bool fits = value->len <= RESPONSE_ID_BYTES_MAX && grapheme_count(arena, *value) <= LINE_CHARACTERS_MAX;
@@ -50,7 +50,8 @@ static const char *single_line_check(Text *value, Arena *arena)
 }
 
 /* Normalises *value. Returns a translatable error, or NULL if the value is valid. */
-static const char *value_check(ComplaintField field, Text *value, const Roster *roster, WallTime now, Arena *arena)
+static const char *value_normalise_and_check(ComplaintField field, Text *value, const Roster *roster, WallTime now,
+                                             Arena *arena)
 {
         Severity severity;
         if (field == COMPLAINT_NAME)
@@ -71,7 +72,7 @@ static const char *value_check(ComplaintField field, Text *value, const Roster *
                 *value = arena_text(arena, roster_canonical_id(roster, *value));
                 return roster_has(roster, *value, now) ? NULL : PHRASE("choose a person or group that can be notified");
         }
-        const char *problem = single_line_check(value, arena);
+        const char *problem = single_line_clean_and_check(value, arena);
         if (problem || field != COMPLAINT_TERRITORY)
                 return problem;
         *value = arena_text(arena, roster_canonical_territory(roster, *value));
@@ -89,7 +90,7 @@ ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, 
                 *value = text_trim(*value);
                 if (value->len == 0 || (f == COMPLAINT_CUSTOMER && placeholder_is_identity(*value)))
                         *value = is_required ? TEXT("") : TEXT_NONE;
-                complaint->problems[f] = value->data ? value_check(f, value, roster, now, arena) : NULL;
+                complaint->problems[f] = value->data ? value_normalise_and_check(f, value, roster, now, arena) : NULL;
                 if (complaint->problems[f])
                         first = MIN_OF(first, f);
         }
@@ -111,7 +112,7 @@ static bool would_mix_people(const StaffComplaint *complaint, Response *view)
 
 /* Returns a copy of the complaint that joins a case without correcting it. The contact details move into the
  * comment, where the owner can read them and decide on a correction. */
-static const StaffComplaint *complaint_restrict(const StaffComplaint *given, const Case *c, Arena *arena)
+static const StaffComplaint *complaint_copy_as_comment_only(const StaffComplaint *given, const Case *c, Arena *arena)
 {
         StaffComplaint *restricted = arena_new_of(arena, StaffComplaint);
         *restricted = *given;
@@ -122,7 +123,7 @@ static const StaffComplaint *complaint_restrict(const StaffComplaint *given, con
                         arena_join(arena, values[COMPLAINT_COMMENT], TEXT(" ("), values[COMPLAINT_NAME], TEXT(", "),
                                    phone, phone.data && email.data ? TEXT(", ") : TEXT_NONE, email, TEXT(")"));
         values[COMPLAINT_PHONE] = values[COMPLAINT_EMAIL] = TEXT_NONE;
-        if (!complaint_may_change(given, c))
+        if (!complaint_author_may_act_on(given, c))
                 values[COMPLAINT_ACCOUNT] = values[COMPLAINT_TERRITORY] = values[COMPLAINT_OWNER] = TEXT_NONE;
         return restricted;
 }
@@ -192,23 +193,23 @@ static void rule_choose(const Txn *tx, Text chosen, CaseRequest *request)
 static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseRequest *request)
 {
         Case *c = arena_new_of(request->memory, Case);
-        int r = customer_match(tx, complaint, c);
+        int r = complaint_match_case_by_contact(tx, complaint, c);
         if (r > 0 && (c->state != CASE_CLOSED || !c->customer.data))
                 request->matched = c;
         response_set_text(request->response, FIELD_CUSTOMER,
                           r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
         /* A rule may test the ID, so that is set first. */
         rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request);
-        if (r == 0 && (r = case_find_joined(tx, request, c)) > 0)
+        if (r == 0 && (r = request_find_case_to_join(tx, request, c)) > 0)
                 response_set_text(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
         return r;
 }
 
 /* If the complaint joins a case that it must not correct, it is restricted to a comment. */
-static int request_restrict(Txn *tx, CaseRequest *request)
+static int request_restrict_to_comment_if_needed(Txn *tx, CaseRequest *request)
 {
         Case joined;
-        int r = case_find_joined(tx, request, &joined);
+        int r = request_find_case_to_join(tx, request, &joined);
         if (r <= 0)
                 return r;
 
@@ -216,11 +217,11 @@ static int request_restrict(Txn *tx, CaseRequest *request)
         r = case_view_load(tx, &joined, tx->arena, &view);
         if (r < 0)
                 return r;
-        if (complaint_may_change(request->complaint, &joined) && !would_mix_people(request->complaint, &view))
+        if (complaint_author_may_act_on(request->complaint, &joined) && !would_mix_people(request->complaint, &view))
                 return 0;
 
         Response *whole = request->response;
-        request->complaint = complaint_restrict(request->complaint, &joined, tx->arena);
+        request->complaint = complaint_copy_as_comment_only(request->complaint, &joined, tx->arena);
         request->response = response_build(tx, request, response_text(whole, FIELD_CUSTOMER), whole->place.offset);
         return 0;
 }
@@ -230,7 +231,7 @@ static int request_build(Txn *tx, const Act *act, Arena *memory, CaseRequest *re
         const StaffComplaint *complaint = act->complaint;
         const Text customer = complaint->values[COMPLAINT_CUSTOMER];
         int64_t last_serial;
-        int r = store_manual_serial(tx->store, &last_serial);
+        int r = store_last_manual_serial(tx->store, &last_serial);
         if (r < 0)
                 return r;
 
@@ -244,7 +245,7 @@ static int request_build(Txn *tx, const Act *act, Arena *memory, CaseRequest *re
                         return r;
         }
 
-        r = request_restrict(tx, &request);
+        r = request_restrict_to_comment_if_needed(tx, &request);
         if (r < 0)
                 return r;
         request.named_owner = request.complaint->values[COMPLAINT_OWNER];
@@ -290,8 +291,9 @@ static int repeated_key_handle(Txn *tx, Act *act, const ResponseRow *row)
         if (r < 0)
                 return r;
         response_restore(tx, row, tx->arena, &known);
-        const bool is_same = complaint_matches(act->complaint, &known) ||
-                             complaint_matches(complaint_restrict(act->complaint, &act->after, tx->arena), &known);
+        const bool is_same =
+                complaint_matches(act->complaint, &known) ||
+                complaint_matches(complaint_copy_as_comment_only(act->complaint, &act->after, tx->arena), &known);
         if (!is_same || (known.entered_by.data && !text_equal(known.entered_by, act->by)))
                 return act_reject(act, "key", "this key was already used for a different complaint");
         act->is_done = act->is_repeated = true;

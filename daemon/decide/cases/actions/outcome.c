@@ -30,7 +30,7 @@ static const char *closing_warning_phrase(const Txn *tx, const Case *c, const Cu
                 return PHRASE("closing the case cancels the appointment; please tell the customer");
         if (follow_up_last(c->follow_ups, FOLLOW_UP_REPLY))
                 return PHRASE("the customer is still waiting for a reply");
-        if (customer_contact_is_promised(h, c))
+        if (customer_awaits_promised_contact(h, c))
                 return PHRASE("we told the customer that someone would be in touch, and no one has tried yet");
         return NULL;
 }
@@ -102,7 +102,7 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return is_after_no;
         event->overrides_no = is_after_no > 0;
         event->attempts_needed =
-                contact_is_dead_end(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
+                preferred_contact_has_bounced(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
         const bool has_talked =
                 wall_is_set(s->c.contacted_at) && (act->kind == EVENT_AMEND || s->c.state != CASE_CLOSED);
         if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST &&

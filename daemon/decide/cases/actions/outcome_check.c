@@ -202,7 +202,7 @@ static int unmarked_notices_withdraw(Txn *tx, const Case *next, const EventRow *
 }
 
 /* Returns whether `previous` is a contact that the event's author recorded in the minute before the event. */
-static bool contact_is_saved_with(const CaseEvent *previous, const CaseEvent *event)
+static bool contact_just_precedes_event(const CaseEvent *previous, const CaseEvent *event)
 {
         return previous->kind == EVENT_CONTACT && text_equal(previous->by, event->by) &&
                wall_since(event->at, previous->at).us < SPAN_MINUTE.us;
@@ -228,7 +228,7 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         if (r < 0 || !reason)
                 return r;
         CaseEvent shown = *event; /* If a contact and a closing were saved together, the note is in the contact. */
-        if (!shown.note.data && count > 1 && contact_is_saved_with(&newest[1].event, event))
+        if (!shown.note.data && count > 1 && contact_just_precedes_event(&newest[1].event, event))
                 shown.note = newest[1].event.note;
         /* For an unmarked reply, show the customer's last message. */
         for (int i = count - 1; i > 0 && event->leaves_unmarked; i--)

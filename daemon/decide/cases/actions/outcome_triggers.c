@@ -47,7 +47,7 @@ static int has_recent_threat(Txn *tx, const Case *c)
 
 /* Returns 1 if no other case of the customer awaits a call or had a recent contact, 0 if one does, or a negative
  * errno. */
-static int case_is_customers_only_current(Txn *tx, const Case *c)
+static int customer_has_no_other_active_case(Txn *tx, const Case *c)
 {
         Case *others;
         const InTouch which = { wall_sub(c->submitted_at, span_times(SPAN_DAY, RECENT_DAYS)), 2, c->number };
@@ -56,7 +56,7 @@ static int case_is_customers_only_current(Txn *tx, const Case *c)
 }
 
 /* Returns 1 if a commitment was declined since the case was last closed as resolved, 0 if not, or a negative errno. */
-static int commitment_is_declined(Txn *tx, const Case *c)
+static int case_has_recently_declined_commitment(Txn *tx, const Case *c)
 {
         EventRow *newest;
         const int count = store_acts(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
@@ -132,11 +132,12 @@ static int outcome_review_reason_find(Txn *tx, const Case *c, const CaseEvent *e
         }
         if (event->outcome == OUTCOME_DUPLICATE && c->customer.data) {
                 *ret = PHRASE("%who% closed the case as a duplicate, but no other current case has this customer ID.");
-                return case_is_customers_only_current(tx, c);
+                return customer_has_no_other_active_case(tx, c);
         }
         *ret = PHRASE("%who% closed the case as resolved, although a commitment to the customer was declined.");
-        return outcome_claims_resolution(event->outcome) && !case_claims_resolution(c) ? commitment_is_declined(tx, c)
-                                                                                       : 0;
+        return outcome_claims_resolution(event->outcome) && !case_claims_resolution(c)
+                       ? case_has_recently_declined_commitment(tx, c)
+                       : 0;
 }
 
 int outcome_doubt_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)

@@ -47,7 +47,7 @@ static bool event_counts_as_reply(const EventRow *newest, int index)
         return answer->answers && !events_is_undone(newest, index) && !is_reported_undelivered(newest, index);
 }
 
-int unanswered_find(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first)
+int unanswered_messages_count(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first)
 {
         int found = 0;
         for (int i = 0; i < count; i++) {
@@ -72,7 +72,7 @@ Text unanswered_threat(const EventRow *newest, int count, Arena *arena)
 }
 
 /* This is needed because a closed case is not reassigned when its owner leaves. */
-void subject_redirect_from_leaver(Txn *tx, Subject *s)
+void subject_use_successor_if_owner_left(Txn *tx, Subject *s)
 {
         if (owner_is_gone(tx, s->c.owner))
                 subject_scene(tx, s, owner_successor(tx, s));
@@ -81,13 +81,13 @@ void subject_redirect_from_leaver(Txn *tx, Subject *s)
 void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event)
 {
         const Staff staff = txn_staff(tx);
-        subject_redirect_from_leaver(tx, s);
+        subject_use_successor_if_owner_left(tx, s);
         const FollowUp *waiting = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
         if ((waiting && waiting->number <= number) || case_mode_tells_nobody(s->c.mode))
                 return;
         if (waiting)
                 follow_up_end(waiting, tx->arena, event);
-        FollowUp f = overdue_reply_new(&s->scene, &s->c, number, written_at);
+        FollowUp f = reply_follow_up_new(&s->scene, &s->c, number, written_at);
         const Party stand_in = staff_is_away(&staff, s->scene.owner)
                                        ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party
                                        : (Party){ 0 };
@@ -98,7 +98,7 @@ void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_
 
 /* When an appointment is cancelled, the messages that it alone had answered await a reply again, with a new
  * deadline. */
-static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
+static int reply_deadline_restart_on_cancel(Txn *tx, Subject *s, CaseEvent *event)
 {
         EventRow *stored;
         const EventRow *first;
@@ -108,7 +108,7 @@ static int unanswered_resume(Txn *tx, Subject *s, CaseEvent *event)
         EventRow *newest = arena_array(tx->arena, EventRow, (size_t)count + 1);
         newest[0] = (EventRow){ .sequence = s->c.sequence + 1, .event = *event };
         memcpy(newest + 1, stored, (size_t)count * sizeof(EventRow));
-        if (unanswered_find(newest, count + 1, 0, &first) > 0)
+        if (unanswered_messages_count(newest, count + 1, 0, &first) > 0)
                 reply_deadline_start(tx, s, first->sequence, tx->now, event);
         return 0;
 }
@@ -163,7 +163,7 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         EventRow *newest = NULL;
         if (cancels_appointments(event) && follow_up_appointment(s->c.follow_ups, tx->now) &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY))
-                return unanswered_resume(tx, s, event);
+                return reply_deadline_restart_on_cancel(tx, s, event);
         if ((event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT) && s->c.state == CASE_CLOSED &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
                 const int r = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
@@ -231,7 +231,7 @@ static int message_could_be_read(Txn *tx, const Act *reply, const EventRow *mess
         const WallTime latest = wall_is_set(reply->told_at) ? wall_add(reply->told_at, SPAN_MINUTE) : WALL_NEVER;
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
-                if (row->message == MESSAGE_CUSTOMER_MESSAGE && delivery_written_event(row) == message->sequence)
+                if (row->message == MESSAGE_CUSTOMER_MESSAGE && delivery_staff_message_event(row) == message->sequence)
                         return row->state == DELIVERY_ACCEPTED && wall_before(row->ended_at, latest);
         }
         return MIN_OF(count, 0);
@@ -297,13 +297,13 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return r;
         if (text_trim(act->note).len == 0)
                 return act_reject(act, "text", PHRASE("enter a message"));
-        if (!customer_uses_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)
+        if (!customer_channel_is_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)
                 return act_reject(act, "text", PHRASE("Please shorten your message."));
         if (link_is_in_text(tx->config, act->note, tx->arena))
                 return act_reject(
                         act, "text",
                         PHRASE("remove the link to the staff pages, as the customer could use it to act in your name"));
-        event->channel = customer_uses_email(tx->config) ? TEXT("email") : TEXT("sms");
+        event->channel = customer_channel_is_email(tx->config) ? TEXT("email") : TEXT("sms");
         event->result = TEXT("written");
         return resolve_attempt(tx, s, act, event);
 }
@@ -315,7 +315,7 @@ static const Delivery *undelivered_find(const CustomerHistory *h)
                 const Delivery *row = &h->rows[i];
                 const bool has_ended_unsent = row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED;
                 if (row->message == MESSAGE_CUSTOMER_MESSAGE && has_ended_unsent &&
-                    !is_reported_undelivered(h->events, h->event_count - delivery_written_event(row)))
+                    !is_reported_undelivered(h->events, h->event_count - delivery_staff_message_event(row)))
                         return row;
         }
         return NULL;
@@ -324,12 +324,13 @@ static const Delivery *undelivered_find(const CustomerHistory *h)
 static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, const Delivery *row)
 {
         CaseEvent event = { EVENT_UNDELIVERED, CASE_ENGINE, tx->now, .by = TEXT("clock"),
-                            .keeps = delivery_written_event(row) };
+                            .keeps = delivery_staff_message_event(row) };
         CaseOutcome outcome;
         const EventRow *first;
-        const Text writer = customer_history_event(h, delivery_written_event(row))->by;
-        subject_redirect_from_leaver(tx, s);
-        const bool waits = unanswered_find(h->events, h->event_count, delivery_written_event(row), &first) > 0;
+        const Text writer = customer_history_event(h, delivery_staff_message_event(row))->by;
+        subject_use_successor_if_owner_left(tx, s);
+        const bool waits =
+                unanswered_messages_count(h->events, h->event_count, delivery_staff_message_event(row), &first) > 0;
         if (waits)
                 reply_deadline_start(tx, s, first->sequence, first->event.at, &event);
         event.tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);

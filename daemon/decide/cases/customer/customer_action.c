@@ -94,7 +94,7 @@ static void rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 
 /* Applies a "not resolved" to the customer's unclosed case from the same source, which it joins as a new response
  * would. Returns 1 if there is such a case, 0 if not, or a negative errno. */
-static int rejection_join_open_case(Txn *tx, const Subject *s, Text words, CaseEvent *event)
+static int rejection_join_unclosed_case(Txn *tx, const Subject *s, Text words, CaseEvent *event)
 {
         Case found;
         Subject other;
@@ -123,7 +123,7 @@ static int rejection_join_open_case(Txn *tx, const Subject *s, Text words, CaseE
 
 int customer_rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
-        const int is_joined = rejection_join_open_case(tx, s, words, event);
+        const int is_joined = rejection_join_unclosed_case(tx, s, words, event);
         if (is_joined == 0)
                 rejection_prepare(tx, s, words, event);
         return MIN_OF(is_joined, 0);
@@ -175,7 +175,7 @@ static int confirmation_prepare(Txn *tx, Subject *s, Act *act, const EventRow *n
                 return act_reject(act, "comment", "the customer has written too often without an answer");
         event->answers = events_await_mark(&s->c, newest, count) && !unanswered_threat(newest, count, tx->arena).data;
         if (has_words)
-                subject_redirect_from_leaver(tx, s);
+                subject_use_successor_if_owner_left(tx, s);
         if (earlier < NOTIFIED_MAX && (has_words || !owner_is_gone(tx, s->c.owner)))
                 event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         return 0;
@@ -187,7 +187,7 @@ static int message_needing_reply_prepare(Txn *tx, Subject *s, Act *act, const Ev
                                          CaseEvent *event)
 {
         const EventRow *first;
-        const int unanswered = unanswered_find(newest, count, 0, &first);
+        const int unanswered = unanswered_messages_count(newest, count, 0, &first);
         if (unanswered >= UNANSWERED_MAX && !is_first_confirmation(&s->c, act))
                 return act_reject(act, "comment", "the customer has written too often without an answer");
 

@@ -39,7 +39,7 @@ static const CaseEvent *markable_message_find(const Case *c, const EventRow *new
         return automatic;
 }
 
-bool mark_has_message(const Case *c, const EventRow *newest, int count)
+bool case_has_message_markable_as_no(const Case *c, const EventRow *newest, int count)
 {
         return markable_message_find(c, newest, count, EVENT_REJECT) != NULL;
 }

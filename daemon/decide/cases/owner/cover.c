@@ -77,7 +77,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
                 Delivery row = {
                         .case_number = number,
                         .epoch = s.c.epoch,
-                        .key = delivery_key_of_cover(zone_day(keeper.person->zone, absence->from), f),
+                        .key = delivery_key_of_delegate_notice(zone_day(keeper.person->zone, absence->from), f),
                         .sequence = s.c.sequence,
                         .recipient = readers.items[i].recipient,
                         .why = RECIPIENT_PERSON,
@@ -115,7 +115,7 @@ int follow_ups_heir(Txn *tx, const Case *c, Party *ret)
 
 /* Reassigns the follow-ups of people who have left, where these did not move with a case: in a closed case, or in
  * somebody else's. */
-static int orphans_hand_over(Txn *tx, const Case *listed)
+static int leavers_follow_ups_reassign(Txn *tx, const Case *listed)
 {
         Subject s;
         Party heir;
@@ -151,7 +151,7 @@ int follow_ups_cover(Txn *tx)
                 return count;
         int r = 0;
         for (int i = 0; i < count; i++) {
-                r = orphans_hand_over(tx, &cases[i]);
+                r = leavers_follow_ups_reassign(tx, &cases[i]);
                 if (r < 0)
                         return r;
                 for (size_t j = 0; j < cases[i].follow_ups.count; j++) {

@@ -91,7 +91,7 @@ static int version_store(Txn *tx, const ScoreVersion *next, ScoreList *changes)
         return store_score_version_save(tx->store, &counted);
 }
 
-int corrections_store(Txn *tx)
+int score_versions_store(Txn *tx)
 {
         const ScoreList *scores = &tx->batch->scores;
         ScoreList changes = { 0 };
@@ -111,7 +111,7 @@ int corrections_store(Txn *tx)
         return store_score_versions_expire(tx->store, expired, scores->version_count + EXPIRED_MIN);
 }
 
-void corrections_prefetch(Txn *tx)
+void score_versions_prefetch(Txn *tx)
 {
         const ScoreList *scores = &tx->batch->scores;
         ScoreVersion counted;

@@ -206,7 +206,7 @@ typedef struct SourceCases {
         int count;
 } SourceCases;
 
-static int source_case_count(const void *row, void *userdata)
+static int source_case_collect(const void *row, void *userdata)
 {
         const Case *c = row;
         SourceCases *found = userdata;
@@ -220,8 +220,8 @@ static int source_case_count(const void *row, void *userdata)
 static int removed_source_report(Session *session, Text source, bool may_be_renamed, Arena *arena, Change *change)
 {
         SourceCases found = { source, buffer_in(arena) };
-        const int r =
-                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, source_case_count, &found);
+        const int r = store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, source_case_collect,
+                                        &found);
         if (r < 0 || found.count == 0)
                 return r;
         Buffer *b = detail_add(change, "source", arena);
@@ -358,7 +358,7 @@ static int retention_compare(Session *session, const Config *next, Text source, 
                 int64_t cases = 0;
                 if (new.us <= old.us)
                         continue;
-                const int r = store_ageing_count(session_store(session), source, erasure, old, new, &cases);
+                const int r = store_retention_affected_count(session_store(session), source, erasure, old, new, &cases);
                 if (r < 0)
                         return r;
                 if (cases == 0 && !config_source(next, source))

@@ -66,7 +66,7 @@ static int case_sync_enqueue(Txn *tx, const Case *c, bool is_new, const Channel 
                         at++;
                 if ((only && !text_equal(name, only->name)) || (at == count && !may_add))
                         continue;
-                const int r = at < count ? store_sync_renew(tx->store, &rows[at], c->sequence, tx->now)
+                const int r = at < count ? store_sync_requeue(tx->store, &rows[at], c->sequence, tx->now)
                                          : sync_delivery_add(tx, c, name);
                 channels_expect(tx->channels, name, tx->now);
                 if (r < 0)
@@ -91,7 +91,7 @@ static bool event_needs_sync(const Case *before, const CaseEvent *event, const C
 /* Returns 1 if an erasure by retention may be sent to systems that have no delivery for the case, 0 if not, or a
  * negative errno. That would create an empty record for each old case, so it is done only if a restore may have lost
  * the case's deliveries. */
-static int retention_may_create_record(Txn *tx, const Case *c)
+static int retention_erasure_may_sync_as_new(Txn *tx, const Case *c)
 {
         int64_t restored_before = 0;
         const int r = txn_number_get(tx, RESTORED_KEY, &restored_before);
@@ -105,7 +105,7 @@ int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Cas
         const bool has_expired = event->kind == EVENT_FORGET && text_is(event->by, "clock");
         if (c->is_drill || !event_needs_sync(before, event, c))
                 return 0;
-        const int may_add = has_expired ? retention_may_create_record(tx, c) : sync_takes(c);
+        const int may_add = has_expired ? retention_erasure_may_sync_as_new(tx, c) : sync_takes(c);
         const int r = may_add < 0 ? may_add : case_sync_enqueue(tx, c, before->state == CASE_NEW, NULL, may_add);
         return MIN_OF(r, 0);
 }
@@ -123,7 +123,7 @@ int sync_on_comments_erased(Txn *tx, int64_t case_number)
                 if (channel_has_sync(tx, rows[i].channel))
                         continue;
                 channels_expect(tx->channels, rows[i].channel, tx->now);
-                r = store_sync_renew(tx->store, &rows[i], rows[i].sequence, tx->now);
+                r = store_sync_requeue(tx->store, &rows[i], rows[i].sequence, tx->now);
                 if (r < 0)
                         return r;
         }
@@ -131,7 +131,7 @@ int sync_on_comments_erased(Txn *tx, int64_t case_number)
                 return r;
         r = store_case_load(tx->store, case_number, tx->arena, &c);
         if (r >= 0)
-                r = retention_may_create_record(tx, &c);
+                r = retention_erasure_may_sync_as_new(tx, &c);
         if (r >= 0 && !c.is_drill)
                 r = case_sync_enqueue(tx, &c, false, NULL, r > 0);
         return r == -ENOENT ? 0 : MIN_OF(r, 0);
@@ -265,7 +265,7 @@ int sync_dispatch(Txn *tx, Delivery *row)
                 return r;
         row->busy_until = WALL_NONE; /* This copy of the row is saved when the request is over. */
         Text missing = TEXT_NONE;
-        r = sync_response_complete(tx, channel, &s, &missing);
+        r = sync_response_fill_fields(tx, channel, &s, &missing);
         if (r >= 0 && missing.data)
                 r = outbox_drop(tx, row,
                                 arena_join(tx->arena, TEXT("not sent: no response of the case has the field \""),
@@ -289,7 +289,7 @@ int sync_on_result(Txn *tx, const Delivery *sent)
 
         /* Another instance has taken the row over, and this request may have overwritten what that one sent. */
         if (cluster_is_late(tx->writer->cluster, sent->row))
-                return was_tried && is_outdated ? store_sync_renew(tx->store, &row, row.sequence, tx->now) : 0;
+                return was_tried && is_outdated ? store_sync_requeue(tx->store, &row, row.sequence, tx->now) : 0;
 
         const bool is_superseded = is_outdated && was_tried && fate != FATE_TEMPORARY;
         if (is_superseded)

@@ -71,7 +71,7 @@ static bool field_may_be_erased(const Config *config, const Case *c, FieldId fie
         return false;
 }
 
-int sync_response_complete(Txn *tx, const Channel *channel, Subject *s, Text *ret_missing)
+int sync_response_fill_fields(Txn *tx, const Channel *channel, Subject *s, Text *ret_missing)
 {
         if (!s->response)
                 return 0;

@@ -51,8 +51,9 @@ int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
         *ret = is_wanted && (state > ADDRESS_AT_LIMIT || customer_silence(tx, &s->c));
         /* An address at its limit gets only corrections of an appointment that it was told of. */
         if (r >= 0 && !*ret && state == ADDRESS_AT_LIMIT && (r = customer_history_load(tx, s->c.number, &h)) >= 0)
-                *ret = !wall_is_set(
-                        customer_appointment_told(tx, &h, &(Delivery){ 0 }, customer_address_hash(tx, s)).at);
+                *ret = !wall_is_set(customer_last_announced_appointment(tx, &h, &(Delivery){ 0 },
+                                                                        customer_current_address_hash(tx, s))
+                                            .at);
         return r;
 }
 
@@ -65,7 +66,7 @@ static bool resolution_is_unconfirmed(const Case *c)
 
 /* Returns whether the customer should be asked "Is it resolved?". They are not asked while their own message awaits
  * a reply. */
-static bool awaits_confirmation(const Case *c)
+static bool should_ask_for_confirmation(const Case *c)
 {
         return resolution_is_unconfirmed(c) && !follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
 }
@@ -89,7 +90,7 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
         if (row->epoch != customer_epoch(c))
                 return true;
         if (row->message == MESSAGE_CUSTOMER_RESOLVED)
-                return !awaits_confirmation(c);
+                return !should_ask_for_confirmation(c);
         if (row->message == MESSAGE_CUSTOMER_UPDATE)
                 return c->state == CASE_CLOSED && !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
         if (c->state != CASE_OPEN || c->appointments > 0)
@@ -112,7 +113,7 @@ static WallTime message_due_time(const Txn *tx, const Subject *s, const Case *ne
         const WallTime asked_at = ladder_delay_from(
                 &s->scene, plan->ask_after, is_repeat && wall_is_set(next->closed_at) ? next->closed_at : tx->now);
         const WallTime at = message == MESSAGE_CUSTOMER_RESOLVED ? wall_later(asked_at, tx->now) : tx->now;
-        if (customer_uses_email(tx->config) || message == MESSAGE_CUSTOMER_RECEIVED)
+        if (customer_channel_is_email(tx->config) || message == MESSAGE_CUSTOMER_RECEIVED)
                 return at;
         const WallTime open_at = hours_next_open(party_hours(s->scene.owner), party_zone(s->scene.owner), at);
         const FollowUp *former = follow_up_appointment(s->c.follow_ups, tx->now);
@@ -188,19 +189,20 @@ static Message message_for_current_state(const Txn *tx, const Case *c)
 
 /* Returns whether the address has received such a message, or will. A pending row goes to the address that the case
  * has when it is sent. */
-static bool address_has_message(Txn *tx, const CustomerHistory *h, const Case *c, Message message, Text hash)
+static bool address_has_or_will_get_message(Txn *tx, const CustomerHistory *h, const Case *c, Message message,
+                                            Text hash)
 {
         const bool is_any = message == MESSAGE_CUSTOMER_RECEIVED || message == MESSAGE_CUSTOMER_UPDATE;
         for (const Delivery *row = h->rows; row < h->rows + h->row_count; row++) {
                 if (!is_for_customer(row->message) || !(is_any || row->message == message))
                         continue;
-                const CustomerLogRow *entry = customer_history_entry(h, row);
+                const CustomerLogRow *entry = customer_history_last_log_row(h, row);
                 const bool is_elsewhere =
                         entry && !text_equal(entry->address, hash) && outbox_is_in_flight(tx, row->row);
                 const bool is_current = !customer_message_is_obsolete(tx, c, row);
                 if (row->state == DELIVERY_PENDING && is_current && !is_elsewhere)
                         return true;
-                if (customer_has_received(h, row, hash) && (is_any || is_current))
+                if (message_was_accepted_for_address(h, row, hash) && (is_any || is_current))
                         return true;
         }
         return false;
@@ -217,22 +219,22 @@ static int new_address_inform(Txn *tx, const Subject *s, const Case *next)
         int r = next->informs_customer ? subject_load(tx, next->number, true, &now) : 0;
         if (r < 0 || !next->informs_customer)
                 return r;
-        const Text hash = customer_address_hash(tx, &now);
+        const Text hash = customer_current_address_hash(tx, &now);
         r = customer_address_state(tx, &now, &state);
         subject_done(&now);
         if (r < 0 || state > ADDRESS_AT_LIMIT || (r = customer_history_load(tx, next->number, &h)) < 0)
                 return r;
         if (customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_CANCELLED) &&
             !follow_up_appointment(next->follow_ups, tx->now) &&
-            wall_is_set(customer_appointment_told(tx, &h, &(Delivery){ 0 }, hash).at))
+            wall_is_set(customer_last_announced_appointment(tx, &h, &(Delivery){ 0 }, hash).at))
                 r = customer_message_enqueue(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, true);
         const Message message = message_for_current_state(tx, next);
-        if (r < 0 || message == MESSAGE_MAX || address_has_message(tx, &h, next, message, hash))
+        if (r < 0 || message == MESSAGE_MAX || address_has_or_will_get_message(tx, &h, next, message, hash))
                 return r;
         return customer_message_enqueue(tx, s, next, message, true);
 }
 
-int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now)
+int customer_resubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now)
 {
         Txn tx = txn_new(session, session_scratch(session), now);
         Subject s;
@@ -283,12 +285,12 @@ static int opt_out_carry_over(Txn *tx, const Subject *s, const CaseEvent *event)
         const Text address = event->kind == EVENT_CORRECT ? customer_address(tx->config, s->response, tx->arena)
                                                           : customer_address_choose(tx->config, original[DETAIL_EMAIL],
                                                                                     original[DETAIL_PHONE], tx->arena);
-        int r = address.data ? customer_hash_state(tx, customer_address_digest(tx, address), &former) : 0;
+        int r = address.data ? customer_address_state_by_hash(tx, address_stored_hash(tx, address), &former) : 0;
         if (r < 0 || !address_is_opted_out(former) || (r = subject_load(tx, s->c.number, true, &now)) < 0)
                 return r;
         r = customer_address_state(tx, &now, &state);
         if (r >= 0 && state < ADDRESS_STOPPED)
-                r = customer_consent_record(tx, &now, EVENT_UNSUBSCRIBE);
+                r = customer_address_stop_or_unblock(tx, &now, EVENT_UNSUBSCRIBE);
         subject_done(&now);
         return r;
 }
@@ -309,7 +311,7 @@ int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, 
 {
         const bool is_consent = event->kind == EVENT_UNSUBSCRIBE || event->kind == EVENT_UNBLOCK;
         const Message message = message_for_event(tx, event, next);
-        int r = is_consent ? customer_consent_record(tx, s, event->kind) : 0;
+        int r = is_consent ? customer_address_stop_or_unblock(tx, s, event->kind) : 0;
         if (r < 0)
                 return r;
         if (event->kind == EVENT_CORRECT || (case_event_is_complaint(event) && event->resets_attempts)) {
@@ -327,8 +329,8 @@ int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, 
                 if (r < 0)
                         return r;
         }
-        if (customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_RESOLVED) && awaits_confirmation(next) &&
-            !awaits_confirmation(&s->c)) {
+        if (customer_gets_message_kind(tx, next, MESSAGE_CUSTOMER_RESOLVED) && should_ask_for_confirmation(next) &&
+            !should_ask_for_confirmation(&s->c)) {
                 r = resolved_question_enqueue(tx, s, event, next);
                 if (r < 0)
                         return r;

@@ -14,10 +14,10 @@
 
 enum {
         HASH_DIGITS = 16,
-        KNOWN_DAYS = 90, /* how far back customer_case_of_address() searches */
+        KNOWN_DAYS = 90, /* how far back customer_last_messaged_case_find() searches */
 };
 
-bool customer_uses_email(const Config *config)
+bool customer_channel_is_email(const Config *config)
 {
         return !config->customers.channel || channel_addresses_by_email(config->customers.channel);
 }
@@ -25,7 +25,7 @@ bool customer_uses_email(const Config *config)
 /* An email domain without a dot is rejected, because it would be a host in the company's own network. */
 Text customer_address_choose(const Config *config, Text email, Text phone, Arena *arena)
 {
-        if (!customer_uses_email(config))
+        if (!customer_channel_is_email(config))
                 return phone_normalise(phone, config->customers.calling_code, arena);
         const Text address = email_normalise(email, arena);
         return address.data && strchr(strchr(address.data, '@'), '.') ? address : TEXT_NONE;
@@ -53,7 +53,7 @@ static Text address_normalise(Text address, Arena *arena)
         return arena_join(arena, buffer_text(&b), TEXT("@"), is_gmail ? TEXT("gmail.com") : domain);
 }
 
-static Text spelling_digest(const Txn *tx, Text key, Text address)
+static Text address_hash_with_key(const Txn *tx, Text key, Text address)
 {
         const Text mark = id_mark(key, TEXT(":address"), address_normalise(address, tx->arena), tx->arena);
         return text_from_offset(mark, mark.len - HASH_DIGITS);
@@ -61,9 +61,9 @@ static Text spelling_digest(const Txn *tx, Text key, Text address)
 
 /* Lists the other spellings under which a phone number's hash may be stored, and returns their count. Release 0.4.0
  * hashed a number as it was written, and a hash cannot be converted. */
-static size_t earlier_spellings(const Txn *tx, Text address, Text ret[static PHONE_SPELLINGS_MAX])
+static size_t phone_legacy_spellings(const Txn *tx, Text address, Text ret[static PHONE_SPELLINGS_MAX])
 {
-        return address.data && !customer_uses_email(tx->config)
+        return address.data && !customer_channel_is_email(tx->config)
                        ? phone_spellings(address, tx->config->customers.calling_code, tx->arena, ret)
                        : 0;
 }
@@ -79,14 +79,14 @@ static bool address_is_suppressed(const Txn *tx, Text hash)
 
 /* Returns the address's hash. An address whose unsubscription is stored under an earlier spelling or key keeps that
  * hash. A database error is not reported here, since the caller gets it again when it looks the hash up. */
-Text customer_address_digest(const Txn *tx, Text address)
+Text address_stored_hash(const Txn *tx, Text address)
 {
         Text spellings[PHONE_SPELLINGS_MAX + 1] = { address };
-        const size_t count = 1 + earlier_spellings(tx, address, spellings + 1);
-        const Text current = spelling_digest(tx, session_reply_key(tx->session), address);
+        const size_t count = 1 + phone_legacy_spellings(tx, address, spellings + 1);
+        const Text current = address_hash_with_key(tx, session_reply_key(tx->session), address);
         for (Text keys = session_hash_keys(tx->session), key; text_split(&keys, ' ', &key);)
                 for (size_t i = count; i > 0; i--) {
-                        const Text hash = spelling_digest(tx, key, spellings[i - 1]);
+                        const Text hash = address_hash_with_key(tx, key, spellings[i - 1]);
                         if (!text_equal(hash, current) && address_is_suppressed(tx, hash))
                                 return hash;
                 }
@@ -97,7 +97,7 @@ bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
 {
         Text spellings[PHONE_SPELLINGS_MAX + 3];
         const Text address = customer_address(tx->config, s->response, tx->arena);
-        size_t count = earlier_spellings(tx, address, spellings);
+        size_t count = phone_legacy_spellings(tx, address, spellings);
         if (s->response) { /* The link may date from another type of channel. */
                 const Text phone = response_text(s->response, FIELD_PHONE);
                 spellings[count++] = email_normalise(response_text(s->response, FIELD_EMAIL), tx->arena);
@@ -107,15 +107,15 @@ bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
         for (size_t i = 0; i < count; i++)
                 for (Text keys = session_hash_keys(tx->session), key;
                      spellings[i].data && text_split(&keys, ' ', &key);)
-                        if (text_equal(spelling_digest(tx, key, spellings[i]), hash))
+                        if (text_equal(address_hash_with_key(tx, key, spellings[i]), hash))
                                 return true;
         return false;
 }
 
-Text customer_address_hash(const Txn *tx, const Subject *s)
+Text customer_current_address_hash(const Txn *tx, const Subject *s)
 {
         const Text address = customer_address(tx->config, s->response, tx->arena);
-        return address.data ? customer_address_digest(tx, address) : TEXT_NONE;
+        return address.data ? address_stored_hash(tx, address) : TEXT_NONE;
 }
 
 /* Such addresses get no messages, because a rep who entered their own would get the customer's link. */
@@ -136,7 +136,7 @@ bool customer_address_is_staffs(const Txn *tx, Text address)
         return false;
 }
 
-int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret)
+int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressState *ret)
 {
         static const AddressState STATES[CUSTOMER_LOG_KIND_MAX] = { [CUSTOMER_LOG_BOUNCED] = ADDRESS_BOUNCED,
                                                                     [CUSTOMER_LOG_STOPPED] = ADDRESS_STOPPED,
@@ -160,16 +160,15 @@ int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret)
         const Text address = customer_address(tx->config, s->response, tx->arena);
         if (address.data &&
             !((s->c.is_corrected || s->response->entered_by.data) && customer_address_is_staffs(tx, address)))
-                return customer_hash_state(tx, customer_address_digest(tx, address), ret);
+                return customer_address_state_by_hash(tx, address_stored_hash(tx, address), ret);
         *ret = address.data ? ADDRESS_OF_STAFF : ADDRESS_INVALID;
         return 0;
 }
 
-int customer_case_of_address(const Txn *tx, Text address, int64_t *ret)
+int customer_last_messaged_case_find(const Txn *tx, Text address, int64_t *ret)
 {
         CustomerLogRow *rows;
-        const int count =
-                store_customer_log_of_address(tx->store, customer_address_digest(tx, address), tx->arena, &rows);
+        const int count = store_customer_log_of_address(tx->store, address_stored_hash(tx, address), tx->arena, &rows);
         WallTime latest = wall_sub(tx->now, span_times(SPAN_DAY, KNOWN_DAYS));
         *ret = 0;
         for (int i = 0; i < count; i++)
@@ -202,7 +201,7 @@ const char *address_state_problem(AddressState state)
         return PROBLEMS[state];
 }
 
-static void consent_change_announce(const Txn *tx)
+static void consent_caches_invalidate(const Txn *tx)
 {
         cluster_invalidate(tx->writer->cluster, STALE_CONSENT);
         scheduler_invalidate(tx->writer->scheduler, STALE_CONSENT);
@@ -214,14 +213,14 @@ static int address_suppress(Txn *tx, Text address_hash, CustomerLogKind why, int
                 .address = address_hash, .kind = why, .at = tx->now, .case_number = case_number
         };
         if (why != CUSTOMER_LOG_BOUNCED)
-                consent_change_announce(tx);
+                consent_caches_invalidate(tx);
         const int r = store_customer_log_remove(tx->store, address_hash, why);
         return r < 0 ? r : store_customer_log_add(tx->store, &entry);
 }
 
 int customer_address_unblock(Txn *tx, Text address_hash)
 {
-        consent_change_announce(tx);
+        consent_caches_invalidate(tx);
         int r = txn_number_set(tx, STORE_UNBLOCKED_AT, tx->now.us);
         if (r < 0)
                 return r;
@@ -229,9 +228,9 @@ int customer_address_unblock(Txn *tx, Text address_hash)
         return r < 0 ? r : store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_STOPPED);
 }
 
-int customer_consent_record(Txn *tx, const Subject *s, EventKind kind)
+int customer_address_stop_or_unblock(Txn *tx, const Subject *s, EventKind kind)
 {
-        const Text hash = customer_address_hash(tx, s);
+        const Text hash = customer_current_address_hash(tx, s);
         if (!hash.data)
                 return 0;
         return kind == EVENT_UNBLOCK ? customer_address_unblock(tx, hash)

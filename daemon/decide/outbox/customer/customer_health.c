@@ -182,7 +182,7 @@ int customer_health_record_refusal(Txn *tx, const Delivery *row, Text address, b
 
 int customer_health_record_invalid_address(Txn *tx, const Subject *s)
 {
-        const bool is_email = customer_uses_email(tx->config);
+        const bool is_email = customer_channel_is_email(tx->config);
         if (!s->response || text_trim(response_text(s->response, is_email ? FIELD_EMAIL : FIELD_PHONE)).len == 0)
                 return 0;
         Health h;

@@ -32,7 +32,7 @@ const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequen
 }
 
 /* A delivery has several entries if it was retried after its address was corrected. */
-const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row)
+const CustomerLogRow *customer_history_last_log_row(const CustomerHistory *h, const Delivery *row)
 {
         const CustomerLogRow *last = NULL;
         for (int i = 0; i < h->log_count; i++)
@@ -41,11 +41,11 @@ const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Del
         return last;
 }
 
-bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash)
+bool message_was_accepted_for_address(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
         if (!is_for_customer(row->message) || row->state != DELIVERY_ACCEPTED)
                 return false;
-        const CustomerLogRow *entry = customer_history_entry(h, row);
+        const CustomerLogRow *entry = customer_history_last_log_row(h, row);
         return !entry || text_equal(entry->address, address_hash);
 }
 
@@ -82,17 +82,17 @@ Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventK
  * result. */
 static bool may_have_arrived(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
-        if (customer_has_received(h, row, address_hash))
+        if (message_was_accepted_for_address(h, row, address_hash))
                 return true;
-        const CustomerLogRow *entry = customer_history_entry(h, row);
+        const CustomerLogRow *entry = customer_history_last_log_row(h, row);
         const bool was_sent_here = entry && text_equal(entry->address, address_hash);
         const bool was_rejected =
                 row->state == DELIVERY_FAILED || row->obstacle != OBSTACLE_NONE || row->fate.code >= STATUS_ERROR_MIN;
         return was_sent_here && !was_rejected;
 }
 
-AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *h, const Delivery *before,
-                                          Text address_hash)
+AppointmentTold customer_last_announced_appointment(const Txn *tx, const CustomerHistory *h, const Delivery *before,
+                                                    Text address_hash)
 {
         bool is_certain = true;
         for (const Delivery *row = h->rows; row < h->rows + h->row_count; row++) {
@@ -110,7 +110,7 @@ AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *
         return (AppointmentTold){ 0 };
 }
 
-bool customer_contact_is_promised(const CustomerHistory *h, const Case *c)
+bool customer_awaits_promised_contact(const CustomerHistory *h, const Case *c)
 {
         if (wall_is_set(c->contacted_at) || c->attempts > 0)
                 return false;

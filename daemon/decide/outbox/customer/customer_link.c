@@ -56,7 +56,7 @@ static size_t token_end(Text text, size_t at)
         return count >= TOKEN_CHARACTERS / 3 ? at : 0;
 }
 
-Text customer_links_remove(Text text, Arena *arena)
+Text customer_link_tokens_remove(Text text, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t at = 0; at < text.len;) {

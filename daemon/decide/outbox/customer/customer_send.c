@@ -46,7 +46,7 @@ const Language *customer_language(const Config *config, Response *response)
 
 /* ---- the message's text ------------------------------------------------------------------------------------- */
 
-static const Person *member_at_work(const Staff *staff, Party party)
+static const Person *member_at_work_with_email(const Staff *staff, Party party)
 {
         for (size_t i = 0; i < (party.group ? party.group->member_count : 1); i++) {
                 const Person *p =
@@ -59,7 +59,7 @@ static const Person *member_at_work(const Staff *staff, Party party)
 
 /* Returns who gets the customer's replies if there is no inbox: the first of the owner, their substitute, their
  * manager and the catch-all owner who is at work and has an email address. */
-static const Person *reply_recipient(Txn *tx, Party owner)
+static const Person *reply_recipient_without_inbox(Txn *tx, Party owner)
 {
         const Staff staff = txn_staff(tx);
         const Party parties[] = {
@@ -68,7 +68,7 @@ static const Person *reply_recipient(Txn *tx, Party owner)
         };
         const Person *found = NULL;
         for (size_t i = 0; i < COUNT_OF(parties) && !found; i++)
-                found = member_at_work(&staff, parties[i]);
+                found = member_at_work_with_email(&staff, parties[i]);
         return found;
 }
 
@@ -104,7 +104,7 @@ static const AboutCustomer *about_customer_build(const Outgoing *o)
                                               ? follow_up_find(s->c.follow_ups, delivery_follow_up_number(o->row))
                                               : NULL;
         const CaseEvent *written = message == MESSAGE_CUSTOMER_MESSAGE
-                                           ? customer_history_event(&o->history, delivery_written_event(o->row))
+                                           ? customer_history_event(&o->history, delivery_staff_message_event(o->row))
                                            : NULL;
         const bool has_former =
                 appointment ? appointment->due_at.us != o->told.at.us : message == MESSAGE_CUSTOMER_CANCELLED;
@@ -115,13 +115,13 @@ static const AboutCustomer *about_customer_build(const Outgoing *o)
                             .language = text_from(language_tag(customer_language(config, s->response))) },
                 .url = url,
                 .unsubscribe_url = arena_join(s->memory, url, TEXT("?unsubscribe")),
-                .replies_to = config->inbox.address.data ? NULL : reply_recipient(tx, s->scene.owner),
+                .replies_to = config->inbox.address.data ? NULL : reply_recipient_without_inbox(tx, s->scene.owner),
                 .staff_name = staff_name(o, appointment, written),
                 .text = written ? arena_text(s->memory, written->note) : TEXT_NONE,
                 .appointment = appointment ? appointment->due_at : WALL_NONE,
                 .former_appointment = has_former ? o->told.at : WALL_NONE,
         };
-        *(customer_uses_email(config) ? &customer->reader.email : &customer->reader.phone) =
+        *(customer_channel_is_email(config) ? &customer->reader.email : &customer->reader.phone) =
                 arena_text(s->memory, o->address);
         return customer;
 }
@@ -193,13 +193,13 @@ static WallTime related_deliveries_wait_end(const Outgoing *o)
 
 /* Returns the next morning if it is night and the SMS is over an hour late, or acknowledges a response that old, so
  * that it does not wake the customer. Otherwise returns unset. */
-static WallTime sms_night_delay_end(const Outgoing *o)
+static WallTime late_sms_night_delay_end(const Outgoing *o)
 {
         const Txn *tx = o->tx;
         const Zone *zone = party_zone(o->s->scene.owner);
         const Civil now = zone_local(zone, tx->now);
         const WallTime since = o->row->message == MESSAGE_CUSTOMER_RECEIVED ? o->s->c.submitted_at : o->row->due_at;
-        if (customer_uses_email(tx->config) || wall_since(tx->now, since).us <= SPAN_HOUR.us ||
+        if (customer_channel_is_email(tx->config) || wall_since(tx->now, since).us <= SPAN_HOUR.us ||
             (now.hour >= DAY_BEGINS && now.hour < DAY_ENDS))
                 return WALL_NONE;
         Civil morning = civil_from_days(zone_day(zone, tx->now) + (now.hour >= DAY_ENDS));
@@ -226,7 +226,7 @@ static WallTime send_time_decide(const Outgoing *o)
                         o->row->detail = TEXT("waits: the limit of messages to this address is reached");
                         return hour;
                 }
-        return wall_later(related_deliveries_wait_end(o), sms_night_delay_end(o));
+        return wall_later(related_deliveries_wait_end(o), late_sms_night_delay_end(o));
 }
 
 /* Sets *ret to the reason if the address's state or limits forbid the message, and sets the row's obstacle. The
@@ -244,7 +244,7 @@ static int address_check(const Outgoing *o, const char **ret)
                 return 0;
         if (o->state != ADDRESS_INVALID)
                 *ret = address_state_problem(o->state);
-        else if (customer_uses_email(tx->config))
+        else if (customer_channel_is_email(tx->config))
                 *ret = PHRASE("there is no valid email address");
         else
                 *ret = PHRASE("there is no valid phone number");
@@ -279,7 +279,7 @@ static int possible_resend_check(const Outgoing *o, const char **ret)
 
 /* Returns whether this is an automatic message, and the customer has asked for no contact. That request holds until
  * they write or complain again. */
-static bool customer_has_declined_contact(const Outgoing *o)
+static bool message_is_barred_by_no_contact(const Outgoing *o)
 {
         if (o->row->message == MESSAGE_CUSTOMER_MESSAGE || is_about_appointment(o->row->message))
                 return false;
@@ -348,11 +348,11 @@ static int outgoing_load(Outgoing *o)
         r = customer_address_state(o->tx, o->s, &o->state);
         if (r < 0)
                 return r;
-        const CustomerLogRow *entry = customer_history_entry(&o->history, o->row);
+        const CustomerLogRow *entry = customer_history_last_log_row(&o->history, o->row);
         o->address = customer_address(o->tx->config, o->s->response, o->tx->arena);
-        o->hash = customer_address_hash(o->tx, o->s);
+        o->hash = customer_current_address_hash(o->tx, o->s);
         o->is_logged = entry && text_equal(entry->address, o->hash);
-        o->told = customer_appointment_told(o->tx, &o->history, o->row, o->hash);
+        o->told = customer_last_announced_appointment(o->tx, &o->history, o->row, o->hash);
         return 0;
 }
 
@@ -366,7 +366,7 @@ static int outgoing_dispatch(Outgoing *o)
                 return outbox_postpone(tx, o->row, until);
         if (!message_is_still_needed(o))
                 return message_drop(tx, o->row, CUSTOMER_OBSOLETE);
-        if (customer_has_declined_contact(o))
+        if (message_is_barred_by_no_contact(o))
                 return message_drop(tx, o->row, PHRASE("the customer asked not to be contacted"));
         int r = possible_resend_check(o, &why_not);
         if (r < 0)

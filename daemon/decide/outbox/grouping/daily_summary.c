@@ -38,7 +38,7 @@ static void draft_add(Txn *tx, SummaryDraft *draft, SummaryLine line)
 
 /* Keeps a private entry out of a summary that goes to a team channel. The entry waits for the next summary, or is
  * dropped if its recipient has only a team channel. */
-static int entry_withhold(Txn *tx, Delivery *row)
+static int private_entry_postpone_or_drop(Txn *tx, Delivery *row)
 {
         if (person_is_team_only(tx->config, txn_recipient(tx, row)))
                 return outbox_drop(tx, row, TEXT("not sent: the recipient has only a team channel"));
@@ -79,7 +79,8 @@ static int entry_add_to_draft(Txn *tx, SummaryDraft *draft, Subject *s, Delivery
         if (r != 0)
                 return MIN_OF(r, 0);
         const FollowUp *work = delivery_follow_up(c, row);
-        const SummaryLine line = { *row, section < SUMMARY_TOO_OLD && daily_summary_is_overdue(c, work, tx->now),
+        const SummaryLine line = { *row,
+                                   section < SUMMARY_TOO_OLD && work_or_first_contact_is_overdue(c, work, tx->now),
                                    section == SUMMARY_SETTLED && daily_summary_is_correction(c, row->due_at) };
         if (section < SUMMARY_TOO_OLD && summary_is_silenced(tx, c, row->message))
                 return outbox_drop(tx, row, TEXT("the case is silenced"));
@@ -88,7 +89,7 @@ static int entry_add_to_draft(Txn *tx, SummaryDraft *draft, Subject *s, Delivery
         if ((section == SUMMARY_REVIEWS ||
              (section == SUMMARY_OUTCOMES && !person_is_team_only(tx->config, txn_recipient(tx, row)))) &&
             config_channel(tx->config, draft->list->channel)->is_team)
-                return entry_withhold(tx, row);
+                return private_entry_postpone_or_drop(tx, row);
         r = entry_justifies_summary(tx, &line, c);
         /* On an earlier try, this line may have replaced the entry that caused the summary. */
         draft->is_needed |= r > 0 || (line.is_overdue && draft->list->hold != HOLD_UNASKED);
@@ -263,7 +264,7 @@ void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
         const Person *reader = txn_recipient(tx, line);
         const FollowUp *work = delivery_follow_up(&s->c, line);
         const Person *assignee =
-                daily_summary_section(line) < SUMMARY_TOO_OLD ? recipient_assignee(tx, s, work).person : NULL;
+                daily_summary_section(line) < SUMMARY_TOO_OLD ? responsible_party(tx, s, work).person : NULL;
         if (!assignee || !reader)
                 return;
         const WallTime back_at = absence_back_at(s->scene.absences, assignee->id,

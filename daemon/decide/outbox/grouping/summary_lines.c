@@ -24,7 +24,7 @@ static Delivery line_new(const Txn *tx, const Case *c, const FollowUp *work, Del
                            .recipient = address.recipient,
                            .instead_of = address.instead_of,
                            .why = address.why,
-                           .message = daily_summary_message(work),
+                           .message = overdue_work_message_kind(work),
                            .due_at = tx->now,
                            .next_at = tx->now,
                            .rank = list_rank(c, NULL) };
@@ -42,7 +42,8 @@ typedef struct LineSearch {
 static void line_add_if_overdue(LineSearch *search, const Case *c, const FollowUp *work, Delivery address)
 {
         Txn *tx = search->tx;
-        if (!daily_summary_is_overdue(c, work, tx->now) || summary_is_silenced(tx, c, daily_summary_message(work)))
+        if (!work_or_first_contact_is_overdue(c, work, tx->now) ||
+            summary_is_silenced(tx, c, overdue_work_message_kind(work)))
                 return;
         search->lines = arena_grow(tx->arena, search->lines, search->count, &search->capacity, sizeof(Delivery));
         search->lines[search->count++] = line_new(tx, c, work, address);
@@ -59,7 +60,7 @@ static bool reader_is_or_covers(const LineSearch *search, Text person, Recipient
                                        : staff_day_off_delegate(&staff, roster_person(staff.roster, person, tx->now))
         };
         return is_self || party_includes(delegate, search->reader) ||
-               (recipient_cover(tx, person, tx->now) != COVER_NONE &&
+               (recipient_cover_reason(tx, person, tx->now) != COVER_NONE &&
                 party_includes(recipient_substitute(tx, NULL, person, excluded, tx->now), search->reader));
 }
 
@@ -107,13 +108,13 @@ static int task_lines_add(const void *row, void *userdata)
         for (size_t i = 0; i < c->follow_ups.count; i++) {
                 const FollowUp *work = &c->follow_ups.items[i];
                 Delivery address;
-                if (work->kind == FOLLOW_UP_RESOLUTION || !daily_summary_is_overdue(c, work, search->tx->now))
+                if (work->kind == FOLLOW_UP_RESOLUTION || !work_or_first_contact_is_overdue(c, work, search->tx->now))
                         continue;
                 const Subject s = { .c = *c };
                 /* A reply concerns the owner's team even while a substitute has to write it. */
-                if (concerns_reader(search, recipient_assignee(search->tx, &s, work), &address) ||
+                if (concerns_reader(search, responsible_party(search->tx, &s, work), &address) ||
                     (work->kind == FOLLOW_UP_REPLY &&
-                     concerns_reader(search, recipient_assignee(search->tx, &s, NULL), &address)))
+                     concerns_reader(search, responsible_party(search->tx, &s, NULL), &address)))
                         line_add_if_overdue(search, c, work, address);
         }
         return 0;
@@ -137,8 +138,9 @@ int summary_lines_compute(Txn *tx, Text reader, Delivery **ret)
         LineSearch search = { tx, reader };
         Delivery *steps;
         const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, ESCALATION_DAYS));
-        const int count = store_escalations(tx->store, reader, since, ESCALATIONS_MAX, tx->arena, &steps);
-        int r = count < 0 ? count : store_scan_tasks(tx->store, task_lines_add, &search);
+        const int count =
+                store_escalations_beyond_manager(tx->store, reader, since, ESCALATIONS_MAX, tx->arena, &steps);
+        int r = count < 0 ? count : store_scan_cases_with_follow_ups(tx->store, task_lines_add, &search);
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count && r >= 0; p++)
                 if (!wall_before(tx->now, p->from) && wall_before(tx->now, p->until))
                         r = owner_lines_add(&search, (Party){ .person = p });

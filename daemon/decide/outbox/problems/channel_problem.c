@@ -120,7 +120,7 @@ int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted)
         return r != 0 ? MIN_OF(r, 0) : delivery_problem_begin(tx, &key);
 }
 
-int channel_problem_unreachable(Txn *tx, const Delivery *row)
+int unreachable_person_problem_begin(Txn *tx, const Delivery *row)
 {
         const bool is_digest = row->message == MESSAGE_DIGEST;
         const ProblemRow key = problem_row(
@@ -128,7 +128,7 @@ int channel_problem_unreachable(Txn *tx, const Delivery *row)
                 is_digest ? TEXT("they cannot get their digest: none of their email channels works")
                           : TEXT("they cannot be notified of a case: none of their channels works"));
         const int r = problem_subject_is_removed(tx->config, &key, tx->now) ? 0 : delivery_problem_begin(tx, &key);
-        return r < 0 || !is_digest ? r : hints_summarise(tx);
+        return r < 0 || !is_digest ? r : hints_send_weekly_summary(tx);
 }
 
 static bool problem_is_disproved(const ProblemRow *row, const Channel *channel, const Delivery *accepted)

@@ -108,7 +108,7 @@ int problem_begin(Txn *tx, const ProblemRow *found)
                        : outbox_notify_operators(tx, problem_message(found, false, tx->arena));
 }
 
-int problem_repeat(Txn *tx, const ProblemRow *found)
+int problem_begin_or_notify_again(Txn *tx, const ProblemRow *found)
 {
         const int is_open = problem_load(tx, found, &(ProblemRow){ 0 });
         const int r = is_open < 0 ? is_open : problem_begin(tx, found);
@@ -159,7 +159,7 @@ static Text summary_title(const ProblemRow *first, int count, Arena *arena)
         return buffer_text(&b);
 }
 
-int hints_summarise(Txn *tx)
+int hints_send_weekly_summary(Txn *tx)
 {
         WallTime last = WALL_NONE;
         ProblemRow *rows = NULL;

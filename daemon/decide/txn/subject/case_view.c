@@ -72,7 +72,7 @@ static bool contact_fields_merge(const Case *c, const CaseResponses *all, Correc
                         if (all->rows[i].is_withdrawn != (pass == 1) ||
                             (source_is_manual(all->rows[i].source) && i != opening))
                                 continue;
-                        const Truth is_same = contact_is_same_person(known, view, &all->items[i], scratch);
+                        const Truth is_same = responses_are_from_same_person(known, view, &all->items[i], scratch);
                         is_shared |= is_same == TRUTH_FALSE;
                         for (size_t f = 0; f < COUNT_OF(PERSONAL_FIELDS) && (is_same == TRUTH_TRUE || !is_shared); f++)
                                 field_fill_if_unknown(view, &all->items[i], PERSONAL_FIELDS[f]);
@@ -160,6 +160,6 @@ int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret)
         if (is_shared < 0)
                 return is_shared;
         if (c->is_corrected)
-                contact_details_apply(known, is_shared > 0, ret, scratch);
+                contact_corrections_apply(known, is_shared > 0, ret, scratch);
         return 1;
 }

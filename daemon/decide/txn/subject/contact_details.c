@@ -83,7 +83,7 @@ int contact_corrections_load(Store *store, const Case *c, Arena *arena, Correcti
         return MIN_OF(ret->count, 0);
 }
 
-void contact_details_apply(Corrections known, bool is_shared, Response *r, Arena *scratch)
+void contact_corrections_apply(Corrections known, bool is_shared, Response *r, Arena *scratch)
 {
         for (ContactDetail d = 0; d < DETAIL_MAX; d++) {
                 const Correction *last = correction_latest(known.newest, known.count, d);
@@ -117,9 +117,9 @@ static bool responses_share_independent_id(Response *a, Response *b)
         return !customer_equal(id, response_text(a, FIELD_EMAIL)) && !customer_equal(id, response_text(b, FIELD_EMAIL));
 }
 
-Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena *scratch)
+Truth responses_are_from_same_person(Corrections known, Response *a, Response *b, Arena *scratch)
 {
-        if (known.count > 0 && contact_is_same_person((Corrections){ 0 }, a, b, scratch) == TRUTH_TRUE)
+        if (known.count > 0 && responses_are_from_same_person((Corrections){ 0 }, a, b, scratch) == TRUTH_TRUE)
                 return TRUTH_TRUE;
         const Text name = detail_after_correction(known, a, DETAIL_NAME, scratch),
                    other_name = detail_after_correction(known, b, DETAIL_NAME, scratch);
@@ -137,7 +137,7 @@ Truth contact_is_same_person(Corrections known, Response *a, Response *b, Arena 
 
 /* Every complaint has a name, which may be a short form or that of another caller. So the name is compared last, and
  * a known name changes only if the phone number or email address does too. */
-void contact_details_correct(Response *entered, Response *r, CaseEvent *event)
+void contact_corrections_from_complaint(Response *entered, Response *r, CaseEvent *event)
 {
         static const ContactDetail ORDER[] = { DETAIL_PHONE, DETAIL_EMAIL, DETAIL_NAME };
         for (size_t i = 0; i < COUNT_OF(ORDER); i++) {
@@ -154,7 +154,7 @@ void contact_details_correct(Response *entered, Response *r, CaseEvent *event)
         }
 }
 
-int contact_details_inherit(Store *store, int64_t earlier_case, Response *r, Correction *ret)
+int contact_corrections_inherit(Store *store, int64_t earlier_case, Response *r, Correction *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         EventRow *events = NULL;
@@ -197,7 +197,7 @@ bool detail_has_bounced(const EventRow *newest, int count, ContactDetail detail,
         return false;
 }
 
-bool contact_is_dead_end(const EventRow *newest, int count, Response *r, Arena *scratch)
+bool preferred_contact_has_bounced(const EventRow *newest, int count, Response *r, Arena *scratch)
 {
         const Text phone = r ? response_text(r, FIELD_PHONE) : TEXT_NONE;
         const Text email = r ? response_text(r, FIELD_EMAIL) : TEXT_NONE;

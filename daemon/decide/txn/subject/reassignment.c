@@ -98,7 +98,7 @@ static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Deliver
                 const int r = follow_up_sentence_make(tx, c, f, reader, channel_may_show_notes(tx, row), &words);
                 if (r < 0)
                         return r;
-                situation_add(s, words);
+                next_steps_add_sentence(s, words);
                 listed++;
         }
         return 0;
@@ -108,7 +108,7 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
 {
         const CaseEvent *event;
         s->handover = TEXT_NONE;
-        int r = situation_describe(tx, s, c, row, !is_to_new_owner(row));
+        int r = occasion_and_next_steps_describe(tx, s, c, row, !is_to_new_owner(row));
         const Person *reader = is_to_new_owner(row) || is_to_follow_up_assignee(row) ? txn_recipient(tx, row) : NULL;
         if (r < 0 || !reader)
                 return r;

@@ -18,7 +18,7 @@ static void text_append(Arena *arena, Text *text, Text sentence)
         *text = arena_join(arena, *text, text->data ? TEXT(" ") : TEXT(""), sentence);
 }
 
-void situation_add(Subject *s, Text sentence)
+void next_steps_add_sentence(Subject *s, Text sentence)
 {
         text_append(s->memory, &s->next_steps, sentence);
         text_append(s->memory, &s->unquoted_next_steps, sentence);
@@ -32,7 +32,7 @@ static Text sentence_make(const Txn *tx, const Subject *s, const Reader *reader,
 
 static void sentence_add(const Txn *tx, Subject *s, const Reader *reader, const char *words, WallTime when)
 {
-        situation_add(s, sentence_make(tx, s, reader, words, when));
+        next_steps_add_sentence(s, sentence_make(tx, s, reader, words, when));
 }
 
 static void message_quote(Subject *s, const EventRow *row, size_t characters)
@@ -149,7 +149,7 @@ static Text other_author_suffix(Corrections known, Response *r, Response *latest
 {
         const Text name = response_text(r, FIELD_NAME);
         if (!name.data || !response_text(latest, FIELD_NAME).data || r->entered_by.data ||
-            contact_is_same_person(known, r, latest, arena) == TRUTH_TRUE)
+            responses_are_from_same_person(known, r, latest, arena) == TRUTH_TRUE)
                 return TEXT_NONE;
         const Text phone = outside_phone(arena, response_text(r, FIELD_PHONE));
         const Text reach = phone.data ? phone : email_normalise(response_text(r, FIELD_EMAIL), arena);
@@ -237,7 +237,7 @@ static int customer_messages_describe(Txn *tx, Subject *s, const Case *c, const 
         return 0;
 }
 
-int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
+int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
 {
         s->occasion = (Occasion){ 0 };
         s->next_steps = s->unquoted_next_steps = TEXT_NONE;
@@ -254,8 +254,9 @@ int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, 
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY),
                        *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (reply && (row->message == MESSAGE_HANDED_OVER || row->message == MESSAGE_NOTE))
-                situation_add(s, phrase_with(tx->arena, reader.language, PHRASE("Please reply by %when%."),
-                                             { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
+                next_steps_add_sentence(
+                        s, phrase_with(tx->arena, reader.language, PHRASE("Please reply by %when%."),
+                                       { "when", wording_deadline(tx->arena, &reader, tx->now, reply->due_at) }));
         if (with_planned_call && call && wall_before(tx->now, call->due_at))
                 sentence_add(tx, s, &reader,
                              call->is_appointment ? PHRASE("Appointment %when%.") : PHRASE("The next call is %when%."),

@@ -124,7 +124,7 @@ static bool is_score_key(const Pass *p, Text key)
 
 /* Returns whether the key marks its object as a response. Such an object can still be a page, if it holds a large
  * array of responses. */
-static bool is_response_key(const Pass *p, Text key)
+static bool key_marks_response(const Pass *p, Text key)
 {
         return is_score_key(p, key) || is_field_key(p, FIELD_CUSTOMER, key) || is_field_key(p, FIELD_EMAIL, key) ||
                spelling_is_one_of(key, "comment");
@@ -186,7 +186,7 @@ typedef struct PageScan {
         bool has_page_key, is_response;
 } PageScan;
 
-static bool holds_large_array(const Pass *p, const PageScan *scan, Text object, bool is_alone)
+static bool holds_page_of_responses(const Pass *p, const PageScan *scan, Text object, bool is_alone)
 {
         if (p->f->pages > 0) /* the last page may be short */
                 return scan->has_page_key || has_score_key(p, scan->items, 1);
@@ -222,10 +222,11 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                 if (found)
                         scan = (PageScan){ items, found, is_page_key, scan.is_response };
                 scan.is_response |=
-                        is_response_key(p, key) || (!scan.has_page_key && field_name_rank(FIELD_ID, key) > 0);
+                        key_marks_response(p, key) || (!scan.has_page_key && field_name_rank(FIELD_ID, key) > 0);
         }
         const bool is_alone = depth > 1 || rest.len == 0 || strspn(rest.data, " \t\r\n}") >= rest.len;
-        if (!scan.depth || ((scan.is_response || !scan.has_page_key) && !holds_large_array(p, &scan, *text, is_alone)))
+        if (!scan.depth ||
+            ((scan.is_response || !scan.has_page_key) && !holds_page_of_responses(p, &scan, *text, is_alone)))
                 return 0;
         *text = scan.items;
         return scan.depth;
@@ -416,7 +417,7 @@ static const char *records_take(Pass *p, Text *text, bool is_last)
         return NULL;
 }
 
-static const char *piece_take(Pass *p, bool is_last)
+static const char *buffered_bytes_decode_and_parse(Pass *p, bool is_last)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         const Text bytes = { p->bytes, is_last || p->layout == LAYOUT_ENCODED ? p->len : decodable_byte_count(p) };
@@ -458,7 +459,7 @@ const char *response_file_read(ResponseFile *f, ResponseVisitor *visit, void *us
                                                     : NULL;
                 if (is_first && !fault)
                         encoding_sniff(&p, start);
-                fault = fault ? fault : piece_take(&p, is_last);
+                fault = fault ? fault : buffered_bytes_decode_and_parse(&p, is_last);
                 if (fault)
                         return fault;
                 if (f->progress && f->bytes > 0)

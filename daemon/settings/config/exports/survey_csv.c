@@ -117,7 +117,7 @@ static bool is_known_heading(const void *userdata, Text cell)
         return false;
 }
 
-static bool is_wanted_heading(const void *userdata, Text cell)
+static bool is_user_named_heading(const void *userdata, Text cell)
 {
         const TextList *wanted = ((const SurveyReader *)userdata)->wanted;
         for (size_t i = 0; wanted && i < wanted->count; i++)
@@ -214,8 +214,8 @@ static RowSummary row_summarize(const CsvScanner *s)
                 if (!char_is_letter(s->cells[i].data[0]) && number_parse(s->cells[i], &(Number){ 0 }))
                         row.has_number = true;
                 else if (!row.has_time)
-                        row.has_time = datetime_parse_any_zone(s->cells[i], DATE_ORDER_DAY_FIRST, &t) ||
-                                       datetime_parse_any_zone(s->cells[i], DATE_ORDER_MONTH_FIRST, &t);
+                        row.has_time = datetime_parse_skipping_unknown_zone(s->cells[i], DATE_ORDER_DAY_FIRST, &t) ||
+                                       datetime_parse_skipping_unknown_zone(s->cells[i], DATE_ORDER_MONTH_FIRST, &t);
         }
         row.has_value = row.has_time || row.has_number;
         return row;
@@ -351,13 +351,13 @@ static void header_find(SurveyReader *r, Text text)
 }
 
 /* Moves the scanner to the row with the headings that the user has named. Returns false if there is no such row. */
-static bool wanted_header_find(SurveyReader *r, Text text)
+static bool user_named_header_find(SurveyReader *r, Text text)
 {
-        r->scan = csv_scan_begin(r->arena, text, is_wanted_heading, r);
+        r->scan = csv_scan_begin(r->arena, text, is_user_named_heading, r);
         CsvScanner ahead = r->scan;
         (void)csv_scan_row(&ahead);
         for (size_t i = 0; i < ahead.used; i++)
-                if (is_wanted_heading(r, ahead.cells[i]))
+                if (is_user_named_heading(r, ahead.cells[i]))
                         return true;
         return false;
 }
@@ -421,8 +421,8 @@ static void date_order_infer(SurveyReader *r, size_t column)
                 const Text cell = column < s->count ? s->cells[column] : TEXT("");
                 DateTime t;
                 r->date_order |= datetime_order(cell);
-                is_ambiguous = is_ambiguous || (!datetime_parse_any_zone(cell, DATE_ORDER_UNKNOWN, &t) &&
-                                                datetime_parse_any_zone(cell, DATE_ORDER_DAY_FIRST, &t));
+                is_ambiguous = is_ambiguous || (!datetime_parse_skipping_unknown_zone(cell, DATE_ORDER_UNKNOWN, &t) &&
+                                                datetime_parse_skipping_unknown_zone(cell, DATE_ORDER_DAY_FIRST, &t));
         }
         r->has_ambiguous_dates = is_ambiguous && r->date_order == DATE_ORDER_UNKNOWN;
 }
@@ -444,7 +444,7 @@ static void shape_add_field(SurveyReader *r, const FieldPlace *place, const Path
 
 /* Assigns columns to the source's fields. Columns that a field's path names are assigned first; the remaining fields
  * then guess among the remaining columns. */
-static void fields_place(SurveyReader *r)
+static void columns_assign_to_fields(SurveyReader *r)
 {
         const FieldPlace *end = r->source->places + r->source->place_count;
         bool is_placed[FIELDS_MAX] = { 0 };
@@ -503,13 +503,13 @@ static Text time_text(SurveyReader *r, const SurveyColumn *column, Text cell, ch
         if (source->timestamp_format == TIMESTAMP_PATTERN &&
             timestamp_pattern_read(source->timestamp_pattern, zone, cell, &at))
                 return wall_format(at, buffer);
-        if (datetime_parse_any_zone(cell, r->date_order, &t)) {
+        if (datetime_parse_skipping_unknown_zone(cell, r->date_order, &t)) {
                 if (!t.has_time)
                         t.civil.hour = 12;
                 return wall_format(datetime_instant(&t, zone), buffer);
         }
-        if (datetime_parse_any_zone(cell, DATE_ORDER_DAY_FIRST, &t) ||
-            datetime_parse_any_zone(cell, DATE_ORDER_MONTH_FIRST, &t))
+        if (datetime_parse_skipping_unknown_zone(cell, DATE_ORDER_DAY_FIRST, &t) ||
+            datetime_parse_skipping_unknown_zone(cell, DATE_ORDER_MONTH_FIRST, &t))
                 r->fault = arena_join(r->arena, TEXT("the order of day and month in \""), cell,
                                       TEXT("\" is ambiguous; set date_order to \"day-first\" or \"month-first\""))
                                    .data;
@@ -595,7 +595,7 @@ static void row_write_or_skip(SurveyReader *r, Buffer *b)
 {
         const CsvScanner *s = &r->scan;
         const bool is_comment =
-                s->used <= 1 && is_wanted_heading(r, r->columns->headings[0]) && (s->used == 1 || r->width == 1);
+                s->used <= 1 && is_user_named_heading(r, r->columns->headings[0]) && (s->used == 1 || r->width == 1);
         const bool is_detached = r->is_footer || r->follows_gap || s->follows_gap;
         if (s->used > 0)
                 r->is_footer = s->used == 1 && r->width > 1 && is_detached;
@@ -610,14 +610,14 @@ SurveyReader *survey_csv_open(const SurveyOptions *options, Text *text, Arena *a
 {
         SurveyReader *r = arena_new_of(arena, SurveyReader);
         *r = (SurveyReader){ arena, options->config, options->source, options->wanted };
-        if (!r->wanted || !wanted_header_find(r, *text)) {
+        if (!r->wanted || !user_named_header_find(r, *text)) {
                 r->scan = csv_scan_begin(arena, *text, is_known_heading, r);
                 titles_skip(r);
                 header_find(r, *text);
         }
         r->has_row = header_read(r);
         if (r->has_row && r->source)
-                fields_place(r);
+                columns_assign_to_fields(r);
         if (r->has_row)
                 other_columns_place(r);
         *text = r->scan.rest;

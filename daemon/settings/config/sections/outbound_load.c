@@ -68,7 +68,7 @@ const Proxy *proxy_for(const Proxy *proxy, Text url)
 }
 
 /* libcurl resolves "localhost" itself, always to the loopback interface. */
-bool url_address(const Proxy *proxy, Text url, Network *ret)
+bool url_direct_ip_address(const Proxy *proxy, Text url, Network *ret)
 {
         const Text host = url_host(url);
         return !proxy_for(proxy, url) &&
@@ -79,7 +79,7 @@ void loader_check_private(Loader *l, const Setting *group, const Proxy *proxy, T
 {
         Network address;
         if (text_starts(url, TEXT("http")) && !setting_flag(group, "private_network") &&
-            url_address(proxy, url, &address) && network_is_private(&address))
+            url_direct_ip_address(proxy, url, &address) && network_is_private(&address))
                 setting_warning(l, group,
                                 "the URL has a private or loopback address, so every request will fail; set "
                                 "private_network = true to allow it");

@@ -193,7 +193,7 @@ Text cause_canonical(const Config *config, Text written, Arena *scratch)
 
 /* Finds the model's label for a cause, by name or by display name. The model may have been trained on an export,
  * which has display names. */
-static bool cause_find_label(const Config *config, Text cause, const Model *model, Arena *scratch, size_t *ret)
+static bool cause_find_model_label(const Config *config, Text cause, const Model *model, Arena *scratch, size_t *ret)
 {
         bool is_found = model_label_find(model, cause, scratch, ret);
         for (size_t i = 0; i < LANGUAGE_MAX && !is_found; i++)
@@ -209,7 +209,7 @@ Text cause_suggest(const Config *config, Response *r, Arena *scratch)
         if (!named || !model_predict(&named->model, response_text(r, named->field), scratch, probabilities))
                 return TEXT_NONE;
         for (size_t i = 0, label = 0; i < config->cause_count; i++)
-                if (cause_find_label(config, config->causes[i], &named->model, scratch, &label) &&
+                if (cause_find_model_label(config, config->causes[i], &named->model, scratch, &label) &&
                     probabilities[label] > highest) {
                         highest = probabilities[label];
                         suggested = config->causes[i];
@@ -270,7 +270,7 @@ static void topics_read(Loader *l, Taxonomy *t)
         }
 }
 
-static void causes_read(Loader *l, Taxonomy *t)
+static void cause_labels_read(Loader *l, Taxonomy *t)
 {
         const Setting *list = setting_get(setting_get(l->tree->main, "outcomes"), "labels");
         if (!list)
@@ -296,8 +296,8 @@ static void cause_model_read(Loader *l, Taxonomy *t)
                 return;
         }
         for (size_t i = 0; i < l->config->cause_count; i++)
-                matched +=
-                        cause_find_label(l->config, l->config->causes[i], &t->cause_model->model, l->scratch, &label);
+                matched += cause_find_model_label(l->config, l->config->causes[i], &t->cause_model->model, l->scratch,
+                                                  &label);
         if (matched < t->cause_model->model.label_count)
                 setting_warning(l, name,
                                 "only %zu of the model's %zu labels are in outcomes.causes and can be suggested",
@@ -308,7 +308,7 @@ void load_taxonomy(Loader *l)
 {
         Taxonomy *t = arena_new_of(l->arena, Taxonomy);
         topics_read(l, t);
-        causes_read(l, t);
+        cause_labels_read(l, t);
         l->config->reports.taxonomy = t;
         cause_model_read(l, t);
 }

@@ -33,7 +33,7 @@ typedef struct AbsenceRow {
         NameIndex *unknown_statuses; /* The unknown statuses that have already been reported for this file. */
 } AbsenceRow;
 
-static void row_skip(const AbsenceRow *row, const char *why)
+static void skipped_row_report(const AbsenceRow *row, const char *why)
 {
         loader_fault(row->l, row->file, row->line,
                      arena_textf(row->l->scratch, "absence of " TEXT_F, TEXT_ARG(row->cells[AWAY_PERSON])),
@@ -47,14 +47,15 @@ static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
         Loader *l = row->l;
         DateTime t;
         if (column == AWAY_UNTIL && (text_is_empty(row->cells[column]) || text_means_null(row->cells[column]))) {
-                row_skip(row, "until is empty; for an open-ended absence, write a distant date such as 2099-12-31");
+                skipped_row_report(
+                        row, "until is empty; for an open-ended absence, write a distant date such as 2099-12-31");
                 return WALL_NONE;
         }
         const char *fault = date_read(row->cells[column], row->date_order, l->scratch, &t);
         if (fault) {
-                row_skip(row, arena_textf(l->scratch, "%s %s %s", AWAY_CSV[column].name, quoted(l, row->cells[column]),
-                                          fault)
-                                      .data);
+                skipped_row_report(row, arena_textf(l->scratch, "%s %s %s", AWAY_CSV[column].name,
+                                                    quoted(l, row->cells[column]), fault)
+                                                .data);
                 return WALL_NONE;
         }
         if (column == AWAY_UNTIL)
@@ -87,7 +88,7 @@ static Text cell_resolve_person_or_group(const AbsenceRow *row, int column)
 
 /* Warns of an unknown status. The row still counts as an absence: a needless alert to a substitute does less harm
  * than an alert to somebody on leave. */
-static void status_check(const AbsenceRow *row)
+static void unknown_status_warn(const AbsenceRow *row)
 {
         static const char TAKEN[] = "approved|accepted|confirmed|taken|genehmigt|approuve|valide|aprobado|aprovado";
         const Text status = row->cells[AWAY_STATUS];
@@ -112,7 +113,7 @@ static void row_read(const AbsenceRow *row, WallTime since)
         if (!wall_is_set(a.from) || !wall_is_set(a.until))
                 return;
         if (!wall_before(a.from, a.until)) {
-                row_skip(row, "until is before from");
+                skipped_row_report(row, "until is before from");
                 return;
         }
         a.person = wall_before(a.until, since) ? TEXT_NONE : cell_resolve_person_or_group(row, AWAY_PERSON);
@@ -120,7 +121,7 @@ static void row_read(const AbsenceRow *row, WallTime since)
                 return;
         if (row->cells[AWAY_DELEGATE].len > 0)
                 a.delegate = cell_resolve_person_or_group(row, AWAY_DELEGATE);
-        status_check(row);
+        unknown_status_warn(row);
         absences_add(&l->config->absences, &a, l->arena);
 }
 
@@ -146,7 +147,7 @@ static void absence_file_parse(void *userdata)
                 const AbsenceRow row = { l,       file->name, table.rows[i].line, table.rows[i].cells, table.date_order,
                                          statuses };
                 if (table.rows[i].fault)
-                        row_skip(&row, table.rows[i].fault);
+                        skipped_row_report(&row, table.rows[i].fault);
                 else if (!spelling_is_one_of(row.cells[AWAY_STATUS], not_taken))
                         row_read(&row, file->since);
         }

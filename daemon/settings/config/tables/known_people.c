@@ -167,7 +167,7 @@ static size_t shared_words_count(Text a, Text b, size_t *ret_all)
 
 /* Returns whether the names share no word. "LIMA, Ana" and "Ana Lima-Roth" do not differ, and a missing name differs
  * from none. */
-static bool names_differ(Arena *arena, Text a, Text b)
+static bool names_share_no_word(Arena *arena, Text a, Text b)
 {
         size_t all;
         return !text_is_empty(a) && !text_is_empty(b) && !text_equal(a, b) &&
@@ -205,7 +205,7 @@ KnownPerson *known_person_of_row(const RosterRow *row, TextList raw)
 {
         const KnownPeople *known = row->l->known;
         KnownPerson *k = raw.count > 0 ? NULL : entry_of_address(known, row->cells[PERSON_EMAIL]);
-        if (!k || names_differ(row->l->scratch, k->name, row->cells[PERSON_NAME]))
+        if (!k || names_share_no_word(row->l->scratch, k->name, row->cells[PERSON_NAME]))
                 k = entry_of_id(known, row->id);
         for (size_t i = 0; !k && i < raw.count; i++)
                 k = entry_of_address(known, raw.texts[i]);
@@ -302,7 +302,7 @@ void known_rows_join(RosterRow *rows, size_t count)
 /* ---- matching people with the previous record ---- */
 
 /* Returns whether p is the row that represents its person: today's row, or else the next one, or else the last. */
-static bool is_main_row(const Loader *l, const Person *p)
+static bool is_representative_row(const Loader *l, const Person *p)
 {
         const Roster *roster = &l->config->roster;
         const bool is_first = p == roster->persons || !text_equal(p[-1].id, p->id);
@@ -327,7 +327,7 @@ static KnownPerson *renumbered_find(const Loader *l, const Person *p, const Name
         if (!k && p->name.len > 0)
                 k = entry_of_id(known, name_index_find(known->named_addresses,
                                                        address_and_name_key(l->scratch, p->email, p->name)));
-        if (!k || names_differ(l->scratch, k->name, p->name))
+        if (!k || names_share_no_word(l->scratch, k->name, p->name))
                 return NULL;
         /* If the old ID is still in the file under the same name, nobody was renumbered: only the addresses were
          * mixed up. */
@@ -335,7 +335,7 @@ static KnownPerson *renumbered_find(const Loader *l, const Person *p, const Name
         return holder && names_match(holder->name, k->name) ? NULL : k;
 }
 
-static KnownPerson *entry_find(const Loader *l, const Person *p, MatchBasis basis, const NameIndex *addresses)
+static KnownPerson *unmatched_entry_find(const Loader *l, const Person *p, MatchBasis basis, const NameIndex *addresses)
 {
         KnownPerson *k = basis == SAME_ADDRESS ? renumbered_find(l, p, addresses) : entry_of_id(l->known, p->id);
         if (!k || k->match)
@@ -393,9 +393,10 @@ static void entries_match(Loader *l, Person *persons, MatchBasis basis, Employme
 {
         const Roster *roster = &l->config->roster;
         for (const Person *p = persons; p < persons + roster->person_count; p++) {
-                if (p->key.data || !is_main_row(l, p) || roster_employment(roster, p->id, l->now) != employment)
+                if (p->key.data || !is_representative_row(l, p) ||
+                    roster_employment(roster, p->id, l->now) != employment)
                         continue;
-                KnownPerson *k = entry_find(l, p, basis, addresses);
+                KnownPerson *k = unmatched_entry_find(l, p, basis, addresses);
                 if (!k)
                         continue;
                 k->match = p;
@@ -419,7 +420,7 @@ void known_people_match(Loader *l, Person *persons)
                 for (Employment employment = 0; employment < EMPLOYMENT_MAX; employment++)
                         entries_match(l, persons, basis, employment, addresses);
         for (const Person *p = persons; p < end; p++) {
-                const KnownPerson *previous = is_main_row(l, p) ? entry_of_id(l->known, p->id) : NULL;
+                const KnownPerson *previous = is_representative_row(l, p) ? entry_of_id(l->known, p->id) : NULL;
                 if (!p->key.data)
                         identity_set(l, persons, p, NULL);
                 if (previous && previous->match != p)
@@ -509,7 +510,7 @@ void known_people_save(Loader *l)
         (void)buffer_room(&b, 2 * l->config->lists[LIST_PEOPLE].len + ENTRY_BYTES * roster->person_count);
         json_open(&w, '[');
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
-                if (is_main_row(l, p))
+                if (is_representative_row(l, p))
                         person_write(l, p, &w);
         for (const KnownPerson *k = l->known->all; k < l->known->all + l->known->count; k++)
                 if (!k->match)

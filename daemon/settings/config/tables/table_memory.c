@@ -16,7 +16,7 @@ enum {
 
 /* Returns the memory to keep free for the rest of the configuration, and for the responses that arrive during the
  * load. */
-static size_t spare_bytes(void)
+static size_t memory_reserve_bytes(void)
 {
         return (size_t)memory_share(24, 4 << 20, 64 << 20);
 }
@@ -57,7 +57,7 @@ static _Thread_local struct {
 static void abandon_if_memory_is_short(const Arena *arena, size_t block_bytes)
 {
         if ((arena == bounded.l->arena || arena == bounded.l->scratch) &&
-            memory_available() < block_bytes + spare_bytes())
+            memory_available() < block_bytes + memory_reserve_bytes())
                 longjmp(bounded.abandon, 1);
 }
 
@@ -84,7 +84,7 @@ bool config_leaves_room(const Config *config, const Config *running, Report *rep
         size_t table_bytes = absences * sizeof(Absence);
         for (ListId i = 0; i < LIST_MAX; i++)
                 table_bytes += config->lists[i].len;
-        const size_t needed = spare_bytes() + RECORD_COPIES * config->known_people.len +
+        const size_t needed = memory_reserve_bytes() + RECORD_COPIES * config->known_people.len +
                               ABSENCE_COPIES * sizeof(Absence) * (absences - MIN_OF(held, absences));
         if (table_bytes < SMALL_TABLES_BYTES ||
             memory_available_with_threads(running ? 0 : SERVICE_THREADS, arena_bytes(report->arena)) >= needed)

@@ -91,7 +91,7 @@ static void overlaps_check(Loader *l)
                      b < end && warnings < WARNINGS_MAX && text_compare(b->low, a->high) <= 0; b++) {
                         if (!parts_conflict(a, b))
                                 continue;
-                        const Text owner = (territory_part_precedence(a, b) < 0 ? a : b)->row->owner;
+                        const Text owner = (territory_part_compare_precedence(a, b) < 0 ? a : b)->row->owner;
                         item_warn(l, b,
                                   arena_textf(l->scratch, "overlaps %s in line %u; where both match, %s gets the case",
                                               quoted(l, a->written), row_of(l, a->row)->line, quoted(l, owner))
@@ -142,7 +142,7 @@ static const TerritoryPart *prefix_find(const TerritoryIndex *index, const Terri
 }
 
 /* Returns an example of a longer value that is routed to the code's row, or an absent text if there is none. */
-static Text longer_value_find(const Roster *roster, const TerritoryPart *code, WallTime at, Arena *scratch)
+static Text longer_matching_value_example(const Roster *roster, const TerritoryPart *code, WallTime at, Arena *scratch)
 {
         static const char *const ENDINGS[] = { " North", "-North", " 1AA", "1 1AA" };
         for (size_t i = 0; i < COUNT_OF(ENDINGS); i++) {
@@ -167,7 +167,7 @@ static void shadowed_prefixes_check(Loader *l)
                 if (!prefix || text_equal(prefix->row->owner, code->row->owner))
                         continue;
                 const WallTime at = wall_later(code->row->from, prefix->row->from);
-                const Text value = longer_value_find(roster, code, at, scratch);
+                const Text value = longer_matching_value_example(roster, code, at, scratch);
                 if (!value.data)
                         continue;
                 const Text doubt = arena_textf(

@@ -72,7 +72,7 @@ int store_backfill(Store *store)
                 if (r < 0)
                         return r;
         }
-        const int r = store_is_shared(store) ? store_groups_complete(store) : 0;
+        const int r = store_is_shared(store) ? store_groups_assign_missing(store) : 0;
         if (r < 0)
                 return r;
         store->db->error[0] = 0; /* a key that was not found is no error */
