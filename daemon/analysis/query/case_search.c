@@ -394,7 +394,8 @@ static int response_record_if_match(const void *row, void *userdata)
         return 0;
 }
 
-/* Returns the matched case numbers as a JSON array, including the number that the search text itself gives. */
+/* Returns the matched case numbers as a JSON array. Its first item is always the search text read as a case number,
+ * or 0. */
 static Text matched_case_numbers_json(const SearchRun *run)
 {
         Buffer b = buffer_in(run->lists);

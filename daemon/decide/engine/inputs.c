@@ -23,7 +23,8 @@ bool inputs_are_stored(const Txn *tx)
         return tx->batch->result.doubt != 0 && store_was_committed(tx->store, tx->batch->result.doubt);
 }
 
-/* Stores how far Kafka was read and written, with the scores and tallies of the records that were read. */
+/* Stores the batch's Kafka offsets, with the scores and tallies of its records, and deletes the queued events that
+ * have been published. */
 int offsets_store(Txn *tx)
 {
         if (inputs_are_stored(tx)) {

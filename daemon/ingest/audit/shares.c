@@ -253,7 +253,8 @@ static Ratio baseline_ratio(const AuditShares *s, AuditSign sign, Ratio before, 
 {
         const ShareRow *row = &s->of[sign].row;
         Ratio past = { row->count, row->base };
-        /* A loss is never normal. Comparing with all other slots also finds a loss that has ended. */
+        /* For losses, the baseline includes the slots after the run too, so that a run of losses that has ended is
+         * also found. */
         if (sign == SIGN_LOST)
                 past = ratio_pool(past, (Ratio){ whole.count - run.count, whole.base - run.base });
         else

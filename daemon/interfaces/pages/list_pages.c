@@ -143,7 +143,7 @@ static void filter_dropdown_write(const Listing *l, FilterId id, TextList occurr
         json_close(w, '}');
 }
 
-/* Writes each active filter with a link that removes it. */
+/* Writes the active filters, each with a link that removes it. The period and the sort order are left out. */
 static void active_filters_write(const Listing *l)
 {
         Request *q = l->view.q;

@@ -222,8 +222,8 @@ void visit_redirect_keeping_method(Visit *v, Text where)
         redirect(v, v->request->is_post ? 307 : 303, where);
 }
 
-/* Redirects with HTTP 303, so that the browser fetches the current page with GET, and reloading does not submit the
- * form again. */
+/* Redirects with HTTP 303, so that the browser fetches the location with GET, and reloading does not submit the form
+ * again. */
 void visit_redirect(Visit *v, Text where)
 {
         redirect(v, 303, where);

@@ -33,8 +33,8 @@ int access_link_opens(Store *store, const CaseLink *link, Arena *arena, bool *re
  * link that they were sent or could get from a page. Returns -ENOENT if there is no such case, or if they were never
  * involved in it. */
 int access_sequence_without_link(Session *session, const Principal *p, int64_t number, Arena *arena, int32_t *ret) MUST_CHECK;
-/* Sets *ret to the sequence of the last event that the link's holder may see, or to INT32_MAX if they may see all
- * events. */
+/* Sets *ret to the sequence of the event that took the case from the link's holder, or to INT32_MAX if they may see
+ * all events. They may see that this event happened, but not its note, nor what others wrote later. */
 int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t *ret) MUST_CHECK;
 
 /* Returns the principal for the holder of a team link who claims to be `actor`. Unless `actor` belongs to the

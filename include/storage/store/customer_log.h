@@ -31,7 +31,6 @@ typedef struct CustomerLogRow {
 
 int store_customer_log_add(Store *store, const CustomerLogRow *row) MUST_CHECK;
 int store_customer_log_remove(Store *store, Text address, CustomerLogKind kind) MUST_CHECK;
-/* These return the count. */
 int store_customer_log_of_address(Store *store, Text address, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_log_of_case(Store *store, int64_t case_number, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_messages_count(Store *store, WallTime since, int64_t *ret) MUST_CHECK;

@@ -23,7 +23,7 @@ typedef struct DeadLetterRow {
         int64_t row;
         Place place;
         Text reason;         /* "not JSON", "there is no such case", ... */
-        Text key, value;     /* the original bytes; absent: null */
+        Text key, value;     /* The original bytes. They are absent if the record had none, or once they are discarded. */
         int64_t value_bytes; /* The size of the value; set by store_dead_letters_all(). */
         int64_t bytes;       /* Set by the store: the size of key, value and headers, or 0 once they are discarded. */
         Text headers;        /* JSON array of [name, base64 value] */

@@ -77,7 +77,8 @@ int store_dead_letters_whole(Store *store, int64_t row, size_t limit, Arena *are
 /* Erases, in memory only, every text of the event that may be personal, except those of follow-ups. */
 void case_event_erase(CaseEvent *event, Arena *arena);
 
-/* These two overwrite the stored row's personal data with the values in `row`. */
+/* These two erase nothing themselves: they overwrite the stored row's personal data with the values in `row`, which
+ * the caller has erased. */
 int store_response_erase(Store *store, const ResponseRow *row) MUST_CHECK;
 int store_event_rewrite(Store *store, const EventRow *row) MUST_CHECK;
 int store_dead_letter_erase(Store *store, int64_t row) MUST_CHECK;

@@ -140,7 +140,7 @@ Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
         return (Cursor *)s;
 }
 
-/* Texts are always bound again, because their content may have changed at the same address. */
+/* Only integers, times and NULLs are compared. A text's content may have changed at the same address. */
 static bool is_bound_already(const BoundValue *bound, const BoundValue *v)
 {
         if (bound->kind != v->kind)
