@@ -208,6 +208,22 @@ static void a_team_link_is_checked_against_its_case_without_a_leak(void **state)
         assert_int_equal(p.linked_case, link.case_number);
 }
 
+/* LeakSanitizer checks that the case's memory is freed. */
+static void a_signed_in_owner_opens_a_case_without_a_leak(void **state)
+{
+        Scene *s = *state;
+        CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
+        batch_answer(s, batch, TUESDAY);
+        engine_run(s->engine, batch);
+        const Delivery *alert = batch->result.deliveries;
+        const Principal p = {
+                .kind = PRINCIPAL_PERSON, .config = session_config(s->session), .now = TUESDAY, .person = alert->recipient
+        };
+        int32_t sequence = 0;
+        assert_int_equal(access_sequence_without_link(s->session, &p, alert->case_number, s->arena, &sequence), 0);
+        assert_int_equal(sequence, 1);
+}
+
 /* ---- room ------------------------------------------------------------------------------------------------------- */
 
 static void a_full_outbox_does_not_spin(void **state)
@@ -1077,6 +1093,7 @@ int main(void)
                 CLAIM(a_try_whose_result_is_not_stored_yet_is_not_handed_out_again),
                 CLAIM(a_place_that_was_taken_in_a_turn_that_failed_is_free_again),
                 CLAIM(a_team_link_is_checked_against_its_case_without_a_leak),
+                CLAIM(a_signed_in_owner_opens_a_case_without_a_leak),
                 CLAIM(only_a_delivery_that_has_failed_is_tried_again_by_hand),
                 CLAIM(a_target_that_is_gone_comes_back_when_it_is_enabled),
                 CLAIM(operators_hear_of_a_channel_once_whatever_it_says),

@@ -165,6 +165,7 @@ int access_sequence_without_link(Session *session, const Principal *p, int64_t n
                 r = last_notification_sequence(tx.store, p, number, arena);
         if (r == -ENOENT)
                 r = p->is_case_reader && !s.c.is_drill ? 0 : past_involvement_check(tx.store, p, number, arena);
+        subject_done(&s);
         if (r < 0)
                 return r;
         *ret = r;
