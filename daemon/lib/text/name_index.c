@@ -90,12 +90,18 @@ void name_index_add(NameIndex *index, Text name, Text value)
         name_index_add_ranked(index, name, value, 0);
 }
 
+/* Returns whether name_key() changes at most the case of this character. It turns a backtick into an apostrophe. */
+static bool is_plain_ascii(char c)
+{
+        return c > ' ' && c <= '~' && c != '`';
+}
+
 static const NameSlot *slot_find_by_name(const NameIndex *index, Text name)
 {
         /* Every response's territory is looked up, and most are short codes in printable ASCII. */
         char lower[32];
         size_t len = 0;
-        for (; len < MIN_OF(name.len, sizeof(lower)) && name.data[len] > ' ' && name.data[len] <= '~'; len++)
+        for (; len < MIN_OF(name.len, sizeof(lower)) && is_plain_ascii(name.data[len]); len++)
                 lower[len] = char_lower(name.data[len]);
         if (len > 0 && len == name.len)
                 return slot_find_by_key(index, (Text){ lower, len });
