@@ -79,7 +79,8 @@ static int change_add(Txn *tx, const Case *c, const Delivery *old, int32_t place
         if (r < 0)
                 return r;
         channels_expect(tx->channels, row.channel, tx->now);
-        return MIN_OF(store_delivery_add(tx->store, &row), 0);
+        const int added = store_delivery_add(tx->store, &row);
+        return MIN_OF(added, 0);
 }
 
 bool outbox_edit_is_obsolete(const Txn *tx, const Case *c, const Delivery *change)

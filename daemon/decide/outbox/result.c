@@ -100,7 +100,8 @@ static int fallback_enqueue(Txn *tx, Delivery *row)
         if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* The next channel has its own rate limit. */
                 other.hold = HOLD_UNASKED;
         channels_expect(tx->channels, other.channel, tx->now);
-        return MIN_OF(store_delivery_add(tx->store, &other), 0);
+        const int r = store_delivery_add(tx->store, &other);
+        return MIN_OF(r, 0);
 }
 
 /* Drops a pending delivery without reporting it. This is also used for an edit that cannot be made because its chat

@@ -141,7 +141,8 @@ int store_delivery_save(Store *store, const Delivery *row)
 int store_delivery_record_bounce(Store *store, const Delivery *row)
 {
         must(row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED);
-        return MIN_OF(delivery_save_if_in_state(store, row, DELIVERY_ACCEPTED), 0);
+        const int r = delivery_save_if_in_state(store, row, DELIVERY_ACCEPTED);
+        return MIN_OF(r, 0);
 }
 
 static int counters_subtract_dropped(Store *store, int r)

@@ -139,7 +139,8 @@ static int customer_message_enqueue(Txn *tx, const Subject *s, const Case *next,
         };
         row.next_at = row.due_at;
         channels_expect(tx->channels, row.channel, row.due_at);
-        return MIN_OF(store_delivery_add(tx->store, &row), 0);
+        const int r = store_delivery_add(tx->store, &row);
+        return MIN_OF(r, 0);
 }
 
 /* Queues "Is it resolved?", and drops any unsent copy. If the question was already sent for this closing, it is not
