@@ -87,7 +87,7 @@ int recovery_add_to_erasure_journal(const Config *config, const char *file, Aren
                 return r;
         }
         if (r < 0)
-                return failure_describe(r, "write to", directory, arena, ret_message);
+                return failure_describe(r, "update the erasure journal in", directory, arena, ret_message);
         *ret_message =
                 arena_textf(arena,
                             "customer IDs recorded: %d. The next start erases what is stored under exactly these "

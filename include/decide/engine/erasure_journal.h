@@ -14,7 +14,7 @@ int erasure_journal_apply(Session *session, WallTime now) MUST_CHECK;
 bool erasure_journal_was_found(const Session *session);
 
 /* The next two functions need no database. `place` is the result of in_force_place(). */
-Text erasure_journal_read(Text place, Arena *arena); /* Returns the file's text; absent if there is no journal. */
+Text erasure_journal_read(Text place, Arena *arena); /* Returns the file's text; absent if it cannot be read. */
 /* Appends erasure requests to the journal. Each line of `requests` has the time of an erasure and an ID; responses
  * after that time are not erased. Returns the number of requests, or -EUCLEAN and *reterr_line for a malformed line. */
 int erasure_journal_add(Text place, Text requests, WallTime now, unsigned *reterr_line) MUST_CHECK;

@@ -11,6 +11,7 @@ Text in_force_place(const Store *store, const Config *config); /* beside which f
 int in_force_read(Text store, Arena *arena, InForce *ret) MUST_CHECK;         /* -ENOENT: there is nothing yet */
 /* Another small file in that folder; absent: it cannot be read. */
 Text in_force_get(Text store, const char *name, Arena *arena);
+int in_force_load(Text store, const char *name, Arena *arena, Text *ret) MUST_CHECK; /* Likewise, but returns the error. */
 int in_force_put(Text store, const char *name, Text content) MUST_CHECK;
 /* Before the first write: marks a new database as a restore if the folder shows that there was another. */
 int in_force_mark_replaced(Session *session, const Config *config) MUST_CHECK;

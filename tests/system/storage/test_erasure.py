@@ -187,6 +187,13 @@ def test_a_lost_machine_says_that_erasures_are_lost_and_takes_them_before_the_st
     said = offline(shop, "--restore", backup)
     assert "WARNING: erasures" in said and "--forget" in said and "previous database" not in said, said
     assert "WARNING: erasures" in offline(shop, "--restore", backup), "a second attempt knows no more"
+    journal = state / "closedloop.db.in-force/erasures.txt"
+    journal.parent.mkdir(exist_ok=True)
+    journal.symlink_to(journal.name)  # unreadable, even for root
+    with pytest.raises(subprocess.CalledProcessError):
+        offline(shop, "--forget", ids)
+    assert journal.is_symlink(), "a journal that cannot be read is not replaced"
+    journal.unlink()
     assert "recorded: 3" in offline(shop, "--forget", ids)
     ids.write_text("C-STAY\n", encoding="utf-8")
     with pytest.raises(subprocess.CalledProcessError, match="65"):

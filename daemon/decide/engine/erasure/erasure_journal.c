@@ -55,7 +55,11 @@ int erasure_journal_add(Text place, Text requests, WallTime now, unsigned *reter
         Buffer b = buffer_in(arena);
         int count = 0;
         unsigned number = 1;
-        buffer_put(&b, erasure_journal_read(place, arena));
+        Text earlier = TEXT_NONE;
+        int r = in_force_load(place, FILE_NAME, arena, &earlier);
+        if (r < 0 && r != -ENOENT)
+                return r;
+        buffer_put(&b, earlier);
         buffer_putf(&b, "key " TEXT_F "\n", TEXT_ARG(key));
         for (Text line; text_split(&requests, '\n', &line); number++) {
                 WallTime at;
@@ -70,7 +74,7 @@ int erasure_journal_add(Text place, Text requests, WallTime now, unsigned *reter
                             (long long)at.us);
                 count++;
         }
-        const int r = count > 0 ? in_force_put(place, FILE_NAME, buffer_text(&b)) : 0;
+        r = count > 0 ? in_force_put(place, FILE_NAME, buffer_text(&b)) : 0;
         return r < 0 ? r : count;
 }
 

@@ -113,10 +113,15 @@ Text in_force_place(const Store *store, const Config *config)
                                                                           : text_from(store_path(store));
 }
 
+int in_force_load(Text store, const char *name, Arena *arena, Text *ret)
+{
+        return file_read(arena, file_in(arena, store, name).data, BYTES_MAX, ret);
+}
+
 Text in_force_get(Text store, const char *name, Arena *arena)
 {
         Text content;
-        return file_read(arena, file_in(arena, store, name).data, BYTES_MAX, &content) < 0 ? TEXT_NONE : content;
+        return in_force_load(store, name, arena, &content) < 0 ? TEXT_NONE : content;
 }
 
 int in_force_put(Text store, const char *name, Text content)
