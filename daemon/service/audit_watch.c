@@ -55,7 +55,7 @@ static int unaudited_discontinuities_load(AuditSummary *s, Session *session)
         const int count = r < 0 ? r : store_discontinuities(session_store(session), audited, s->arena, &rows);
         for (int i = 0; i < count; i++) {
                 WallTime since;
-                const int found = store_discontinuity_start(session_store(session), &rows[i], max_age, &since);
+                const int found = store_discontinuity_missing_since(session_store(session), &rows[i], max_age, &since);
                 if (found < 0)
                         return found;
                 s->in_doubt_since = i > 0 ? wall_earlier(s->in_doubt_since, since) : since;
@@ -211,7 +211,7 @@ void audit_watch_add_problems(const AuditWatch *w, Problems *list)
                 source_findings_problems(&w->summary->sources[i], *w->config, clock_wall(), list);
 }
 
-Problems audit_watch_stored_problems(const AuditWatch *w, Arena *arena)
+Problems audit_watch_problem_list_new(const AuditWatch *w, Arena *arena)
 {
         return problems_new(w->summary ? w->summary->problems : NULL,
                             w->summary ? (size_t)w->summary->problem_count : 0, arena);
@@ -225,7 +225,7 @@ WallTime audit_watch_dismissed_at(const AuditWatch *w, Text source)
         return WALL_NONE;
 }
 
-bool audit_watch_accepts_html(const AuditWatch *w, Text channel, Arena *scratch)
+bool audit_watch_html_warning_is_dismissed(const AuditWatch *w, Text channel, Arena *scratch)
 {
         return w->summary && audit_html_warning_is_dismissed(w->summary->html_accepted, channel, scratch);
 }

@@ -22,7 +22,7 @@ static const Waiting *waiting_deliveries_find(const Service *s, const ChannelVie
 
 /* If the failing host already has a problem in the list, counts one more channel there and returns true. A failing
  * host is one problem, however many channels use it. */
-static bool host_problem_count_channel(Problems *list, const Waiting *waiting)
+static bool channel_merge_into_host_problem(Problems *list, const Waiting *waiting)
 {
         for (size_t i = 0; waiting && waiting->host.data && i < list->count; i++) {
                 HealthProblem *other = &list->items[i];
@@ -88,10 +88,10 @@ static void channel_problems_add(const Service *s, const ChannelView *view, Prob
         const Waiting *waiting = waiting_deliveries_find(s, view);
         const bool is_failing = channel_is_failing(s, view, waiting, list);
         const bool got_page = view->got_page && config_channel(s->config, view->name) &&
-                              !audit_watch_accepts_html(&s->audit, view->name, list->arena);
+                              !audit_watch_html_warning_is_dismissed(&s->audit, view->name, list->arena);
         if (view->is_used && !is_failing && !got_page)
                 problems_add_recovery(list, NOTICE_WEBHOOK_PAGE, view->name);
-        if (is_failing ? host_problem_count_channel(list, waiting) : !got_page)
+        if (is_failing ? channel_merge_into_host_problem(list, waiting) : !got_page)
                 return;
         const NoticeId notice = is_failing ? failing_channel_notice(view) : NOTICE_WEBHOOK_PAGE;
         const char *fault = channel_problem_culprit(notice);
@@ -244,7 +244,7 @@ static void data_problems_add(const Overview *o, Problems *list)
                 problems_add(list, NOTICE_INCONSISTENT, "this program, or a manual database edit", stranded, WALL_NONE);
         if (o->consistency.shared_ids.cases > 0)
                 problems_add(list, NOTICE_CUSTOMER_SHARED, "sources.d, or the survey",
-                             shared_ids_text(&o->consistency.shared_ids, list->arena), WALL_NONE);
+                             shared_customer_ids_text(&o->consistency.shared_ids, list->arena), WALL_NONE);
         if (o->counts.poison > 0)
                 problems_add(list, NOTICE_POISON, "this program",
                              arena_textf(list->arena,
@@ -353,7 +353,7 @@ static Text database_failure_advice(const Service *s)
 /* Returns the current problems, worst first: nothing works without the database, and nothing arrives without Kafka. */
 Problems service_problems(const Service *s, Arena *arena)
 {
-        Problems list = audit_watch_stored_problems(&s->audit, arena);
+        Problems list = audit_watch_problem_list_new(&s->audit, arena);
         NoticeId id;
         const Text words = text_from(committer_trouble(s->committer, &id));
         if (words.len > 0)

@@ -83,7 +83,7 @@ static void phone_numbers_become_e164_or_nothing(void **state UNUSED)
                 Text others[PHONE_SPELLINGS_MAX];
                 expect_equal(rows[i][1], number, rows[i][2]);
                 assert_true(!code.data || calling_code_is_valid(code));
-                for (size_t n = number.data ? phone_spellings(number, code, arena, others) : 0; n > 0; n--)
+                for (size_t n = number.data ? phone_other_spellings(number, code, arena, others) : 0; n > 0; n--)
                         assert_true(others[n - 1].len > 0 && !text_equal(others[n - 1], number));
         }
         static const char *const no_codes[] = { "44", "+", "+4", "+440", "+1415", "+0", "+4x", "UK" };

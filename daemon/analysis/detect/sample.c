@@ -210,7 +210,7 @@ static SampleLeaf leaf_for_object_member(const ResponseSample *s, SampleLeaf at,
         return leaf;
 }
 
-static bool is_in_another_response(const LeafWalk *walk, Text path)
+static bool path_occurs_in_other_responses(const LeafWalk *walk, Text path)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         for (size_t i = 0; i < walk->sample->count; i++)
@@ -234,7 +234,7 @@ static SampleLeaf leaf_for_array_item(const LeafWalk *walk, SampleLeaf at, const
                         continue;
                 const Text path = arena_textf(arena, "%s[" TEXT_F "=%s]", at.path.data, TEXT_ARG(key),
                                               path_quoted(arena, name).data);
-                const bool recurs = is_in_another_response(walk, path);
+                const bool recurs = path_occurs_in_other_responses(walk, path);
                 if (!leaf.path.data || recurs)
                         leaf = child_leaf_make(arena, at, path, name);
                 leaf.is_question = true;
@@ -465,7 +465,7 @@ const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const S
         if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path) &&
             !(leaf = leaf_find_by_user_input(s, given)))
                 return arena_textf(s->arena, "the sample has no \"" TEXT_F "\". Its paths are:%s", TEXT_ARG(given),
-                                   leaves_text(s->arena, sample_menu_leaves(s)))
+                                   leaves_menu_text(s->arena, sample_menu_leaves(s)))
                         .data;
         *ret = leaf;
         return NULL;
@@ -570,7 +570,7 @@ const char *leaf_text(Arena *arena, const SampleLeaf *leaf)
         return arena_text(arena, sink_terminal(arena, text)).data;
 }
 
-const char *leaves_text(Arena *arena, LeafList list)
+const char *leaves_menu_text(Arena *arena, LeafList list)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < list.count; i++) {

@@ -201,7 +201,7 @@ FieldId score_kind_from_words(Text words)
         return FIELD_KNOWN_MAX;
 }
 
-bool score_kinds_are_mixed(const SampleLeaf *leaf)
+bool score_kind_varies_by_response(const SampleLeaf *leaf)
 {
         for (Text rest = leaf->about, line; text_split(&rest, '\n', &line);)
                 if (line.len > 0 && score_kind_from_words(line) != score_kind_from_words(leaf->about))
@@ -601,7 +601,7 @@ ScoreChoice score_scale_detect(const ResponseSample *s, const SampleLeaf *leaf)
                 return scale_from_labels(leaf, VERBAL_SCALES[verbal].labels);
         if (leaf->filled > 0 && leaf->numbers == 0)
                 return score_choice_make(leaf, 1, 5, "its values are not numbers");
-        if (score_kinds_are_mixed(leaf))
+        if (score_kind_varies_by_response(leaf))
                 return score_choice_make(leaf, 0, 10, "it holds the answers to different kinds of question");
         const ScoreValues v = score_histogram_build(s, leaf);
         const StatedScale stated = scale_read_from_wording(s, leaf);

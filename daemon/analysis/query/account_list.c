@@ -27,7 +27,7 @@ typedef struct AccountScan {
         /* The account of the current revenue group. Its key is 0 while only erased cases have been seen. */
         Account account;
         Ledger group;        /* The cases of the current group so far. */
-        Ledger unlinked;     /* The losses from store_unlinked_losses(), sorted by group. */
+        Ledger unlinked;     /* The losses from store_unlinked_erased_losses(), sorted by group. */
         AccountCase *cases;  /* The case list, collected only for account_details(). */
         OwnerAccess *owners; /* A cache of access decisions, indexed by the owner's hash. */
         size_t capacity, case_capacity, rows, next_unlinked;
@@ -160,7 +160,7 @@ static int accounts_scan(Store *store, AccountScan *scan)
                 filter.visible.owners = TEXT_NONE;
         scan->owners = arena_array(scan->arena, OwnerAccess, OWNER_SLOTS);
         scan->unlinked.config = scan->query->config;
-        int r = ledger_add_unlinked_losses(&scan->unlinked, store);
+        int r = ledger_add_unlinked_erased_losses(&scan->unlinked, store);
         ledger_sort(&scan->unlinked);
         if (r >= 0)
                 r = store_scan_account_cases(store, &filter, case_row_visit, scan);

@@ -430,7 +430,7 @@ static int search_run(Store *store, const CaseFilter *filter, SearchRun *run)
 {
         const CaseQuery *query = run->query;
         const bool has_words = run->search.word_count > 0;
-        int r = query->search.data ? store_corrections(store, run->lists, &run->corrections) : 0;
+        int r = query->search.data ? store_contact_details_corrections(store, run->lists, &run->corrections) : 0;
         if (r < 0)
                 return r;
         run->correction_count = (size_t)r;
@@ -449,7 +449,7 @@ static int search_run(Store *store, const CaseFilter *filter, SearchRun *run)
         return needs_responses && run->candidates.count > 0 ? candidates_match_responses(store, run) : r;
 }
 
-static void hits_collect(const HitList *list, Arena *arena, CaseResults *results)
+static void matching_hits_collect_sorted(const HitList *list, Arena *arena, CaseResults *results)
 {
         size_t count = 0;
         for (size_t i = 0; i < list->count; i++)
@@ -480,7 +480,7 @@ int case_search(Store *store, const CaseQuery *query, CaseFilter filter, Arena *
         const int r = search_run(store, &filter, &run);
         if (r < 0)
                 return r;
-        hits_collect(query->lists_comments ? &run.comments : &run.candidates, arena, &run.results);
+        matching_hits_collect_sorted(query->lists_comments ? &run.comments : &run.candidates, arena, &run.results);
         *ret = run.results;
         return 0;
 }

@@ -132,7 +132,7 @@ static int corrections_visit(SubjectSearch *x)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
         EventRow *rows;
-        const int count = store_corrections(session_store(x->session), memory, &rows);
+        const int count = store_contact_details_corrections(session_store(x->session), memory, &rows);
         for (int i = 0; i < count; i++) {
                 const Text *value = rows[i].event.correction.value;
                 Case c;

@@ -30,7 +30,7 @@ static int legacy_link_check(Store *store, const char *key, int64_t value, WallT
 }
 
 /* Checks that a list or digest is the one for which the link was issued. `found` is the return value of loading it. */
-static int link_target_check(Store *store, const Link *link, const char *key, int found, WallTime due_at)
+static int link_check_issued_for_target(Store *store, const Link *link, const char *key, int found, WallTime due_at)
 {
         if (found < 0 && found != -ENOENT)
                 return found;
@@ -55,14 +55,14 @@ int link_resolve_list(Store *store, Link *link, Arena *arena)
 {
         Delivery list = { 0 };
         const int r = store_delivery_load(store, link->sequence, arena, &list);
-        return link_target_check(store, link, "legacy_lists", r, list.due_at);
+        return link_check_issued_for_target(store, link, "legacy_lists", r, list.due_at);
 }
 
 int link_resolve_digest(Store *store, Link *link, Arena *arena)
 {
         Digest digest = { 0 };
         const int r = store_digest_load(store, link->sequence, arena, &digest);
-        return link_target_check(store, link, "legacy_digests", r, digest.due_at);
+        return link_check_issued_for_target(store, link, "legacy_digests", r, digest.due_at);
 }
 
 int link_check_event(Store *store, const Link *link, int64_t event)
@@ -125,7 +125,7 @@ int link_receipt_find(Session *session, Text address, Text reader, Arena *arena,
         return r == -ESTALE ? -ENOENT : r;
 }
 
-int link_bounced_list_find(Session *session, Text address, Arena *arena, Delivery *ret)
+int link_find_list_by_bounce_address(Session *session, Text address, Arena *arena, Delivery *ret)
 {
         Link link;
         Delivery list;

@@ -119,7 +119,7 @@ static bool is_handed_back(const Situation *s)
         return is_reassigned(s) && (events_count(s, EVENT_ASSIGN) > 1 || has_undo(s));
 }
 
-static bool skips_former_owner(const Situation *s)
+static bool assignment_skipped_former_owner(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
                 if (text_ends(s->events[i].event.choice, TEXT(" has given it away before")))
@@ -168,7 +168,7 @@ static bool has_earlier_task(const Situation *s)
         return has_task(&earlier) || (s->entry->is_cover && has_task(s));
 }
 
-static bool is_for_former_owner(const Situation *s)
+static bool has_task_and_is_for_former_owner(const Situation *s)
 {
         return has_task(s) && is_reassigned(s) && s->recipient.data &&
                events_name_owner(s->events + 1, s->count - 1, s->recipient);
@@ -205,7 +205,7 @@ static bool is_appointment_after_reopening(const Situation *s)
         return s->events[0].event.kind == EVENT_APPOINTMENT && is_reopened(s);
 }
 
-static bool has_kept_appointment(const Situation *s)
+static bool has_event_preserving_appointment(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
                 if (s->events[i].event.keeps_appointment &&
@@ -249,7 +249,7 @@ static bool has_customer_message(const Situation *s)
 
 /* Returns true if the case changed its policy and the scenario does not know that. A scenario that expects the new
  * policy's alert knows it, unless the case was contacted or closed: earlier releases sent that alert too. */
-static bool has_unexpected_policy_change(const Situation *s)
+static bool has_policy_change_unknown_to_scenario(const Situation *s)
 {
         const EventRow *row = s->events;
         while (row < s->events + s->count && !row->event.changes_policy)
@@ -265,7 +265,7 @@ static bool has_unexpected_policy_change(const Situation *s)
         return true;
 }
 
-static bool is_live_beyond_max_age(const Situation *s)
+static bool was_opened_live_despite_max_age(const Situation *s)
 {
         const CaseEvent *first = &s->events[s->count - 1].event;
         const Source *source = config_source(s->w->stage.config, first->source);
@@ -298,7 +298,7 @@ static bool is_redacted(const Situation *s)
 }
 
 /* Returns the person who replaces an owner's manager who has left, or TEXT_NONE. */
-static Text replacing_manager(const Situation *s)
+static Text departed_managers_replacement(const Situation *s)
 {
         const Roster *roster = &s->w->stage.config->roster;
         for (int i = 0; i < s->count; i++) {
@@ -317,7 +317,7 @@ static Text replacing_manager(const Situation *s)
  * the owner is never explained this way. */
 static bool concerns_replacing_manager(const Situation *s)
 {
-        const Text manager = replacing_manager(s);
+        const Text manager = departed_managers_replacement(s);
         const EventRow *assigned = events_last_owner(s->events, s->count);
         if (!manager.data || !assigned)
                 return false;
@@ -383,7 +383,7 @@ static bool has_reply_as_contact(const Situation *s)
 
 /* Returns true if staff answered the customer's reply to the closing question without marking it as yes or no, or if
  * the customer's own "yes" settled it. */
-static bool has_settled_closing_reply(const Situation *s)
+static bool closing_question_reply_is_settled(const Situation *s)
 {
         for (const EventRow *row = s->events; row < s->events + s->count; row++)
                 if (row->event.leaves_unmarked ||
@@ -470,12 +470,12 @@ static bool has_escalation_to_webhook(const Situation *s)
 /* One row for each change that may fail a scenario which used to pass. Keep the situation as narrow as you can. */
 /* clang-format off */
 static const BehaviourChange CHANGES[] = {
-        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|joined|changed|" ESCALATION "|" SCHEDULE, has_unexpected_policy_change, "a severe response moves its case to the stricter policy" },
-        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|owner", skips_former_owner, "a case does not return to somebody who gave it away" },
+        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|joined|changed|" ESCALATION "|" SCHEDULE, has_policy_change_unknown_to_scenario, "a severe response moves its case to the stricter policy" },
+        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|owner", assignment_skipped_former_owner, "a case does not return to somebody who gave it away" },
         { "0.2.0", ALLOWED | DIVERGES, "the customer would wait too long: an appointment is within 3 days", has_task, "appointments may be 30 days ahead by default" },
         { "0.2.0", MOVED, "commitment-due", has_task, "managers get one list of overdue commitments a day" },
         { "0.2.0", ADDED, "claimed", has_undo, "whoever loses a case by an undo is notified" },
-        { "0.2.0", DROPPED, "commitment*|did-you-meet", is_for_former_owner, "appointments and commitments move with their case" },
+        { "0.2.0", DROPPED, "commitment*|did-you-meet", has_task_and_is_for_former_owner, "appointments and commitments move with their case" },
         { "0.2.0", ADDED, "commitment-settled|did-you-meet", is_reassigned, "appointments and commitments move with their case" },
         { "0.3.0", LISTED, "alert", is_reassigned, "several cases that are handed over come as one list" },
         { "0.3.0", LISTED, TASKS, has_earlier_task, "a delegate gets appointments and commitments as one list" },
@@ -497,7 +497,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.4.0", ALLOWED | DIVERGES, "the case is closed", has_customer_message, "a customer who awaits an answer can be contacted in a closed case" },
         { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_rejection, "a customer can say no before the case is closed" },
         { "0.4.0", DROPPED, "customer-*", lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
-        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", is_live_beyond_max_age, "a response does not grow too old while it waits for the daemon" },
+        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", was_opened_live_despite_max_age, "a response does not grow too old while it waits for the daemon" },
         { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
         { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, is_rate_limited_by_new_message, "the limits of quiet also count newer kinds of message" },
         { "0.5.0", REWORDED, "signal|operator", NULL, "signals and messages to operators have clearer wording" },
@@ -505,7 +505,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", MOVED, "commitment-due", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED, "unresolved", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED | DROPPED, "unanswered", has_customer_message, OVERDUE_RULE },
-        { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_kept_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
+        { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_event_preserving_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
         { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
         { "0.6.0", MOVED | CASELESS, "review", is_moved_review, "a review moves with absences, departures and the customer's case" },
@@ -525,7 +525,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", is_lost_now, "a loss needs no contact" },
         { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "unreachable counts the attempts since the last contact" },
         { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_reply_as_contact, "a customer's reply to a rep's message is a contact" },
-        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", has_settled_closing_reply, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
+        { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", closing_question_reply_is_settled, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
         { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager hears when a recovery ends a loss that the customer has reopened" },
         { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
@@ -533,7 +533,7 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", ADDED, "note", is_private_copy_of_rejection, "the words of a customer's no go to the private channel" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
-static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_kept_appointment, .text = "an upcoming appointment stays in the work queue" };
+static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_event_preserving_appointment, .text = "an upcoming appointment stays in the work queue" };
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
 static const BehaviourChange JOINING = { "0.6.0", .applies = has_joined_complaint, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
@@ -623,7 +623,8 @@ static bool entry_replaces_wanted(World *w, const BehaviourChange *change, const
 
 /* Finds a message that the change sent in place of the expected one, and marks it as expected. A successor message
  * stays unmarked, because the scenario may still expect it under its own name. */
-static bool replacement_mark_expected(World *w, const BehaviourChange *change, const Wanted *wanted, bool is_expected)
+static bool replacement_find_and_mark_expected(World *w, const BehaviourChange *change, const Wanted *wanted,
+                                               bool is_expected)
 {
         for (Told *t = w->told; t < w->told + w->told_count; t++)
                 for (ToldEntry *entry = t->entries; entry < t->entries + t->entry_count; entry++)
@@ -666,8 +667,8 @@ static bool change_explains_missing(World *w, const BehaviourChange *change, con
         if (change_affects_name(w, change, substituting, wanted->message) ||
             (scenario_predates_change(w, change) && change->effects & substituting &&
              text_is(wanted->message, "list"))) {
-                if (replacement_mark_expected(w, change, wanted, false) ||
-                    replacement_mark_expected(w, change, wanted, true))
+                if (replacement_find_and_mark_expected(w, change, wanted, false) ||
+                    replacement_find_and_mark_expected(w, change, wanted, true))
                         return true;
                 if (change->effects & (RETIMED | READDRESSED) && replacement_is_forecast(w, change, wanted))
                         return true;

@@ -203,7 +203,7 @@ static double round_to_2_significant_digits(double amount)
 
 /* If it is too early for retention results, returns a sentence that says when they will be available; otherwise
  * TEXT_NONE. */
-static Text retention_available_date_text(const PilotSheet *s)
+static Text retention_too_early_sentence(const PilotSheet *s)
 {
         const Pilot *p = &s->pilot;
         const Text day = tally_day_text(s->arena, p->live_day + s->config->reports.second_score.us / SPAN_DAY.us);
@@ -282,7 +282,7 @@ void pilot_report_write(const PilotSheet *s)
                             J_TEXT("since", u->arm == ARM_LIVE ? tally_day_text(s->arena, u->live_day) : TEXT_NONE));
         }
         json_close(s->w, ']');
-        json_members(s->w, J_BOOL("has_shadow", has_shadow), J_TEXT("outlook", retention_available_date_text(s)));
+        json_members(s->w, J_BOOL("has_shadow", has_shadow), J_TEXT("outlook", retention_too_early_sentence(s)));
         json_field_integer(s->w, "unit_count", (int64_t)s->pilot.unit_count);
         json_field_open(s->w, "figures", '[');
         for (Gauge g = 0; g < GAUGE_MAX; g++)

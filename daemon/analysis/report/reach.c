@@ -93,7 +93,8 @@ int reach_has_any(Store *store, const Config *config, const FigureQuery *query)
         return r < 0 ? r : !text_is(numbers, "[]");
 }
 
-static int comments_read(Store *store, CaseQuery list, const FigureQuery *query, Arena *arena, CaseResults *ret)
+static int comments_query_as_administrator(Store *store, CaseQuery list, const FigureQuery *query, Arena *arena,
+                                           CaseResults *ret)
 {
         list.principal = PRINCIPAL_OF_ADMINISTRATOR;
         list.lists_comments = true;
@@ -113,7 +114,7 @@ int reach_has_comment(Store *store, const Config *config, const FigureQuery *que
                                  .filter = { .cause = cause, .numbers = numbers },
                                  .extent = EXTENT_FIRST };
         CaseResults found;
-        const int r = comments_read(store, list, query, scratch, &found);
+        const int r = comments_query_as_administrator(store, list, query, scratch, &found);
         return r < 0 ? r : found.comments > 0;
 }
 
@@ -121,5 +122,5 @@ int comment_topics_count(Store *store, const Config *config, const FigureQuery *
                          CaseResults *ret)
 {
         const CaseQuery list = { .config = config, .filter.numbers = numbers, .extent = EXTENT_SAMPLE };
-        return comments_read(store, list, query, arena, ret);
+        return comments_query_as_administrator(store, list, query, arena, ret);
 }

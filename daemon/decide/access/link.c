@@ -225,7 +225,7 @@ Principal principal_of_team_link(const Config *config, const Link *link, Text ac
         return (Principal){ .kind = PRINCIPAL_TEAM,
                             .config = config,
                             .now = now,
-                            .person = channel_has_person(channel, person) ? person->id : TEXT_NONE,
+                            .person = channel_is_listed_by_person(channel, person) ? person->id : TEXT_NONE,
                             .scope = API_ACT,
                             .linked_case = link->case_number,
                             .is_summary = link->is_summary };
@@ -235,9 +235,9 @@ static bool channel_has_owner(const Channel *channel, const Roster *roster, Text
 {
         const Party party = roster_party(roster, owner, now);
         for (size_t i = 0; party.group && i < party.group->member_count; i++)
-                if (channel_has_person(channel, roster_person(roster, party.group->members[i], now)))
+                if (channel_is_listed_by_person(channel, roster_person(roster, party.group->members[i], now)))
                         return true;
-        return channel_has_person(channel, party.person);
+        return channel_is_listed_by_person(channel, party.person);
 }
 
 static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, Principal *p)
@@ -251,7 +251,7 @@ static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, 
         const CaseLink own = { &recipient, &s->c, access_role(s, link->person), link->sequence };
         bool opens = false;
         int32_t history_end = 0;
-        if (channel_has_person(channel, roster_person(roster, link->person, p->now)))
+        if (channel_is_listed_by_person(channel, roster_person(roster, link->person, p->now)))
                 r = access_link_opens(tx->store, &own, tx->arena, &opens);
         if (r >= 0 && opens)
                 r = access_history_end(tx->store, &own, tx->arena, &history_end);

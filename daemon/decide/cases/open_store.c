@@ -10,7 +10,7 @@
 
 /* Decides whether the new case inherits details from the customer's last one, which it does unless that would
  * disclose them to a complaint's author. For a complaint, also loads the last case's view, and may copy its account. */
-static int last_case_details_load(Txn *tx, CaseOpening *o)
+static int last_case_inheritance_prepare(Txn *tx, CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const StaffComplaint *complaint = request->complaint;
@@ -26,7 +26,7 @@ static int last_case_details_load(Txn *tx, CaseOpening *o)
 
         /* The complaint stores its own copy of the account, because retention erases the last case first. */
         if (o->inherits_details || complaint_author_knows_customer(tx, complaint, o->last_view))
-                complaint_inherit_account(o->last_view, response);
+                complaint_inherit_account_and_language(o->last_view, response);
         return 0;
 }
 
@@ -57,7 +57,7 @@ int opening_store(Txn *tx, CaseOpening *o)
                 int r = store_case_next(tx->store, &o->subject.c.number);
                 if (r < 0)
                         return r;
-                r = o->last.number != 0 ? last_case_details_load(tx, o) : 0;
+                r = o->last.number != 0 ? last_case_inheritance_prepare(tx, o) : 0;
                 if (r < 0)
                         return r;
         }

@@ -87,7 +87,7 @@ static int review_case_open(Txn *tx, Act *act, Arena *memory, ResponseRow *row)
         if (!config_source(tx->config, row->source))
                 return act_reject(act, NULL,
                                   PHRASE("the source of this response no longer exists; enter it as a new case"));
-        const Rule *rule = review_case_rule(tx, r, memory, &verdict);
+        const Rule *rule = review_case_rule_or_default(tx, r, memory, &verdict);
         const CaseRequest request = {
                 .origin = ORIGIN_REVIEW,
                 .memory = memory,

@@ -10,7 +10,7 @@
 /* ---- a response that is stored ----------------------------------------------------------------------------------- */
 
 /* Returns whether the record is in the same partition as the stored one, at the same or an earlier position. */
-static bool is_earlier_in_log(const Place *record, const Place *stored)
+static bool is_same_or_earlier_in_partition(const Place *record, const Place *stored)
 {
         if (!text_equal(record->topic, stored->topic) || record->partition != stored->partition)
                 return false;
@@ -25,7 +25,7 @@ static bool is_earlier_in_log(const Place *record, const Place *stored)
  * replay them, and survey tools send a page again after the next one; none of that may undo a later version. */
 static bool is_outdated(const Txn *tx, Response *incoming, const ResponseRow *row, Response *stored)
 {
-        if (is_earlier_in_log(&incoming->place, &row->place))
+        if (is_same_or_earlier_in_partition(&incoming->place, &row->place))
                 return true;
         if (wall_before(incoming->place.record_time, row->place.record_time))
                 return true;
@@ -100,7 +100,7 @@ static void stored_response_compare(Txn *tx, const KeptResponse *kept, ResponseV
 
 /* ---- a response that is not stored ------------------------------------------------------------------------------- */
 
-static int first_flagged_version_check(Txn *tx, const KeptResponse *kept, ResponseVersion *version)
+static int first_flagged_version_decide(Txn *tx, const KeptResponse *kept, ResponseVersion *version)
 {
         /* An earlier version may have been satisfied, and therefore not stored. The deadline then counts from the edit. */
         const int r = response_redate_to_edit(tx, kept, &version->is_too_old);
@@ -138,7 +138,7 @@ int version_decide(Txn *tx, const KeptResponse *kept, ResponseVersion *version)
         version->memory = arena_new(8192);
         r = store_response_find(tx->store, response->source->name, response->id, version->memory, &version->stored);
         if (r == -ENOENT)
-                return kept->rule ? first_flagged_version_check(tx, kept, version) : 0;
+                return kept->rule ? first_flagged_version_decide(tx, kept, version) : 0;
         if (r < 0)
                 return r;
 

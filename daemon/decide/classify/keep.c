@@ -38,7 +38,7 @@ static bool edit_filter_check_and_add(Growing *growing, Classification *c)
         /* A polled edit may be older than its record, so the filter may have forgotten the response by now. */
         if (record->source->poll)
                 return true;
-        return growing_may_have(growing, record->source, c->response.id, survey_record_time(record));
+        return growing_may_have(growing, record->source, c->response.id, survey_record_time_capped(record));
 }
 
 /* Returns whether the customer may have been flagged lately. Remembers the customer if this response is flagged. */
@@ -54,7 +54,7 @@ static bool customer_filter_check_and_add(Growing *growing, Classification *c)
         if (!growing)
                 return true;
 
-        const bool was_flagged = growing_may_have(growing, record->source, customer, survey_record_time(record));
+        const bool was_flagged = growing_may_have(growing, record->source, customer, survey_record_time_capped(record));
         if (c->kind == RECORD_FLAGGED)
                 growing_add_until(growing, record->source, customer, wall_add(record->read_at, period));
         return was_flagged;

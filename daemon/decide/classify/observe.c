@@ -152,7 +152,7 @@ static TallyList signal_tallies(Classification *c, Tally one, WallTime at, Arena
         return (TallyList){ items, count };
 }
 
-static TallyList tallies_observe(Observer *observer, Classification *c, Arena *scratch)
+static TallyList response_tallies_make(Observer *observer, Classification *c, Arena *scratch)
 {
         const SurveyRecord *record = c->record;
 
@@ -163,7 +163,7 @@ static TallyList tallies_observe(Observer *observer, Classification *c, Arena *s
 
         /* A response counts on the day of its record, not of its submission. Otherwise a survey that is exported once a
          * week would look silent on the other days. */
-        const WallTime at = survey_record_time(record);
+        const WallTime at = survey_record_time_capped(record);
         const Tally of_source = { TALLY_SOURCE, record->source->name, zone_day(record->config->zone, at), 1,
                                   .unhappy = c->kind == RECORD_FLAGGED };
         if (record->config->signals.reader_count > 0)
@@ -194,7 +194,7 @@ TallyList observe_record(Observer *observer, Classification *c, Arena *scratch)
 
         if (!observer->skips_scores)
                 score_counter_add(observer->scores, c->record->config, &c->response, c->record->read_at);
-        return tallies_observe(observer, c, scratch);
+        return response_tallies_make(observer, c, scratch);
 }
 
 /* ---- the counts -------------------------------------------------------------------------------------------------- */

@@ -63,7 +63,7 @@ static uint64_t *recent_slot(uint64_t table[static RECENT_SLOTS], uint64_t hash)
 }
 
 /* Records that these kinds of score are counted for the response. Returns the kinds that were counted before. */
-static unsigned recent_mark_counted(ScoreCounter *counter, uint64_t hash, unsigned kinds)
+static unsigned recent_kinds_test_and_set(ScoreCounter *counter, uint64_t hash, unsigned kinds)
 {
         if (counter->recent_count == SCORE_RECENT_IDS) {
                 counter->current ^= 1;
@@ -216,7 +216,7 @@ void score_counter_add(ScoreCounter *counter, const Config *config, Response *r,
                 return;
         }
         const uint64_t of_cell = cell_hash(config, r, of_source, now);
-        const unsigned before = recent_mark_counted(counter, of_id, kinds);
+        const unsigned before = recent_kinds_test_and_set(counter, of_id, kinds);
         kinds &= ~before;
         if (kinds == 0)
                 return;

@@ -26,7 +26,7 @@ static int recheck_next_due(Txn *tx, void *state, WallTime *ret)
         return count;
 }
 
-static int case_recheck(Txn *tx, int64_t number)
+static int held_case_recheck(Txn *tx, int64_t number)
 {
         Case c;
         AlertState alert;
@@ -56,7 +56,7 @@ static int recheck_run(Txn *tx, void *state)
         const MonoTime end = txn_slice(tx);
         int r = count;
         for (int i = 0; i < count && !slice_is_over(end); i++) {
-                r = case_recheck(tx, cases[i]);
+                r = held_case_recheck(tx, cases[i]);
                 if (r < 0)
                         return r;
         }

@@ -60,7 +60,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
 
 /* Lists the members of the owning group for whom a team channel gets this one message: see
  * team_message_is_duplicate(). If a colleague has claimed the case, the group is the one that had it before. */
-static void about_add_peers(const Txn *tx, const Subject *s, const Delivery *row, About *about)
+static void about_add_group_members(const Txn *tx, const Subject *s, const Delivery *row, About *about)
 {
         const Case *c = about->c;
         const Group *group = about->channel->is_team
@@ -182,7 +182,7 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
 }
 
 /* Returns how many entries or responses the message reports, or 0 if its kind has no count. */
-static int64_t reported_count(const Subject *s, const Delivery *row)
+static int64_t message_item_count(const Subject *s, const Delivery *row)
 {
         if (s->list)
                 return s->list->counts.pending;
@@ -205,7 +205,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                 .linked = s->linked,
                 .list = s->list,
                 .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
-                .count = reported_count(s, row),
+                .count = message_item_count(s, row),
                 .delay = wall_since(tx->now, s->list ? s->list->counts.since : row->due_at),
         };
         if (about->digest && about->reader && tx->config->digest.asks_receipts)
@@ -223,7 +223,7 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                                                memory);
         if (c) {
                 about_add_case(tx, s, c, about);
-                about_add_peers(tx, s, row, about);
+                about_add_group_members(tx, s, row, about);
                 about->keeper_name = follow_up_assignee_name(s, c, row);
                 about->reply_to = reply_address(tx, row, about, memory);
                 about->thread = arena_text(memory, s->thread);

@@ -101,7 +101,7 @@ static int queue_merge(Txn *tx, Delivery *row)
 static int undeliverable_message_store(Txn *tx, Delivery *row)
 {
         if (message_has(row->message, KIND_IS_PRIVATE) && person_is_team_only(tx->config, txn_recipient(tx, row)))
-                return team_message_withhold(tx, row);
+                return private_message_drop_for_team_only(tx, row);
 
         row->channel = TEXT("");
         row->detail = TEXT("no channel works for this recipient");

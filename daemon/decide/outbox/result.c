@@ -233,7 +233,7 @@ static int address_disable_and_fail(Txn *tx, Delivery *row, bool has_ended)
 
 /* Returns whether an expired credential or an exhausted quota blocks the channel, so that waiting for it is
  * pointless. */
-static bool channel_is_blocked(const Txn *tx, const Delivery *row)
+static bool channel_is_blocked_by_auth_or_quota(const Txn *tx, const Delivery *row)
 {
         return row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
 }
@@ -246,7 +246,7 @@ static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, 
         int r = fallback_enqueue(tx, row);
         if (r < 0)
                 return r;
-        if (channel_is_blocked(tx, row))
+        if (channel_is_blocked_by_auth_or_quota(tx, row))
                 r = delivery_problem_report(
                         tx, row, true, arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
         else if (tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
@@ -264,7 +264,8 @@ static int retry_schedule(Txn *tx, Delivery *row, const Channel *channel, bool i
 {
         row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* A clock that was ahead may have set it. */
         Span tried = wall_since(tx->now, row->first_tried_at);
-        bool is_urgent = channel_is_blocked(tx, row) || (row->fate.is_rejection && outbox_next_channel(tx, row));
+        bool is_urgent = channel_is_blocked_by_auth_or_quota(tx, row) ||
+                         (row->fate.is_rejection && outbox_next_channel(tx, row));
         bool loses_patience = (tried.us >= channel->patience.us || is_urgent) && !row->fell_over;
         row->next_at = wall_add(tx->now, delay);
         if (!row->fell_over && !loses_patience)
@@ -447,7 +448,7 @@ static int result_row_build(Txn *tx, const Delivery *sent, Delivery *ret)
 
 /* Handles a result that arrives after another instance has taken the message over. Only an acceptance is still
  * recorded, and not for a list that has grown since. */
-static int late_result_record(Txn *tx, const Delivery *sent)
+static int result_after_takeover_record(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         ListCounts counts;
@@ -479,7 +480,7 @@ int outbox_record_result(Txn *tx, const Delivery *sent)
         if (delivery_is_untried(sent))
                 return r;
         if (cluster_is_late(tx->writer->cluster, sent->row))
-                return late_result_record(tx, sent);
+                return result_after_takeover_record(tx, sent);
         if (sent->fate.kind == FATE_WITHDRAWN) {
                 r = store_delivery_load(tx->store, sent->row, tx->arena, &row);
                 if (r >= 0 && sent->fate.detail[0])

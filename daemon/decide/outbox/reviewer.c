@@ -64,7 +64,7 @@ static void request_set_recipient(Txn *tx, Party owner, Delivery *request)
 
 /* Returns the rule for the response's case, or a default one of normal severity. It applies today's rules, which may
  * have changed since the response was listed. */
-const Rule *review_case_rule(const Txn *tx, Response *r, Arena *arena, Verdict *ret)
+const Rule *review_case_rule_or_default(const Txn *tx, Response *r, Arena *arena, Verdict *ret)
 {
         rules_judge(&tx->config->rules, r, tx->arena, ret);
         if (ret->rule && ret->rule->policy)
@@ -82,7 +82,7 @@ Routed review_route(const Txn *tx, Response *r)
         Verdict verdict;
         Routed routed;
         route_resolve(&tx->config->routes, &tx->config->roster, r,
-                      review_case_rule(tx, r, tx->arena, &verdict)->severity, tx->now, tx->arena, &routed);
+                      review_case_rule_or_default(tx, r, tx->arena, &verdict)->severity, tx->now, tx->arena, &routed);
         return routed;
 }
 

@@ -108,12 +108,12 @@ bool outbox_is_idle(const Txn *tx)
         return tx->writer->outbox->in_flight.count == 0 && !cluster_others_send(tx->writer->cluster);
 }
 
-void outbox_set_has_problems(Outbox *outbox, bool has_problems)
+void outbox_set_may_have_problems(Outbox *outbox, bool has_problems)
 {
         outbox->has_problems = has_problems;
 }
 
-bool outbox_has_problems(const Outbox *outbox)
+bool outbox_may_have_problems(const Outbox *outbox)
 {
         return outbox->has_problems;
 }

@@ -23,7 +23,7 @@ bool reschedule_event_build(const LadderScene *scene, const Case *c, Arena *aren
                             .mode = c->mode,
                             .window_ends_at = ladder_deadline(scene, scene->now),
                             .paused_until = latest_pause_end(scene, c),
-                            .resolve_by_policy = resolution_policy_limit(scene, c) };
+                            .resolve_by_policy = resolution_limit_without_extensions(scene, c) };
         Case corrected = *c;
         bool has_changed = time_limits_apply(ret, arena, &corrected);
         LadderScene from_now = *scene;

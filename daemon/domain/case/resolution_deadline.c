@@ -78,7 +78,7 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
         return true;
 }
 
-WallTime resolution_policy_limit(const LadderScene *scene, const Case *c)
+WallTime resolution_limit_without_extensions(const LadderScene *scene, const Case *c)
 {
         const Resolution *attempt = resolution_last(c->resolutions);
         const Delay within = scene->policy->has_resolution ? scene->policy->resolve_within : AT_MOST_WITHOUT_POLICY;

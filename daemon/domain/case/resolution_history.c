@@ -186,7 +186,7 @@ static void attempt_sync_with_case(History *h)
 
 /* Records that staff corrected the customer's address, unless the customer has already answered: a later correction
  * casts no doubt on who answered. Events before engine 4 record only that some contact detail was corrected. */
-static void address_correction_record(const History *h)
+static void attempt_mark_address_corrected(const History *h)
 {
         Resolution *r = current_resolution_attempt(h);
         if (r && r->answer == CUSTOMER_SILENT)
@@ -214,7 +214,7 @@ ResolutionList resolutions_step(const Case *c, const CaseEvent *event, const Cas
         else if (c->state != CASE_OPEN && next->state == CASE_OPEN)
                 attempt_end_on_reopening(&h);
         attempt_sync_with_case(&h);
-        address_correction_record(&h);
+        attempt_mark_address_corrected(&h);
         miss_record(&h); /* A contact that is recorded late, or an undone closing, can reveal a further miss. */
         return h.list;
 }

@@ -20,7 +20,7 @@ double rate_per_thousand(RateCounts counts)
         return counts.responses > 0 ? 1000 * (double)counts.matching / (double)counts.responses : NAN;
 }
 
-static int64_t days_with_history(const RateCounts *days)
+static int64_t history_span_days(const RateCounts *days)
 {
         int64_t count = RATE_DAYS_MAX;
         while (count > 0 && days[count - 1].responses <= 0)
@@ -30,7 +30,7 @@ static int64_t days_with_history(const RateCounts *days)
 
 int64_t rate_series_comparable_days(const RateSeries *series, int64_t days_max)
 {
-        const int64_t before = days_with_history(series->before), after = days_with_history(series->after);
+        const int64_t before = history_span_days(series->before), after = history_span_days(series->after);
         const int64_t history = MIN_OF(before, after);
         return days_max < 0 ? 0 : MIN_OF(history, days_max);
 }

@@ -151,7 +151,7 @@ static bool field_is_already_shown(const Facts *facts, FieldId field, const Text
 }
 
 /* Adds rows for the customer's earlier complaints, and then for the labelled fields. */
-static void fields_add(TableDraft *t, Details details, const Text *values)
+static void earlier_feedback_and_fields_add(TableDraft *t, Details details, const Text *values)
 {
         const FactTable earlier = values[WORDING_TO_ACT].data ? t->facts->occasion.earlier : (FactTable){ 0 };
         for (size_t i = 0; i < earlier.count; i++)
@@ -204,7 +204,7 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
         if (!facts->has_full_layout) {
                 row_add(&t, PHRASE("Email"), values[WORDING_PHONE].data ? email : TEXT_NONE, TEXT_NONE);
                 scores_add(&t, scores, 0, scores.count);
-                fields_add(&t, details, values);
+                earlier_feedback_and_fields_add(&t, details, values);
                 values[WORDING_DETAILS] =
                         layout_expand(arena, layout_table(t.rows, t.count, facts->language, arena).text, outside_words);
                 return (FactTable){ 0 };
@@ -221,7 +221,7 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
                 phone_add(&t, values);
                 row_add(&t, PHRASE("Email"), email,
                         email.data ? contact_url(&t, "email", TEXT("mailto:"), sink_mailto(arena, email)) : TEXT_NONE);
-                fields_add(&t, details, values);
+                earlier_feedback_and_fields_add(&t, details, values);
         }
         scores_add(&t, scores, SCORES_ABOVE_PHONE, scores.count);
         const FactTable table = layout_table(t.rows, t.count, facts->language, arena);

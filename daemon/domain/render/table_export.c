@@ -162,15 +162,16 @@ bool table_export(Buffer *out, const char *page, Text table, const JsonValue *da
 
 /* Writes the headings if prefix is present (even if empty), otherwise the row's values. The members "text" and
  * "range" are left out, because they only repeat numbers. */
-static void raw_cells_put(Spreadsheet *s, const JsonValue *first, const JsonValue *row, Text prefix)
+static void raw_headings_or_cells_put(Spreadsheet *s, const JsonValue *first, const JsonValue *row, Text prefix)
 {
         Arena *arena = s->out->arena;
         for (JsonWalk walk = json_walk(first); json_next(&walk);) {
                 const JsonValue *value = json_get(row, walk.key);
                 double number = json_is_true(value);
                 if (json_type(walk.value) == JSON_OBJECT)
-                        raw_cells_put(s, walk.value, value,
-                                      prefix.data ? arena_join(arena, prefix, walk.key, TEXT(".")) : prefix);
+                        raw_headings_or_cells_put(s, walk.value, value,
+                                                  prefix.data ? arena_join(arena, prefix, walk.key, TEXT("."))
+                                                              : prefix);
                 else if (text_is(walk.key, "text") || text_is(walk.key, "range"))
                         continue;
                 else if (prefix.data)
@@ -185,10 +186,10 @@ static void raw_cells_put(Spreadsheet *s, const JsonValue *first, const JsonValu
 void table_export_raw(Buffer *out, const JsonValue *rows)
 {
         Spreadsheet s = { .out = out, .is_for_programs = true };
-        raw_cells_put(&s, json_at(rows, 0), NULL, TEXT(""));
+        raw_headings_or_cells_put(&s, json_at(rows, 0), NULL, TEXT(""));
         spreadsheet_end_row(&s);
         for (JsonWalk walk = json_walk(rows); json_next(&walk);) {
-                raw_cells_put(&s, json_at(rows, 0), walk.value, TEXT_NONE);
+                raw_headings_or_cells_put(&s, json_at(rows, 0), walk.value, TEXT_NONE);
                 spreadsheet_end_row(&s);
         }
 }

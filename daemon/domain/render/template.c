@@ -30,7 +30,7 @@ void template_add(TemplateParser *p, TemplateNode node)
 }
 
 /* Widens [*begin, *end) to its whole line if the rest of the line is blank. */
-static void range_widen_to_line(Text source, size_t *begin, size_t *end)
+static void range_widen_to_line_if_alone(Text source, size_t *begin, size_t *end)
 {
         size_t first = *begin, last = *end;
         while (first > 0 && is_among(source.data[first - 1], " \t"))
@@ -67,7 +67,7 @@ static TemplateNode tag_read(TemplateParser *p, Text source, size_t *begin, size
                 tag.sigil = tag.text.data[0];
         tag.text = text_from_offset(tag.text, tag.sigil != '\0');
         if (tag.sigil && syntax->removes_lines)
-                range_widen_to_line(source, begin, end);
+                range_widen_to_line_if_alone(source, begin, end);
         return tag;
 }
 

@@ -48,7 +48,7 @@ static Text placeholder_value_extract(Text line, Text pattern)
         return TEXT_NONE;
 }
 
-static Text pattern_match(Text line, const char *english, Arena *arena)
+static Text phrase_placeholder_extract(Text line, const char *english, Arena *arena)
 {
         Text found = TEXT_NONE;
         for (size_t i = 0; i < LANGUAGE_MAX && !found.data; i++)
@@ -58,7 +58,7 @@ static Text pattern_match(Text line, const char *english, Arena *arena)
 
 Text reply_kept_event(Text reply, Arena *arena)
 {
-        const Text found = pattern_match(first_line_folded(reply, arena), REPLY_KEPT_PATTERN, arena);
+        const Text found = phrase_placeholder_extract(first_line_folded(reply, arena), REPLY_KEPT_PATTERN, arena);
         int64_t number;
         return text_integer(found, &number) && number > 0 && number <= INT32_MAX ? found : TEXT_NONE;
 }
@@ -77,9 +77,9 @@ bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 Text reply_assignee(Text reply, Arena *arena)
 {
         const Text line = first_line_folded(reply, arena);
-        Text name = pattern_match(line, PHRASE("%name% should call"), arena);
+        Text name = phrase_placeholder_extract(line, PHRASE("%name% should call"), arena);
         if (!name.data)
-                name = pattern_match(line, PHRASE("Assign to %name%"), arena);
+                name = phrase_placeholder_extract(line, PHRASE("Assign to %name%"), arena);
         return word_count(name) <= NAME_WORDS_MAX ? name : TEXT_NONE;
 }
 

@@ -60,7 +60,7 @@ static bool is_among(Text word, Text choices, char separator)
 /* Normalises a name, and replaces the punctuation in "ana.lima" or "Lima, Ana" with spaces. */
 static Text name_to_plain_words(Text name, Arena *scratch)
 {
-        const Text normal = name_normalize(scratch, name);
+        const Text normal = name_normalize_and_fold_case(scratch, name);
         Buffer b = buffer_in(scratch);
         for (size_t i = 0; i < normal.len; i++)
                 buffer_put(&b, strchr(".,_-", normal.data[i]) ? TEXT(" ") : (Text){ &normal.data[i], 1 });

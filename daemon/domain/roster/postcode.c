@@ -84,7 +84,7 @@ static void british_postcode_or_district_read(TerritoryCode *code, size_t digit,
 
 TerritoryCode territory_code_read(Text written, Arena *arena)
 {
-        TerritoryCode code = { .normal = name_normalize(arena, written) };
+        TerritoryCode code = { .normal = name_normalize_and_fold_case(arena, written) };
         code.key = memchr(code.normal.data ?: "", ' ', code.normal.len) ? name_key(arena, code.normal) : code.normal;
         size_t digit = 0;
         while (digit < code.key.len && !char_is_digit(code.key.data[digit]))
@@ -147,7 +147,7 @@ Text postcode_without_country(const TerritoryCode *code)
                        : TEXT_NONE;
 }
 
-Text postcode_without_second_country(const TerritoryCode *code, Arena *arena)
+Text postcode_without_doubled_country(const TerritoryCode *code, Arena *arena)
 {
         const Text lead = { code->normal.data, normal_offset(code, code->start) }, second = country_skip(lead);
         if (!code->is_postcode || second.len == 0 || country_skip(second).len > 0)

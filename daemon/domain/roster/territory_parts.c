@@ -248,7 +248,7 @@ static void spellings_search(TerritorySearch *s, Text spelling, Arena *scratch)
                 const TerritoryCode other = territory_code_read(corsican, scratch);
                 parts_search(s, &other);
         }
-        spellings_search(s, postcode_without_second_country(&code, scratch), scratch);
+        spellings_search(s, postcode_without_doubled_country(&code, scratch), scratch);
         if (!s->best || s->best->low.len == 0)
                 spellings_search(s, postcode_without_country(&code), scratch);
 }

@@ -40,7 +40,7 @@ static int source_start_find(Audit *a, Store *store)
         if (r < 0 || !wall_is_set(restore.at) || wall_is_set(restore.since))
                 return r;
         WallTime since;
-        r = store_discontinuity_start(store, &restore, a->source->max_age, &since);
+        r = store_discontinuity_missing_since(store, &restore, a->source->max_age, &since);
         a->source_start = wall_earlier(a->source_start, since);
         return r;
 }
@@ -401,7 +401,7 @@ static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const
 }
 
 /* Sets the outcome and the reason of a flagged response that is not in the database. */
-static int unstored_response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
+static int unstored_response_outcome_set(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
 {
         Response *r = item->answer.response;
         RecordTrace trace = { 0 };
@@ -444,8 +444,8 @@ static int unstored_response_check(const Audit *a, Txn *tx, const OffsetRow *off
 /* Sets the outcome of a response that has a stored row. If the response has several records, the row holds the
  * position of the newest. A copy in another topic or log, such as a mirror, counts as the stored response, not as a
  * duplicate. */
-static int stored_response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row,
-                                 AuditItem *item)
+static int stored_response_outcome_set(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row,
+                                       AuditItem *item)
 {
         Response *r = item->answer.response;
         const Place *stored = &row->place, *at = &r->place;
@@ -491,8 +491,8 @@ static int response_outcome_find(const Audit *a, Txn *tx, const OffsetRow *offse
         }
         const int error = stored_response_find(tx, r, &row);
         if (error == -ENOENT)
-                return item->answer.rule ? unstored_response_check(a, tx, offsets, item) : 0;
-        return error < 0 ? error : stored_response_check(a, tx, offsets, &row, item);
+                return item->answer.rule ? unstored_response_outcome_set(a, tx, offsets, item) : 0;
+        return error < 0 ? error : stored_response_outcome_set(a, tx, offsets, &row, item);
 }
 
 /* ---- a batch ---------------------------------------------------------------------------------------------------- */

@@ -32,7 +32,7 @@ Consistency consistency_check(Session *session, WallTime now, Consistency last)
             store_inconsistencies(session_store(session), overdue, routes->routes[routes->count - 1].owner,
                                   &next.found) < 0 ||
             late_due_case_numbers_find(session, now, &next.found.too_far) < 0 ||
-            shared_ids_find(session_store(session), &next.shared_ids) < 0)
+            shared_customer_ids_find(session_store(session), &next.shared_ids) < 0)
                 return last;
         next.next_at = mono_add(began, span_times(mono_since(clock_mono(), began), 100));
         return next;

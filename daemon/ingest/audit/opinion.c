@@ -301,7 +301,7 @@ static Text guess_text(const KnownGuess *k, Text cause, Arena *arena)
 
 /* Returns 1 if the response is stored after all, or its dead letter was dismissed; otherwise 0 or an error. It may
  * have been flagged under another mapping, under other rules, or in a later version. */
-static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, const Response *r)
+static int is_stored_or_dead_letter_dismissed(const Audit *a, Txn *tx, const AuditItem *item, const Response *r)
 {
         ResponseRow row;
         RecordTrace trace = { 0 };
@@ -385,7 +385,7 @@ static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, c
         item->is_dissatisfied = mood == MOOD_LOW || response_has_threat_if_sampled(a, &r, mood);
         if (unreadable)
                 r.id = TEXT_NONE;
-        const int is_known = item->is_dissatisfied ? is_accounted_for(a, tx, item, &r) : 1;
+        const int is_known = item->is_dissatisfied ? is_stored_or_dead_letter_dismissed(a, tx, item, &r) : 1;
         if (is_known == 0)
                 item->sign = unflagged_warning_sign(a, item, &r, guessed == MOOD_LOW);
         if (item->sign != SIGN_MAX)

@@ -43,7 +43,7 @@ static int case_distinct_people_count(Store *store, int64_t case_number)
         return r < 0 ? r : (int)count;
 }
 
-int shared_ids_find(Store *store, SharedIds *ret)
+int shared_customer_ids_find(Store *store, SharedIds *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         SharedIds found = { 0 };
@@ -64,7 +64,7 @@ int shared_ids_find(Store *store, SharedIds *ret)
         return 0;
 }
 
-Text shared_ids_text(const SharedIds *found, Arena *arena)
+Text shared_customer_ids_text(const SharedIds *found, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         buffer_putf(&b, "case %lld has responses from at least %d people", (long long)found->case_number,

@@ -242,7 +242,7 @@ static Ratio slots_ratio(const AuditShares *s, AuditSign sign, size_t from, size
 
 /* Returns by how much the share must exceed `usual` to count as a rise. Shares of all records need less, because a
  * few records without a score may be a large part of the dissatisfied responses. */
-static double rise_needed(AuditSign sign, double usual)
+static double share_increase_needed(AuditSign sign, double usual)
 {
         if (sign == SIGN_FEW_FLAGGED)
                 return MAX_OF((1 - usual) / 2, RISE / 2);
@@ -267,7 +267,7 @@ static Ratio baseline_ratio(const AuditShares *s, AuditSign sign, Ratio before, 
 static double rise_surprise(AuditSign sign, Ratio past, Ratio run)
 {
         if (SIGNS[sign].rise_count == 0 || run.count < SIGNS[sign].rise_count ||
-            fraction(run) < fraction(past) + rise_needed(sign, fraction(past)))
+            fraction(run) < fraction(past) + share_increase_needed(sign, fraction(past)))
                 return 0;
         return estimate_surprise(past.count, past.base, run.count, run.base);
 }

@@ -79,7 +79,7 @@ static void database_error_note(Auditor *x, Session *session, int r)
                 x->error = arena_textf(x->audit.arena, "database error: %s", store_error(session_store(session)));
 }
 
-static int32_t partition_log_number(const Auditor *x, int32_t partition)
+static int32_t partition_log_generation(const Auditor *x, int32_t partition)
 {
         const Bookmark *b = bookmark_find(x->feed, x->audit.source->topic, partition);
         return b ? b->at.log : 0;
@@ -195,7 +195,7 @@ static void expired_partitions_report(Auditor *x)
         const size_t count = x->back && !x->error.data ? lookback_ranges(x->back, &ranges) : 0;
         for (size_t i = 0; i < count; i++) {
                 if (!ranges[i].has_older &&
-                    (ranges[i].log_start > 0 || partition_log_number(x, ranges[i].partition) > 0))
+                    (ranges[i].log_start > 0 || partition_log_generation(x, ranges[i].partition) > 0))
                         audit_report_add_expired(&x->request->report, &x->audit, ranges[i].partition,
                                                  ranges[i].log_start, ranges[i].first_at);
         }
@@ -358,7 +358,7 @@ static void on_schema_lookup_done(void *userdata, const char *error)
 
 /* Decodes a record and adds its responses to the batch. If a schema must be looked up first, it adds nothing and
  * returns the schema's URL. */
-static Text record_add_to_batch(Auditor *x, const Record *record)
+static Text record_add_or_name_missing_schema(Auditor *x, const Record *record)
 {
         Feed *f = x->feed;
         const Suspect *suspect = suspect_find(f, &record->place);
@@ -405,9 +405,9 @@ static void records_read(void *userdata)
                         break;
                 }
                 record.place.topic = x->audit.source->topic;
-                record.place.log = partition_log_number(x, record.place.partition);
+                record.place.log = partition_log_generation(x, record.place.partition);
                 mark_set(x->feed->mark, &record.place);
-                const Text schema_url = record_add_to_batch(x, &record);
+                const Text schema_url = record_add_or_name_missing_schema(x, &record);
                 mark_clear(x->feed->mark);
                 if (schema_url.data) {
                         lookback_unread(x->back);

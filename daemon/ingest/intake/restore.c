@@ -135,7 +135,7 @@ static void restore_check_on_writer(void *userdata, Session *session, WallTime n
 
 /* Returns whether reading responses must wait for the restore check. Without an erasure journal, operators must
  * learn of lost erasures before the responses of erased customers are read again. */
-static bool responses_wait_for_check(const RestoreWatch *w)
+static bool responses_must_wait_for_check(const RestoreWatch *w)
 {
         return !w->has_journal && !w->is_new;
 }
@@ -154,7 +154,8 @@ static void on_restore_checked(void *userdata)
         }
         if (restore_is_checked(f) && f->config->acts)
                 intake_ask_again(f->intake, f->config->acts->topic);
-        for (size_t i = 0; restore_is_checked(f) && responses_wait_for_check(w) && i < f->config->source_count; i++)
+        for (size_t i = 0; restore_is_checked(f) && responses_must_wait_for_check(w) && i < f->config->source_count;
+             i++)
                 intake_ask_again(f->intake, f->config->sources[i].topic);
 }
 
@@ -200,7 +201,7 @@ bool restore_is_checked(const Feed *f)
 /* Actions always wait for the check, because old ones may name case numbers that are about to be reused. */
 bool restore_holds(const Feed *f, const Source *source)
 {
-        return !restore_is_checked(f) && (source == f->config->acts || responses_wait_for_check(&f->restore));
+        return !restore_is_checked(f) && (source == f->config->acts || responses_must_wait_for_check(&f->restore));
 }
 
 void restore_tick(Feed *f)

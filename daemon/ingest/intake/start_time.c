@@ -8,7 +8,8 @@
 /* Records that the source has moved to another topic. *start becomes max_age before the old topic's last record, but
  * no earlier than the old topic's start. Counting from that record covers a period in which the old topic received
  * nothing. */
-static int topic_change_record(Store *store, const Source *source, Text old_topic, Arena *arena, WallTime *start)
+static int topic_change_record_and_set_start(Store *store, const Source *source, Text old_topic, Arena *arena,
+                                             WallTime *start)
 {
         Discontinuity change = { .kind = DISCONTINUITY_TOPIC, .at = *start, .topic = source->topic };
         OffsetRow *rows;
@@ -35,7 +36,7 @@ static int start_time_load_or_store(Store *store, const Source *source, WallTime
                 return r;
         const bool is_known = text_equal(old_topic, source->topic);
         if (!is_known && old_topic.data) {
-                r = topic_change_record(store, source, old_topic, arena, start);
+                r = topic_change_record_and_set_start(store, source, old_topic, arena, start);
                 if (r < 0)
                         return r;
         }

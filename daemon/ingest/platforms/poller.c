@@ -153,7 +153,7 @@ static int state_rows_write(const SourcePoller *p, Store *store, WallTime now)
         int r = store_poll_save(store, &p->row);
         if (r < 0)
                 return r;
-        r = store_poll_recheck_save(store, p->row.topic, p->recheck_requests);
+        r = store_poll_recheck_budget_save(store, p->row.topic, p->recheck_requests);
         return r < 0 ? r : store_poll_items_expire(store, wall_sub(now, span_times(SPAN_DAY, ITEM_DAYS)), CHUNK_ITEMS);
 }
 
@@ -527,7 +527,7 @@ static int cursor_rewind_after_restore(Store *store, const Source *source, PollR
         if (r < 0)
                 return r;
         if (wall_before(wall_sub(row->created_at, SPAN_DAY), restore.at))
-                r = store_discontinuity_start(store, &restore, source->max_age, &since);
+                r = store_discontinuity_missing_since(store, &restore, source->max_age, &since);
         if (restore.number != row->restore)
                 row->cursor = wall_earlier(row->cursor, since);
         row->restore = restore.number;
@@ -552,7 +552,7 @@ static void state_load(void *userdata, Session *session, WallTime now)
         row->query_hash = p->source->poll->query_hash;
         WallTime lost_since = WALL_NEVER;
         if (r >= 0 || r == -ENOENT)
-                r = store_poll_recheck_load(store, row->topic, &p->recheck_requests);
+                r = store_poll_recheck_budget_load(store, row->topic, &p->recheck_requests);
         p->error = r < 0 ? r : cursor_rewind_after_restore(store, p->source, row, &lost_since);
         p->cutoff = poll_cutoff(p->source, row, lost_since, now);
         if (p->error < 0 || (row->cursor.us == stored.cursor.us && row->query_hash == stored.query_hash &&

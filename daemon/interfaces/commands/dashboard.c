@@ -159,7 +159,7 @@ static int top_topics_write(const Dashboard *d, Text numbers)
         return 0;
 }
 
-static void units_write(const Dashboard *d)
+static void unit_names_write(const Dashboard *d)
 {
         size_t count;
         const Text *units = units_under(d->view->config, &d->query->under, d->view->now, d->request->arena, &count);
@@ -215,7 +215,7 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
                      J_BOOL("has_rep_pages", rep_pages_are_accessible(&d, summary->table.by[0])),
                      J_BOOL("has_accounts", has_accounts > 0),
                      J_INTEGER("missed", summary_missed(&summary->table.all)));
-        units_write(&d);
+        unit_names_write(&d);
         r = causes_write(&d, summary);
         if (r < 0)
                 return r;

@@ -51,7 +51,7 @@ bool improvement_load_or_fail_request(const PageView *p, int64_t number, Improve
 
 /* The day is rounded down to the first of a month. Otherwise, comparing the costs of two periods that differ by one
  * day would reveal that day's few cases. */
-int64_t improvement_matching_first_day(const PageView *p, const Improvement *m)
+int64_t improvement_cost_period_first_day(const PageView *p, const Improvement *m)
 {
         const int64_t created = zone_day(p->config->zone, m->created_at);
         const Civil first = civil_from_days((m->done_day > 0 ? MIN_OF(m->done_day, created) : created) - RATE_DAYS_MAX);
@@ -158,7 +158,7 @@ static bool cost_write(const PageView *p, const Improvement *m)
         const AccessLevel level = improvement_is_own(m, &p->principal)
                                           ? ACCESS_FULL
                                           : access_decide(&p->principal, OPERATION_READ_REPORTS, NULL);
-        const FigureQuery query = { .from = zone_day_begins(p->eyes.zone, improvement_matching_first_day(p, m)),
+        const FigureQuery query = { .from = zone_day_begins(p->eyes.zone, improvement_cost_period_first_day(p, m)),
                                     .now = p->now,
                                     .under = level == ACCESS_FULL ? (Leaders){ .count = 0 } : p->principal.teams };
         Figures figures;
@@ -179,7 +179,7 @@ static bool cost_write(const PageView *p, const Improvement *m)
 bool improvement_write_with_effect_and_cost(const PageView *p, const Improvement *m)
 {
         improvement_write(p, m);
-        day_write(p, "since", improvement_matching_first_day(p, m));
+        day_write(p, "since", improvement_cost_period_first_day(p, m));
         return effect_write(p, m) && cost_write(p, m);
 }
 

@@ -80,7 +80,7 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
         }
         for (size_t i = 0; !ret->person && mail->is_report && i < address_count; i++) {
                 Delivery list;
-                const int r = link_bounced_list_find(session, addresses[i], arena, &list);
+                const int r = link_find_list_by_bounce_address(session, addresses[i], arena, &list);
                 if (r < 0 && r != -ENOENT)
                         return r;
                 if (r >= 0)

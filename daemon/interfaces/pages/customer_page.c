@@ -36,7 +36,7 @@ static void case_load_start(CustomerVisit *x);
 
 /* ---- responses -------------------------------------------------------------------------------------------------- */
 
-static bool messages_are_blocked(const CustomerVisit *x)
+static bool mail_to_customer_is_blocked(const CustomerVisit *x)
 {
         return x->address_state != ADDRESS_WORKING && x->address_state != ADDRESS_AT_LIMIT;
 }
@@ -47,7 +47,7 @@ static void notice_respond(const CustomerVisit *x, unsigned status, const char *
         JsonWriter w = json_writer(&b);
         json_object(&w, J_WORD("notice", notice), J_TEXT("privacy_url", x->v->config->customers.privacy_url),
                     J_BOOL("has_page", x->is_valid && !x->is_expired),
-                    J_BOOL("can_resume", status == 410 && messages_are_blocked(x)),
+                    J_BOOL("can_resume", status == 410 && mail_to_customer_is_blocked(x)),
                     J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED));
         visit_respond_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
@@ -67,7 +67,7 @@ static void page_respond(const CustomerVisit *x)
                     J_WORD("posted", posted_form), J_TEXT("comment", web_field(v->request, "comment")),
                     J_TEXT("when", web_field(v->request, "when")),
                     J_BOOL("is_saved", !x->error && visit_parameter(v, "saved").data),
-                    J_BOOL("can_resume", messages_are_blocked(x)),
+                    J_BOOL("can_resume", mail_to_customer_is_blocked(x)),
                     J_BOOL("can_unsubscribe", x->address_state != ADDRESS_UNSUBSCRIBED),
                     J_TEXT("privacy_url", v->config->customers.privacy_url));
         visit_respond_public(v, x->error ? x->status : 200, PAGE_CUSTOMER_HTML, buffer_text(&b));

@@ -286,7 +286,7 @@ static void follow_up_action_add(Visit *v)
 /* Adds a call or a message, and a `mark` action that records whether the customer's reply to "Is it resolved?" meant
  * yes or no. A no is recorded first, so that the call or message counts in the reopened case. The exception is a
  * backdated call, which cannot follow the mark. */
-static void action_with_mark_add(Visit *v, const FormChoice *choice, Text meaning)
+static void action_and_resolved_mark_add(Visit *v, const FormChoice *choice, Text meaning)
 {
         const bool marks_first = text_is(meaning, "no") && text_trim(web_field(v->request, "at")).len == 0;
         if (marks_first)
@@ -299,7 +299,7 @@ static void action_with_mark_add(Visit *v, const FormChoice *choice, Text meanin
 
 /* Returns whether the form records a call or message and also says what the customer's reply to "Is it resolved?"
  * meant. */
-static bool form_marks_customer_reply(const Visit *v)
+static bool form_marks_resolved_answer(const Visit *v)
 {
         return choices_have("spoke|message", web_field(v->request, "result")) &&
                choices_have("yes|no|neither", web_field(v->request, "meaning"));
@@ -315,8 +315,8 @@ static void form_actions_build(Visit *v)
                 visit_field_error_add(v, "result", PHRASE("Choose what happened"));
                 return;
         }
-        if (form_marks_customer_reply(v)) {
-                action_with_mark_add(v, choice, web_field(v->request, "meaning"));
+        if (form_marks_resolved_answer(v)) {
+                action_and_resolved_mark_add(v, choice, web_field(v->request, "meaning"));
                 return;
         }
         /* The page shows the commitment's fields only for the outcome "partly", so ignore them for other outcomes. */
@@ -390,14 +390,14 @@ static void next_action_run(Visit *v)
                 return;
         }
         const size_t index = v->done++;
-        Request *q = &v->actions[form_marks_customer_reply(v) ? index : v->action_count - 1 - index];
+        Request *q = &v->actions[form_marks_resolved_answer(v) ? index : v->action_count - 1 - index];
         ActionArgs *a = q->arguments;
         int64_t read;
         if (text_integer(web_field(v->request, "read"), &read) && read >= 0 && read < INT32_MAX)
                 a->unread_from = read + 1;
         a->number = v->link.case_number;
         a->key = action_idempotency_key(v, q, a);
-        if (q->command->id != COMMAND_UNDO && !form_marks_customer_reply(v)) {
+        if (q->command->id != COMMAND_UNDO && !form_marks_resolved_answer(v)) {
                 q->is_deferred = q > v->actions;
                 q->next_act = v->done > 1 ? &q[1].act : NULL;
         }
@@ -433,7 +433,7 @@ static void conversation_action_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
         if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) &&
-            !form_marks_customer_reply(v))
+            !form_marks_resolved_answer(v))
                 return;
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
                 v->refused = text_from(PHRASE("you do not have access to this case's conversation"));

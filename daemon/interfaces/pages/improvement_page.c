@@ -128,7 +128,7 @@ static bool matching_rows_write(const PageView *p, const Improvement *m, const c
                                     .unit = m->unit,
                                     .cause = m->cause,
                                     .limit = p->principal.has_counted_cases ? OWNER_ROWS_SHOWN : ROWS_SHOWN,
-                                    .from = zone_day_begins(p->eyes.zone, improvement_matching_first_day(p, m)) };
+                                    .from = zone_day_begins(p->eyes.zone, improvement_cost_period_first_day(p, m)) };
         const CaseQuery query = { p->principal,
                                   p->config,
                                   filter,

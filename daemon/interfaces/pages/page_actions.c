@@ -51,7 +51,7 @@ static Parties colleagues_find(const PageView *p, Text except, bool with_groups)
         for (size_t i = 0; i < all.count; i++) {
                 const Party party = all.items[i];
                 if (p->principal.is_catch_all || principal_supervises(&p->principal, party_id(party)) ||
-                    (channel && channel_has_person(channel, party.person)))
+                    (channel && channel_is_listed_by_person(channel, party.person)))
                         all.items[team_count++] = party;
                 else if (peer_count < PEERS_MAX &&
                          (text_equal(party_manager(party), p->reader->manager) ||
@@ -123,7 +123,7 @@ void page_channel_members_write(const PageView *p, const Channel *channel)
         qsort(all.items, all.count, sizeof(Party), party_order_by_name);
         json_field_open(&p->q->json, "members", '[');
         for (size_t i = 0; i < all.count; i++)
-                if (channel_has_person(channel, all.items[i].person))
+                if (channel_is_listed_by_person(channel, all.items[i].person))
                         json_object(&p->q->json, J_TEXT("id", party_id(all.items[i])),
                                     J_TEXT("name", party_name(all.items[i])), J_BOOL("needs_id", has_namesake(all, i)));
         json_close(&p->q->json, ']');

@@ -26,14 +26,14 @@ void page_contact_write(const CasePage *page, Response *response)
                 page->has_messages && by_email && (state == ADDRESS_BOUNCED || state == ADDRESS_INVALID);
         const bool is_email_dead = email.len > 0 && (is_email_reported || is_email_refused);
         const bool offers_email = email.len > 0 && !is_email_dead && (phone.len == 0 || is_phone_dead);
-        json_members(&p->q->json, J_TEXT("tel", phone_dialled(arena, phone)),
-                     J_TEXT("mailto", sink_mailto(arena, email)), J_TEXT("mail_subject", page_mail_subject(page)),
-                     J_BOOL("is_phone_dead", is_phone_dead), J_BOOL("is_email_dead", is_email_dead),
-                     J_BOOL("can_report_email", email.len > 0 && !is_email_reported),
-                     J_BOOL("offers_email", offers_email),
-                     J_BOOL("is_dead_end", preferred_contact_has_bounced(page->newest, page->count, response, arena)));
+        json_members(
+                &p->q->json, J_TEXT("tel", phone_dialled(arena, phone)), J_TEXT("mailto", sink_mailto(arena, email)),
+                J_TEXT("mail_subject", page_mailto_subject_encoded(page)), J_BOOL("is_phone_dead", is_phone_dead),
+                J_BOOL("is_email_dead", is_email_dead), J_BOOL("can_report_email", email.len > 0 && !is_email_reported),
+                J_BOOL("offers_email", offers_email),
+                J_BOOL("is_dead_end", phone_or_fallback_email_has_bounced(page->newest, page->count, response, arena)));
         if (page->has_messages && page->has_words && !case_page_is_cut(page))
-                page_address_write(page, response, by_email ? is_email_reported : is_phone_dead);
+                page_address_and_draft_write(page, response, by_email ? is_email_reported : is_phone_dead);
 }
 
 void page_correctable_write(const PageView *p, Response *response)

@@ -26,8 +26,8 @@ int page_conversation_load(CasePage *page)
         page->customer_language = customer_language(p->config, s.response);
         page->has_messages = p->config->customers.channel && !page->c->is_drill;
         if (r >= 0)
-                r = customer_appointment_is_blocked(&tx, &s, &page->is_appointment_blocked);
-        page->confirms_appointment = customer_expects_appointment(&tx, &s.c) && !page->is_appointment_blocked;
+                r = appointment_confirmation_is_blocked(&tx, &s, &page->is_appointment_blocked);
+        page->confirms_appointment = case_has_announceable_appointment(&tx, &s.c) && !page->is_appointment_blocked;
         subject_done(&s);
         return r;
 }
@@ -208,7 +208,7 @@ static void resolved_question_status_write(const CasePage *page)
         json_close(&p->q->json, '}');
 }
 
-void page_messages_write(const CasePage *page)
+void page_customer_messages_write(const CasePage *page)
 {
         if (page->p->link.team.data && !page->has_words)
                 return;
@@ -218,11 +218,11 @@ void page_messages_write(const CasePage *page)
 
 /* Users may not mark or dismiss a message that they cannot read. Recording a call counts as answering the message
  * only if the page has shown that one is waiting (settles_reply). */
-void page_conversation_write(const CasePage *page)
+void page_reply_section_write(const CasePage *page)
 {
         const Conversation *all = &page->conversation;
         const bool can_converse = page->has_words && !latest_message_is_hidden_from_team(page);
-        page_messages_write(page);
+        page_customer_messages_write(page);
         if (can_converse)
                 mark_buttons_write(page);
         if (page->c->state == CASE_CLOSED)
@@ -245,12 +245,12 @@ static Text message_draft(const CasePage *page, Response *response)
                            phrase(language, PHRASE("Kind regards,")), TEXT_ARG(page->p->reader->name));
 }
 
-Text page_mail_subject(const CasePage *page)
+Text page_mailto_subject_encoded(const CasePage *page)
 {
         return sink_url(page->p->q->arena, text_from(phrase(page->customer_language, PHRASE("About your feedback"))));
 }
 
-void page_address_write(const CasePage *page, Response *response, bool is_reported_dead)
+void page_address_and_draft_write(const CasePage *page, Response *response, bool is_reported_dead)
 {
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;

@@ -111,15 +111,15 @@ const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t s
 /* Returns the customer's latest call preference (EVENT_PREFER) since the last contact or closing, or NULL. With
  * with_time, only a preference that names a time counts. */
 const EventRow *events_find_call_preference(const EventRow *newest, int count, bool with_time);
-void page_messages_write(const CasePage *page);     /* Adds the customer's unanswered messages, or else their latest message. */
-/* Adds the output of page_messages_write(), and the actions that the user can take on those messages. */
-void page_conversation_write(const CasePage *page);
+void page_customer_messages_write(const CasePage *page);     /* Adds the customer's unanswered messages, or else their latest message. */
+/* Adds the output of page_customer_messages_write(), and the actions that the user can take on those messages. */
+void page_reply_section_write(const CasePage *page);
 /* Adds the delivery state of a message to the customer. */
 void page_delivery_write(const CasePage *page, const ConversationEntry *entry);
 /* Adds the customer's address, whether messages can be sent to it, and a draft message. is_reported_dead means that
  * a rep has recorded that the address does not work. */
-void page_address_write(const CasePage *page, Response *response, bool is_reported_dead);
-Text page_mail_subject(const CasePage *page); /* Returns the URL-encoded subject for a mailto: link. */
+void page_address_and_draft_write(const CasePage *page, Response *response, bool is_reported_dead);
+Text page_mailto_subject_encoded(const CasePage *page); /* Returns the URL-encoded subject for a mailto: link. */
 
 /* Defined in page_actions.c: */
 
@@ -132,7 +132,7 @@ int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST
 /* Defined in page_work.c: */
 
 /* Adds a work item's kind and due times, for part-work-tag.html. */
-void page_work_write(const PageView *p, const WorkItem *item, const Case *c);
+void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const Case *c);
 /* Returns item->what, shortened if it is a customer's message. */
 Text page_work_excerpt(const WorkItem *item, Arena *arena);
 void page_facts_write(const PageView *p, const CaseSight *s);       /* Adds the case's severity, account value and attempts. */

@@ -40,7 +40,7 @@ static void dates_and_deadlines_write(const CasePage *page)
 
 /* Asks a user who recorded a contact after the deadline when the call took place, because it may have been in time.
  * The question is skipped if the case was reopened after its deadline. */
-static void call_time_question_write(CasePage *page)
+static void late_contact_time_question_write(CasePage *page)
 {
         const CaseEvent *contact = page_last_event(page, EVENT_CONTACT);
         if (!deadline_was_met_late(page->c) || !text_equal(contact->by, page->p->reader->id) ||
@@ -280,8 +280,8 @@ void page_status_write(CasePage *page)
         if (is_shown) {
                 help_requests_write(page);
                 notes_before_call_write(page);
-                page_conversation_write(page);
-                call_time_question_write(page);
+                page_reply_section_write(page);
+                late_contact_time_question_write(page);
         }
         if (is_shown && c->state == CASE_CLOSED)
                 closing_details_write(page);

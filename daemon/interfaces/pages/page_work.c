@@ -57,7 +57,7 @@ static int unread_note_write(const PageView *p, const Case *c, Arena *scratch)
         return 0;
 }
 
-void page_work_write(const PageView *p, const WorkItem *item, const Case *c)
+void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const Case *c)
 {
         const WallTime deadline = c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE;
         json_members(&p->q->json, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
@@ -84,7 +84,7 @@ static int item_write(const PageView *p, const WorkItem *item)
         json_members(w, J_INTEGER("number", c->number), J_TEXT("token", page_token(p, c, c->sequence)),
                      J_TEXT("customer", c->unit.data ? c->unit : s.values[WORDING_CUSTOMER_FIRST]),
                      J_TEXT("account", s.values[WORDING_ACCOUNT]), J_TEXT("score", s.values[WORDING_SCORE]));
-        page_work_write(p, item, c);
+        page_work_kind_and_due_write(p, item, c);
         json_members(w, J_TEXT("what", page_work_excerpt(item, scratch)),
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));
         if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP || item->kind == WORK_REPLY) {

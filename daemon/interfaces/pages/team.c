@@ -55,7 +55,7 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
                 view.principal.linked_case = c.number;
         r = list_row_load(&view, &(CaseHit){ .number = c.number, .c = &c }, scratch, &row);
         json_open(w, '{');
-        page_work_write(p, item, &c);
+        page_work_kind_and_due_write(p, item, &c);
         json_members(
                 w, J_INTEGER("case", c.number), J_TEXT("who", page_name(p, person)),
                 J_TEXT("what", r >= 0 && (!has_words || row.is_full) ? page_work_excerpt(item, scratch) : TEXT_NONE));

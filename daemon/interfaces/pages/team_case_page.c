@@ -14,7 +14,7 @@ const Person *team_link_locale_person(const Principal *p, const Link *link)
         const Channel *channel = config_channel(p->config, link->team);
         const Person *reader = roster_person(roster, p->person.data ? p->person : link->person, p->now);
         for (size_t i = 0; !reader && i < roster->person_count; i++)
-                if (channel_has_person(channel, &roster->persons[i]))
+                if (channel_is_listed_by_person(channel, &roster->persons[i]))
                         reader = roster_person(roster, roster->persons[i].id, p->now);
         return reader;
 }
@@ -69,7 +69,7 @@ static int case_details_write(CasePage *page)
                 page_status_write(page);
         } else {
                 page_deadlines_and_calls_write(page);
-                page_messages_write(page);
+                page_customer_messages_write(page);
         }
         page_facts_write(p, page->s);
         if (page->has_words && c->mode != MODE_UNIT)

@@ -52,7 +52,7 @@ int team_outcomes_write(const PageView *p)
         const bool is_expanded = web_parameter(p->q->arena, p->query, "outcomes").data != NULL;
         const int rows_max = is_expanded ? EXPANDED_ROWS : ROWS;
         Case *cases = NULL;
-        const int count = store_cases_with_notable_outcomes(session_store(p->session), since, p->q->arena, &cases);
+        const int count = store_cases_with_outcomes_to_check(session_store(p->session), since, p->q->arena, &cases);
         if (count < 0)
                 return count;
         int found = 0;

@@ -369,7 +369,7 @@ void visit_command_run(const Visit *v, Request *q)
         command_run(&person, q);
 }
 
-static void page_work_run(Request *q, Session *session, WallTime now)
+static void page_callback_run(Request *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
         q->principal = v->link.team.data ? principal_of_team_link(session_config(session), &v->link,
@@ -399,7 +399,7 @@ void visit_run_on_database_thread(Visit *v, void (*where)(Request *q, RequestRun
         visit_request_init(v, &v->q, answered);
         v->work = work;
         v->q.is_long = visit_is_long_query(v);
-        where(&v->q, page_work_run);
+        where(&v->q, page_callback_run);
 }
 
 void visit_show(Visit *v)

@@ -21,7 +21,7 @@ struct NameIndex {
         size_t count, capacity; /* The capacity is a power of two, and the table is at most half full. */
 };
 
-Text name_normalize(Arena *arena, Text name)
+Text name_normalize_and_fold_case(Arena *arena, Text name)
 {
         return arena_text(arena, text_trim(text_fold(arena, typography_normalize(arena, name))));
 }
@@ -29,7 +29,7 @@ Text name_normalize(Arena *arena, Text name)
 Text name_key(Arena *arena, Text name)
 {
         Buffer b = buffer_in(arena);
-        for (Text rest = name_normalize(arena, name), word; text_split(&rest, ' ', &word);)
+        for (Text rest = name_normalize_and_fold_case(arena, name), word; text_split(&rest, ' ', &word);)
                 buffer_put(&b, word);
         return buffer_text(&b);
 }

@@ -193,7 +193,7 @@ bool calling_code_is_valid(Text text)
         return strspn(padded, "0123456789") == 3 && text_equal(leading_calling_code(text_from(padded)), text);
 }
 
-size_t phone_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX])
+size_t phone_other_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX])
 {
         (void)prefix_remove(&number, "+");
         (void)prefix_remove(&calling_code, "+");

@@ -80,7 +80,7 @@ static Text url_part(CURLU *url, CURLUPart part, unsigned flags, Arena *arena)
         return copy;
 }
 
-static Text url_origin_with_login(CURLU *url, Arena *arena)
+static Text url_origin_and_login_key(CURLU *url, Arena *arena)
 {
         static const CURLUPart PARTS[] = { CURLUPART_SCHEME, CURLUPART_USER, CURLUPART_PASSWORD, CURLUPART_HOST,
                                            CURLUPART_PORT };
@@ -97,10 +97,10 @@ Text url_resolve_same_origin(Text base, Text link, Arena *arena)
         CURLU *url = curl_url();
         must(url != NULL);
         bool is_good = curl_url_set(url, CURLUPART_URL, arena_text(arena, base).data, 0) == CURLUE_OK;
-        const Text origin = url_origin_with_login(url, arena);
+        const Text origin = url_origin_and_login_key(url, arena);
         is_good = is_good && !text_has_control(link) &&
                   curl_url_set(url, CURLUPART_URL, url_spaces_escape(link, arena).data, 0) == CURLUE_OK &&
-                  text_equal(url_origin_with_login(url, arena), origin);
+                  text_equal(url_origin_and_login_key(url, arena), origin);
         const Text resolved = is_good ? url_part(url, CURLUPART_URL, 0, arena) : TEXT_NONE;
         curl_url_cleanup(url);
         return resolved;

@@ -125,7 +125,7 @@ void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena)
 /* Returns the CURLcode that explains why no complete response header arrived. libcurl itself reports a truncated
  * header as success, a response that is not HTTP as an unsupported protocol, and an endless header line as lack of
  * memory. */
-static CURLcode failure_code(const HttpTransfer *t, CURLcode code)
+static CURLcode incomplete_response_curl_code(const HttpTransfer *t, CURLcode code)
 {
         if (code == CURLE_OK)
                 return CURLE_GOT_NOTHING;
@@ -141,7 +141,7 @@ Reply transfer_reply(HttpTransfer *t, CURLcode code)
         curl_off_t sent = 0;
         Reply reply = { .status = t->status, .body = buffer_text(&t->body) };
         if (t->status == 0 || (t->easy.proxy.url.data && proxy_refusal_status(t->easy.handle) > 0))
-                reply = easy_failure_reply(&t->easy, failure_code(t, code), arena);
+                reply = easy_failure_reply(&t->easy, incomplete_response_curl_code(t, code), arena);
         else if (curl_easy_header(t->easy.handle, "retry-after", 0, CURLH_HEADER, -1, &header) == CURLHE_OK)
                 reply.retry_after = arena_text(arena, text_from(header->value));
         (void)curl_easy_getinfo(t->easy.handle, CURLINFO_SIZE_UPLOAD_T, &sent);

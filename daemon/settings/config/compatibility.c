@@ -62,7 +62,7 @@ static bool has_negated_text_test(const Config *config)
         return found;
 }
 
-static bool maps_contact_details(const Config *config)
+static bool maps_customer_id_and_contact_details(const Config *config)
 {
         for (const Source *s = config->sources; s < config->sources + config->source_count; s++)
                 if (s->place_of[FIELD_CUSTOMER] && (s->place_of[FIELD_EMAIL] || s->place_of[FIELD_PHONE]))
@@ -119,7 +119,8 @@ static const struct {
         { has_case_sensitive_comparison, "=, != and in would ignore letter case" },
         { has_negated_text_test,
           "tests such as != and not contains would hold for missing text in call rules and live routes" },
-        { maps_contact_details, "a phone number or email address would stand in for an empty customer ID" },
+        { maps_customer_id_and_contact_details,
+          "a phone number or email address would stand in for an empty customer ID" },
         { has_more_than_two_routes, "the next matching route would replace an unknown owner" },
         { has_territory_code, "a territory such as 07-04 would match the rows 07 and 01-12" },
         { has_inform_route_without_policy_step,

@@ -16,7 +16,7 @@ Text channel_mention(const ChannelDriver *driver, const Person *person)
         return TEXT_NONE;
 }
 
-bool channel_has_person(const Channel *channel, const Person *person)
+bool channel_is_listed_by_person(const Channel *channel, const Person *person)
 {
         return person && text_is_among(channel->name, person->channels, person->channel_count);
 }
@@ -76,7 +76,7 @@ static int implicit_team_reader_count(const Config *config, const Setting *group
         const Person *first = NULL;
         for (size_t i = 0; i < config->roster.person_count; i++) {
                 const Person *person = &config->roster.persons[i];
-                if (!channel_has_person(channel, person))
+                if (!channel_is_listed_by_person(channel, person))
                         continue;
                 if (first && !text_equal(first->id, person->id))
                         return 2;
@@ -157,7 +157,7 @@ static void missing_mention_warning_write(const Config *config, const Setting *g
         NoticeNames people = { 0 };
         for (size_t i = 0; i < config->roster.person_count; i++) {
                 const Person *person = &config->roster.persons[i];
-                if (wall_before(now, person->until) && channel_has_person(channel, person) &&
+                if (wall_before(now, person->until) && channel_is_listed_by_person(channel, person) &&
                     !channel_mention(channel->driver, person).data)
                         name_add(&people, person->id);
         }

@@ -30,7 +30,7 @@ int ledger_add(Ledger *ledger, RevenueCase c)
         return 0;
 }
 
-static int unlinked_loss_add(const void *fact, void *userdata)
+static int unlinked_erased_loss_add(const void *fact, void *userdata)
 {
         const Fact *f = fact;
         Ledger *ledger = userdata;
@@ -39,9 +39,11 @@ static int unlinked_loss_add(const void *fact, void *userdata)
         return applies ? ledger_add(ledger, revenue_case_of(f, REVENUE_PRIOR_LOSS)) : 0;
 }
 
-int ledger_add_unlinked_losses(Ledger *ledger, Store *store)
+int ledger_add_unlinked_erased_losses(Ledger *ledger, Store *store)
 {
-        return ledger->config->reports.is_value_per_case ? 0 : store_unlinked_losses(store, unlinked_loss_add, ledger);
+        return ledger->config->reports.is_value_per_case
+                       ? 0
+                       : store_unlinked_erased_losses(store, unlinked_erased_loss_add, ledger);
 }
 
 /* Sorting a million cases takes a while, so this regularly yields the CPU to the threads that send alerts. */
@@ -106,14 +108,14 @@ static bool value_is_per_revenue_group(const Config *config)
 int ledger_settle(Ledger *ledger, Store *store)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        int r = ledger_add_unlinked_losses(ledger, store);
+        int r = ledger_add_unlinked_erased_losses(ledger, store);
         ledger_sort(ledger);
         const size_t sorted = ledger->count;
         const Text unvalued = value_is_per_revenue_group(ledger->config) && ledger->from.us > 0
                                       ? groups_missing_value_json(ledger, scratch)
                                       : TEXT_NONE;
         if (r >= 0 && unvalued.data)
-                r = store_group_values(store, unvalued, ledger->from, earlier_value_add, ledger);
+                r = store_scan_group_cases_with_value(store, unvalued, ledger->from, earlier_value_add, ledger);
         if (r < 0)
                 return r;
         if (ledger->count > sorted)

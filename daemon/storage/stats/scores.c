@@ -33,7 +33,7 @@ Text score_period_name(ScoreGrouping by, int64_t day, Arena *arena)
 }
 
 /* "uki" and "UKI" are one territory if they are routed as one. */
-static Text territory_name(const ScoreScan *scan, Text written)
+static Text territory_canonical_name(const ScoreScan *scan, Text written)
 {
         const Territory *row = roster_territory(&scan->config->roster, written, scan->query->now);
         return row && names_match(row->pattern, written) ? row->pattern : written;
@@ -44,7 +44,7 @@ static Text cell_group_name(const ScoreScan *scan, const ScoreCell *cell, ScoreG
         if (by >= SCORES_BY_DAY)
                 return score_period_name(by, cell->day, scan->scratch);
         if (by == SCORES_BY_TERRITORY)
-                return territory_name(scan, cell->territory);
+                return territory_canonical_name(scan, cell->territory);
         if (by == SCORES_BY_UNIT)
                 return cell->unit;
         return by == SCORES_BY_SOURCE ? cell->source : cell->department;

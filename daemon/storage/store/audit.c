@@ -108,7 +108,7 @@ STATEMENT(SQL_OFFSET_MARKS, SCAN,
           "(SELECT max(at) FROM " MARKS_OF_K " AND at <= ?2), (SELECT min(at) FROM " MARKS_OF_K ")) "
           "FROM kafka_offset AS k WHERE topic = ?1)");
 
-int store_offset_marks(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows)
+int store_offset_marks_nearest(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows)
 {
         return rows_find(store->db, &SQL_OFFSET_MARKS, VALUES(V_TEXT(topic), V_INTEGER(at.us)), arena, ret_rows);
 }

@@ -183,7 +183,7 @@ static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t
 
 /* Returns `recent` for a query that needs columns outside case_list. If the filter selects most cases, one pass over
  * the table is faster than a look-up for each. */
-static int64_t scan_scope(const CaseFilter *f)
+static int64_t recent_limit_for_unindexed_columns(const CaseFilter *f)
 {
         return includes_closed(f) && !has_few_owners(f) ? WHOLE_TABLE : 0;
 }
@@ -258,7 +258,7 @@ static int page_find(Store *store, const CaseFilter *f, bool is_whole, Arena *ar
         int count = 0;
         open.state = STATE_FILTER_OPEN;
         if (f->is_by_value)
-                return page_select(store, f, scan_scope(f), is_whole, arena, ret_rows);
+                return page_select(store, f, recent_limit_for_unindexed_columns(f), is_whole, arena, ret_rows);
         if (f->limit == 0 || f->customer.data || f->account != 0)
                 return page_select(store, f, 0, is_whole, arena, ret_rows);
         if (!f->is_urgent_first)
@@ -395,7 +395,8 @@ int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor
         CaseFilter with_erased = *filter;
         with_erased.account = 0;
         select_put(&s, "SELECT {account_row}", &with_erased,
-                   filter->account != 0 || scan_scope(filter) == WHOLE_TABLE ? ALL_ACCOUNTS : 0);
+                   filter->account != 0 || recent_limit_for_unindexed_columns(filter) == WHOLE_TABLE ? ALL_ACCOUNTS
+                                                                                                     : 0);
         put_if_nonzero(
                 &s, " AND revenue_group = (SELECT revenue_group FROM cases WHERE account = ? AND account <> 0 LIMIT 1)",
                 filter->account);
@@ -528,7 +529,7 @@ STATEMENT(SQL_CASES_WITH_OUTCOME_EVENTS, SCAN,
           "OR (customer_view = " N_CUSTOMER_SILENT " AND informs_customer = 1 AND EXISTS "
           "(SELECT 1 FROM case_event AS e WHERE e.case_number = number AND detail LIKE '%\"unmarked\":1%'))) ORDER BY last_at DESC, number", .rows = &CASE_WORK);
 
-int store_cases_with_notable_outcomes(Store *store, WallTime since, Arena *arena, Case **ret_rows)
+int store_cases_with_outcomes_to_check(Store *store, WallTime since, Arena *arena, Case **ret_rows)
 {
         return rows_find(store->db, &SQL_CASES_WITH_OUTCOME_EVENTS, VALUES(V_TIME(since)), arena, ret_rows);
 }

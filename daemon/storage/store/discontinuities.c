@@ -40,7 +40,7 @@ int store_last_restore(Store *store, WallTime until, Discontinuity *ret)
         return r == -ENOENT ? 0 : r;
 }
 
-int store_discontinuity_start(Store *store, const Discontinuity *row, Span max_age, WallTime *ret)
+int store_discontinuity_missing_since(Store *store, const Discontinuity *row, Span max_age, WallTime *ret)
 {
         *ret = wall_is_set(row->since) ? row->since : wall_sub(row->at, max_age);
         if (wall_is_set(row->since) || row->kind != DISCONTINUITY_RESTORE)

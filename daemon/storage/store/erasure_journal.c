@@ -25,7 +25,7 @@ STATEMENT(SQL_CUSTOMERS_BESIDE, SCAN,
           "SELECT customer FROM review UNION "
           "SELECT " MEMBER("fields", "customer") " FROM response WHERE case_number = 0) AS ids WHERE text IS NOT NULL");
 
-int store_caseless_customers(Store *store, Arena *arena, Text **ret_rows)
+int store_customers_in_caseless_data(Store *store, Arena *arena, Text **ret_rows)
 {
         return rows_find(store->db, &SQL_CUSTOMERS_BESIDE, NULL, arena, ret_rows);
 }

@@ -50,7 +50,7 @@ STATEMENT(SQL_CORRECTIONS, SCAN,
           " AND kind IN (" N_EVENT_FLAGGED ", " N_EVENT_UNDO ", " N_EVENT_CORRECT ") "
           "ORDER BY case_number, sequence DESC");
 
-int store_corrections(Store *store, Arena *arena, EventRow **ret_rows)
+int store_contact_details_corrections(Store *store, Arena *arena, EventRow **ret_rows)
 {
         return rows_find(store->db, &SQL_CORRECTIONS, NULL, arena, ret_rows);
 }

@@ -40,7 +40,7 @@ STATEMENT(SQL_DELIVERY_ADD, KEYED,
 
 /* Returns an upper bound on the channels on which this message has a delivery, or -1 if prefetching does not show
  * it. Deliveries are never deleted, so prefetched keys stay valid. */
-static int prefetched_channel_count(Store *store, const Delivery *row)
+static int prefetched_delivery_count_upper_bound(Store *store, const Delivery *row)
 {
         if (!store->db->ahead)
                 return -1;
@@ -86,7 +86,7 @@ int store_delivery_add(Store *store, Delivery *row)
                         return r;
                 row->occurrence = (int32_t)(last + 1);
         }
-        if (prefetched_channel_count(store, row) == 0)
+        if (prefetched_delivery_count_upper_bound(store, row) == 0)
                 r = row_add_deferred(store->db, &SQL_DELIVERY_ADD, &SQL_DELIVERY_LAST, row);
         else
                 r = row_add(store->db, &SQL_DELIVERY_ADD, row);
@@ -166,7 +166,7 @@ STATEMENT(SQL_DELIVERY_DROP_OTHERS, KEYED,
 
 int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime now)
 {
-        if (prefetched_channel_count(store, accepted) == 1)
+        if (prefetched_delivery_count_upper_bound(store, accepted) == 1)
                 return 0;
         return counters_subtract_dropped(
                 store,

@@ -33,14 +33,14 @@ static const char *recheck_key(Text topic, Arena *arena)
         return arena_join(arena, TEXT("poll_recheck "), topic).data;
 }
 
-int store_poll_recheck_load(Store *store, Text topic, int64_t *ret_requests)
+int store_poll_recheck_budget_load(Store *store, Text topic, int64_t *ret_requests)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(512);
         *ret_requests = 0;
         return store_meta_integer(store, recheck_key(topic, arena), arena, ret_requests);
 }
 
-int store_poll_recheck_save(Store *store, Text topic, int64_t requests)
+int store_poll_recheck_budget_save(Store *store, Text topic, int64_t requests)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(512);
         return store_meta_set(store, recheck_key(topic, arena),

@@ -258,7 +258,7 @@ STATEMENT(SQL_UNCLOSED_COMPLAINTS, KEYED,
           "ORDER BY " NOT_BY("cases.number") " DESC", .rows = &CURRENT_RESPONSE);
 /* clang-format on */
 
-int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_rows)
+int store_unclosed_complaints_without_survey(Store *store, Arena *arena, CurrentResponse **ret_rows)
 {
         enum {
                 SEARCHED_MAX = 1000

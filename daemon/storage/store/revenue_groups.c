@@ -98,7 +98,7 @@ STATEMENT(SQL_GROUP_VALUES, SCAN,
           GROUP_CASES AMONG(EITHER("SELECT j.value FROM json_each(?1) AS j", "SELECT json_array_elements_text(?1::json)::bigint"))
           " AND asked_at < ?2 AND (value > 0 OR erasure_value > 0)", .rows = &GROUP_CASE);
 
-int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata)
+int store_scan_group_cases_with_value(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata)
 {
         return rows_visit(store->db, &SQL_GROUP_VALUES, VALUES(V_TEXT(groups), V_INTEGER(until.us)), visit, userdata);
 }
@@ -123,7 +123,7 @@ STATEMENT(SQL_UNLINKED_LOSSES, SCAN,
           "SELECT {unlinked_loss} FROM cases" EITHER(" INDEXED BY case_erased_loss", "") " WHERE erased_loss_at IS NOT NULL "
           "GROUP BY revenue_group, erased_loss_from, erased_loss_at, erased_loss", .rows = &UNLINKED_LOSS);
 
-int store_unlinked_losses(Store *store, ScanVisitor visit, void *userdata)
+int store_unlinked_erased_losses(Store *store, ScanVisitor visit, void *userdata)
 {
         return rows_visit(store->db, &SQL_UNLINKED_LOSSES, NULL, visit, userdata);
 }

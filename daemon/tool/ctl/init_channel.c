@@ -21,7 +21,7 @@ static bool driver_is_offered(const ChannelDriver *driver)
         return driver->is_system || !(driver_takes(driver, TEXT("to")) || driver_takes(driver, TEXT("token")));
 }
 
-static const ChannelDriver *driver_find(Text type)
+static const ChannelDriver *offered_driver_find(Text type)
 {
         for (const ChannelDriver *const *driver = CHANNEL_DRIVERS; *driver; driver++)
                 if (driver_is_offered(*driver) && text_is_in_any_case(type, (*driver)->type))
@@ -31,7 +31,7 @@ static const ChannelDriver *driver_find(Text type)
 
 static bool is_offered_channel_type(Text text)
 {
-        return driver_find(text) != NULL;
+        return offered_driver_find(text) != NULL;
 }
 
 static bool is_smtp_url(Text text)
@@ -111,7 +111,7 @@ static bool destination_ask(InitPrompt *p, const InitArgs *args, InitAnswers *a)
         const bool needs_answer = p->is_interactive && (args->notify_url_file.data || !has_mail_flag(args));
         if ((args->notify.data || needs_answer) && !prompt_ask(p, &NOTIFY, args->notify, &type))
                 return false;
-        const ChannelDriver *driver = driver_find(type);
+        const ChannelDriver *driver = offered_driver_find(type);
         a->http = (InitChannel){ .driver = driver->is_mail ? NULL : driver };
         a->has_mail = driver->is_mail || has_mail_flag(args);
         a->smtp_user = a->smtp_password = TEXT_NONE;

@@ -58,7 +58,7 @@ static CsvHeader list_header_read(const InitAnswers *a, ListId list, Arena *aren
                             : (CsvHeader){ 0 };
 }
 
-static Text headings_text(const CsvHeader *header, Arena *arena)
+static Text headings_menu_text(const CsvHeader *header, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < header->count; i++)
@@ -117,7 +117,7 @@ static bool column_flag_apply(Request *q, InitAnswers *a, Text flag)
         if (!heading.data)
                 return request_fail(q, ERROR_USAGE, "--column %s needs --%s with that heading%s" TEXT_F,
                                     report_quote(q->arena, flag), list_name(list), header.count > 0 ? "; it has:" : "",
-                                    TEXT_ARG(headings_text(&header, q->arena)));
+                                    TEXT_ARG(headings_menu_text(&header, q->arena)));
         column_heading_add(a, list, column, heading, q->arena);
         return true;
 }
@@ -162,10 +162,10 @@ static bool column_ask(InitPrompt *p, InitAnswers *a, const ColumnQuestion *ques
                                     "terminal. The file has:" TEXT_F,
                                     column->name, layout.name, layout.name, column->name, question->content,
                                     question->list == LIST_PEOPLE ? "name, email and manager" : "the other columns",
-                                    TEXT_ARG(headings_text(&header, arena)));
+                                    TEXT_ARG(headings_menu_text(&header, arena)));
         if (!*is_listed)
                 fprintf(stderr, "The %s file has these columns:" TEXT_F "\n", layout.name,
-                        TEXT_ARG(headings_text(&header, arena)));
+                        TEXT_ARG(headings_menu_text(&header, arena)));
         *is_listed = true;
         /* The user has seen the extra columns, so the loader need not warn about them. */
         (void)list_mapping_ensure(a, question->list, arena);

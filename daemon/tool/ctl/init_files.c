@@ -351,7 +351,7 @@ static bool config_file_create(FileWriter *w, Text name, Text content, mode_t mo
 }
 
 /* Creates a CSV file, unless a file with the same content is already there, as the user's own may be. */
-static bool csv_file_ensure(FileWriter *w, Text name, Text content)
+static bool csv_file_create_unless_identical(FileWriter *w, Text name, Text content)
 {
         const Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
         Text present;
@@ -437,8 +437,9 @@ static Config *config_write_and_load(FileWriter *w, const InitAnswers *a, Report
             !config_file_create(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text,
                                 0644))
                 return NULL;
-        if (!csv_file_ensure(w, TEXT("people.csv"), a->people.data ? a->people : people_csv_text(arena, a)) ||
-            !csv_file_ensure(w, TEXT("territories.csv"), a->territories))
+        if (!csv_file_create_unless_identical(w, TEXT("people.csv"),
+                                              a->people.data ? a->people : people_csv_text(arena, a)) ||
+            !csv_file_create_unless_identical(w, TEXT("territories.csv"), a->territories))
                 return NULL;
         if (!credential_files_create(w, a) || !credentials_grant_to_service(w, a))
                 return NULL;

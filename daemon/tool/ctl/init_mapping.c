@@ -66,7 +66,8 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
                 return true;
         }
         const LeafList choices = score_menu_leaves(x->sample, found);
-        const char *problem = score_uncertainty_message(x->sample, found), *list = leaves_text(x->q->arena, choices);
+        const char *problem = score_uncertainty_message(x->sample, found),
+                   *list = leaves_menu_text(x->q->arena, choices);
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
@@ -79,7 +80,7 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
         if (!x->prompt->is_interactive || s->count == 0 || x->source->chosen[field])
                 return true;
         const LeafList choices = sample_menu_leaves(s);
-        fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_text(s->arena, choices));
+        fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_menu_text(s->arena, choices));
         Text prompt = arena_textf(s->arena, "Which field is the %s? Enter its number or path", name);
         return sample_field_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
 }
@@ -295,7 +296,7 @@ static bool territory_ask(MappingDialog *x)
                request_fail(
                        x->q, ERROR_USAGE,
                        "--territories needs the field that holds the territory; choose it with --territory PATH%s%s",
-                       x->sample->count > 0 ? ":" : "", leaves_text(x->q->arena, sample_menu_leaves(x->sample)));
+                       x->sample->count > 0 ? ":" : "", leaves_menu_text(x->q->arena, sample_menu_leaves(x->sample)));
 }
 
 bool init_ids_and_territory_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
@@ -346,7 +347,7 @@ static bool value_field_ask(MappingDialog *x, const Config *config, const Sample
                 return true;
         fprintf(stderr,
                 "Revenue figures need the account's value, such as its annual revenue. These fields are numeric:%s\n",
-                leaves_text(x->q->arena, choices));
+                leaves_menu_text(x->q->arena, choices));
         for (Text answer; prompt_line(x->prompt, "Which field has the value? Enter its number or path, or none",
                                       leaves_have(choices, candidate) ? candidate->path : TEXT("none"), &answer);) {
                 if (!sample_find_chosen_leaf(x->sample, answer, ret) && !value_field_problem(x, *ret))

@@ -200,7 +200,7 @@ bool init_chat_names_ask(InitPrompt *p, InitAnswers *a)
 
 /* ---- Checks ---- */
 
-static bool has_territory_owner(const Roster *roster)
+static bool has_known_territory_owner(const Roster *roster)
 {
         for (size_t i = 0; i < roster->territory_count; i++)
                 if (roster_named(roster, roster->territories[i].owner))
@@ -218,7 +218,7 @@ bool init_people_check(Request *q, const InitAnswers *a, Buffer *warnings)
                 return false;
         Buffer faults = buffer_in(q->arena);
         init_table_problems_put(&faults, report);
-        if (a->territories.data && !has_territory_owner(&config->roster))
+        if (a->territories.data && !has_known_territory_owner(&config->roster))
                 return request_fail(
                         q, ERROR_CONFIG,
                         "no row of --territories has an owner who is in --people, so nothing was written%s" TEXT_F,

@@ -47,7 +47,7 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
         if (!is_pair && !found.is_certain)
                 return arena_textf(s->arena, "%s; choose one with --score COLUMN:%s",
                                    score_uncertainty_message(s, found),
-                                   leaves_text(s->arena, score_menu_leaves(s, found)))
+                                   leaves_menu_text(s->arena, score_menu_leaves(s, found)))
                         .data;
         *ret = is_pair ? others.items[0] : found.leaves.items[0];
         c->plan.is_score_guessed = !found.is_named;
@@ -96,7 +96,7 @@ static const char *rule_make(AssessColumns *c, Text threshold)
 
 /* Returns the error message for an uncertain scale. Giving --scale silences the warning about the direction, so a
  * guess without evidence names both directions. */
-static const char *uncertain_scale_message(const ScoreChoice *score, Arena *arena)
+static const char *uncertain_scale_error_format(const ScoreChoice *score, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         buffer_putf(&b,
@@ -111,7 +111,7 @@ static const char *uncertain_scale_message(const ScoreChoice *score, Arena *aren
 /* A second score is used only beside NPS, and only if its scale is beyond doubt. */
 static bool second_score_is_usable(const ResponseSample *s, const ScoreChoice *first, const ScoreChoice *second)
 {
-        return first->field == FIELD_NPS && !second->doubt && !score_warning(second) &&
+        return first->field == FIELD_NPS && !second->doubt && !score_warning_template(second) &&
                !contradiction_check_off_scale_words(s, second).message;
 }
 
@@ -142,7 +142,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         if (unread.scale.data && !o->scale.data)
                 return unread.message;
         if (scores[0].doubt)
-                return uncertain_scale_message(scores, arena);
+                return uncertain_scale_error_format(scores, arena);
         c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
                 score_direction_check_and_correct(&c->sample, (LeafList){ 0 }, scores, &scores[1]);

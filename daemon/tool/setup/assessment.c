@@ -243,15 +243,15 @@ static void response_revenue_add(Counter *x, Response *r, Text customer, Revenue
         else
                 entry.account = mixed_hash(customer.data && !column->is_per_case ? customer
                                                                                  : place_text(&r->place, x->scratch));
-        if (!value_column_read(column, path_find(&x->value, r->root), x->scratch, &amount))
+        if (!value_column_parse_cell(column, path_find(&x->value, r->root), x->scratch, &amount))
                 x->a.revenue.unreadable += cell_text(x, &x->value, r).len > 0;
         entry.value = amount.value;
         /* The currency column takes precedence, because a "$" in the amount does not say which dollar it is. */
         const Text named = text_cut(cell_text(x, &x->currency, r), UNIT_BYTES_MAX);
-        if (revenue_add(&x->a.revenue, entry,
-                        named.len > 0             ? named
-                        : amount.currency.len > 0 ? amount.currency
-                                                  : column->currency)) {
+        if (revenue_add_and_check_full(&x->a.revenue, entry,
+                                       named.len > 0             ? named
+                                       : amount.currency.len > 0 ? amount.currency
+                                                                 : column->currency)) {
                 revenue_sum_and_free_entries(&x->a.revenue, unit_add_revenue_share, x);
                 x->a.has_forgotten = true;
         }

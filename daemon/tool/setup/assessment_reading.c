@@ -314,7 +314,7 @@ static void warnings_write(const Writer *x)
         for (size_t i = 0; i < COUNT_OF(a->tallies) && x->plan->scores[i].leaf; i++) {
                 const ScoreChoice *score = &x->plan->scores[i];
                 const char *const phrases[] = {
-                        score_warning(score),
+                        score_warning_template(score),
                         fraction_warning(&a->tallies[i], score, a->columns->thresholds[i]),
                         i == 0 && a->columns->is_subject_unclear
                                 ? PHRASE("“%question%” may not measure satisfaction. If it does not, these results are "
@@ -400,7 +400,7 @@ static void columns_write(const Writer *x)
         json_close(x->w, ']');
 }
 
-static void omissions_write(const Writer *x)
+static void omitted_figures_and_rows_write(const Writer *x)
 {
         const Assessment *a = x->a;
         const struct {
@@ -465,6 +465,6 @@ void file_interpretation_write(const Writer *x)
         columns_write(x);
         guesses_write(x);
         warnings_write(x);
-        omissions_write(x);
+        omitted_figures_and_rows_write(x);
         column_titles_write(x, "unused_columns", x->a->columns->unused);
 }

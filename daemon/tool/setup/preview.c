@@ -156,7 +156,7 @@ static void counts_put(Preview *p, size_t count, Text rule)
         count_line_put(b, "", p->undated, "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
 }
 
-static const char *no_alerts_reason(const Preview *p)
+static const char *no_alerts_explanation(const Preview *p)
 {
         if (p->flagged == 0)
                 return p->judged == 0 ? "all responses are previews or tests"
@@ -169,7 +169,7 @@ static void alert_counts_warn(Previewer *x)
 {
         Preview *p = &x->p;
         if (p->alerted == 0)
-                buffer_putf(&p->warnings, "the sample would trigger no alerts because %s\n", no_alerts_reason(p));
+                buffer_putf(&p->warnings, "the sample would trigger no alerts because %s\n", no_alerts_explanation(p));
         if (p->judged > 0 && p->flagged == p->judged)
                 buffer_put_literal(&p->warnings,
                                    "every scored response is dissatisfied, so everybody who responds from now on "
@@ -220,10 +220,11 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
                 buffer_putf(b, "%s\n", unread);
         if (score->doubt)
                 buffer_putf(b, "unsure about --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
-        else if (score->leaf && x->sample->count > 0 && score_warning(score))
-                buffer_putf(
-                        b, "%s\n",
-                        score_phrase_format(score, leaf_title(score->leaf), score_warning(score), NULL, b->arena).data);
+        else if (score->leaf && x->sample->count > 0 && score_warning_template(score))
+                buffer_putf(b, "%s\n",
+                            score_phrase_format(score, leaf_title(score->leaf), score_warning_template(score), NULL,
+                                                b->arena)
+                                    .data);
 }
 
 Preview preview_make(const Config *config, const SourcePlan *plan, const ResponseSample *s, Text rule, WallTime now)

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-bool revenue_add(Revenue *r, RevenueEntry entry, Text currency)
+bool revenue_add_and_check_full(Revenue *r, RevenueEntry entry, Text currency)
 {
         if (!r->entries)
                 r->entries = malloc(REVENUE_ENTRIES_MAX * sizeof(RevenueEntry));

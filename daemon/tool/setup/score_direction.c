@@ -77,9 +77,9 @@ void score_direction_check_and_correct(const ResponseSample *s, LeafList comment
         }
 }
 
-const char *score_warning(const ScoreChoice *score)
+const char *score_warning_template(const ScoreChoice *score)
 {
-        if (score_kinds_are_mixed(score->leaf))
+        if (score_kind_varies_by_response(score->leaf))
                 return PHRASE(
                         "“%question%” contains answers to different kinds of question, and these results combine them");
         if (score->evidence == EVIDENCE_AGAINST)

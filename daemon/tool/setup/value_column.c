@@ -300,7 +300,7 @@ void value_column_detect_missing_settings(const ResponseSample *s, const SourceP
         v->decimal_mark = decimal_mark_find(s, v->leaf);
 }
 
-bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret)
+bool value_column_parse_cell(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret)
 {
         const Text text = json_text(cell);
         Amount amount = { 0 };

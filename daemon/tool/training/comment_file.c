@@ -29,7 +29,7 @@ static const char *columns_find(CommentFile *f, const Text *headings)
                 if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && heading_is_repeated(s, f->leaves[i]))
                         return arena_textf(s->arena, "several columns are called %s; choose one by its number:%s",
                                            report_quote(s->arena, headings[i]),
-                                           leaves_text(s->arena, sample_menu_leaves(s)))
+                                           leaves_menu_text(s->arena, sample_menu_leaves(s)))
                                 .data;
         }
         if (f->leaves[COMMENT_LABEL] == f->leaves[COMMENT_TEXT])
@@ -117,9 +117,10 @@ static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
         if (score->doubt)
                 examples_warn(l->examples, "unsure of --scale %s: %s", score_scale_text(score, arena).data,
                               score->doubt);
-        else if (score_warning(score))
-                examples_warn(l->examples, "%s",
-                              score_phrase_format(score, leaf_title(leaf), score_warning(score), NULL, arena).data);
+        else if (score_warning_template(score))
+                examples_warn(
+                        l->examples, "%s",
+                        score_phrase_format(score, leaf_title(leaf), score_warning_template(score), NULL, arena).data);
         const bool is_given = !isnan(l->max_score);
         l->max_score = is_given ? score_mirror_if_reversed(score, l->max_score)
                                 : floor((double)(2 * score->min + 3 * score->max) / 5);

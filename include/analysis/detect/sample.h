@@ -95,4 +95,4 @@ void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf);
 bool leaves_have(LeafList list, const SampleLeaf *leaf);
 const char *leaf_text(Arena *arena, const SampleLeaf *leaf); /* Formats the leaf's path with its range or an example value. */
 /* Formats the leaves as a numbered menu, each with its range or an example value. */
-const char *leaves_text(Arena *arena, LeafList list);
+const char *leaves_menu_text(Arena *arena, LeafList list);

@@ -53,7 +53,7 @@ LeafList score_menu_leaves(const ResponseSample *s, ScoreCandidates candidates);
 FieldId score_kind(const SampleLeaf *leaf);
 FieldId score_kind_from_words(Text words); /* Like score_kind(), for a result of words_from(). */
 /* Returns true if the responses declare different kinds of score for this leaf. */
-bool score_kinds_are_mixed(const SampleLeaf *leaf);
+bool score_kind_varies_by_response(const SampleLeaf *leaf);
 
 /* Detects the scale of the scores in this leaf. */
 ScoreChoice score_scale_detect(const ResponseSample *s, const SampleLeaf *leaf);

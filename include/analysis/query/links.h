@@ -24,4 +24,4 @@ int link_reply_candidates(Store *store, Text address, Arena *arena, Link **ret) 
 /* Finds the number of the digest whose read receipt goes to this address. Returns -ENOENT if there is none. */
 int link_receipt_find(Session *session, Text address, Text reader, Arena *arena, int64_t *ret) MUST_CHECK;
 /* Loads the grouped notification that was mailed with this bounce address. Returns -ENOENT if there is none. */
-int link_bounced_list_find(Session *session, Text address, Arena *arena, Delivery *ret) MUST_CHECK;
+int link_find_list_by_bounce_address(Session *session, Text address, Arena *arena, Delivery *ret) MUST_CHECK;

@@ -29,4 +29,4 @@ bool complaint_would_disclose_last_case(const StaffComplaint *complaint, const C
 bool complaint_author_knows_customer(Txn *tx, const StaffComplaint *complaint, Response *view);
 
 /* Gives the complaint's response the language of the customer's last case, and its account unless the complaint names one. */
-void complaint_inherit_account(const Response *last_view, Response *response);
+void complaint_inherit_account_and_language(const Response *last_view, Response *response);

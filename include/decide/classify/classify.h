@@ -15,7 +15,7 @@ typedef struct SurveyRecord {
 } SurveyRecord;
 
 /* Returns the record's timestamp, but no time in the future: a producer may set any. */
-static inline WallTime survey_record_time(const SurveyRecord *record)
+static inline WallTime survey_record_time_capped(const SurveyRecord *record)
 {
         return wall_earlier(record->place->record_time, record->read_at);
 }

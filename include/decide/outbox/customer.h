@@ -16,7 +16,7 @@
 bool customer_may_be_informed(const Txn *tx, const Response *response);
 
 /* Returns whether the case has an upcoming appointment, and appointments are confirmed to its customer. */
-bool customer_expects_appointment(const Txn *tx, const Case *c);
+bool case_has_announceable_appointment(const Txn *tx, const Case *c);
 /* Returns the silence for this customer, or NULL. It holds their messages whatever the case's state. */
 const Silence *customer_silence(const Txn *tx, const Case *c);
 
@@ -41,7 +41,7 @@ int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime
 
 /* Sets *ret to whether the case's appointments are normally confirmed to the customer, but the address or a silence
  * prevents that now. */
-int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret) MUST_CHECK;
+int appointment_confirmation_is_blocked(const Txn *tx, const Subject *s, bool *ret) MUST_CHECK;
 #define APPOINTMENT_BLOCKED_WARNING \
         PHRASE("the customer will not be notified about the appointment; please tell them yourself")
 #define DECLINE_WARNING PHRASE("the customer will not be notified about this; please tell them yourself")

@@ -10,7 +10,7 @@ enum {
         REVIEW_RECENT_DAYS = 14
 };
 
-const Rule *review_case_rule(const Txn *tx, Response *r, Arena *arena, Verdict *ret);
+const Rule *review_case_rule_or_default(const Txn *tx, Response *r, Arena *arena, Verdict *ret);
 Routed review_route(const Txn *tx, Response *r);
 /* Returns the notification that asks the reviewer to review the entry `number`. It is not stored. */
 Delivery review_request(Txn *tx, const Subject *s, int64_t number, WallTime due_at);

@@ -20,8 +20,8 @@ bool outbox_is_idle(const Txn *tx);
 
 /* The flag is false only if no problem is open that an accepted delivery could end, which saves a query for each
  * delivery. */
-void outbox_set_has_problems(Outbox *outbox, bool has_problems);
-bool outbox_has_problems(const Outbox *outbox);
+void outbox_set_may_have_problems(Outbox *outbox, bool has_problems);
+bool outbox_may_have_problems(const Outbox *outbox);
 
 /* After startup, messages to customers wait until it is known whether the database was restored from a backup. */
 void outbox_set_awaits_restore_check(Outbox *outbox, bool is_pending);

@@ -40,4 +40,4 @@ const Correction *correction_latest(const EventRow *newest, int count, ContactDe
 /* Returns whether the last attempt to use this phone number or email address bounced. */
 bool detail_has_bounced(const EventRow *newest, int count, ContactDetail detail, Text value, Arena *scratch);
 /* Returns whether the phone number has bounced or, if there is no number, the email address has. r may be NULL. */
-bool preferred_contact_has_bounced(const EventRow *newest, int count, Response *r, Arena *scratch);
+bool phone_or_fallback_email_has_bounced(const EventRow *newest, int count, Response *r, Arena *scratch);

@@ -13,7 +13,7 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
 
 /* Returns the latest deadline that the policy allows without extensions, taking the contact to be no later than now.
  * It is used by reschedule.h. */
-WallTime resolution_policy_limit(const LadderScene *scene, const Case *c);
+WallTime resolution_limit_without_extensions(const LadderScene *scene, const Case *c);
 /* Returns the resolution follow-up f corrected for reschedule.h: its deadline is capped at by_policy plus the
  * allowed extensions, and its reminder is scheduled again if it was reported as overdue too early. */
 FollowUp resolution_limit(const LadderScene *scene, const Case *c, WallTime by_policy, FollowUp f);

@@ -6,7 +6,7 @@
 
 /* A parsed territory value. Positions are byte offsets in `key`, and are 0 if they do not apply. */
 typedef struct TerritoryCode {
-        Text normal, key; /* The value after name_normalize(), and after name_key(). */
+        Text normal, key; /* The value after name_normalize_and_fold_case(), and after name_key(). */
         size_t start;     /* The start of the postcode, after any country. */
         size_t district;  /* the end of a British district's number: after "ec1" in "EC1A 1BB" */
         size_t separator; /* where a space or hyphen belongs: after "n1" in "N12AB", and before the 4 of ZIP+4 */
@@ -27,6 +27,6 @@ bool territory_code_is_number(const TerritoryCode *code);
 
 /* These functions return another spelling of the same postcode, or TEXT_NONE if they do not apply. */
 Text postcode_without_country(const TerritoryCode *code);                      /* "D-86150" becomes "86150". */
-Text postcode_without_second_country(const TerritoryCode *code, Arena *arena); /* "DE D-86150" becomes "DE 86150". */
+Text postcode_without_doubled_country(const TerritoryCode *code, Arena *arena); /* "DE D-86150" becomes "DE 86150". */
 /* "20200" becomes "2b", and "2B000" becomes "20200". */
 Text postcode_corsican_alternative(const TerritoryCode *code, Arena *arena);

@@ -10,5 +10,5 @@ typedef struct SharedIds {
         int people;          /* a lower bound on the number of people in that case */
 } SharedIds;
 
-int shared_ids_find(Store *store, SharedIds *ret) MUST_CHECK;
-Text shared_ids_text(const SharedIds *found, Arena *arena); /* the text contains no customer data */
+int shared_customer_ids_find(Store *store, SharedIds *ret) MUST_CHECK;
+Text shared_customer_ids_text(const SharedIds *found, Arena *arena); /* the text contains no customer data */

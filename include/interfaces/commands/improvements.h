@@ -14,7 +14,7 @@ bool improvement_is_own(const Improvement *m, const Principal *principal);
 /* Loads an improvement. Fails with ERROR_NOT_FOUND if it does not exist or the user may not read it. */
 bool improvement_load_or_fail_request(const PageView *p, int64_t number, Improvement *ret);
 /* Returns the first day (since 1970) of the period whose matching cases are shown with the improvement. */
-int64_t improvement_matching_first_day(const PageView *p, const Improvement *m);
+int64_t improvement_cost_period_first_day(const PageView *p, const Improvement *m);
 
 /* Adds the improvement's own fields to the open JSON object. */
 void improvement_write(const PageView *p, const Improvement *m);

@@ -7,9 +7,9 @@
 
 /* Returns the name case-folded, in NFKC and trimmed, with single spaces and plain hyphens, and without invisible
  * characters. The result is NUL-terminated. */
-Text name_normalize(Arena *arena, Text name);
+Text name_normalize_and_fold_case(Arena *arena, Text name);
 
-/* Like name_normalize(), but also removes all spaces. Two names match if their keys are equal. */
+/* Like name_normalize_and_fold_case(), but also removes all spaces. Two names match if their keys are equal. */
 Text name_key(Arena *arena, Text name);
 bool names_match(Text a, Text b);
 

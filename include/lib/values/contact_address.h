@@ -20,4 +20,4 @@ enum {
 
 /* Fills ret with other notations of a normalised number, such as its national form, which phone_normalise() would
  * turn into that number. Returns their count. */
-size_t phone_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX]);
+size_t phone_other_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX]);

@@ -20,6 +20,6 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b);
 Text channel_mention(const ChannelDriver *driver, const Person *person);
 
 /* person may be NULL. */
-bool channel_has_person(const Channel *channel, const Person *person);
+bool channel_is_listed_by_person(const Channel *channel, const Person *person);
 /* Returns whether the person has a team channel and no private channel. person may be NULL. */
 bool person_is_team_only(const Config *config, const Person *person);

@@ -19,8 +19,8 @@ typedef struct Ledger {
 
 void ledger_done(Ledger *ledger);
 int ledger_add(Ledger *ledger, RevenueCase c) MUST_CHECK;
-/* Adds the losses from store_unlinked_losses() that affect the period. */
-int ledger_add_unlinked_losses(Ledger *ledger, Store *store) MUST_CHECK;
+/* Adds the losses from store_unlinked_erased_losses() that affect the period. */
+int ledger_add_unlinked_erased_losses(Ledger *ledger, Store *store) MUST_CHECK;
 /* Sorts by group, and within each group as group_revenue() requires. */
 void ledger_sort(Ledger *ledger);
 /* Returns the number of cases in the group that begins at this index of a sorted ledger. */

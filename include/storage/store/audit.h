@@ -65,7 +65,7 @@ typedef struct OffsetMark {
 /* Adds the mark. Among the partition's marks before `expired`, only the newest is kept. */
 int store_offset_mark_add(Store *store, const OffsetMark *mark, WallTime expired) MUST_CHECK;
 /* Lists each partition's last mark up to `at` or, if there is none, its first mark. */
-int store_offset_marks(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows) MUST_CHECK;
+int store_offset_marks_nearest(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows) MUST_CHECK;
 /* Lists each partition's lowest offset among the responses that were stored since then and were not too old. This
  * scans the responses. */
 int store_lowest_response_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,

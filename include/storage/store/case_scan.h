@@ -127,7 +127,7 @@ int store_response_by_number(Store *store, int64_t number, Arena *arena, Respons
 /* Lists, latest first, the cases whose outcome deserves a look because of an event since then: staff have reopened
  * or amended the case, closed it as other than recovered or partly, declined a commitment, or left a reply to its
  * closing unmarked. Only the members that a work queue needs are read. */
-int store_cases_with_notable_outcomes(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
+int store_cases_with_outcomes_to_check(Store *store, WallTime since, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* The next two functions serve daily summaries, and leave out drills, shadow and control cases.
  * Visits the cases with pending follow-ups. */

@@ -30,4 +30,4 @@ int store_last_restore(Store *store, WallTime until, Discontinuity *ret) MUST_CH
 /* In the meta table: the time of the last case event in a lost database that this one replaces. */
 #define STORE_FORMER_EVENT_KEY "former_event_at"
 /* Computes the time from which responses may be missing because of this discontinuity. */
-int store_discontinuity_start(Store *store, const Discontinuity *row, Span max_age, WallTime *ret) MUST_CHECK;
+int store_discontinuity_missing_since(Store *store, const Discontinuity *row, Span max_age, WallTime *ret) MUST_CHECK;

@@ -22,4 +22,4 @@
 
 int store_erasure_journal(Store *store, Arena *arena, Text *ret) MUST_CHECK;
 /* Lists the customer IDs in rows that belong to no case: promoters, silences, reviews and partial responses. */
-int store_caseless_customers(Store *store, Arena *arena, Text **ret_rows) MUST_CHECK;
+int store_customers_in_caseless_data(Store *store, Arena *arena, Text **ret_rows) MUST_CHECK;

@@ -34,7 +34,7 @@ int store_events(Store *store, int64_t case_number, Page page, Arena *arena, Eve
 int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 /* Lists the events that may hold or undo a correction of contact details, for all corrected cases: by case, newest
  * first. */
-int store_corrections(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;
+int store_contact_details_corrections(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 /* Lists the events that have OTHER_SENDER_MARK in any of their texts. */
 int store_events_by_other_senders(Store *store, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 

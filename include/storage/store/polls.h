@@ -28,8 +28,8 @@ int store_poll_save(Store *store, const PollRow *row) MUST_CHECK;
 int store_polls(Store *store, Arena *arena, PollRow **ret_rows) MUST_CHECK;
 
 /* These load and save how many requests the daily recheck may still make; 0 means that none is due. */
-int store_poll_recheck_load(Store *store, Text topic, int64_t *ret_requests) MUST_CHECK;
-int store_poll_recheck_save(Store *store, Text topic, int64_t requests) MUST_CHECK;
+int store_poll_recheck_budget_load(Store *store, Text topic, int64_t *ret_requests) MUST_CHECK;
+int store_poll_recheck_budget_save(Store *store, Text topic, int64_t requests) MUST_CHECK;
 
 int store_poll_item_load(Store *store, int64_t item, Arena *arena, PollItemRow *ret) MUST_CHECK; /* -ENOENT */
 int store_poll_item_save(Store *store, const PollItemRow *row) MUST_CHECK;

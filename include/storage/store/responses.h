@@ -84,4 +84,4 @@ int store_scan_worked_case_responses(Store *store, WallTime closed_since, int (*
                        void *userdata) MUST_CHECK;
 /* Lists those of the last 1,000 manual complaints that are in unclosed cases without a survey response, newest case
  * first. */
-int store_unclosed_complaints(Store *store, Arena *arena, CurrentResponse **ret_rows) MUST_CHECK;
+int store_unclosed_complaints_without_survey(Store *store, Arena *arena, CurrentResponse **ret_rows) MUST_CHECK;

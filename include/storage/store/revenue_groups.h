@@ -21,9 +21,9 @@ int store_groups_assign_missing(Store *store) MUST_CHECK;
 /* The functions below read live and too-old cases, in no order. Each Fact has only the members that
  * revenue_case_of() and access_decide() read. */
 /* Visits the cases with a value that began before `until`. `groups` is a JSON array of group numbers. */
-int store_group_values(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata) MUST_CHECK;
+int store_scan_group_cases_with_value(Store *store, Text groups, WallTime until, ScanVisitor visit, void *userdata) MUST_CHECK;
 /* Lists the latest 200 cases of this case's group. */
 int store_group_latest_cases(Store *store, int64_t case_number, Arena *arena, Fact **ret_rows) MUST_CHECK;
 /* Release 0.6.0 noted an erased loss on the account's other cases, without a link to the erased case, which still counts it.
  * Visits each such note as a lost case without a number. */
-int store_unlinked_losses(Store *store, ScanVisitor visit, void *userdata) MUST_CHECK;
+int store_unlinked_erased_losses(Store *store, ScanVisitor visit, void *userdata) MUST_CHECK;

@@ -39,7 +39,7 @@ typedef void RevenueShare(void *userdata, int64_t unit, double value);
 
 /* Stores the entry, and sets its row and currency. Returns true if the table is now full, so that the caller must
  * call revenue_sum_and_free_entries(). */
-bool revenue_add(Revenue *r, RevenueEntry entry, Text currency);
+bool revenue_add_and_check_full(Revenue *r, RevenueEntry entry, Text currency);
 /* Adds each account's latest value to its currency's sum, calls `share` for each of that account's responses, and
  * frees the entries. */
 void revenue_sum_and_free_entries(Revenue *r, RevenueShare *share, void *userdata);

@@ -11,6 +11,6 @@
 void score_direction_check_and_correct(const ResponseSample *s, LeafList comments, const ScoreChoice *other, ScoreChoice *score);
 
 /* Returns a warning about the scale, as an English template for score_phrase_format(), or NULL if there is none. */
-const char *score_warning(const ScoreChoice *score);
+const char *score_warning_template(const ScoreChoice *score);
 /* Translates the template and fills in %question%, %scale% and %reversed%. Returns TEXT_NONE if `english` is NULL. */
 Text score_phrase_format(const ScoreChoice *score, Text question, const char *english, const Language *language, Arena *arena);

@@ -29,7 +29,7 @@ typedef struct Amount {
  * v->leaf, v->account and v->is_per_case hold the user's choices; a leaf without a path means "none". */
 void value_column_detect_missing_settings(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v);
 /* Parses a cell and multiplies it by v->factor. Returns false if the cell is not a number. */
-bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret);
+bool value_column_parse_cell(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret);
 /* Returns true if most values are numbers that do not look like small counts, ratings or years. */
 bool leaf_holds_amounts(const ResponseSample *s, const SampleLeaf *leaf);
 /* Returns true if most of the leaf's values are numbers. */

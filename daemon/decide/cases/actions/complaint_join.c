@@ -114,7 +114,7 @@ bool complaint_author_knows_customer(Txn *tx, const StaffComplaint *complaint, R
         return customer_detail_matches(tx, complaint, view);
 }
 
-void complaint_inherit_account(const Response *last_view, Response *response)
+void complaint_inherit_account_and_language(const Response *last_view, Response *response)
 {
         if (!response_text(response, FIELD_ACCOUNT).data)
                 response->values[FIELD_ACCOUNT] = last_view->values[FIELD_ACCOUNT];

@@ -179,7 +179,8 @@ static bool response_may_be_from_complainant(const CustomerScan *scan, Response 
 int response_match_complaint_by_contact(Txn *tx, Response *response, Case *ret)
 {
         if (!tx->complaints.is_loaded)
-                tx->complaints.count = store_unclosed_complaints(tx->store, tx->batch->arena, &tx->complaints.rows);
+                tx->complaints.count =
+                        store_unclosed_complaints_without_survey(tx->store, tx->batch->arena, &tx->complaints.rows);
         tx->complaints.is_loaded = tx->complaints.count >= 0;
         if (tx->complaints.count <= 0)
                 return tx->complaints.count ?: -ENOENT;

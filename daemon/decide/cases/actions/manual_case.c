@@ -169,12 +169,12 @@ static Response *response_build(const Txn *tx, const CaseRequest *request, Text 
 
 /* Sets the request's rule. A configured rule that matches, such as one for legal threats, applies unless staff have
  * chosen another severity. No rule can dismiss a complaint. */
-static void rule_choose(const Txn *tx, Text chosen, CaseRequest *request)
+static void rule_choose(const Txn *tx, Text chosen_severity, CaseRequest *request)
 {
         const RuleSet *rules = &tx->config->rules;
         Severity severity = SEVERITY_NORMAL;
         Verdict verdict;
-        const bool is_chosen = chosen.data && severity_parse(chosen, &severity);
+        const bool is_chosen = chosen_severity.data && severity_parse(chosen_severity, &severity);
         rules_judge(rules, request->response, tx->arena, &verdict);
         if (verdict.kind != VERDICT_CALL ||
             (is_chosen ? verdict.rule->severity != severity : verdict.rule->severity < severity))
@@ -321,7 +321,7 @@ static int complaint_record(Txn *tx, Act *act)
 
 /* Replaces an outdated customer ID with the current one. The caller may have kept the ID that an earlier complaint
  * returned. */
-static int customer_id_update(Txn *tx, Act *act)
+static int complaint_use_current_customer_id(Txn *tx, Act *act)
 {
         const Text given = act->complaint->values[COMPLAINT_CUSTOMER];
         Text current;
@@ -343,7 +343,7 @@ int case_on_complaint(Txn *tx, Act *act)
         act_clear(act);
         if (!text_is(act->by, "administrator") && !roster_person(&tx->config->roster, act->by, tx->now))
                 return act_refuse_stranger(tx, act, act->by);
-        int r = customer_id_update(tx, act);
+        int r = complaint_use_current_customer_id(tx, act);
         if (r < 0)
                 return r;
         r = complaint_find_by_key(tx, act->complaint->values[COMPLAINT_KEY], &known);

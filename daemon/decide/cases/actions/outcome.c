@@ -24,7 +24,7 @@ const char *outcome_warning(const Case *c, Outcome outcome)
 
 static const char *closing_warning_phrase(const Txn *tx, const Case *c, const CustomerHistory *h)
 {
-        if (customer_expects_appointment(tx, c))
+        if (case_has_announceable_appointment(tx, c))
                 return PHRASE("closing the case cancels the customer's appointment");
         if (follow_up_appointment(c->follow_ups, tx->now))
                 return PHRASE("closing the case cancels the appointment; please tell the customer");
@@ -101,8 +101,9 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (is_after_no < 0)
                 return is_after_no;
         event->overrides_no = is_after_no > 0;
-        event->attempts_needed =
-                preferred_contact_has_bounced(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
+        event->attempts_needed = phone_or_fallback_email_has_bounced(events, count, s->response, tx->arena)
+                                         ? 0
+                                         : s->policy->unreachable_after;
         const bool has_talked =
                 wall_is_set(s->c.contacted_at) && (act->kind == EVENT_AMEND || s->c.state != CASE_CLOSED);
         if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST &&

@@ -179,7 +179,7 @@ static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text re
 
 /* Drops the notices about an undone action. If the manager has already been notified of a loss, sends them a
  * correction. */
-static int undo_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+static int undo_withdraw_notices(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
         const int r = notices_withdraw(tx, next, event->undoes, TEXT("the action was undone"));
         if (r <= 0 || !case_is_lost(&s->c))
@@ -214,7 +214,7 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
             next->is_drill)
                 return 0;
         if (event->kind == EVENT_UNDO)
-                return undo_notify(tx, s, event, next);
+                return undo_withdraw_notices(tx, s, event, next);
         EventRow *newest = NULL;
         const bool is_verdict = event_confirms_or_rejects(event) && case_claims_resolution(&s->c);
         const bool may_reverse_loss = event_closes_as_recovered(event) && next->epoch > 1;

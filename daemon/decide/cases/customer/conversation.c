@@ -115,7 +115,7 @@ static int reply_deadline_restart_on_cancel(Txn *tx, Subject *s, CaseEvent *even
 
 /* Returns whether the customer has confirmed the resolution with a comment or after a message, and staff have not
  * replied since. No reply is due then, but staff may still send one or dismiss it. */
-static bool confirmation_is_unanswered(const EventRow *newest, int count)
+static bool confirmation_comment_lacks_staff_reply(const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &newest[i].event;
@@ -129,7 +129,7 @@ static bool confirmation_is_unanswered(const EventRow *newest, int count)
 
 /* Returns whether the customer wrote the message after the call took place, but before it was recorded. It allows a
  * minute, because people give the time of a call to the minute. */
-static bool is_written_after(const CaseEvent *message, const CaseEvent *call)
+static bool is_written_between_call_and_logging(const CaseEvent *message, const CaseEvent *call)
 {
         return message->wants_answer && wall_is_set(call->happened_at) && !wall_before(call->at, message->at) &&
                wall_before(wall_add(call->happened_at, SPAN_MINUTE), case_event_done_at(message));
@@ -167,7 +167,7 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         if ((event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT) && s->c.state == CASE_CLOSED &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
                 const int r = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
-                event->answers = confirmation_is_unanswered(newest, r);
+                event->answers = confirmation_comment_lacks_staff_reply(newest, r);
                 return MIN_OF(r, 0);
         }
         if (event->kind != EVENT_CONTACT && event->kind != EVENT_APPOINTMENT && event->kind != EVENT_MESSAGE &&
@@ -177,7 +177,7 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         const int count = waits ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
         event->answers = s->c.informs_customer || event->kind == EVENT_MESSAGE || waits;
         for (int i = 0; i < count; i++)
-                if (is_unread(act, &newest[i]) || is_written_after(&newest[i].event, event))
+                if (is_unread(act, &newest[i]) || is_written_between_call_and_logging(&newest[i].event, event))
                         event->answers = false;
         event->leaves_unmarked = event->answers && event->kind != EVENT_DISMISS && !act->has_meaning &&
                                  events_await_mark(&s->c, newest, count);
@@ -191,7 +191,7 @@ int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         EventRow *newest = NULL;
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count >= 0 && !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
-                act->is_done = act->is_repeated = confirmation_is_unanswered(newest, count);
+                act->is_done = act->is_repeated = confirmation_comment_lacks_staff_reply(newest, count);
                 return act->is_done ? 0
                                     : act_refuse(tx->batch, act,
                                                  PHRASE("no message from the customer is waiting for a reply"));
@@ -309,7 +309,7 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 }
 
 /* Returns the oldest message from staff that was not delivered and has no EVENT_UNDELIVERED yet, or NULL. */
-static const Delivery *undelivered_find(const CustomerHistory *h)
+static const Delivery *unrecorded_undelivered_message_find(const CustomerHistory *h)
 {
         for (int i = h->row_count - 1; i >= 0; i--) {
                 const Delivery *row = &h->rows[i];
@@ -350,7 +350,7 @@ int messages_undelivered_record(Txn *tx, Subject *s)
                 r = customer_history_load(tx, s->c.number, &h);
                 if (r < 0)
                         return r;
-                const Delivery *row = undelivered_find(&h);
+                const Delivery *row = unrecorded_undelivered_message_find(&h);
                 if (!row)
                         break;
                 r = undelivered_record(tx, s, &h, row);
@@ -364,7 +364,7 @@ int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *even
 {
         bool is_blocked = false;
         const FollowUp *f =
-                customer_expects_appointment(tx, &s->c) ? follow_up_appointment(s->c.follow_ups, tx->now) : NULL;
+                case_has_announceable_appointment(tx, &s->c) ? follow_up_appointment(s->c.follow_ups, tx->now) : NULL;
         const FollowUp *change =
                 f && event->kind != EVENT_CONTACT ? follow_up_find(event->follow_ups, f->number) : NULL;
         const bool ends = (change && !wall_is_set(change->due_at)) || (f && event->kind == EVENT_CLOSE);
@@ -374,7 +374,7 @@ int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *even
         int r = subject_answer(tx, s);
         if (r < 0)
                 return r;
-        r = customer_appointment_is_blocked(tx, s, &is_blocked);
+        r = appointment_confirmation_is_blocked(tx, s, &is_blocked);
         if (is_blocked)
                 act->customer_warning = APPOINTMENT_BLOCKED_WARNING;
         return r;

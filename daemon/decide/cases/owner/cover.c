@@ -11,7 +11,7 @@
 
 /* Sets *ret to the event that created the follow-up, if the customer expects it: an appointment, a commitment or a
  * reply. For any other follow-up, *ret is NULL. */
-static int follow_up_origin_event_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
+static int customer_facing_follow_up_origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
 {
         EventRow *row = NULL;
         const int count = f->kind != FOLLOW_UP_CALL && f->kind != FOLLOW_UP_COMMITMENT && f->kind != FOLLOW_UP_REPLY
@@ -42,7 +42,7 @@ int follow_ups_hand_over(Txn *tx, const Subject *s, CaseEvent *event)
                 const CaseEvent *origin = NULL;
                 const int r = follow_up_find(event->follow_ups, f->number)
                                       ? 0
-                                      : follow_up_origin_event_find(tx, c, f, &origin);
+                                      : customer_facing_follow_up_origin_find(tx, c, f, &origin);
                 if (r < 0)
                         return r;
                 if (origin && f->kind != FOLLOW_UP_REPLY && follow_up_moves_with_case(tx, c, f, origin, event))
@@ -64,7 +64,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
                 return 0;
         Subject s;
         const CaseEvent *origin = NULL;
-        int r = follow_up_origin_event_find(tx, &(Case){ .number = number }, f, &origin);
+        int r = customer_facing_follow_up_origin_find(tx, &(Case){ .number = number }, f, &origin);
         if (r < 0 || !origin || (r = subject_load(tx, number, false, &s)) < 0)
                 return r;
         const LadderScene scene = { .roster = staff->roster,

@@ -259,7 +259,7 @@ static int marked_customers_erase(Merge *m)
         r = store_cases_visit(tx->store, (CaseFilter){ 0 }, case_erase_if_marked, m);
         if (r < 0)
                 return r;
-        const int count = store_caseless_customers(tx->store, tx->arena, &ids);
+        const int count = store_customers_in_caseless_data(tx->store, tx->arena, &ids);
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {

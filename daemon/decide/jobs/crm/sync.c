@@ -18,7 +18,7 @@ typedef struct SyncJob {
         bool knows_channels; /* The stored names are known to match the configuration. */
 } SyncJob;
 
-static Text channel_names_join(const Txn *tx, const Channel *const *channels, size_t count)
+static Text channel_set_stored_key(const Txn *tx, const Channel *const *channels, size_t count)
 {
         Buffer b = buffer_in(tx->arena);
         for (size_t i = 0; i < count; i++)
@@ -34,7 +34,7 @@ static int sync_channels_have_changed(Txn *tx, SyncJob *job, Text *ret_stored, T
         const int r = store_meta_get(tx->store, CHANNELS_KEY, tx->arena, ret_stored);
         if (r < 0)
                 return r;
-        *ret_configured = channel_names_join(tx, tx->config->sync_channels, tx->config->sync_channel_count);
+        *ret_configured = channel_set_stored_key(tx, tx->config->sync_channels, tx->config->sync_channel_count);
         job->knows_channels = text_equal(*ret_stored, *ret_configured);
         return !job->knows_channels;
 }
@@ -46,7 +46,7 @@ static int new_channels_start_sync(Txn *tx, SyncJob *job)
         if (r <= 0)
                 return r;
         for (size_t i = 0; i < tx->config->sync_channel_count; i++) {
-                const Text name = channel_names_join(tx, &tx->config->sync_channels[i], 1);
+                const Text name = channel_set_stored_key(tx, &tx->config->sync_channels[i], 1);
                 const bool is_known = stored.data && memmem(stored.data, stored.len, name.data, name.len);
                 if (is_known)
                         continue;

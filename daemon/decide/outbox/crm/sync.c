@@ -91,7 +91,7 @@ static bool event_needs_sync(const Case *before, const CaseEvent *event, const C
 /* Returns 1 if an erasure by retention may be sent to systems that have no delivery for the case, 0 if not, or a
  * negative errno. That would create an empty record for each old case, so it is done only if a restore may have lost
  * the case's deliveries. */
-static int retention_erasure_may_sync_as_new(Txn *tx, const Case *c)
+static int retention_erasure_may_create_crm_record(Txn *tx, const Case *c)
 {
         int64_t restored_before = 0;
         const int r = txn_number_get(tx, RESTORED_KEY, &restored_before);
@@ -105,7 +105,7 @@ int sync_on_event(Txn *tx, const Case *before, const CaseEvent *event, const Cas
         const bool has_expired = event->kind == EVENT_FORGET && text_is(event->by, "clock");
         if (c->is_drill || !event_needs_sync(before, event, c))
                 return 0;
-        const int may_add = has_expired ? retention_erasure_may_sync_as_new(tx, c) : sync_takes(c);
+        const int may_add = has_expired ? retention_erasure_may_create_crm_record(tx, c) : sync_takes(c);
         const int r = may_add < 0 ? may_add : case_sync_enqueue(tx, c, before->state == CASE_NEW, NULL, may_add);
         return MIN_OF(r, 0);
 }
@@ -131,7 +131,7 @@ int sync_on_comments_erased(Txn *tx, int64_t case_number)
                 return r;
         r = store_case_load(tx->store, case_number, tx->arena, &c);
         if (r >= 0)
-                r = retention_erasure_may_sync_as_new(tx, &c);
+                r = retention_erasure_may_create_crm_record(tx, &c);
         if (r >= 0 && !c.is_drill)
                 r = case_sync_enqueue(tx, &c, false, NULL, r > 0);
         return r == -ENOENT ? 0 : MIN_OF(r, 0);

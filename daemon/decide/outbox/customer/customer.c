@@ -26,7 +26,7 @@ static bool customer_gets_message_kind(const Txn *tx, const Case *c, Message mes
         return is_enabled && c->informs_customer && c->mode == MODE_LIVE && !case_is_forgotten(c);
 }
 
-bool customer_expects_appointment(const Txn *tx, const Case *c)
+bool case_has_announceable_appointment(const Txn *tx, const Case *c)
 {
         return customer_gets_message_kind(tx, c, MESSAGE_CUSTOMER_APPOINTMENT) &&
                follow_up_appointment(c->follow_ups, tx->now);
@@ -42,7 +42,7 @@ const Silence *customer_silence(const Txn *tx, const Case *c)
         return NULL;
 }
 
-int customer_appointment_is_blocked(const Txn *tx, const Subject *s, bool *ret)
+int appointment_confirmation_is_blocked(const Txn *tx, const Subject *s, bool *ret)
 {
         AddressState state = ADDRESS_WORKING;
         CustomerHistory h;

@@ -64,7 +64,7 @@ static Text address_hash_with_key(const Txn *tx, Text key, Text address)
 static size_t phone_legacy_spellings(const Txn *tx, Text address, Text ret[static PHONE_SPELLINGS_MAX])
 {
         return address.data && !customer_channel_is_email(tx->config)
-                       ? phone_spellings(address, tx->config->customers.calling_code, tx->arena, ret)
+                       ? phone_other_spellings(address, tx->config->customers.calling_code, tx->arena, ret)
                        : 0;
 }
 

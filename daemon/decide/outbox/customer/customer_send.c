@@ -264,7 +264,7 @@ static int address_check(const Outgoing *o, const char **ret)
 /* Sets *ret to the reason if the message may already have been sent before a restore, which the restored database
  * cannot know. Messages and appointments that staff entered after the restore are still sent, unless they were read
  * from Kafka again. */
-static int possible_resend_check(const Outgoing *o, const char **ret)
+static int resend_after_restore_check(const Outgoing *o, const char **ret)
 {
         Discontinuity restore;
         const CaseEvent *cause = customer_history_event(&o->history, o->row->sequence);
@@ -368,7 +368,7 @@ static int outgoing_dispatch(Outgoing *o)
                 return message_drop(tx, o->row, CUSTOMER_OBSOLETE);
         if (message_is_barred_by_no_contact(o))
                 return message_drop(tx, o->row, PHRASE("the customer asked not to be contacted"));
-        int r = possible_resend_check(o, &why_not);
+        int r = resend_after_restore_check(o, &why_not);
         if (r < 0)
                 return r;
         if (!why_not) {

@@ -30,7 +30,7 @@ static bool row_is_channel_problem(const ProblemRow *row)
 /* Begins the problem, and makes every instance check the open problems when its next delivery is accepted. */
 static int delivery_problem_begin(Txn *tx, const ProblemRow *row)
 {
-        outbox_set_has_problems(tx->writer->outbox, true);
+        outbox_set_may_have_problems(tx->writer->outbox, true);
         cluster_invalidate(tx->writer->cluster, STALE_FAILURES);
         return problem_begin(tx, row);
 }
@@ -192,7 +192,8 @@ static Text missed_problems_text(const Txn *tx, const ProblemRow *over, const Pr
 int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted)
 {
         ProblemRow *rows = NULL;
-        const int count = outbox_has_problems(tx->writer->outbox) ? store_problems(tx->store, tx->arena, &rows) : 0;
+        const int count =
+                outbox_may_have_problems(tx->writer->outbox) ? store_problems(tx->store, tx->arena, &rows) : 0;
         int r = MIN_OF(count, 0);
         bool has_others = false;
         for (int i = 0; i < count; i++) {
@@ -215,7 +216,7 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                 row->detail = arena_join(tx->arena, row->detail, missed_problems_text(tx, row, rows, count));
                 r = recovery_report(tx, channel, row);
         }
-        outbox_set_has_problems(tx->writer->outbox, has_others || r < 0);
+        outbox_set_may_have_problems(tx->writer->outbox, has_others || r < 0);
         return MIN_OF(r, 0);
 }
 

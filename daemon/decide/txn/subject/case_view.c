@@ -59,8 +59,8 @@ static void survey_merge(const CaseResponses *all, Response *view)
 /* Fills the view's unknown contact details and language from the same person's other responses. Returns whether
  * several people share the case. A complaint that joined the case later contributes its details only through its
  * corrections. */
-static bool contact_fields_merge(const Case *c, const CaseResponses *all, Corrections known, Response *view,
-                                 Arena *scratch)
+static bool contact_fields_merge_and_check_shared(const Case *c, const CaseResponses *all, Corrections known,
+                                                  Response *view, Arena *scratch)
 {
         static const FieldId PERSONAL_FIELDS[] = { FIELD_NAME, FIELD_PHONE, FIELD_EMAIL, FIELD_LANGUAGE };
         const int opening = source_is_manual(c->source) ? c->responses - 1 : -1;
@@ -134,7 +134,7 @@ static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *
                 survey_merge(&all, view);
         if (!tx->config->reports.is_value_per_case && view->fields->fields[value].type == FIELD_TYPE_NUMBER)
                 account_value_merge(c, &all, value, view, scratch);
-        const bool is_shared = contact_fields_merge(c, &all, known, view, scratch);
+        const bool is_shared = contact_fields_merge_and_check_shared(c, &all, known, view, scratch);
         response_keep(view, view->arena);
         return is_shared;
 }

@@ -197,7 +197,7 @@ bool detail_has_bounced(const EventRow *newest, int count, ContactDetail detail,
         return false;
 }
 
-bool preferred_contact_has_bounced(const EventRow *newest, int count, Response *r, Arena *scratch)
+bool phone_or_fallback_email_has_bounced(const EventRow *newest, int count, Response *r, Arena *scratch)
 {
         const Text phone = r ? response_text(r, FIELD_PHONE) : TEXT_NONE;
         const Text email = r ? response_text(r, FIELD_EMAIL) : TEXT_NONE;

@@ -149,7 +149,7 @@ static SurveyColumn *column_find(const SurveyReader *r, const FieldPlace *place,
 /* ---- Header rows ---- */
 
 /* Replaces the line breaks of a wrapped heading with spaces, because a path cannot contain them. */
-static Text heading_unwrap(Arena *arena, Text heading)
+static Text heading_join_lines(Arena *arena, Text heading)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < heading.len; i++) {
@@ -261,7 +261,7 @@ static void subheadings_take(SurveyReader *r)
 {
         Text question = TEXT("");
         for (size_t i = 0; i < MIN_OF(r->width, r->scan.count); i++) {
-                Text *headings = r->columns[i].headings, part = heading_unwrap(r->arena, r->scan.cells[i]);
+                Text *headings = r->columns[i].headings, part = heading_join_lines(r->arena, r->scan.cells[i]);
                 question = headings[0].len > 0 ? headings[0] : question;
                 if (text_is_empty(part) || is_generic_subheading(part))
                         continue;
@@ -372,7 +372,7 @@ static bool header_read(SurveyReader *r)
         r->width = r->scan.count;
         r->columns = arena_array(r->arena, SurveyColumn, r->width);
         for (size_t i = 0; i < r->width; i++)
-                r->columns[i].headings[0] = heading_unwrap(r->arena, r->scan.cells[i]);
+                r->columns[i].headings[0] = heading_join_lines(r->arena, r->scan.cells[i]);
         r->scan.keeps_empty_rows = r->wanted != NULL;
         if (r->wanted && r->width == 1) /* With a single column, a comma is part of the comment. */
                 r->scan.separator = '\n';

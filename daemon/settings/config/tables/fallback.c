@@ -38,7 +38,7 @@ static const char *const NOUNS[LIST_MAX] = {
         [LIST_PEOPLE] = "person", [LIST_TERRITORIES] = "territory", [LIST_GROUPS] = "group"
 };
 
-static const char *row_context(const RosterRow *row)
+static const char *row_message_prefix(const RosterRow *row)
 {
         return row->id.len > 0
                        ? arena_textf(row->l->scratch, "in %s %s: ", NOUNS[row->list], quoted(row->l, row->id)).data
@@ -51,7 +51,8 @@ void row_report(const RosterRow *row, bool is_warning, const char *format, ...)
         va_start(args, format);
         const Text message = arena_textv(row->l->scratch, format, args);
         va_end(args);
-        report_put(row->l->report, is_warning, row->file, row->line, "%s" TEXT_F, row_context(row), TEXT_ARG(message));
+        report_put(row->l->report, is_warning, row->file, row->line, "%s" TEXT_F, row_message_prefix(row),
+                   TEXT_ARG(message));
 }
 
 void row_fault(const RosterRow *row, const char *format, ...)
@@ -61,7 +62,7 @@ void row_fault(const RosterRow *row, const char *format, ...)
                                         row->id.len > 0 ? row->id : TEXT("without an id"));
         va_list args;
         va_start(args, format);
-        fault_report(l, row->file, row->line, subject, row_context(row), arena_textv(l->scratch, format, args));
+        fault_report(l, row->file, row->line, subject, row_message_prefix(row), arena_textv(l->scratch, format, args));
         va_end(args);
 }
 

@@ -171,7 +171,8 @@ static bool names_share_no_word(Arena *arena, Text a, Text b)
 {
         size_t all;
         return !text_is_empty(a) && !text_is_empty(b) && !text_equal(a, b) &&
-               shared_words_count(name_normalize(arena, a), name_normalize(arena, b), &all) == 0;
+               shared_words_count(name_normalize_and_fold_case(arena, a), name_normalize_and_fold_case(arena, b),
+                                  &all) == 0;
 }
 
 static Text given_name(Text name)
@@ -188,7 +189,7 @@ static bool names_agree(Arena *arena, Text first, Text second)
 {
         if (text_is_empty(first) || text_is_empty(second))
                 return true;
-        const Text a = name_normalize(arena, first), b = name_normalize(arena, second);
+        const Text a = name_normalize_and_fold_case(arena, first), b = name_normalize_and_fold_case(arena, second);
         size_t in_a, in_b;
         return shared_words_count(a, b, &in_a) == in_a || shared_words_count(b, a, &in_b) == in_b;
 }
@@ -197,8 +198,8 @@ static bool names_agree(Arena *arena, Text first, Text second)
  * not enough: Ana Lima may become Ana Roth, but not Ivo Lima. */
 static bool names_may_be_same_person(Arena *arena, Text before, Text after)
 {
-        return names_agree(arena, before, after) ||
-               text_equal(given_name(name_normalize(arena, before)), given_name(name_normalize(arena, after)));
+        return names_agree(arena, before, after) || text_equal(given_name(name_normalize_and_fold_case(arena, before)),
+                                                               given_name(name_normalize_and_fold_case(arena, after)));
 }
 
 KnownPerson *known_person_of_row(const RosterRow *row, TextList raw)

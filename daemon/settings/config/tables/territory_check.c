@@ -221,7 +221,7 @@ static bool is_range_prefix_or_list(const TerritoryIndex *index, Text pattern)
 
 /* Warns of API tokens that are restricted to a range, prefix or list. Such a restriction does not match the row's
  * cases, because a case stores the response's own territory. */
-static void token_scopes_check(Loader *l)
+static void token_territory_patterns_check(Loader *l)
 {
         const Roster *roster = &l->config->roster;
         const Setting *tokens = setting_get(setting_get(l->config->tree->main, "api"), "tokens");
@@ -238,7 +238,7 @@ static void token_scopes_check(Loader *l)
 
 void roster_check_territories(Loader *l)
 {
-        token_scopes_check(l);
+        token_territory_patterns_check(l);
         overlaps_check(l);
         shadowed_prefixes_check(l);
         malformed_ranges_check(l);
