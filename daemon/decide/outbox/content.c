@@ -89,7 +89,8 @@ static CaseId delivery_stable_id(const Delivery *row, const About *about)
                 about->c ? about->c->id
                          : id_of_case(row->due_at, about->response ? about->response->id : row->note, row->recipient);
         int32_t occurrence = about->c ? row->occurrence : about->list ? (int32_t)about->list->counts.entries : 0;
-        if (row->message == MESSAGE_SYNC) /* after a restore, the same occurrence is another change */
+        /* A restore reuses occurrence numbers for other changes, so the ID includes the due time. */
+        if (row->message == MESSAGE_SYNC)
                 return id_of_delivery(said, (int32_t)(row->due_at.us & INT32_MAX), row->rung, occurrence,
                                       row->recipient, row->channel);
         return id_of_delivery(said, row->epoch + (about->list ? row->sequence : 0), row->rung, occurrence,

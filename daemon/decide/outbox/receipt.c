@@ -14,8 +14,8 @@ enum {
         LINK_PERIOD_MINUTES = 10 /* A person gets one link in this time, however often somebody asks for it. */
 };
 
-/* Returns the channel for a receipt: mail for a reply by mail, and the same chat for a pressed button. Falls back on
- * the person's first working channel, or NULL if they have none. */
+/* Returns the channel for a receipt: mail for a reply by mail, and the person's first working channel of the same
+ * chat service for a pressed button. Falls back on their first working channel, or NULL if they have none. */
 static const Channel *receipt_channel(const Txn *tx, const Person *person, ReplyRoute route)
 {
         for (size_t i = 0; i < person->channel_count; i++) {

@@ -438,8 +438,8 @@ bool response_is_sampled(int64_t number, int64_t step)
         return ((uint64_t)number & INT32_MAX) * UINT64_C(0x9e3779b97f4a7c15) >> 32 <= UINT32_MAX / (uint64_t)step;
 }
 
-/* The SQL form of response_is_sampled(). The factor is split in two halves, because products must not overflow in
- * SQL. */
+/* IS_SAMPLED is the SQL form of response_is_sampled(). The factor is split in two halves, because products must not
+ * overflow in SQL. */
 #define NUMBER_TIMES(factor) "(number & 2147483647) * " factor
 #define IS_SAMPLED "((" NUMBER_TIMES("2654435769") " + (" NUMBER_TIMES("2135587861") " >> 32)) & 4294967295) <= ?2"
 STATEMENT(SQL_SCAN_SAMPLE, SCAN,

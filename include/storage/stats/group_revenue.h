@@ -7,9 +7,9 @@
 
 /* A case's role in the reported period. Concurrent losses take their part of the value in this order. */
 typedef enum RevenueRole {
-        REVENUE_PRIOR_LOSS,   /* lost before the period; it reduces what the other cases can count */
-        REVENUE_IN_PERIOD,    /* it began in the period */
-        REVENUE_EARLIER_LOSS, /* it began before the period, and was lost in it */
+        REVENUE_PRIOR_LOSS,   /* The case was lost before the period, which reduces what others can count. */
+        REVENUE_IN_PERIOD,    /* The case began in the period. */
+        REVENUE_EARLIER_LOSS, /* The case began before the period, and was lost in it. */
         REVENUE_VALUE_ONLY,   /* an earlier case, which only supplies the account's value */
 } RevenueRole;
 

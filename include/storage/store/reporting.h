@@ -37,7 +37,7 @@ typedef struct Fact {
         CaseMode mode;
         WallTime asked_at, promised_at, reached_at, closed_at, second_at;
         WallTime waits_until; /* when it becomes overdue; unset: it waits for no call */
-        WallTime contacted_since; /* unset: it is not in the state contacted */
+        WallTime contacted_since; /* Set only if the case is in the state contacted, and is live or too old. */
         WallTime resolve_by, customer_asked_at;
         WallTime contacted_at; /* the contact since the case was last opened or reopened */
         CustomerView customer_view;
