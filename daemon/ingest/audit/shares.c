@@ -475,17 +475,21 @@ static bool sign_has_harmless_cause(const AuditShares *s, AuditSign sign)
         return sign == SIGN_NO_RESPONSE && s->of[sign].usual >= RISE / 2;
 }
 
+static ProblemRow hint_row_for_base(ShareBase base, Text source)
+{
+        if (base == OF_DISSATISFIED)
+                return problem_row(NOTICE_AUDIT_MENTION, "source", source, TEXT_NONE);
+        if (base == OF_RECORDS)
+                return problem_row(NOTICE_RECORDS_SKIPPED, "source", source, TEXT_NONE);
+        return problem_row(NOTICE_SHARE_CHANGED, "source", source, TEXT_NONE);
+}
+
 /* Returns the sign's hint, without its detail. The hint's level is in records per week, because a share also grows
  * when another survey pauses. */
 static ProblemRow hint_make(const Audit *a, AuditSign sign)
 {
-        static const NoticeId NOTICES[BASE_MAX] = {
-                [OF_RECORDS] = NOTICE_RECORDS_SKIPPED,
-                [OF_CLASSIFIED] = NOTICE_SHARE_CHANGED,
-                [OF_DISSATISFIED] = NOTICE_AUDIT_MENTION,
-        };
         const ShareBase base = SIGNS[sign].base;
-        ProblemRow hint = problem_row(NOTICES[base], "source", a->source->name, TEXT_NONE);
+        ProblemRow hint = hint_row_for_base(base, a->source->name);
         hint.item = arena_textf(a->arena, "%d", (int)sign);
         if (base != OF_CLASSIFIED)
                 hint.level = (int32_t)(a->shares->of[sign].count * 7 * 24 / period_hours(a));
