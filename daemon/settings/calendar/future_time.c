@@ -47,8 +47,8 @@ static const char *day_read(Text text, const Zone *zone, WallTime since, Arena *
         return fault;
 }
 
-/* Appends the year of its next occurrence to a date such as "15 Feb". Returns an absent text unless the text is a
- * date without a year. */
+/* Appends this year or the next to a date such as "15 Feb", whichever gives its next occurrence. Returns an absent
+ * text if neither does, or if the text is not a date without a year. */
 static Text missing_year_append(Text text, int64_t today, Arena *arena)
 {
         const int year = civil_from_days(today).year;

@@ -99,7 +99,8 @@ Text act_warnings(const Act *act, const Language *language, Arena *arena);
 
 enum { UNDO_MINUTES = 10 /* how long the actor can undo an action; later only an administrator can */ };
 
-/* A function to run on the writer thread, after the batch's transaction. If `run` is NULL, only `done` is called. */
+/* A function to run on a database thread: on the writer after the batch's transaction, or on a reader. Only for the
+ * writer may `run` be NULL; then just `done` is called. */
 typedef struct Call {
         void (*run)(void *userdata, Session *session, WallTime now);
         void (*done)(void *userdata); /* called on the event loop when the batch has returned */

@@ -3,8 +3,9 @@
 
 #include "config/outbound.h"
 
-/* Routes the handle through proxy_for(proxy, url), or directly; proxy variables in the environment are ignored.
- * Also sets the trusted certificates: ca_file (NUL-terminated) if given, else the system's and the proxy's. */
+/* Routes the handle through proxy_for(proxy, url), or directly; proxy variables in the environment are ignored. It
+ * also makes libcurl trust ca_file (NUL-terminated), or else the proxy's. A directory of system certificates that
+ * libcurl was built with, as on Debian, stays trusted. */
 void proxy_apply(void *easy, const Proxy *proxy, Text url, Text ca_file);
 
 /* Describes what went wrong at the proxy in a transfer that ended with this CURLcode. Returns TEXT_NONE if the proxy

@@ -60,7 +60,8 @@ int store_gaps_count(Store *store, int64_t *ret_gaps, int64_t *ret_records) MUST
 /* Counts a crash of the process while it classified this record. Once there are more than 1,000 such records, those
  * that the consumer has passed are deleted. */
 int store_attempt_add(Store *store, Text topic, int32_t partition, int64_t offset) MUST_CHECK;
-int store_attempts(Store *store, Arena *arena, Place **ret_rows) MUST_CHECK; /* also outside a transaction */
+/* Lists the records that crashed the process. It also works outside a transaction. */
+int store_attempts(Store *store, Arena *arena, Place **ret_rows) MUST_CHECK;
 
 /* Finds when a source first read the topic. Returns 1 if that is known; otherwise *ret is unchanged. */
 int store_first_start(Store *store, Text topic, WallTime *ret) MUST_CHECK;
