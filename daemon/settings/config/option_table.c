@@ -39,7 +39,7 @@ const Option OPTIONS[] = {
         { "kafka.schema_registry.oauth", OPTION_TEXT, .sentence = "OAuth client for bearer tokens" },
         { "kafka.schema_registry.headers", OPTION_TEXTS, .is_secret = true,
           .sentence = "additional request headers, each as Name: value" },
-        { "kafka.schema_registry.ca_file", OPTION_TEXT, .sentence = "CA certificates (PEM) replacing the system's" },
+        { "kafka.schema_registry.ca_file", OPTION_TEXT, .sentence = "further CA certificates (PEM) to trust" },
         { "kafka.schema_registry.certificate", OPTION_TEXT, .sentence = "TLS client certificate file (PEM)" },
         { "kafka.schema_registry.private_key", OPTION_TEXT, .sentence = "the client certificate's key file" },
         { "kafka.commit_offsets", OPTION_FLAG, .fallback = "true",
@@ -279,7 +279,7 @@ const Option OPTIONS[] = {
           .sentence = "polling interval" },
         { "inbox.tls", OPTION_CHOICE, "required|opportunistic|none", .fallback = "\"required\"",
           .sentence = "STARTTLS policy for imap://" },
-        { "inbox.ca_file", OPTION_TEXT, .sentence = "CA certificates (PEM) replacing the system's" },
+        { "inbox.ca_file", OPTION_TEXT, .sentence = "further CA certificates (PEM) to trust" },
         { "inbox.delete", OPTION_FLAG, .fallback = "false",
           .sentence = "delete processed messages instead of marking them read; a customer's mail stays if it could "
                       "not be stored whole" },
@@ -468,7 +468,7 @@ const Option OPTIONS[] = {
         { "channel.tls", OPTION_CHOICE, "required|opportunistic|none", .fallback = "\"required\"",
           .only = ONLY_BY_DRIVER,
           .sentence = "STARTTLS policy for smtp://; opportunistic accepts a self-signed certificate on localhost" },
-        { "channel.ca_file", OPTION_TEXT, .sentence = "CA certificates (PEM) replacing the system's" },
+        { "channel.ca_file", OPTION_TEXT, .sentence = "further CA certificates (PEM) to trust" },
         { "channel.team", OPTION_FLAG,
           .sentence = "everybody who lists the channel reads it, so messages name their recipient and carry no "
                       "personal link; detected where possible" },
