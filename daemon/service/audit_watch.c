@@ -211,7 +211,7 @@ void audit_watch_add_problems(const AuditWatch *w, Problems *list)
                 source_findings_problems(&w->summary->sources[i], *w->config, clock_wall(), list);
 }
 
-Problems audit_watch_problem_list_new(const AuditWatch *w, Arena *arena)
+Problems audit_watch_empty_problem_list(const AuditWatch *w, Arena *arena)
 {
         return problems_new(w->summary ? w->summary->problems : NULL,
                             w->summary ? (size_t)w->summary->problem_count : 0, arena);
@@ -377,7 +377,7 @@ static bool settings_change_needs_audit(const SourceFindings *s, WallTime now)
 
 /* Returns whether this instance may start an audit now. While Kafka is unhealthy, which has its own alarm, it gives
  * up the audit duty; but only for an hour, because one broken topic must not stop all audits. */
-static bool audit_duty_claim_or_release(AuditWatch *w, WallTime now)
+static bool audit_may_start_or_resign_duty(AuditWatch *w, WallTime now)
 {
         Text words;
         const WallTime out_since = feed_figures(w->feed).out_since;
@@ -408,7 +408,7 @@ static void automatic_audit_start_if_due(AuditWatch *w, const AuditSummary *summ
         if (w->replays != feed_figures(w->feed).replays && is_open) /* a replay may have resolved a finding */
                 w->recheck_at = mono;
         w->replays = feed_figures(w->feed).replays;
-        if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !audit_duty_claim_or_release(w, now))
+        if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !audit_may_start_or_resign_duty(w, now))
                 return;
         w->discontinuity = summary->discontinuity;
         w->started_at = mono;

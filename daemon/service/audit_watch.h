@@ -53,7 +53,7 @@ void source_findings_problems(const SourceFindings *s, const Config *config, Wal
 void audit_watch_add_problems(const AuditWatch *w, Problems *list);
 /* Returns an empty list whose `stored` rows are the open problems in the database. The rows are valid until the
  * findings are reloaded. */
-Problems audit_watch_problem_list_new(const AuditWatch *w, Arena *arena);
+Problems audit_watch_empty_problem_list(const AuditWatch *w, Arena *arena);
 WallTime audit_watch_dismissed_at(const AuditWatch *w, Text source);
 bool audit_watch_html_warning_is_dismissed(const AuditWatch *w, Text channel, Arena *scratch);
 void audit_watch_status(const AuditWatch *w, JsonWriter *json); /* writes the member "audit" of the open JSON object */

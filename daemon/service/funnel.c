@@ -93,7 +93,7 @@ bool funnel_save(Funnel *funnel, Committer *committer, bool is_urgent)
 int funnel_load(Store *store, WallTime now, Arena *arena, FunnelCounts *ret)
 {
         FunnelRow *rows = NULL;
-        const int count = store_funnel(store, now, arena, &rows);
+        const int count = store_funnel_recent_stage_counts(store, now, arena, &rows);
         for (int i = 0; i < count; i++)
                 for (FunnelStage stage = 0; stage < FUNNEL_STAGE_MAX; stage++)
                         if (text_is(rows[i].stage, STAGES[stage]))

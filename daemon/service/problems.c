@@ -353,7 +353,7 @@ static Text database_failure_advice(const Service *s)
 /* Returns the current problems, worst first: nothing works without the database, and nothing arrives without Kafka. */
 Problems service_problems(const Service *s, Arena *arena)
 {
-        Problems list = audit_watch_problem_list_new(&s->audit, arena);
+        Problems list = audit_watch_empty_problem_list(&s->audit, arena);
         NoticeId id;
         const Text words = text_from(committer_trouble(s->committer, &id));
         if (words.len > 0)

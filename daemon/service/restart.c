@@ -18,7 +18,7 @@ Text restart_stale_credentials(const Config *config, Arena *arena)
 
 /* Returns whether the database password has both a new value and a new path. That needs a restart, because each new
  * connection reads it from the path that it had at startup, which may be systemd's copy. */
-static bool store_password_has_moved(const Secret *at_start, const Secret *now)
+static bool store_password_needs_restart(const Secret *at_start, const Secret *now)
 {
         const bool is_same_credential = at_start->kind == SECRET_CREDENTIAL && now->kind == SECRET_CREDENTIAL &&
                                         text_equal(at_start->name, now->name);
@@ -29,7 +29,7 @@ Text restart_keys(const Service *s, const Config *config, Arena *arena)
 {
         Buffer keys = buffer_in(arena);
         key_add(&keys, config_restart_keys(s->started_with, config, arena));
-        if (store_password_has_moved(&s->started_with->postgresql.password, &config->postgresql.password))
+        if (store_password_needs_restart(&s->started_with->postgresql.password, &config->postgresql.password))
                 key_add(&keys, TEXT("store.password"));
         key_add(&keys, restart_stale_credentials(config, arena));
         return keys.len > 0 ? buffer_text(&keys) : TEXT_NONE;

@@ -267,7 +267,7 @@ static bool has_webhook(const Config *config, Text name)
 }
 
 /* Returns the newly added webhook source with the same topic or secret as `old`, or NULL. */
-static const Source *successor_find(const Source *old, const Config *before, const Config *next)
+static const Source *renamed_webhook_source_find(const Source *old, const Config *before, const Config *next)
 {
         for (const Source *source = next->sources; source < next->sources + next->source_count; source++)
                 if (source->webhook && !has_webhook(before, source->name) &&
@@ -282,7 +282,7 @@ void webhooks_warn_of_addresses(const Config *before, const Config *next, Buffer
         for (const Source *old = before->sources; old < before->sources + before->source_count; old++) {
                 if (!old->webhook || has_webhook(next, old->name))
                         continue;
-                const Source *successor = successor_find(old, before, next);
+                const Source *successor = renamed_webhook_source_find(old, before, next);
                 buffer_putf(words, "warning: the webhook address /intake/" TEXT_F, TEXT_ARG(old->name));
                 if (successor)
                         buffer_putf(words, " becomes /intake/" TEXT_F ": change it on the survey platform\n",

@@ -20,7 +20,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         const Text file = { all.data, MIN_OF((size_t)(data[0] << 8 | data[1]), all.len) },
                    value = text_from_offset(all, file.len);
         const char *error;
-        RecordFormat format = { .schema = schema_from_files(&file, 1, arena, &error), .uses_envelope = true };
+        RecordFormat format = { .schema = schema_from_avro_or_descriptor_set(&file, 1, arena, &error),
+                                .uses_envelope = true };
         const Source source = { .format = &format, .limits = { 16 * 1024, 32 } };
         if (format.schema)
                 record_try(&source, value, (SchemaHeader){ 0 });

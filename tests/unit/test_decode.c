@@ -39,7 +39,7 @@ static int teardown(void **state UNUSED)
 static void schema_use(Text file)
 {
         const char *error = NULL;
-        format.schema = schema_from_files(&file, 1, arena, &error);
+        format.schema = schema_from_avro_or_descriptor_set(&file, 1, arena, &error);
         if (!format.schema)
                 fail_msg("%s", error);
 }
@@ -217,7 +217,7 @@ static void karapaces_maps_need_no_entry_message(void **state UNUSED)
                                         "map<string, map<a, b>>" };
         for (size_t i = 0; i < COUNT_OF(invalid); i++) {
                 const Text file = descriptors_of(invalid[i], z);
-                assert_null(schema_from_files(&file, 1, arena, &(const char *){ NULL }));
+                assert_null(schema_from_avro_or_descriptor_set(&file, 1, arena, &(const char *){ NULL }));
         }
 }
 
@@ -249,7 +249,8 @@ static void the_registry_decides_the_format_and_headers_come_first(void **state 
         assert_true(text_equal(record_missing_schema(&source, value, (SchemaHeader){ 0 }, arena), url));
         schema_cache_put_failure(url, SCHEMA_UNKNOWN, SCHEMA_EVER);
         assert_string_equal(decoded(value), "unknown schema id 7");
-        assert_true(schema_cache_put(url, TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"int\\\"\"]}"), SCHEMA_EVER));
+        assert_true(schema_cache_compile_and_put(url, TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"int\\\"\"]}"),
+                                                 SCHEMA_EVER));
         for (int i = 0; i < 1000; i++)
                 schema_cache_put_failure(arena_textf(arena, "http://r/schemas/ids/%d", i), SCHEMA_UNKNOWN, SCHEMA_EVER);
         assert_string_equal(decoded(value), "-62");

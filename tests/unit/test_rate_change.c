@@ -27,14 +27,14 @@ static RateSeries series_of(RateCounts before, RateCounts after)
 static RateFinding finding_of(RateCounts before, RateCounts after, int64_t days)
 {
         const RateSeries series = series_of(before, after);
-        return rate_series_compare(&series, days).finding;
+        return rate_series_compare_before_after(&series, days).finding;
 }
 
 /* The bounds are the ratios at which test_poisson_2indep(method="score") of statsmodels gives p = 0.05. */
 static void steady_series_get_the_poisson_score_interval(void **state UNUSED)
 {
         const RateSeries series = series_of((RateCounts){ 100, 9, 4 }, (RateCounts){ 120, 9, 2 });
-        const RateChange change = rate_series_compare(&series, 10);
+        const RateChange change = rate_series_compare_before_after(&series, 10);
         assert_int_equal(change.finding, RATE_BETTER);
         assert_true(fabs(change.low.number - 0.2451257959) < 1e-9 && fabs(change.high.number - 0.7082531256) < 1e-9);
         assert_true(fabs(rate_per_thousand(change.before) - 40) < 1e-9);
@@ -47,9 +47,9 @@ static void zero_counts_are_compared_too(void **state UNUSED)
         assert_int_equal(finding_of(one, none, 7), RATE_BETTER);
         assert_int_equal(finding_of(none, one, 7), RATE_WORSE);
         assert_int_equal(finding_of(none, none, 90), RATE_TOO_FEW);
-        assert_false(rate_series_compare(&series, 7).high.is_known);
+        assert_false(rate_series_compare_before_after(&series, 7).high.is_known);
         series.after[0] = series.after[1] = none;
-        assert_int_equal(rate_series_compare(&series, 7).finding, RATE_TOO_FEW);
+        assert_int_equal(rate_series_compare_before_after(&series, 7).finding, RATE_TOO_FEW);
 }
 
 static void days_without_responses_are_no_data(void **state UNUSED)
@@ -57,7 +57,8 @@ static void days_without_responses_are_no_data(void **state UNUSED)
         RateSeries series = series_of((RateCounts){ 100, 3, 3 }, (RateCounts){ 100, 3, 3 });
         for (int i = 0; i < RATE_DAYS_MAX; i++)
                 series.before[i].responses = i % 2 == 0 && i < 41 ? 100 : 0;
-        const RateChange change = rate_series_compare(&series, rate_series_comparable_days(&series, RATE_DAYS_MAX));
+        const RateChange change =
+                rate_series_compare_before_after(&series, rate_series_comparable_days(&series, RATE_DAYS_MAX));
         assert_int_equal(rate_series_comparable_days(&series, RATE_DAYS_MAX), 41);
         assert_int_equal(change.finding, RATE_WITHIN_CHANCE);
         assert_true(change.before.matching == 63 && change.after.matching == 123);
@@ -110,7 +111,7 @@ static int verdicts_count(const Simulation *s, double factor)
         for (int run = 0; run < RUNS; run++) {
                 days_simulate(s, 1, seed, series.before);
                 days_simulate(s, factor, seed, series.after);
-                verdicts += rate_series_compare(&series, s->days).finding >= RATE_BETTER;
+                verdicts += rate_series_compare_before_after(&series, s->days).finding >= RATE_BETTER;
         }
         printf("%s, rate times %.1f: %.1f %% get a verdict\n", s->name, factor, 100.0 * verdicts / RUNS);
         return verdicts;

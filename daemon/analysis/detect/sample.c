@@ -100,7 +100,7 @@ static void nested_strings_put(Buffer *b, const JsonValue *value)
 }
 
 /* In Jotform's answer objects, the member "text" holds the question. */
-static bool has_question_as_text(const JsonValue *object)
+static bool is_jotform_answer(const JsonValue *object)
 {
         return json_get(object, TEXT("text")) && (json_get(object, TEXT("answer")) || json_get(object, TEXT("order")));
 }
@@ -111,7 +111,7 @@ static bool key_describes_question(Arena *arena, const JsonValue *object, Text k
         const Text words = words_from(arena, key);
         if (text_is(key, "text") || text_is(key, "title") || text_is(key, "name")) {
                 const char *answer_keys = text_is(key, "text") ? "answer" : "answer|value";
-                return has_any_member(object, answer_keys) || has_question_as_text(object);
+                return has_any_member(object, answer_keys) || is_jotform_answer(object);
         }
         if (text_is(key, "question") || text_is(key, "field")) /* AskNicely's "question" holds the response. */
                 return !has_any_member(json_get(object, key), "score|answer");
@@ -273,7 +273,7 @@ static void leaves_collect(const LeafWalk *walk, SampleLeaf at, const JsonValue 
                 const Text about = object_question_words(s->arena, s->responses[walk->response], value);
                 if (about.len > 0)
                         at.about = at.is_question ? arena_join(s->arena, at.about, about) : about;
-                at.is_question |= at.name.data && (has_question_as_text(value) ||
+                at.is_question |= at.name.data && (is_jotform_answer(value) ||
                                                    has_any_member(value, "answer|textanswers|question_id|questionid"));
                 /* A question under a key such as "survey_data" still belongs to the response. */
                 if (at.is_question && at.owner >= REFERENT_SURVEY)
@@ -420,7 +420,7 @@ bool sample_has_path(const ResponseSample *s, Text path)
         return false;
 }
 
-const SampleLeaf *sample_leaf(const ResponseSample *s, Text path)
+const SampleLeaf *sample_leaf_or_empty(const ResponseSample *s, Text path)
 {
         const Text quoted = path_quoted(s->arena, path);
         for (size_t i = 0; i < s->leaf_count; i++)
@@ -461,7 +461,7 @@ static const SampleLeaf *leaf_find_by_user_input(const ResponseSample *s, Text g
 const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const SampleLeaf **ret)
 {
         static const SampleLeaf NONE;
-        const SampleLeaf *leaf = text_is(given, "none") ? &NONE : sample_leaf(s, given);
+        const SampleLeaf *leaf = text_is(given, "none") ? &NONE : sample_leaf_or_empty(s, given);
         if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path) &&
             !(leaf = leaf_find_by_user_input(s, given)))
                 return arena_textf(s->arena, "the sample has no \"" TEXT_F "\". Its paths are:%s", TEXT_ARG(given),
@@ -563,7 +563,7 @@ static const char *leaf_range_or_example(Arena *arena, const SampleLeaf *leaf)
                 .data;
 }
 
-const char *leaf_text(Arena *arena, const SampleLeaf *leaf)
+const char *leaf_path_with_example(Arena *arena, const SampleLeaf *leaf)
 {
         const Text text =
                 arena_textf(arena, "%s (in the sample: %s)", leaf->path.data, leaf_range_or_example(arena, leaf));

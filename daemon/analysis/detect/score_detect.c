@@ -119,7 +119,7 @@ static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
 }
 
 /* Returns the position of the value among the scale's labels, counted from 1, or 0 if it matches none. */
-static int label_position(Text value, const char *labels)
+static int label_position_or_zero(Text value, const char *labels)
 {
         int number = 1;
         for (Text points = text_from(labels), point; text_split(&points, '|', &point); number++)
@@ -138,7 +138,7 @@ static int verbal_scale_find(const ResponseSample *s, const SampleLeaf *leaf)
         for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES) && leaf->distinct <= MANY_VALUES; j++) {
                 size_t count = 0;
                 for (size_t i = 0; i < s->count; i++)
-                        count += label_position(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
+                        count += label_position_or_zero(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
                 if (count > most)
                         found = (int)j;
                 most = MAX_OF(most, count);
@@ -304,7 +304,7 @@ static bool is_duplicate_score(const ResponseSample *s, const SampleLeaf *a, con
         return score_kind(a) == FIELD_NPS || a->distinct > 2;
 }
 
-static void candidate_add(const ResponseSample *s, LeafList *list, const SampleLeaf *leaf)
+static void candidate_add_unless_duplicate(const ResponseSample *s, LeafList *list, const SampleLeaf *leaf)
 {
         for (size_t i = 0; i < list->count; i++) {
                 if (!is_duplicate_score(s, list->items[i], leaf))
@@ -339,7 +339,7 @@ ScoreCandidates score_candidates(const ResponseSample *s)
         for (size_t i = 0; i < s->leaf_count; i++) {
                 const SampleLeaf *leaf = &s->leaves[i];
                 if (ranks[i] == best || (ranks[i] == RANK_NAMED && words_have(leaf->words, "csat|osat")))
-                        candidate_add(s, &found.leaves, leaf);
+                        candidate_add_unless_duplicate(s, &found.leaves, leaf);
         }
         found.is_named = best >= RANK_NAMED;
         found.is_certain = found.leaves.count == 1 && (found.is_named || is_score_by_values(s, found.leaves.items[0]));
@@ -406,7 +406,7 @@ LeafList score_menu_leaves(const ResponseSample *s, ScoreCandidates candidates)
         return sorted;
 }
 
-void score_renumber_candidates_first(ResponseSample *s)
+void score_menu_renumber_if_uncertain(ResponseSample *s)
 {
         const ScoreCandidates found = score_candidates(s);
         if (!found.is_certain)
@@ -454,8 +454,8 @@ static ScoreChoice scale_from_labels(const SampleLeaf *leaf, const char *labels)
         int64_t points = 1;
         for (const char *c = labels; *c; c++)
                 points += *c == '|';
-        const bool starts_at_0 =
-                points == 11 && label_position(TEXT("5"), labels) == 6 && label_position(TEXT("6"), labels) == 7;
+        const bool starts_at_0 = points == 11 && label_position_or_zero(TEXT("5"), labels) == 6 &&
+                                 label_position_or_zero(TEXT("6"), labels) == 7;
         ScoreChoice score = score_choice_make(leaf, !starts_at_0, points - starts_at_0, NULL);
         score.labels = labels;
         score.labels_start_at_0 = starts_at_0;
@@ -560,7 +560,7 @@ static ScoreChoice scale_from_values(const SampleLeaf *leaf, ScoreValues v)
 }
 
 /* Returns the number that the label of the best score stands for, or 0 if the other values do not determine it. */
-static size_t best_label_value(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
+static size_t top_score_infer_for_label(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
 {
         size_t highest = 10;
         while (highest > 0 && v->points[highest] == 0)
@@ -581,7 +581,7 @@ static ScoreChoice numeric_scale_detect(const ResponseSample *s, const SampleLea
                                         StatedScale stated)
 {
         const EndWords ends = stated.direction < 0 ? (EndWords){ 0 } : end_words_find(s, leaf);
-        const size_t top = ends.counts[1] > 0 ? best_label_value(leaf, &v, stated) : 0;
+        const size_t top = ends.counts[1] > 0 ? top_score_infer_for_label(leaf, &v, stated) : 0;
         ScoreValues all = v; /* Count the worst label as 1: it stands for 0 or 1, and every scale has a 1. */
         all.points[1] += ends.counts[0];
         all.points[top] += top > 0 ? ends.counts[1] : 0;
@@ -661,7 +661,7 @@ double score_parse_and_mirror(const ScoreChoice *score, Text cell)
         for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
                 if (score->end_words[i].data && may_be_label && names_match(score->end_words[i], cell))
                         return (double)(i == 0 ? score->min : score->max);
-        const int label = score->labels ? label_position(cell, score->labels) : 0;
+        const int label = score->labels ? label_position_or_zero(cell, score->labels) : 0;
         double value = label - score->labels_start_at_0;
         if (label == 0 && !score_parse(cell, (double)score->max, &value))
                 return NAN;

@@ -21,7 +21,7 @@ static int new_owner_find(Txn *tx, const WorkItem *work, Party *ret)
         return r;
 }
 
-static Party substitute_if_away(Txn *tx, Text id)
+static Party substitute_or_nobody(Txn *tx, Text id)
 {
         const Staff staff = txn_staff(tx);
         const Party party = roster_party(staff.roster, id, tx->now);
@@ -36,7 +36,7 @@ static int absence_effect_find(Txn *tx, PreviewItem *item)
         if (r < 0 || party_is_somebody(item->to))
                 return r;
         if (work->event > 0)
-                item->to = substitute_if_away(tx, work->who);
+                item->to = substitute_or_nobody(tx, work->who);
         item->effect = party_is_somebody(item->to) ? ABSENCE_COVERS : ABSENCE_KEEPS;
         return 0;
 }
@@ -53,7 +53,7 @@ int absence_preview(Session *session, const Absence *a, WallTime now, Arena *are
         if (r < 0)
                 return r;
         Txn tx = txn_new(session, scratch, wall_later(now, a->from));
-        *ret = (AbsencePreview){ .delegate = substitute_if_away(&tx, person),
+        *ret = (AbsencePreview){ .delegate = substitute_or_nobody(&tx, person),
                                  .items = arena_array(arena, PreviewItem, queue->count),
                                  .count = queue->count - queue->counts[WORK_REFERRED] };
         for (size_t i = 0; i < ret->count && r >= 0; i++) {

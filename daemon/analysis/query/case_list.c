@@ -5,7 +5,7 @@
 static bool case_is_visible(const CaseQuery *query, const Case *c)
 {
         const Principal *p = &query->principal;
-        if ((query->scope == SCOPE_FILTER_MINE && !principal_owns(p, c->owner)) ||
+        if ((query->scope == SCOPE_FILTER_MINE && !principal_has_owner_rights(p, c->owner)) ||
             (query->scope == SCOPE_FILTER_TEAM && !principal_supervises(p, c->owner)))
                 return false;
         if (query->reads_fields && access_decide(p, OPERATION_READ_CASES, c) != ACCESS_FULL)

@@ -329,7 +329,7 @@ static bool subject_choose_by_address(SubjectSearch *x)
         return !s->has_more && (ids == 1 || (ids == 0 && s->case_count > 0));
 }
 
-static int similar_customers_find(SubjectSearch *x)
+static int similar_customers_and_details_collect(SubjectSearch *x)
 {
         DataSubject *s = &x->subject;
         s->other_count = 0;
@@ -394,7 +394,7 @@ int data_subject_find(Session *session, Text who, bool is_exact, Arena *arena, D
         }
         s->is_ambiguous |= !is_id && s->is_shared;
         if (!s->is_ambiguous) {
-                r = similar_customers_find(x);
+                r = similar_customers_and_details_collect(x);
                 if (r < 0)
                         return r;
         }
@@ -413,7 +413,7 @@ int data_subject_of_case(Session *session, const Case *c, Arena *arena, DataSubj
         int r = respondents_visit(x, subject_details_collect);
         if (r < 0)
                 return r;
-        r = similar_customers_find(x);
+        r = similar_customers_and_details_collect(x);
         if (r < 0)
                 return r;
         *ret = x->subject;

@@ -12,7 +12,7 @@
 /* Validates a link that has no ID. `key` names the meta entry in which migration 26 stored the highest value at the
  * upgrade; a higher value is stale. A database that was never upgraded has no such entry, and there the row must be
  * older than any restore. */
-static int legacy_link_check(Store *store, const char *key, int64_t value, WallTime created_at)
+static int legacy_link_fail_if_stale(Store *store, const char *key, int64_t value, WallTime created_at)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
         Text stored = TEXT_NONE;
@@ -35,7 +35,7 @@ static int link_check_issued_for_target(Store *store, const Link *link, const ch
         if (found < 0 && found != -ENOENT)
                 return found;
         if (!id_is_set(link->id))
-                return legacy_link_check(store, key, link->sequence, due_at);
+                return legacy_link_fail_if_stale(store, key, link->sequence, due_at);
         return memcmp(link->id.bytes, link_id(due_at, link_holder(link)).bytes, sizeof(link->id.bytes)) == 0 ? 0
                                                                                                              : -ESTALE;
 }
@@ -45,7 +45,7 @@ int link_resolve_case(Store *store, Link *link, Arena *arena UNUSED)
         if (!id_is_set(link->id)) {
                 WallTime opened_at;
                 const int r = store_event_time(store, link->case_number, 1, &opened_at);
-                return r < 0 ? r : legacy_link_check(store, "legacy_cases", link->case_number, opened_at);
+                return r < 0 ? r : legacy_link_fail_if_stale(store, "legacy_cases", link->case_number, opened_at);
         }
         const int r = store_case_number(store, link->id, &link->case_number);
         return r == -ENOENT ? -ESTALE : r;
@@ -75,7 +75,7 @@ int link_check_event(Store *store, const Link *link, int64_t event)
         if (!wall_is_set(at))
                 return -ESTALE;
         if (!id_is_set(link->id))
-                return legacy_link_check(store, "legacy_events", at.us, at);
+                return legacy_link_fail_if_stale(store, "legacy_events", at.us, at);
         r = store_last_restore(store, at, &restore);
         if (r < 0)
                 return r;

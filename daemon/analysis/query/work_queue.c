@@ -36,7 +36,7 @@ typedef struct QueueBuild {
 } QueueBuild;
 
 /* Returns the person or group with this ID, or the fallback if they cannot be notified. */
-static Party party_or_fallback(const Staff *staff, Text id, Party fallback)
+static Party notifiable_party_or_fallback(const Staff *staff, Text id, Party fallback)
 {
         const Party party = roster_party(staff->roster, id, staff->now);
         return roster_can_tell(staff->roster, party, staff->now) ? party : fallback;
@@ -74,13 +74,13 @@ static int tasks_load(QueueBuild *b)
                         Task t = { .c = &cases[i], .follow_up = &cases[i].follow_ups.items[j] };
                         if (!follow_up_is_task(t.c, t.follow_up))
                                 continue;
-                        t.owner = party_or_fallback(&b->staff, t.c->owner, b->staff.catch_all);
+                        t.owner = notifiable_party_or_fallback(&b->staff, t.c->owner, b->staff.catch_all);
                         Party fallback = t.owner;
                         if (t.follow_up->kind == FOLLOW_UP_HELP) {
                                 const Text manager = roster_manager(b->staff.roster, t.owner, b->staff.now);
-                                fallback = party_or_fallback(&b->staff, manager, b->staff.catch_all);
+                                fallback = notifiable_party_or_fallback(&b->staff, manager, b->staff.catch_all);
                         }
-                        t.keeper = party_or_fallback(&b->staff, t.follow_up->who, fallback);
+                        t.keeper = notifiable_party_or_fallback(&b->staff, t.follow_up->who, fallback);
                         if (staff_is_away(&b->staff, t.keeper))
                                 t.stand_in = staff_stand_in(&b->staff, t.keeper, TEXT_NONE, b->scratch).party;
                         b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));

@@ -93,7 +93,7 @@ static bool has_undo(const Situation *s)
         return events_count(s, EVENT_UNDO) > 0;
 }
 
-static bool has_undone_amendment(const Situation *s)
+static bool has_undo_and_amendment(const Situation *s)
 {
         return has_undo(s) && events_count(s, EVENT_AMEND) > 0;
 }
@@ -174,7 +174,7 @@ static bool has_task_and_is_for_former_owner(const Situation *s)
                events_name_owner(s->events + 1, s->count - 1, s->recipient);
 }
 
-static bool has_task_beyond_resolution_limit(const Situation *s)
+static bool has_task_due_past_resolution_max_days(const Situation *s)
 {
         const WallTime limit = wall_add(s->events[s->count - 1].event.at, span_times(SPAN_DAY, RESOLUTION_LIMIT_DAYS));
         /* The three days allow for the notice period after an appointment, which may span a weekend. */
@@ -184,7 +184,7 @@ static bool has_task_beyond_resolution_limit(const Situation *s)
         return false;
 }
 
-static bool is_declined_after_closing(const Situation *s)
+static bool has_decline_and_close(const Situation *s)
 {
         return events_count(s, EVENT_DECLINE) > 0 && events_count(s, EVENT_CLOSE) > 0;
 }
@@ -239,7 +239,7 @@ static bool has_confirmation_with_comment(const Situation *s)
         return false;
 }
 
-static bool has_customer_message(const Situation *s)
+static bool customer_wants_answer_or_rejects(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
                 if (s->events[i].event.wants_answer)
@@ -281,7 +281,7 @@ static bool is_rate_limited_by_new_message(const Situation *s)
         return false;
 }
 
-static bool lacks_calling_code(const Situation *s)
+static bool phone_channel_lacks_calling_code(const Situation *s)
 {
         const Config *config = s->w->stage.config;
         return !customer_channel_is_email(config) && !config->customers.calling_code.data;
@@ -327,9 +327,9 @@ static bool concerns_replacing_manager(const Situation *s)
         return is_for_manager(s) || text_equal(owner, manager);
 }
 
-static bool hides_customer_message(const Situation *s)
+static bool is_redacted_with_customer_message(const Situation *s)
 {
-        return s->entry->is_redacted && has_customer_message(s);
+        return s->entry->is_redacted && customer_wants_answer_or_rejects(s);
 }
 
 static bool has_earlier_loss(const Situation *s)
@@ -353,7 +353,7 @@ static bool has_loss_with_amount(const Situation *s)
         return false;
 }
 
-static bool has_joined_complaint(const Situation *s)
+static bool complaint_is_joined_by_other_id(const Situation *s)
 {
         const CaseEvent *first = &s->events[s->count - 1].event;
         for (int i = 0; i < s->count && case_event_is_complaint(first); i++)
@@ -363,7 +363,7 @@ static bool has_joined_complaint(const Situation *s)
         return false;
 }
 
-static bool is_lost_now(const Situation *s)
+static bool latest_event_has_lost_outcome(const Situation *s)
 {
         return s->events[0].event.outcome == OUTCOME_LOST;
 }
@@ -373,7 +373,7 @@ static bool is_closed_as_unreachable(const Situation *s)
         return s->events[0].event.outcome == OUTCOME_UNREACHABLE;
 }
 
-static bool has_reply_as_contact(const Situation *s)
+static bool has_event_from_reply(const Situation *s)
 {
         for (int i = 0; i < s->count; i++)
                 if (text_is(s->events[i].event.door, DOOR_REPLY))
@@ -482,9 +482,9 @@ static const BehaviourChange CHANGES[] = {
         { "0.3.0", REPLACED, TASKS, is_reassigned, "a hand-over is one message", "alert|handed-over" },
         { "0.3.0", MOVED, TASKS, has_earlier_task, "appointments and commitments move when their owner is away or leaves" },
         { "0.3.0", ADDED, "help-needed|help-told|window-missed|contacted", is_reassigned, "escalation follows a new owner and their manager" },
-        { "0.3.0", REPLACED | ADDED, "commitment-settled", is_declined_after_closing, "declining a commitment after closing questions the outcome", "outcome-questioned" },
+        { "0.3.0", REPLACED | ADDED, "commitment-settled", has_decline_and_close, "declining a commitment after closing questions the outcome", "outcome-questioned" },
         { "0.4.0", MOVED, ESCALATION, is_handed_back, "handing a case back gives no new least_notice" },
-        { "0.4.0", MOVED | FIELD, "resolution-due|unresolved|resolve_by", has_task_beyond_resolution_limit, "extensions of the resolution deadline end at resolution.at_most" },
+        { "0.4.0", MOVED | FIELD, "resolution-due|unresolved|resolve_by", has_task_due_past_resolution_max_days, "extensions of the resolution deadline end at resolution.at_most" },
         { "0.4.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|resolve_by", is_reopened, "reopening a contacted case keeps its resolution deadline" },
         { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|" SCHEDULE, has_joined_or_uncontacted_rejection, "a customer's no joins their open case, or resumes a deadline that no contact has met" },
         { "0.4.0", ADDED, "help-needed", is_appointment_after_reopening, "the manager hears of an appointment after the resolution deadline" },
@@ -492,11 +492,11 @@ static const BehaviourChange CHANGES[] = {
         { "0.4.0", REPLACED, "closed", has_customer_rejection, "closing against the customer's no questions the outcome", "outcome-questioned" },
         { "0.4.0", REPLACED, "closed", last_event_sets_outcome, "the manager is asked to check a doubtful outcome", "outcome-questioned" },
         { "0.4.0", ADDED, "outcome-questioned", last_event_sets_outcome, "the manager is asked to check a doubtful outcome" },
-        { "0.4.0", MOVED, "note|reopened|" ESCALATION, has_customer_message, "what a customer writes is open work, and notifies like an alert" },
-        { "0.4.0", ALLOWED, "the customer has written too often", has_customer_message, "a customer may write more often" },
-        { "0.4.0", ALLOWED | DIVERGES, "the case is closed", has_customer_message, "a customer who awaits an answer can be contacted in a closed case" },
+        { "0.4.0", MOVED, "note|reopened|" ESCALATION, customer_wants_answer_or_rejects, "what a customer writes is open work, and notifies like an alert" },
+        { "0.4.0", ALLOWED, "the customer has written too often", customer_wants_answer_or_rejects, "a customer may write more often" },
+        { "0.4.0", ALLOWED | DIVERGES, "the case is closed", customer_wants_answer_or_rejects, "a customer who awaits an answer can be contacted in a closed case" },
         { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_rejection, "a customer can say no before the case is closed" },
-        { "0.4.0", DROPPED, "customer-*", lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
+        { "0.4.0", DROPPED, "customer-*", phone_channel_lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
         { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", was_opened_live_despite_max_age, "a response does not grow too old while it waits for the daemon" },
         { "0.4.0", ADDED | DROPPED | REWORDED, "operator", NULL, "operators are notified once per problem and subject, and of its end" },
         { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, is_rate_limited_by_new_message, "the limits of quiet also count newer kinds of message" },
@@ -504,14 +504,14 @@ static const BehaviourChange CHANGES[] = {
         { "0.5.0", MOVED | DROPPED | REWORDED | FIELD, "note|unanswered", has_confirmation_with_comment, "a customer's yes needs no answer" },
         { "0.5.0", MOVED, "commitment-due", is_for_manager, OVERDUE_RULE },
         { "0.5.0", MOVED, "unresolved", is_for_manager, OVERDUE_RULE },
-        { "0.5.0", MOVED | DROPPED, "unanswered", has_customer_message, OVERDUE_RULE },
+        { "0.5.0", MOVED | DROPPED, "unanswered", customer_wants_answer_or_rejects, OVERDUE_RULE },
         { "0.5.0", ADDED | DROPPED | MOVED | FIELD, "did-you-meet|appointment|how-it-ended|resolution-due|unresolved|resolve_by|due", has_event_preserving_appointment, "a contact, a plan or a new complaint does not end an upcoming appointment" },
         { "0.5.0", DROPPED, "customer-received|customer-tried|customer-update|customer-resolved", has_declined_contact, "a request for no contact stops automatic messages" },
         { "0.6.0", MOVED | FIELD | DIVERGES, "alert-failed|help-needed|help-told|window-missed|waiting-list|level|due", has_failed_alert, "an undelivered alert causes a notice, and brings no step forward" },
         { "0.6.0", MOVED | CASELESS, "review", is_moved_review, "a review moves with absences, departures and the customer's case" },
         { "0.6.0", DROPPED, "review", is_reassigned, "the owner of the customer's case is the reviewer" },
         { "0.6.0", MOVED | DROPPED | FIELD, "how-it-ended|resolution-due|unresolved|unanswered|due", was_silenced, "a silence also holds the reminders of contacted cases" },
-        { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undone_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
+        { "0.6.0", ADDED | DROPPED, "commitment-settled|closed", has_undo_and_amendment, "an undone amendment is reported with the outcome, not as a commitment" },
         { "0.6.0", ADDED | LISTED | REWORDED, LINES "|review|too-old", is_in_new_summary, "the daily summary has one line for each overdue case, and reports a held escalation" },
         { "0.6.0", ADDED | READDRESSED | FIELD | DIVERGES, ESCALATION "|" LINES "|alert|lost|outcome-questioned|owner", concerns_replacing_manager, "a manager who has left is replaced by their own manager" },
         { "0.6.0", ADDED, "outcome-check", has_earlier_loss, "the manager hears of later actions in a lost case" },
@@ -522,20 +522,20 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", MOVED | CASELESS, "signal", has_silent_young_source, "a source's silence is noticed after four days of history, not two weeks" },
         { "0.6.0", ADDED | LISTED | REWORDED, "outcome-check", has_outcome_check_on_team_channel, "a manager with only a team channel gets the outcomes to check" },
         { "0.6.0", ALLOWED | DIVERGES, "there is no message from the customer to mark", has_customer_rejection, "a no can be recorded without a message" },
-        { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", is_lost_now, "a loss needs no contact" },
+        { "0.6.0", ALLOWED | DIVERGES, "this outcome needs a contact: nobody has reached the customer yet", latest_event_has_lost_outcome, "a loss needs no contact" },
         { "0.6.0", ALLOWED | DIVERGES, "the customer has been reached", is_closed_as_unreachable, "unreachable counts the attempts since the last contact" },
-        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_reply_as_contact, "a customer's reply to a rep's message is a contact" },
+        { "0.6.0", ADDED | DROPPED | FIELD | DIVERGES, ESCALATION "|" SCHEDULE "|reached|contacted|list|unanswered|how-it-ended|resolution-due|unresolved", has_event_from_reply, "a customer's reply to a rep's message is a contact" },
         { "0.6.0", ADDED | DROPPED | FIELD, "outcome-check|unanswered|list|due", closing_question_reply_is_settled, "a reply to the closing question ends with the customer's yes; answered without a mark, it is an outcome to check" },
         { "0.6.0", ADDED | LISTED, "outcome-check", has_reopened_loss, "the manager hears when a recovery ends a loss that the customer has reopened" },
         { "0.6.0", DROPPED | FIELD | DIVERGES, "alert|state|outcome|responses|" ESCALATION "|" SCHEDULE, has_loss_with_amount, "a complaint after a partial loss opens a new case" },
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
-        { "0.7.0", REWORDED, "*", hides_customer_message, "a team channel reads a customer's message only for lack of a private channel" },
+        { "0.7.0", REWORDED, "*", is_redacted_with_customer_message, "a team channel reads a customer's message only for lack of a private channel" },
         { "0.7.0", ADDED, "note", is_private_copy_of_rejection, "the words of a customer's no go to the private channel" },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_event_preserving_appointment, .text = "an upcoming appointment stays in the work queue" };
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
-static const BehaviourChange JOINING = { "0.6.0", .applies = has_joined_complaint, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
+static const BehaviourChange JOINING = { "0.6.0", .applies = complaint_is_joined_by_other_id, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
 static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, a chat's summary and a room's times are shown differently" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };

@@ -46,7 +46,7 @@ static Reach case_listing_rights(const ReachScan *scan, const Fact *f)
 
 /* Clears the flags in scan->found if the reader cannot list this case. It is used as a query filter to visit every
  * case in scope, and always returns false. */
-static bool listing_rights_narrow_by_case(const Fact *f, const void *userdata)
+static bool case_visit_narrow_listing_rights(const Fact *f, const void *userdata)
 {
         const ReachScan *scan = userdata;
         if (fact_was_promised(f) && (scan->found->has_cases || scan->found->has_comments)) {
@@ -72,7 +72,7 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
                 return 0;
         FigureQuery inspection = *query;
         Text none;
-        inspection.includes = listing_rights_narrow_by_case;
+        inspection.includes = case_visit_narrow_listing_rights;
         inspection.userdata = &scan;
         /* These subsets cover the period's cases, its missed deadlines, and the cases that are open now. */
         static const Subset WALKS[] = { SUBSET_CASES, SUBSET_MISSED, SUBSET_WAITING };
@@ -93,7 +93,7 @@ int reach_has_any(Store *store, const Config *config, const FigureQuery *query)
         return r < 0 ? r : !text_is(numbers, "[]");
 }
 
-static int comments_query_as_administrator(Store *store, CaseQuery list, const FigureQuery *query, Arena *arena,
+static int comments_count_as_administrator(Store *store, CaseQuery list, const FigureQuery *query, Arena *arena,
                                            CaseResults *ret)
 {
         list.principal = PRINCIPAL_OF_ADMINISTRATOR;
@@ -114,7 +114,7 @@ int reach_has_comment(Store *store, const Config *config, const FigureQuery *que
                                  .filter = { .cause = cause, .numbers = numbers },
                                  .extent = EXTENT_FIRST };
         CaseResults found;
-        const int r = comments_query_as_administrator(store, list, query, scratch, &found);
+        const int r = comments_count_as_administrator(store, list, query, scratch, &found);
         return r < 0 ? r : found.comments > 0;
 }
 
@@ -122,5 +122,5 @@ int comment_topics_count(Store *store, const Config *config, const FigureQuery *
                          CaseResults *ret)
 {
         const CaseQuery list = { .config = config, .filter.numbers = numbers, .extent = EXTENT_SAMPLE };
-        return comments_query_as_administrator(store, list, query, arena, ret);
+        return comments_count_as_administrator(store, list, query, arena, ret);
 }

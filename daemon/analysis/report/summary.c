@@ -74,7 +74,7 @@ Text summary_scope_query(const FigureQuery *query, Arena *arena)
 
 /* Removes the groups with few cases when grouping by a personal field, and returns how many cases they had. A rare
  * value, such as an order number, would identify a customer to a reader who may not see cases. */
-static int64_t rare_personal_values_drop(const Reporting *p, FigureGroups *groups)
+static int64_t rare_personal_groups_drop_count_cases(const Reporting *p, FigureGroups *groups)
 {
         FieldId field;
         int64_t dropped = 0;
@@ -204,7 +204,7 @@ static void summary_members_write(const Reporting *p, FigureGroups causes, const
                      J_BOOL("has_charts", units > 0), J_INTEGER("untold", p->table.all.untold),
                      J_TEXT("added", p->added));
         json_field_integer(w, "unvalued_losses", p->table.all.unvalued_losses);
-        json_field_integer(w, "rare", rare_personal_values_drop(p, &groups));
+        json_field_integer(w, "rare", rare_personal_groups_drop_count_cases(p, &groups));
         if (p->is_restricted)
                 json_field_bool(w, "is_restricted", true);
         json_field_bool(w, "counts_accounts", !p->config->reports.is_value_per_case);

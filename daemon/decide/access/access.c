@@ -28,7 +28,7 @@ Principal principal_of_person(const Config *config, Text id, WallTime now)
         p.is_report_reader = text_is_among(id, reports->readers, reports->reader_count);
         p.is_feedback_reader = text_is_among(id, reports->feedback_readers, reports->feedback_reader_count);
         p.is_case_reader = text_is_among(id, reports->case_readers, reports->case_reader_count);
-        p.is_catch_all = principal_owns(&p, config->routes.routes[config->routes.count - 1].owner);
+        p.is_catch_all = principal_has_owner_rights(&p, config->routes.routes[config->routes.count - 1].owner);
         p.is_manager = is_manager(roster, id);
         p.teams = LEADER(id);
         return p;
@@ -59,7 +59,7 @@ Principal principal_of_token(const Config *config, const ApiToken *token, WallTi
                             .teams = { { token->person }, token->person.data != NULL } };
 }
 
-bool principal_owns(const Principal *p, Text owner)
+bool principal_has_owner_rights(const Principal *p, Text owner)
 {
         if (!p->person.data)
                 return p->kind != PRINCIPAL_NOBODY;
@@ -108,7 +108,7 @@ bool principal_may_record(const Principal *p, EventKind kind)
 
 static AccessLevel access_level_for_owner(const Principal *p, Text owner)
 {
-        if (principal_owns(p, owner))
+        if (principal_has_owner_rights(p, owner))
                 return ACCESS_FULL;
         if (!principal_supervises(p, owner))
                 return ACCESS_NONE;
@@ -135,7 +135,7 @@ static AccessLevel access_level_for_case(const Principal *p, const Case *c)
                 return ACCESS_NONE;
         const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         /* Whoever must reply to the customer, in place of an absent or former owner, sees everything. */
-        if (reply && principal_owns(p, reply->who))
+        if (reply && principal_has_owner_rights(p, reply->who))
                 return ACCESS_FULL;
         const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : access_level_for_owner(p, c->owner);
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;
@@ -182,7 +182,7 @@ static AccessLevel access_level_for_reports(const Principal *p, const Case *c)
         return (c ? principal_supervises(p, c->owner) : p->is_manager) ? ACCESS_PARTIAL : ACCESS_NONE;
 }
 
-static AccessLevel access_level_for_absence(const Principal *p, const Case *c)
+static AccessLevel access_level_to_record_absence(const Principal *p, const Case *c)
 {
         if (p->kind != PRINCIPAL_PERSON)
                 return ACCESS_NONE;
@@ -193,7 +193,7 @@ static AccessLevel access_level_for_absence(const Principal *p, const Case *c)
 static AccessLevel access_level_for_improvement(const Principal *p, const Case *c)
 {
         const AccessLevel level = access_level_for_reports(p, c);
-        const bool is_owner = p->person.data && !p->territory.data && (!c || principal_owns(p, c->owner));
+        const bool is_owner = p->person.data && !p->territory.data && (!c || principal_has_owner_rights(p, c->owner));
         return level == ACCESS_NONE && is_owner ? ACCESS_PARTIAL : level;
 }
 
@@ -201,7 +201,7 @@ static bool has_own_commitment(const Principal *p, const Case *c)
 {
         for (size_t i = 0; i < c->follow_ups.count; i++)
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT &&
-                    principal_owns(p, c->follow_ups.items[i].who))
+                    principal_has_owner_rights(p, c->follow_ups.items[i].who))
                         return true;
         return false;
 }
@@ -253,7 +253,7 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
         case OPERATION_READ_REPORTS:
                 return access_level_for_reports(p, c);
         case OPERATION_RECORD_ABSENCE:
-                return access_level_for_absence(p, c);
+                return access_level_to_record_absence(p, c);
         case OPERATION_READ_IMPROVEMENTS:
                 return p->is_manager ? ACCESS_FULL : access_level_for_improvement(p, c);
         case OPERATION_EDIT_IMPROVEMENTS:

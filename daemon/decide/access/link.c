@@ -21,7 +21,7 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
                         continue;
                 const Party away = roster_party(staff.roster, a->person, now);
                 const Party delegate = away.person ? staff_delegate(&staff, away, scratch) : (Party){ 0 };
-                if (party_is_somebody(delegate) && principal_owns(&p, party_id(delegate)))
+                if (party_is_somebody(delegate) && principal_has_owner_rights(&p, party_id(delegate)))
                         principal_add_covered_teams(&p, &LEADER(away.person->id));
         }
         for (size_t i = 0; p.person.data && i < staff.roster->person_count; i++) {
@@ -97,7 +97,7 @@ static bool was_claimed_from_group(const Principal *p, const EventRow *newest, i
         if (!last || last->event.kind == EVENT_ASSIGN || last->event.kind == EVENT_FLAGGED)
                 return false;
         const EventRow *before = events_last_owner(last + 1, count - 1 - (int)(last - newest));
-        return before && before->event.owner_is_group && principal_owns(p, before->event.owner);
+        return before && before->event.owner_is_group && principal_has_owner_rights(p, before->event.owner);
 }
 
 /* A holder without a role needs a link that was issued since the last hand-over, and must not be a former owner. A
@@ -137,13 +137,13 @@ static int last_notification_sequence(Store *store, const Principal *p, int64_t 
 
 /* Returns 0 if the person has ever owned the case or acted on it, and so may learn who has it now; otherwise
  * -ENOENT. */
-static int past_involvement_check(Store *store, const Principal *p, int64_t number, Arena *arena)
+static int past_involvement_require(Store *store, const Principal *p, int64_t number, Arena *arena)
 {
         EventRow *events;
         const int count = store_events(store, number, PAGE_ALL, arena, &events);
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &events[i].event;
-                if ((e->owner.data && principal_owns(p, e->owner)) ||
+                if ((e->owner.data && principal_has_owner_rights(p, e->owner)) ||
                     (text_equal(e->by, p->person) && !case_event_is_customers(e)))
                         return 0;
         }
@@ -164,7 +164,7 @@ int access_sequence_without_link(Session *session, const Principal *p, int64_t n
         else
                 r = last_notification_sequence(tx.store, p, number, arena);
         if (r == -ENOENT)
-                r = p->is_case_reader && !s.c.is_drill ? 0 : past_involvement_check(tx.store, p, number, arena);
+                r = p->is_case_reader && !s.c.is_drill ? 0 : past_involvement_require(tx.store, p, number, arena);
         subject_done(&s);
         if (r < 0)
                 return r;
@@ -205,9 +205,9 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
                         e->kind == EVENT_CLAIM || event_kind_is_attempt(e->kind) || e->kind == EVENT_CONTACT;
                 if (e->owner.data && (!is_claim || !is_owner)) { /* a claim keeps the case within its group */
                         *ret = is_owner ? events[i].sequence : *ret;
-                        is_owner = principal_owns(p, e->owner);
+                        is_owner = principal_has_owner_rights(p, e->owner);
                 }
-                const bool is_asked = (e->kind == EVENT_REFER && principal_owns(p, e->keeper)) ||
+                const bool is_asked = (e->kind == EVENT_REFER && principal_has_owner_rights(p, e->keeper)) ||
                                       steps_ask_person_to_act(e->tells, p->person, WALL_NEVER) ||
                                       steps_ask_person_to_act(e->steps, p->person, e->at);
                 if (is_owner || (is_asked && !text_equal(e->by, p->person)))
@@ -231,7 +231,7 @@ Principal principal_of_team_link(const Config *config, const Link *link, Text ac
                             .is_summary = link->is_summary };
 }
 
-static bool channel_has_owner(const Channel *channel, const Roster *roster, Text owner, WallTime now)
+static bool channel_is_listed_by_owner(const Channel *channel, const Roster *roster, Text owner, WallTime now)
 {
         const Party party = roster_party(roster, owner, now);
         for (size_t i = 0; party.group && i < party.group->member_count; i++)
@@ -244,7 +244,7 @@ static int team_principal_restrict(const Txn *tx, const Link *link, Subject *s, 
 {
         const Roster *roster = &tx->config->roster;
         const Channel *channel = config_channel(tx->config, link->team);
-        if (channel_has_owner(channel, roster, s->c.owner, p->now))
+        if (channel_is_listed_by_owner(channel, roster, s->c.owner, p->now))
                 return 0;
         int r = 0;
         const Principal recipient = principal_at_work(tx->session, link->person, p->now);

@@ -101,7 +101,7 @@ static int opening_admit(Txn *tx, CaseOpening *o, CaseResult *ret)
 /* ---- route ------------------------------------------------------------------------------------------------------- */
 
 /* Returns the owner whom staff have chosen, or nobody. */
-static Party owner_chosen_by_staff(const Txn *tx, const CaseRequest *request, Party routed)
+static Party owner_chosen_by_staff_or_nobody(const Txn *tx, const CaseRequest *request, Party routed)
 {
         const bool is_claimed = request->claimant.data && group_has(routed.group, request->claimant);
         const Text id = is_claimed ? request->claimant : request->named_owner;
@@ -115,7 +115,7 @@ static void opening_route(Txn *tx, CaseOpening *o)
         route_resolve(&tx->config->routes, &tx->config->roster, request->response, request->rule->severity, tx->now,
                       tx->arena, routed);
 
-        const Party chosen = owner_chosen_by_staff(tx, request, routed->owner);
+        const Party chosen = owner_chosen_by_staff_or_nobody(tx, request, routed->owner);
         if (party_is_somebody(chosen))
                 routed->owner = chosen;
         if (!o->rules->obeys_shadow)
@@ -154,7 +154,7 @@ static int opening_apply(Txn *tx, CaseOpening *o, CaseResult *ret)
         /* case_apply() replaces s->c with the new case. */
         const CaseState state_before = s->c.state;
         const Severity severity_before = s->c.severity;
-        const bool may_reroute = state_before == CASE_OPEN && opening_may_reroute(o);
+        const bool may_reroute = state_before == CASE_OPEN && opening_may_reroute_by_severity(o);
 
         CaseOutcome outcome;
         int r = case_apply(tx, s, event, &outcome);

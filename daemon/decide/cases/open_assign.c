@@ -8,7 +8,7 @@
 #include "opening.h"
 #include "outbox/customer.h"
 
-bool opening_may_reroute(const CaseOpening *o)
+bool opening_may_reroute_by_severity(const CaseOpening *o)
 {
         const CaseRequest *request = o->request;
         const Case *c = &o->subject.c;
@@ -24,7 +24,7 @@ static bool reopens_with_other_owner(const Txn *tx, const CaseOpening *o)
 {
         const Case *c = &o->subject.c;
         Response *response = o->request->response;
-        if (c->state == CASE_OPEN || !opening_may_reroute(o))
+        if (c->state == CASE_OPEN || !opening_may_reroute_by_severity(o))
                 return false;
         return case_starts_ladder(c, EVENT_FLAGGED, MODE_LIVE, response->submitted) &&
                severity_changes_owner(tx, c, response, c->severity, &o->routed);

@@ -25,7 +25,7 @@ static int last_case_inheritance_prepare(Txn *tx, CaseOpening *o)
                 return r;
 
         /* The complaint stores its own copy of the account, because retention erases the last case first. */
-        if (o->inherits_details || complaint_author_knows_customer(tx, complaint, o->last_view))
+        if (o->inherits_details || complaint_author_gave_customer_details(tx, complaint, o->last_view))
                 complaint_inherit_account_and_language(o->last_view, response);
         return 0;
 }

@@ -70,7 +70,7 @@ int opening_describe(Txn *tx, CaseOpening *o) MUST_CHECK;
 int opening_assign(Txn *tx, CaseOpening *o) MUST_CHECK;
 
 /* Returns whether the request raises the severity of its case in a way that may give the case another owner. */
-bool opening_may_reroute(const CaseOpening *o);
+bool opening_may_reroute_by_severity(const CaseOpening *o);
 
 /* open_plan.c */
 

@@ -38,11 +38,11 @@ static void delivery_result_prefetch(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         Case c;
-        store_delivery_prefetch(tx->store, sent->row);
+        store_delivery_state_prefetch(tx->store, sent->row);
         if (is_owner_alert(sent->message, sent->why))
-                (void)!store_case_is_held(tx->store, sent->case_number, &(bool){ false });
+                (void)!store_case_has_held_steps(tx->store, sent->case_number, &(bool){ false });
         if (sent->was_kept && sent->case_number > 0)
-                store_deliveries_prefetch(tx->store, sent->case_number);
+                store_delivery_add_prefetch(tx->store, sent->case_number);
         if (sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED)
                 (void)!store_delivery_load(tx->store, sent->row, tx->arena, &row);
         if (sent->fate.kind != FATE_ACCEPTED || sent->fate.receipt[0] || (sent->fate.said[0] && txn_has_erasures(tx)))
@@ -126,7 +126,7 @@ void prefetch_due(Txn *tx, const CasePlace *due, int count)
         store_ask_ahead(tx->store, true);
         for (int i = 0; i < count; i++) {
                 case_prefetch(tx, due[i].number, (size_t)i < batch_room(tx->batch));
-                store_deliveries_prefetch(tx->store, due[i].number);
+                store_delivery_add_prefetch(tx->store, due[i].number);
                 if (quiet_is_on(&tx->config->quiet))
                         (void)!store_entries_of_case(tx->store, due[i].number, 0, tx->arena, &entries);
         }
@@ -144,7 +144,7 @@ void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_se
         for (size_t i = 0; i < count; i++) {
                 (void)!store_delivery_load(tx->store, rows[i], tx->arena, &row);
                 if (!are_sent)
-                        store_delivery_prefetch(tx->store, rows[i]);
+                        store_delivery_state_prefetch(tx->store, rows[i]);
         }
         store_ask_ahead(tx->store, false);
         for (size_t i = 0; i < count && store_delivery_load(tx->store, rows[i], tx->arena, &row) >= 0; i++) {

@@ -34,7 +34,7 @@ static int response_is_excluded_from_review(Txn *tx, const KeptResponse *kept)
         return error < 0 ? error : 1;
 }
 
-static int entry_add(Txn *tx, const KeptResponse *kept)
+static int entry_add_and_request_review(Txn *tx, const KeptResponse *kept)
 {
         Subject s = { .memory = kept->memory, .response = kept->response };
         const Routed routed = review_route(tx, s.response);
@@ -47,11 +47,11 @@ static int entry_add(Txn *tx, const KeptResponse *kept)
         r = store_review_add(tx->store, &row);
         if (r <= 0 || (r = subject_link_review(tx, &s)) < 0)
                 return r;
-        const Delivery request = review_request(tx, &s, row.response.row, tx->now);
+        const Delivery request = review_request_make(tx, &s, row.response.row, tx->now);
         return outbox_enqueue(tx, &s, NULL, &request);
 }
 
-static int entry_update(Txn *tx, const ReviewRow *row, Response *later)
+static int entry_merge_later_response(Txn *tx, const ReviewRow *row, Response *later)
 {
         Response all;
         response_restore(tx, &row->response, tx->arena, &all);
@@ -70,10 +70,10 @@ int review_record(Txn *tx, const KeptResponse *kept)
                 return store_review_remove(tx->store, r->source->name, r->id);
         const int error = store_review_find(tx->store, r->source->name, r->id, tx->arena, &row);
         if (error >= 0)
-                return entry_update(tx, &row, r);
+                return entry_merge_later_response(tx, &row, r);
         if (error != -ENOENT)
                 return error;
-        return kept->review == REVIEW_NEEDED ? entry_add(tx, kept) : 0;
+        return kept->review == REVIEW_NEEDED ? entry_add_and_request_review(tx, kept) : 0;
 }
 
 /* ---- opening the case -------------------------------------------------------------------------------------------- */

@@ -24,7 +24,7 @@ static bool due_time_is_too_late(const LadderScene *scene, const Case *c, Arena 
 
 /* Returns 1 if the case is stranded, 0 if not, or a negative errno. A held case is not, since it waits for its
  * alert. Nor is one whose due time fits the calendar of a former owner, who may have had longer holidays. */
-static int case_is_due_too_late(Txn *tx, const Subject *s)
+static int case_due_time_is_missing_or_too_late(Txn *tx, const Subject *s)
 {
         const Case *c = &s->c;
         if (!wall_is_set(c->due_at))
@@ -55,7 +55,7 @@ int cases_due_too_late_find(Txn *tx, int64_t **ret_numbers)
                 int r = subject_load(tx, numbers[i], false, &s);
                 if (r < 0)
                         return r;
-                r = case_is_due_too_late(tx, &s);
+                r = case_due_time_is_missing_or_too_late(tx, &s);
                 subject_done(&s);
                 if (r < 0)
                         return r;

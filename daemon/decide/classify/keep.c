@@ -42,7 +42,7 @@ static bool edit_filter_check_and_add(Growing *growing, Classification *c)
 }
 
 /* Returns whether the customer may have been flagged lately. Remembers the customer if this response is flagged. */
-static bool customer_filter_check_and_add(Growing *growing, Classification *c)
+static bool flagged_customers_check_and_add(Growing *growing, Classification *c)
 {
         const SurveyRecord *record = c->record;
         const Span period = record->config->reports.second_score;
@@ -100,7 +100,7 @@ bool keep_response(const KeepOptions *options, Classification *c, TallyList tall
         if (c->kind == RECORD_UNREADABLE || c->kind == RECORD_IGNORED)
                 return false;
 
-        const bool may_be_second = customer_filter_check_and_add(options->growing, c);
+        const bool may_be_second = flagged_customers_check_and_add(options->growing, c);
         const bool may_be_edit = edit_filter_check_and_add(options->growing, c);
         if (!may_be_second && !may_be_edit && !keep_is_always_needed(c))
                 return false;

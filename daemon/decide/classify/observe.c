@@ -102,7 +102,7 @@ static Text territory_tally_name(Classification *c, WallTime at)
 }
 
 /* Returns the account's name if it is a key account; absent otherwise. */
-static Text account_tally_name(Classification *c, Arena *scratch)
+static Text key_account_tally_name(Classification *c, Arena *scratch)
 {
         const Expr *is_key_account = c->record->config->signals.key_accounts;
         Response *r = &c->response;
@@ -131,7 +131,7 @@ static TallyList signal_tallies(Classification *c, Tally one, WallTime at, Arena
         const Text names[] = {
                 [TALLY_SOURCE] = one.name,
                 [TALLY_TERRITORY] = territory_tally_name(c, at),
-                [TALLY_ACCOUNT] = account_tally_name(c, scratch),
+                [TALLY_ACCOUNT] = key_account_tally_name(c, scratch),
                 [TALLY_UNIT] = unit_tally_name(c, at, scratch),
         };
         Tally *items = arena_array(scratch, Tally, COUNT_OF(names) + rules->count);

@@ -92,7 +92,7 @@ static Text retainable_field_text(Response *r, FieldId field)
 
 /* Returns the pattern of the matching row in territories.csv. Only that is kept for an anonymous response, because
  * free text could identify its author. */
-static Text listed_territory(const Config *config, Text written, WallTime now)
+static Text territory_row_pattern(const Config *config, Text written, WallTime now)
 {
         const Territory *row = roster_territory(&config->roster, written, now);
         return row ? row->pattern : TEXT_NONE;
@@ -131,8 +131,8 @@ static ScoreCell cell_make(const Config *config, Response *r, WallTime now, Aren
                 .source = r->source->name,
                 .unit = party_unit(&config->roster, owner, now),
                 .owner = party_id(owner),
-                .territory =
-                        response_text(r, FIELD_CUSTOMER).data ? territory : listed_territory(config, territory, now),
+                .territory = response_text(r, FIELD_CUSTOMER).data ? territory
+                                                                   : territory_row_pattern(config, territory, now),
                 .department = retainable_field_text(r, FIELD_DEPARTMENT),
         };
         names_copy(&cell, arena);

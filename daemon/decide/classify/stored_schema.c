@@ -12,13 +12,13 @@ int stored_schema_load(Store *store, Text schema_url, Arena *arena)
 {
         Text bundle = TEXT_NONE;
         const int r = store_meta_get(store, stored_schema_key(schema_url, arena), arena, &bundle);
-        return r < 0 ? r : bundle.data && schema_cache_put(schema_url, bundle, WALL_NONE);
+        return r < 0 ? r : bundle.data && schema_cache_compile_and_put(schema_url, bundle, WALL_NONE);
 }
 
 /* Release 0.2.0 stored schemas by their id alone, which can be ambiguous. That is good enough to search a dead letter
  * for a customer, but the schema must stay out of the cache. */
-static Text decode_by_id_alone(Store *store, const Source *source, Text id, Text value, SchemaHeader header,
-                               Arena *arena)
+static Text decode_with_legacy_stored_schema(Store *store, const Source *source, Text id, Text value,
+                                             SchemaHeader header, Arena *arena)
 {
         RecordFormat format = *source->format;
         Source copy = *source;
@@ -43,6 +43,6 @@ Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *r
         if (d.schema_url.data && !d.has_schema && stored_schema_load(store, d.schema_url, arena) > 0)
                 d = record_decode(source, row->value, header, arena);
         if (d.schema_url.data && !d.has_schema)
-                d.json = decode_by_id_alone(store, source, d.schema_id, row->value, header, arena);
+                d.json = decode_with_legacy_stored_schema(store, source, d.schema_id, row->value, header, arena);
         return json_unframed(d.json);
 }

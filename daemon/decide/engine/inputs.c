@@ -158,7 +158,7 @@ static int input_dispatch(Txn *tx, Input *input)
         }
 }
 
-static void input_skip_already_stored(Txn *tx, Input *input)
+static void input_finish_as_already_stored(Txn *tx, Input *input)
 {
         if (input->kind == INPUT_RESULT) {
                 channels_expect(tx->channels, input->sent->channel, tx->now);
@@ -172,7 +172,7 @@ static int input_apply(Txn *tx, Input *input)
 {
         /* People's actions were answered and removed when the COMMIT failed, so any such action in the batch is new. */
         if (inputs_are_stored(tx) && (input->kind != INPUT_ACT || input_is_of_log(input))) {
-                input_skip_already_stored(tx, input);
+                input_finish_as_already_stored(tx, input);
                 return 0;
         }
         ArenaMark start = arena_mark(tx->arena);

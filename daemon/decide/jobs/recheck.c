@@ -44,7 +44,7 @@ static int held_case_recheck(Txn *tx, int64_t number)
         return store_case_recheck_set(tx->store, number, wall_add(tx->now, SPAN_MINUTE));
 }
 
-static int recheck_run(Txn *tx, void *state)
+static int held_cases_recheck_run(Txn *tx, void *state)
 {
         RecheckJob *job = state;
         int64_t *cases;
@@ -67,5 +67,5 @@ const JobType RECHECK_JOB = {
         .needs_clock = true,
         .state_bytes = sizeof(RecheckJob),
         .next_due = recheck_next_due,
-        .run = recheck_run,
+        .run = held_cases_recheck_run,
 };

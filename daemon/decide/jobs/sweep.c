@@ -15,7 +15,7 @@ enum {
 };
 
 /* Makes a failed entry pending again, so that it is retried with its list, unless the entry is obsolete. */
-static int entry_make_pending(Txn *tx, Delivery *row)
+static int failed_entry_retry_unless_obsolete(Txn *tx, Delivery *row)
 {
         Case c;
         int r = row->case_number > 0 ? store_case_load(tx->store, row->case_number, tx->arena, &c) : 0;
@@ -47,7 +47,7 @@ static int entry_handle_bounce(Txn *tx, const ListSight *list, Delivery *row)
         int r = store_delivery_record_bounce(tx->store, row);
         if (r < 0)
                 return r;
-        r = entry_make_pending(tx, row);
+        r = failed_entry_retry_unless_obsolete(tx, row);
         return r < 0 ? r : row->state == DELIVERY_PENDING;
 }
 
@@ -60,7 +60,7 @@ static int entry_apply_list_result(Txn *tx, const ListSight *list, Delivery *row
         if (r <= 0)
                 return r;
         if (row->state == DELIVERY_FAILED)
-                return list->state == DELIVERY_PENDING ? entry_make_pending(tx, row) : 0;
+                return list->state == DELIVERY_PENDING ? failed_entry_retry_unless_obsolete(tx, row) : 0;
         if (!list->best || list->state == DELIVERY_DROPPED)
                 return outbox_entry_release(tx, row, HOLD_UNASKED);
         const bool needs_next_list = list->state == DELIVERY_FAILED && (message_has(row->message, KIND_IS_RELISTED) ||
@@ -70,14 +70,15 @@ static int entry_apply_list_result(Txn *tx, const ListSight *list, Delivery *row
         bool wakes = is_owner_alert(row->message, row->why) && (list->is_given_up || list->state == DELIVERY_ACCEPTED);
         /* After an acceptance, wake only a held case. One that has recorded its alert as accepted would not notice a
          * later bounce. */
-        r = wakes && list->state == DELIVERY_ACCEPTED ? store_case_is_held(tx->store, row->case_number, &wakes) : 0;
+        r = wakes && list->state == DELIVERY_ACCEPTED ? store_case_has_held_steps(tx->store, row->case_number, &wakes)
+                                                      : 0;
         if (wakes)
                 txn_wake_case(tx, row->case_number);
         return r < 0 || list->state == DELIVERY_PENDING ? r : entry_end_with_list(tx, row, list->best);
 }
 
 /* Processes the sweep's next entries, and returns their number. */
-static int sweep_process_entries(Txn *tx, SweepRow *sweep)
+static int list_result_apply_to_next_entries(Txn *tx, SweepRow *sweep)
 {
         ListSight list;
         Delivery *rows;
@@ -115,7 +116,7 @@ static int sweep_run(Txn *tx, void *state UNUSED)
                         return 0;
                 if (r < 0)
                         return r;
-                r = sweep_process_entries(tx, &sweep);
+                r = list_result_apply_to_next_entries(tx, &sweep);
                 if (r < 0)
                         return r;
         }

@@ -60,7 +60,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
 
 /* Lists the members of the owning group for whom a team channel gets this one message: see
  * team_message_is_duplicate(). If a colleague has claimed the case, the group is the one that had it before. */
-static void about_add_group_members(const Txn *tx, const Subject *s, const Delivery *row, About *about)
+static void about_add_team_channel_peers(const Txn *tx, const Subject *s, const Delivery *row, About *about)
 {
         const Case *c = about->c;
         const Group *group = about->channel->is_team
@@ -99,7 +99,7 @@ static CaseId delivery_stable_id(const Delivery *row, const About *about)
 
 /* Returns the signed reply address or button token, which identifies the case and the person who replies; absent if
  * the message takes no reply. */
-static Text reply_address(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
+static Text reply_address_or_button_token(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
 {
         bool has_buttons = about->channel->has_buttons;
         const bool can_receive_reply = has_buttons || tx->config->inbox.address.data;
@@ -188,7 +188,7 @@ static int64_t message_item_count(const Subject *s, const Delivery *row)
         if (s->list)
                 return s->list->counts.pending;
         if (row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL)
-                return delivery_response_count(row);
+                return delivery_further_response_count(row);
         return 0;
 }
 
@@ -224,9 +224,9 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                                                memory);
         if (c) {
                 about_add_case(tx, s, c, about);
-                about_add_group_members(tx, s, row, about);
+                about_add_team_channel_peers(tx, s, row, about);
                 about->keeper_name = follow_up_assignee_name(s, c, row);
-                about->reply_to = reply_address(tx, row, about, memory);
+                about->reply_to = reply_address_or_button_token(tx, row, about, memory);
                 about->thread = arena_text(memory, s->thread);
                 about->undoes =
                         s->last_act && text_equal(s->last_act->event.by, row->recipient) ? s->last_act->sequence : 0;

@@ -16,7 +16,7 @@ enum {
 
 /* Queues a forwarded copy, unless its recipient has or will get the message already. A message that returns to an
  * earlier recipient reuses its dropped row, which has the same key. */
-static int copy_enqueue(Txn *tx, Delivery *copy)
+static int copy_enqueue_unless_duplicate(Txn *tx, Delivery *copy)
 {
         Delivery *rows = NULL, *dropped = NULL, *fallback = NULL;
         const Channel *channel = outbox_first_channel(tx, copy);
@@ -57,7 +57,7 @@ static int copies_enqueue(Txn *tx, const Delivery *row, const Addressing *decisi
         for (size_t i = 0; i < decision->copy_count; i++) {
                 if (count > 0 && text_equal(cause->event.by, decision->copies[i].recipient))
                         continue;
-                r = copy_enqueue(tx, &decision->copies[i]);
+                r = copy_enqueue_unless_duplicate(tx, &decision->copies[i]);
                 if (r < 0)
                         return r;
         }
@@ -90,7 +90,7 @@ static int decision_apply(Txn *tx, const Subject *s, Delivery *row, const Addres
 
 int outbox_readdress(Txn *tx, Subject *s, Delivery *row, WallTime at)
 {
-        const int r = row->message == MESSAGE_REVIEW ? review_forward(tx, s, row) : 0;
+        const int r = row->message == MESSAGE_REVIEW ? review_forward_if_reviewer_changed(tx, s, row) : 0;
         if (r != 0)
                 return r;
         const Addressing decision = recipient_decide(tx, s, row, at);

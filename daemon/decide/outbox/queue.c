@@ -30,7 +30,7 @@ typedef struct Queueing {
 /* ---- prepare ----------------------------------------------------------------------------------------------------- */
 
 /* Returns whether the event closes a case whose owner has already been asked to call. */
-static bool cancels_requested_call(const Case *before, const Case *after)
+static bool closes_case_after_owner_alert(const Case *before, const Case *after)
 {
         if (after->state != CASE_CLOSED || before->steps.count == 0)
                 return false;
@@ -46,7 +46,7 @@ static void queue_prepare(const Txn *tx, Queueing *q)
 
         /* A silence holds escalation steps by itself. A postscript, which reports a changed or further response, is no
          * step, so it waits here for the silence's end. The news that no call is needed any more does not wait. */
-        if (is_postscript(row->message) && !cancels_requested_call(&q->subject->c, q->c)) {
+        if (is_postscript(row->message) && !closes_case_after_owner_alert(&q->subject->c, q->c)) {
                 const Silence *silence =
                         silence_find(session_silences(tx->session), &tx->config->roster, q->c, tx->now);
                 if (silence)
@@ -85,7 +85,7 @@ static int queue_merge(Txn *tx, Delivery *row)
                 Delivery *other = &others[i];
                 if (!is_waiting_update(tx, other, row))
                         continue;
-                unreported = delivery_response_count(other);
+                unreported = delivery_further_response_count(other);
                 delivery_end(other, DELIVERY_DROPPED, tx->now);
                 const int r = store_delivery_save(tx->store, other);
                 if (r < 0)
@@ -101,7 +101,7 @@ static int queue_merge(Txn *tx, Delivery *row)
 static int undeliverable_message_store(Txn *tx, Delivery *row)
 {
         if (message_has(row->message, KIND_IS_PRIVATE) && person_is_team_only(tx->config, txn_recipient(tx, row)))
-                return private_message_drop_for_team_only(tx, row);
+                return private_message_drop_and_report(tx, row);
 
         row->channel = TEXT("");
         row->detail = TEXT("no channel works for this recipient");
@@ -310,7 +310,7 @@ int outbox_notify_person(Txn *tx, const Person *reader, WallTime at, Text text)
 
 int outbox_cancel(Txn *tx, Withdrawal withdrawal)
 {
-        if (outbox_is_idle(tx))
+        if (outbox_has_nothing_in_flight(tx))
                 return 0;
 
         const int r = store_delivery_last(tx->store, &withdrawal.up_to);

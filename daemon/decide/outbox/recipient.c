@@ -449,7 +449,7 @@ static bool forwarding_would_return(Txn *tx, const Subject *s, const Delivery *r
 }
 
 /* Sends the message if its recipient is one of the readers, and otherwise replaces it with a copy for each of them. */
-static Addressing addressing_for_readers(Txn *tx, const Subject *s, const Delivery *row, StepList readers,
+static Addressing send_or_forward_decide(Txn *tx, const Subject *s, const Delivery *row, StepList readers,
                                          Text instead_of, WallTime at)
 {
         for (size_t i = 0; i < readers.count; i++)
@@ -474,7 +474,7 @@ static Addressing addressing_for_successors(Txn *tx, const Subject *s, const Del
 {
         const bool is_passed_on = RULES[row->message].if_role_moved == HANDLING_FORWARD;
         const StepList readers = is_passed_on ? successors : (StepList){ 0 };
-        Addressing decision = addressing_for_readers(tx, s, row, readers, TEXT_NONE, tx->now);
+        Addressing decision = send_or_forward_decide(tx, s, row, readers, TEXT_NONE, tx->now);
         if (decision.handling == HANDLING_SEND || forwarding_would_return(tx, s, row, &decision, at))
                 return (Addressing){ HANDLING_SEND };
 
@@ -495,11 +495,11 @@ static Addressing addressing_for_person(Txn *tx, const Subject *s, const Deliver
 
         if (day_off.delegate) {
                 reader.recipient = day_off.delegate->id;
-                decision = addressing_for_readers(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
+                decision = send_or_forward_decide(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
         } else if (cover != COVER_NONE) {
                 decision = addressing_for_substitute(tx, s, row, meant, cover, at);
         } else {
-                decision = addressing_for_readers(tx, s, row, (StepList){ &reader, 1 }, TEXT_NONE, tx->now);
+                decision = send_or_forward_decide(tx, s, row, (StepList){ &reader, 1 }, TEXT_NONE, tx->now);
         }
 
         if (decision.handling != HANDLING_SEND) {
@@ -586,7 +586,7 @@ static Message message_kind_for_channel_choice(const Delivery *row)
 /* Returns whether the message takes a team channel only because no private one works. Only then may it show the
  * customer's message. Reminders, escalations and hand-overs go to a team channel by choice. Other kinds try the
  * private channels first, unless they are part of a list. */
-static bool team_is_last_resort(const Txn *tx, const Delivery *row)
+static bool team_channel_is_last_resort(const Txn *tx, const Delivery *row)
 {
         const bool prefers_private = !message_has(message_kind_for_channel_choice(row), KIND_FOR_TEAMS);
         const bool is_entry = row->list > 0 || delivery_is_computed_line(row);
@@ -602,7 +602,7 @@ Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const 
                 text_equal(row->recipient, c->owner) ? QUOTING_ALL : quoting_allowed_for_reader(tx, s, c, row);
         if (own != QUOTING_ALL || !config_channel(tx->config, row->channel)->is_team)
                 return own;
-        return team_is_last_resort(tx, row) ? QUOTING_WITHOUT_NOTES : QUOTING_WITHOUT_MESSAGES;
+        return team_channel_is_last_resort(tx, row) ? QUOTING_WITHOUT_NOTES : QUOTING_WITHOUT_MESSAGES;
 }
 
 /* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */

@@ -128,7 +128,7 @@ static int quotation_record(Txn *tx, const Delivery *sent)
         return store_quotation_add(tx->store, &(Quotation){ sent->case_number, sent->channel, occasion->quoted_event });
 }
 
-static int quotations_record(Txn *tx, const Delivery *sent)
+static int team_channel_quotations_record(Txn *tx, const Delivery *sent)
 {
         const AboutList *list = sent->about->list;
         if (!sent->about->channel->is_team)
@@ -149,9 +149,9 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
         delivery_end(row, DELIVERY_ACCEPTED, tx->now);
         int r = store_delivery_save(tx->store, row);
         if (r >= 0)
-                r = quotations_record(tx, sent);
+                r = team_channel_quotations_record(tx, sent);
         if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
-                r = store_customer_asked_at_set(tx->store, row->case_number, tx->now);
+                r = store_customer_asked_at_set_once(tx->store, row->case_number, tx->now);
         if (r >= 0 && is_owner_alert(row->message, row->why) && sent->about->c && sent->about->c->informs_customer)
                 r = customer_acknowledgement_release(tx, row->case_number);
         if (r >= 0 && sent->about->customer)
@@ -170,7 +170,7 @@ static int acceptance_record(Txn *tx, Delivery *row, const Delivery *sent)
         if (sent->about->c && sent->about->c->is_drill)
                 scheduler_hint(tx->writer->scheduler, JOB_DRILL, tx->now);
         if (r >= 0 && is_owner_alert(row->message, row->why))
-                r = store_case_is_held(tx->store, row->case_number, &is_held);
+                r = store_case_has_held_steps(tx->store, row->case_number, &is_held);
         if (r >= 0 && (is_held || row->message == MESSAGE_LIST))
                 r = result_propagate(tx, row);
         return r;
@@ -307,7 +307,7 @@ static int temporary_failure_record(Txn *tx, Delivery *row, const Channel *chann
         return retry_schedule(tx, row, channel, fate->is_of_target, delay);
 }
 
-static int delivery_defer(Txn *tx, Delivery *row, bool is_of_target, Span delay)
+static int delivery_defer_or_fail(Txn *tx, Delivery *row, bool is_of_target, Span delay)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
         if (!channel)
@@ -325,8 +325,8 @@ static int delivery_defer(Txn *tx, Delivery *row, bool is_of_target, Span delay)
 
 int outbox_defer(Txn *tx, Delivery *row, WallTime until)
 {
-        return delivery_defer(tx, row, true,
-                              wall_before(tx->now, until) ? wall_since(until, tx->now) : RECHECK_INTERVAL);
+        return delivery_defer_or_fail(tx, row, true,
+                                      wall_before(tx->now, until) ? wall_since(until, tx->now) : RECHECK_INTERVAL);
 }
 
 static int deferral_record(Txn *tx, const Delivery *sent)
@@ -336,7 +336,7 @@ static int deferral_record(Txn *tx, const Delivery *sent)
         if (r < 0 || row.state != DELIVERY_PENDING || row.list > 0 || cluster_is_late(tx->writer->cluster, row.row))
                 return r;
         Span waited = wall_is_set(row.first_tried_at) ? wall_since(tx->now, row.first_tried_at) : SPAN_ZERO;
-        return delivery_defer(tx, &row, false, retry_delay_in_backlog(waited, delivery_chance(sent)));
+        return delivery_defer_or_fail(tx, &row, false, retry_delay_in_backlog(waited, delivery_chance(sent)));
 }
 
 /* A delivery has ended if it was dropped while it was being sent, or if its case has made it obsolete. */
@@ -354,7 +354,7 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
 
 /* Handles a rejected message to a customer when the receiver has said who is at fault. Operators hear of it only
  * through customer_health.h. */
-static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
+static int customer_refusal_retry_or_bounce(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         int r = customer_health_record_refusal(tx, row, TEXT_NONE, false);
         if (r < 0)
@@ -371,7 +371,7 @@ static int customer_refusal_record(Txn *tx, Delivery *row, const Channel *channe
 
 /* Returns whether a message to a customer may have arrived, and has been repeated once already. A gateway cannot
  * recognise a repeat and sends another SMS for each, so this limits the customer to two. */
-static bool customer_retry_limit_is_reached(const Delivery *row)
+static bool customer_may_have_message_twice(const Delivery *row)
 {
         const Fate *fate = &row->fate;
         const bool may_have_arrived =
@@ -388,15 +388,15 @@ static int uncertain_message_drop(Txn *tx, Delivery *row)
         return r < 0 ? r : failure_report(tx, row, true);
 }
 
-static int refusal_record(Txn *tx, Delivery *row, const Channel *channel)
+static int failed_attempt_record(Txn *tx, Delivery *row, const Channel *channel)
 {
         bool has_ended;
         int r = delivery_has_ended(tx, row, &has_ended);
         if (r < 0)
                 return r;
         if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
-                return customer_refusal_record(tx, row, channel, has_ended);
-        if (customer_retry_limit_is_reached(row))
+                return customer_refusal_retry_or_bounce(tx, row, channel, has_ended);
+        if (customer_may_have_message_twice(row))
                 return uncertain_message_drop(tx, row);
         if (row->fate.kind == FATE_TEMPORARY)
                 return temporary_failure_record(tx, row, channel, has_ended);
@@ -491,7 +491,7 @@ int outbox_record_result(Txn *tx, const Delivery *sent)
         if (r < 0)
                 return r;
         return sent->fate.kind == FATE_ACCEPTED ? acceptance_record(tx, &row, sent)
-                                                : refusal_record(tx, &row, sent->about->channel);
+                                                : failed_attempt_record(tx, &row, sent->about->channel);
 }
 
 /* The message fails, and falls back on the recipient's next channel. */

@@ -88,7 +88,7 @@ Routed review_route(const Txn *tx, Response *r)
 
 /* Decides who the reviewer is: the owner of the customer's unclosed case, or else the routed owner, or their substitute.
  * Absences count at the time of the first list after due_at, or now if that has passed. */
-Delivery review_request(Txn *tx, const Subject *s, int64_t number, WallTime due_at)
+Delivery review_request_make(Txn *tx, const Subject *s, int64_t number, WallTime due_at)
 {
         const Party owner = s->linked ? roster_owner(&tx->config->roster, s->linked->owner, tx->now) : (Party){ 0 };
         Delivery request = {
@@ -125,10 +125,10 @@ static int request_history_load(Txn *tx, const Delivery *request, RequestHistory
         }
 }
 
-int review_forward(Txn *tx, Subject *s, Delivery *row)
+int review_forward_if_reviewer_changed(Txn *tx, Subject *s, Delivery *row)
 {
         /* The original due time keeps the request on this morning's list. */
-        Delivery request = review_request(tx, s, delivery_review_number(row), row->due_at);
+        Delivery request = review_request_make(tx, s, delivery_review_number(row), row->due_at);
         RequestHistory history;
         if (text_equal(request.recipient, row->recipient))
                 return 0;
@@ -147,7 +147,7 @@ int review_forward(Txn *tx, Subject *s, Delivery *row)
 
 /* ---- unopened reviews -------------------------------------------------------------------------------------------- */
 
-static int recent_reviews_load(Txn *tx, ReviewRow **ret)
+static int recent_reviews_without_case_load(Txn *tx, ReviewRow **ret)
 {
         const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, REVIEW_RECENT_DAYS));
         return store_reviews_without_case(tx->store, since, RECENT_MAX, tx->arena, ret);
@@ -158,7 +158,7 @@ int reviews_of_person(Session *session, Text person, WallTime now, Arena *arena,
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         Txn tx = txn_new(session, scratch, now);
         ReviewRow *rows;
-        const int count = recent_reviews_load(&tx, &rows);
+        const int count = recent_reviews_without_case_load(&tx, &rows);
         int found = 0;
         *ret = arena_array(arena, ReviewItem, (size_t)MAX_OF(count, 0));
         for (int i = 0; i < count; i++) {
@@ -169,7 +169,7 @@ int reviews_of_person(Session *session, Text person, WallTime now, Arena *arena,
                 const int r = subject_link_review(&tx, &s);
                 if (r < 0)
                         return r;
-                if (text_equal(review_request(&tx, &s, row->row, row->submitted_at).recipient, person))
+                if (text_equal(review_request_make(&tx, &s, row->row, row->submitted_at).recipient, person))
                         (*ret)[found++] = (ReviewItem){ row->row, s.linked ? s.linked->number : 0, row->submitted_at };
                 arena_rewind(scratch, start);
         }
@@ -187,7 +187,7 @@ static int pending_request_forward(Txn *tx, Subject *s, Delivery *row)
         const bool is_waiting = list.state == DELIVERY_PENDING && !list.fell_over && wall_before(tx->now, list.next_at);
         if (!is_waiting)
                 return r;
-        return review_forward(tx, s, row);
+        return review_forward_if_reviewer_changed(tx, s, row);
 }
 
 static int review_pass_to_substitute(Txn *tx, int64_t number)
@@ -198,7 +198,7 @@ static int review_pass_to_substitute(Txn *tx, int64_t number)
         int r = subject_of_review(tx, number, memory, &s, &(int64_t){ 0 });
         if (r < 0)
                 return r;
-        Delivery request = review_request(tx, &s, number, tx->now);
+        Delivery request = review_request_make(tx, &s, number, tx->now);
         r = request_history_load(tx, &request, &history);
         if (r < 0)
                 return r;
@@ -214,7 +214,7 @@ static int review_pass_to_substitute(Txn *tx, int64_t number)
 int reviews_cover(Txn *tx)
 {
         ReviewRow *rows;
-        const int count = recent_reviews_load(tx, &rows);
+        const int count = recent_reviews_without_case_load(tx, &rows);
         if (count < 0)
                 return count;
         for (int i = count - 1; i >= 0; i--) {

@@ -43,7 +43,7 @@ static int channel_failures_load(Txn *tx)
 static int channel_due_times_load(Txn *tx, bool retries_deferred)
 {
         ChannelDue *rows;
-        int count = store_channels_due(tx->store, tx->arena, &rows);
+        int count = store_channel_next_due_times(tx->store, tx->arena, &rows);
         for (int i = 0; i < count; i++) {
                 channels_expect(tx->channels, rows[i].channel, rows[i].next_at);
                 if (retries_deferred)
@@ -103,7 +103,7 @@ bool outbox_is_in_flight(const Txn *tx, int64_t row)
         return number_set_has(&tx->writer->outbox->in_flight, row) || cluster_is_in_flight(tx->writer->cluster, row);
 }
 
-bool outbox_is_idle(const Txn *tx)
+bool outbox_has_nothing_in_flight(const Txn *tx)
 {
         return tx->writer->outbox->in_flight.count == 0 && !cluster_others_send(tx->writer->cluster);
 }

@@ -8,7 +8,7 @@ enum {
 
 /* No delivery problem is recorded, because the configuration is valid, and anybody can request a sign-in link for
  * any address. */
-int private_message_drop_for_team_only(Txn *tx, Delivery *row)
+int private_message_drop_and_report(Txn *tx, Delivery *row)
 {
         row->channel = TEXT("");
         delivery_end(row, DELIVERY_DROPPED, tx->now);

@@ -48,7 +48,7 @@ int rotation_prune(const Config *config, Text newest, Arena *arena, Text *reterr
 }
 
 /* On the database's own disk, a backup must leave room for the database to grow: a full disk pauses consumption. */
-static int space_check(const Config *config, Arena *arena, Text *reterr_message)
+static int backup_disk_space_check(const Config *config, Arena *arena, Text *reterr_message)
 {
         struct stat store, directory;
         struct statvfs disk;
@@ -91,7 +91,7 @@ int rotation_prepare(const Config *config, WallTime now, Arena *arena, Text *ret
         /* Prune first, since backup.keep may have been lowered to make room. A failure is ignored here, so that the
          * backup still runs; the pruning after the backup reports it. */
         (void)!rotation_prune(config, TEXT_NONE, arena, &(Text){ 0 });
-        const int r = space_check(config, arena, reterr_message);
+        const int r = backup_disk_space_check(config, arena, reterr_message);
         if (r < 0)
                 return r;
         *ret_file = unused_backup_path(config, now, arena);

@@ -85,7 +85,7 @@ FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t nu
 
 /* Returns whether the assignee already has the same message on that day, less than one interval ago. An escalation
  * to the manager must not cause a second copy. */
-static bool is_duplicate(const LadderScene *scene, const FollowUp *work, WallTime sent_at)
+static bool same_message_was_sent_that_day(const LadderScene *scene, const FollowUp *work, WallTime sent_at)
 {
         const Zone *zone = party_zone(scene->owner);
         const Delay interval = overdue_interval(scene->policy, work->kind);
@@ -107,7 +107,7 @@ static bool manager_is_delegate(const LadderScene *scene, Arena *arena)
 static StepList assignee_notice_plan(const LadderScene *scene, FollowUp *work, Arena *arena)
 {
         const WallTime sent_at = sending_time(scene, scene->now);
-        if (is_duplicate(scene, work, sent_at)) {
+        if (same_message_was_sent_that_day(scene, work, sent_at)) {
                 work->asked = MAX_OF(work->asked, 1);
                 return (StepList){ 0 };
         }
@@ -127,7 +127,8 @@ static bool is_superseded_by_repeat(const LadderScene *scene, const Step *messag
 }
 
 /* Adds the manager to the assignee's messages, and schedules the repeat. */
-static StepList manager_escalation_add(const LadderScene *scene, FollowUp *work, StepList messages, Arena *arena)
+static StepList manager_add_and_schedule_repeat(const LadderScene *scene, FollowUp *work, StepList messages,
+                                                Arena *arena)
 {
         const StepList managers = ladder_tell_above(scene, MESSAGES[work->kind].overdue, arena);
         work->next_at =
@@ -159,7 +160,7 @@ StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena)
         const bool had_notice = work->asked > 0 || !wall_before(scene->now, escalates_at);
         const StepList messages = assignee_notice_plan(scene, work, arena);
         if (had_notice)
-                return manager_escalation_add(scene, work, messages, arena);
+                return manager_add_and_schedule_repeat(scene, work, messages, arena);
         work->next_at = escalates_at;
         return messages;
 }

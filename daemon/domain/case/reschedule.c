@@ -5,7 +5,7 @@
 #include "case/time_limits.h"
 
 /* An appointment may be at any time of the last day that the policy allows. */
-static WallTime latest_pause_end(const LadderScene *scene, const Case *c)
+static WallTime latest_possible_pause_end(const LadderScene *scene, const Case *c)
 {
         LadderScene then = *scene;
         if (c->appointments > 0)
@@ -22,7 +22,7 @@ bool reschedule_event_build(const LadderScene *scene, const Case *c, Arena *aren
                             .reschedules = true,
                             .mode = c->mode,
                             .window_ends_at = ladder_deadline(scene, scene->now),
-                            .paused_until = latest_pause_end(scene, c),
+                            .paused_until = latest_possible_pause_end(scene, c),
                             .resolve_by_policy = resolution_limit_without_extensions(scene, c) };
         Case corrected = *c;
         bool has_changed = time_limits_apply(ret, arena, &corrected);

@@ -72,7 +72,7 @@ static void miss_record(const History *h)
 
 /* Clears the recorded miss if the closing happened in time, but waited in a mailbox or topic until after the
  * deadline. */
-static void miss_withdraw(const History *h)
+static void miss_clear_if_closed_in_time(const History *h)
 {
         Resolution *r = current_resolution_attempt(h);
         if (!r || !wall_is_set(h->event->happened_at) || !wall_before(h->next->closed_at, r->missed_at))
@@ -208,7 +208,7 @@ ResolutionList resolutions_step(const Case *c, const CaseEvent *event, const Cas
         if (event->kind == EVENT_UNDO)
                 (event->is_mark ? attempts_apply_mark_undo : attempts_apply_undo)(&h);
         else if (event->kind == EVENT_CLOSE)
-                miss_withdraw(&h);
+                miss_clear_if_closed_in_time(&h);
         else if (c->state == CASE_CLOSED && (event->kind == EVENT_CONFIRM || event->kind == EVENT_REJECT))
                 customer_answer_record(&h);
         else if (c->state != CASE_OPEN && next->state == CASE_OPEN)

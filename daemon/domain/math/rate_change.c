@@ -94,7 +94,7 @@ static bool is_lower_despite_unclassified(RateCounts period, RateCounts referenc
         return ratio_upper_bound(period, share * fmax((double)period.unclassified - usual, 0), reference, critical) < 1;
 }
 
-RateChange rate_series_compare(const RateSeries *series, int64_t days)
+RateChange rate_series_compare_before_after(const RateSeries *series, int64_t days)
 {
         RateChange c = { RATE_NO_DATA, rate_counts_sum(series->before, days), rate_counts_sum(series->after, days) };
         if (days < RATE_DAYS_MIN || c.before.responses == 0 || c.after.responses == 0)

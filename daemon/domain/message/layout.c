@@ -83,7 +83,7 @@ static void row_add(TableDraft *t, const char *label, Text value, Text url)
 
 /* Adds a row from a text of the form "Label: value", in which the score and the account's value are translated.
  * French has a no-break space before the colon. */
-static void labelled_row_add(TableDraft *t, Text value)
+static void row_add_from_label_colon_value(TableDraft *t, Text value)
 {
         Text label;
         if (text_split(&value, ':', &label) && value.data)
@@ -94,7 +94,7 @@ static void labelled_row_add(TableDraft *t, Text value)
 static void scores_add(TableDraft *t, TextList scores, size_t from, size_t to)
 {
         for (size_t i = from; i < MIN_OF(to, scores.count); i++)
-                labelled_row_add(t, scores.texts[i]);
+                row_add_from_label_colon_value(t, scores.texts[i]);
 }
 
 bool contact_has_bounced(const Case *c, const char *channel)
@@ -111,7 +111,7 @@ static size_t digits_count(Text text)
         return count;
 }
 
-static Text contact_url(const TableDraft *t, const char *channel, Text scheme, Text address)
+static Text contact_url_if_usable(const TableDraft *t, const char *channel, Text scheme, Text address)
 {
         const Case *c = t->facts->c;
         const bool is_drill = c && c->is_drill;
@@ -135,7 +135,8 @@ static void phone_add(TableDraft *t, const Text *values)
         /* Isolate the number, or right-to-left text would reorder its groups of digits. */
         if (language_is_from_right(t->facts->language))
                 shown = arena_join(t->arena, TEXT("\u2068"), shown, TEXT("\u2069"));
-        row_add(t, PHRASE("Phone"), shown, contact_url(t, "phone", TEXT("tel:"), phone_dialled(t->arena, phone)));
+        row_add(t, PHRASE("Phone"), shown,
+                contact_url_if_usable(t, "phone", TEXT("tel:"), phone_dialled(t->arena, phone)));
 }
 
 /* Returns whether the message shows this field anyway, as the comment or in a built-in row. */
@@ -210,17 +211,18 @@ FactTable layout_values(const Facts *facts, Arena *arena, Text *values)
                 return (FactTable){ 0 };
         }
         if (has_score)
-                labelled_row_add(&t, values[WORDING_RATING]);
+                row_add_from_label_colon_value(&t, values[WORDING_RATING]);
         else
                 row_add(&t, PHRASE("Feedback"), values[WORDING_RATING], TEXT_NONE);
         scores_add(&t, scores, 0, SCORES_ABOVE_PHONE);
         if (is_asked) {
                 values[WORDING_WORDS] =
                         layout_quote(arena, response_text(facts->response, FIELD_COMMENT), QUOTE_CHARACTERS);
-                labelled_row_add(&t, values[WORDING_ACCOUNT_VALUE]);
+                row_add_from_label_colon_value(&t, values[WORDING_ACCOUNT_VALUE]);
                 phone_add(&t, values);
                 row_add(&t, PHRASE("Email"), email,
-                        email.data ? contact_url(&t, "email", TEXT("mailto:"), sink_mailto(arena, email)) : TEXT_NONE);
+                        email.data ? contact_url_if_usable(&t, "email", TEXT("mailto:"), sink_mailto(arena, email))
+                                   : TEXT_NONE);
                 earlier_feedback_and_fields_add(&t, details, values);
         }
         scores_add(&t, scores, SCORES_ABOVE_PHONE, scores.count);

@@ -18,7 +18,7 @@ typedef struct Extractor {
 
 /* ---- pieces ---- */
 
-static bool is_ideograph(uint32_t code)
+static bool is_ideograph_or_kana(uint32_t code)
 {
         return (code >= 0x3041 && code <= 0x30ff) || (code >= 0x3400 && uc_is_property_ideographic(code));
 }
@@ -27,7 +27,7 @@ static bool is_word_character(uint32_t code)
 {
         if (code < 0x80)
                 return char_is_letter((char)code) || char_is_digit((char)code);
-        return !is_ideograph(code) &&
+        return !is_ideograph_or_kana(code) &&
                uc_is_general_category_withtable(code, UC_CATEGORY_MASK_L | UC_CATEGORY_MASK_M | UC_CATEGORY_MASK_N);
 }
 
@@ -54,7 +54,7 @@ static void pieces_split(Extractor *x, Text rest)
                 TextPieceKind kind = PIECE_WORD;
                 if (is_word_character(c.code))
                         word_skip(&rest);
-                else if (is_ideograph(c.code))
+                else if (is_ideograph_or_kana(c.code))
                         kind = PIECE_IDEOGRAPH;
                 else if (is_symbol(c.code))
                         kind = PIECE_SYMBOL;

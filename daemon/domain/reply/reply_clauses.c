@@ -189,7 +189,7 @@ static bool reports_contact(const Clauses *cs)
 
 /* Returns the bit of the failed attempt that the first line reports, VOICEMAIL or NO_ANSWER, or 0. Replies such as
  * "haven't tried", "asked billing, no reply" and "no answer at first, then we spoke" give 0. */
-static unsigned failed_attempt_find(const Clauses *cs)
+static unsigned failed_attempt_meaning_bit(const Clauses *cs)
 {
         unsigned found = 0, before = 0;
         for (const Clause *c = cs->list; c < cs->list + cs->line_count; c++) {
@@ -204,7 +204,7 @@ static unsigned failed_attempt_find(const Clauses *cs)
 
 static ReplyKind reply_kind_decide(const Clauses *cs)
 {
-        unsigned said = reports_contact(cs) ? BIT(SPOKE) : failed_attempt_find(cs);
+        unsigned said = reports_contact(cs) ? BIT(SPOKE) : failed_attempt_meaning_bit(cs);
         bool is_only_mistake = statement_find(cs, MISTAKE) && !(cs->line & ~(BIT(MISTAKE) | BIT(SMALL))) &&
                                reply_has_no_doubtful_words(cs);
         if (statement_find(cs, UNDO) || is_only_mistake)
@@ -224,7 +224,7 @@ static ReplyKind reply_kind_decide(const Clauses *cs)
 
 /* Returns the outcome whose name begins at word `from`, as in "close: duplicate", or NULL. These outcomes need no
  * contact, so they are accepted only by their exact names, at the end of a sentence. */
-static const char *outcome_find_by_name(const ReplyWords *w, size_t from)
+static const char *no_contact_outcome_find_by_name(const ReplyWords *w, size_t from)
 {
         static const char *const names[] = { "declined",  "wrong-person",    "already-handled",
                                              "duplicate", "not-a-complaint", "unreachable" };
@@ -275,7 +275,7 @@ ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, siz
         /* "Closed, unreachable" may describe a shop, so only a colon or a space may follow the word in a command. */
         bool is_command = cs.list[0].leading & BIT(CLOSE) && cs.after_close < w->count &&
                           (w->list[cs.after_close].sign == ':' || w->list[cs.after_close].sign == 0);
-        const char *named = is_command ? outcome_find_by_name(w, cs.after_close) : NULL;
+        const char *named = is_command ? no_contact_outcome_find_by_name(w, cs.after_close) : NULL;
         if (named)
                 return (ReplyReading){ .intent.outcome = named };
         if (cs.after_close > 0 && (kind == REPLY_NOTE || kind == REPLY_SPOKE))

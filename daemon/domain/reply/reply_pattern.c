@@ -16,7 +16,7 @@ static size_t word_count(Text text)
 }
 
 /* Returns the first non-empty line, case-folded. A short line that ends in a comma is skipped as a greeting. */
-static Text first_line_folded(Text reply, Arena *arena)
+static Text first_line_after_greeting_folded(Text reply, Arena *arena)
 {
         for (Text line; text_split(&reply, '\n', &line);) {
                 line = text_cut(text_trim(line), LINE_BYTES_MAX);
@@ -58,14 +58,15 @@ static Text phrase_placeholder_extract(Text line, const char *english, Arena *ar
 
 Text reply_kept_event(Text reply, Arena *arena)
 {
-        const Text found = phrase_placeholder_extract(first_line_folded(reply, arena), REPLY_KEPT_PATTERN, arena);
+        const Text found =
+                phrase_placeholder_extract(first_line_after_greeting_folded(reply, arena), REPLY_KEPT_PATTERN, arena);
         int64_t number;
         return text_integer(found, &number) && number > 0 && number <= INT32_MAX ? found : TEXT_NONE;
 }
 
 bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 {
-        const Text line = first_line_folded(reply, arena);
+        const Text line = first_line_after_greeting_folded(reply, arena);
         for (size_t i = 0; i < REPLY_LABEL_VARIANTS; i++) {
                 const Text label = text_fold(arena, text_from(reply_label(kind, i)));
                 if (text_starts(line, label) && is_at_sentence_end(text_from_offset(line, label.len)))
@@ -76,7 +77,7 @@ bool reply_begins_with(Text reply, ReplyKind kind, Arena *arena)
 
 Text reply_assignee(Text reply, Arena *arena)
 {
-        const Text line = first_line_folded(reply, arena);
+        const Text line = first_line_after_greeting_folded(reply, arena);
         Text name = phrase_placeholder_extract(line, PHRASE("%name% should call"), arena);
         if (!name.data)
                 name = phrase_placeholder_extract(line, PHRASE("Assign to %name%"), arena);

@@ -39,7 +39,7 @@ typedef struct TimeWords {
 
 /* Parses a word such as "yesterday" or a weekday as a day number. Abbreviated weekdays count only in English and
  * with a capital, because "mon" and "sat" are also ordinary words. */
-static bool day_word_parse(const ReplyWord *word, int64_t today, int64_t *ret)
+static bool past_day_word_parse(const ReplyWord *word, int64_t today, int64_t *ret)
 {
         for (size_t ago = 0; ago < COUNT_OF(DAYS_AGO); ago++)
                 if (spelling_is_one_of(word->plain, DAYS_AGO[ago])) {
@@ -82,7 +82,7 @@ static TimeWords time_words_find(Text line, const ReplyWords *w, int64_t today, 
         TimeWords t = { .day = today };
         while (t.end < w->count) {
                 const ReplyWord *word = &w->list[t.end];
-                const bool is_day = !word->is_name && day_word_parse(word, today, &t.day);
+                const bool is_day = !word->is_name && past_day_word_parse(word, today, &t.day);
                 if (t.clock_count > 0 && (word->sign != 0 || spelling_is_one_of(word->plain, "and|und|y|e|et")) &&
                     !is_day)
                         break;

@@ -67,7 +67,7 @@ static Text name_to_plain_words(Text name, Arena *scratch)
         return buffer_text(&b);
 }
 
-static bool name_says_more_than_id(Text id, Text name, Arena *scratch)
+static bool name_lacks_word_of_id(Text id, Text name, Arena *scratch)
 {
         if (name.len == 0)
                 return false;
@@ -81,7 +81,7 @@ static bool name_says_more_than_id(Text id, Text name, Arena *scratch)
 static Text informative_name(const Roster *roster, Text id, Arena *scratch)
 {
         const Person *p = roster_named(roster, id);
-        return p && name_says_more_than_id(id, p->name, scratch) ? p->name : TEXT_NONE;
+        return p && name_lacks_word_of_id(id, p->name, scratch) ? p->name : TEXT_NONE;
 }
 
 Text person_label(const Roster *roster, Text id, Arena *arena)
@@ -142,7 +142,7 @@ static bool word_matches(const Sentence *s, Text word, Text choices)
         return is_among(TEXT("@"), choices, '|') && (roster_named(s->roster, word) || roster_group(s->roster, word));
 }
 
-static bool phrase_matches(const Sentence *s, size_t at, const char *pattern)
+static bool phrase_matches_around_word(const Sentence *s, size_t at, const char *pattern)
 {
         for (const char *c = pattern; *c != '%'; c++)
                 if (*c == ' ' && at-- == 0)
@@ -167,10 +167,10 @@ static bool word_refers_to_person(const Sentence *s, size_t at, bool continues_l
         const Text before = at > 0 ? s->words[at - 1] : TEXT("");
         if (is_among(before, text_from(OTHER_NOUNS), '|') || text_starts(before, TEXT("--")))
                 return false;
-        if (is_unmistakable_id(s->words[at]) || (continues_list && !phrase_matches(s, at, "% of")))
+        if (is_unmistakable_id(s->words[at]) || (continues_list && !phrase_matches_around_word(s, at, "% of")))
                 return true;
         for (size_t i = 0; i < COUNT_OF(PERSON_PHRASES); i++)
-                if (phrase_matches(s, at, PERSON_PHRASES[i]))
+                if (phrase_matches_around_word(s, at, PERSON_PHRASES[i]))
                         return true;
         return false;
 }

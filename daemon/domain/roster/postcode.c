@@ -119,7 +119,7 @@ static Text country_skip(Text text)
         return text_from_offset(text, len);
 }
 
-bool territory_code_is_area(const TerritoryCode *code)
+bool territory_code_may_be_uk_area(const TerritoryCode *code)
 {
         const size_t area = letter_count_before(code, code->key.len);
         return (area == 1 || area == 2) && country_skip((Text){ code->key.data, code->key.len - area }).len == 0;

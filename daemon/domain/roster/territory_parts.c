@@ -61,7 +61,7 @@ static bool has_range_shape(Text key)
 
 /* Returns the fraction of all codes that lie between the bounds. It divides only once, so that rounding leaves "60*"
  * and "60000-60999" exactly equal. */
-static double range_width(Text low, Text high)
+static double range_fraction_of_all_codes(Text low, Text high)
 {
         double distance = 0, all = 1;
         for (size_t i = 0; i < low.len; i++) {
@@ -80,7 +80,7 @@ static PartKind part_kind_classify(const TerritoryCode *code)
         if (has_range_shape(key) && text_compare(low, text_from_offset(key, low.len + 1)) <= 0)
                 return PART_RANGE;
         if (!has_digit(key))
-                return territory_code_is_area(code) ? PART_AREA : PART_NAME;
+                return territory_code_may_be_uk_area(code) ? PART_AREA : PART_NAME;
         return territory_code_is_number(code) ? PART_NUMBER : PART_CODE;
 }
 
@@ -94,7 +94,7 @@ TerritoryPart territory_part_read(const Territory *row, Text item, Arena *arena)
         part.low = (Text){ part.high.data, part.kind == PART_RANGE ? len / 2 : len };
         if (part.kind == PART_RANGE)
                 part.high = text_from_offset(part.high, part.low.len + 1);
-        part.width = part.kind == PART_NAME ? 0 : range_width(part.low, part.high);
+        part.width = part.kind == PART_NAME ? 0 : range_fraction_of_all_codes(part.low, part.high);
         return part;
 }
 

@@ -52,7 +52,7 @@ static const JsonValue *member_schema(const JsonValue *schema, const Segment *se
 
 /* Looks up the scale that the schema declares for a Decimal at this path. The schema describes the record's
  * "payload", so the path must begin there. */
-static bool declared_scale_find(const JsonValue *schema, const Path *path, int64_t *ret)
+static bool decimal_scale_find(const JsonValue *schema, const Path *path, int64_t *ret)
 {
         if (!schema || !text_is(path->segments[0].key, "payload"))
                 return false;
@@ -99,7 +99,7 @@ const JsonValue *connect_value(const JsonValue *value, const JsonValue *schema, 
         int64_t scale;
         if ((type == JSON_TEXT || type == JSON_ARRAY) && is_unchanged_placeholder(value))
                 return trusted_json_parse(TEXT("null"), arena);
-        if (type == JSON_TEXT && declared_scale_find(schema, path, &scale))
+        if (type == JSON_TEXT && decimal_scale_find(schema, path, &scale))
                 number = decimal_read(value, scale, arena);
         else if (type == JSON_OBJECT && json_count(value) == 2 && json_integer(json_get(value, TEXT("scale")), &scale))
                 number = decimal_read(json_get(value, TEXT("value")), scale, arena);

@@ -12,7 +12,7 @@ enum {
 
 /* ---- parsing ---- */
 
-static Text labels_text(const NamedModel *named, Arena *arena)
+static Text label_field_names_text(const NamedModel *named, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < named->model.label_count; i++) {
@@ -42,7 +42,7 @@ bool derived_parse(Parser *p, Node *node)
                 node->type = FIELD_TYPE_NUMBER;
                 if (!label.data || !model_label_find(&node->model->model, label, p->arena, &node->label))
                         scan_fault(p, p->token.start, TEXT_F " is not a label of the model; use one of " TEXT_F,
-                                   TEXT_ARG(token_found(p)), TEXT_ARG(labels_text(node->model, p->arena)));
+                                   TEXT_ARG(token_found(p)), TEXT_ARG(label_field_names_text(node->model, p->arena)));
         } else if (text_is(p->token.value, THREAT_FIELD)) {
                 node->threats = threat_finder_new(p->arena);
                 node->field = FIELD_COMMENT;

@@ -166,7 +166,7 @@ void audit_batch_clear(AuditBatch *batch)
 
 /* ---- whether a person was notified ------------------------------------------------------------------------------ */
 
-static bool recipient_is_person(Text recipient)
+static bool recipient_is_not_channel(Text recipient)
 {
         return !text_starts(recipient, TEXT("channel:"));
 }
@@ -176,7 +176,7 @@ static bool recipient_is_person(Text recipient)
 static bool has_step_for_reachable_person(const Case *c, const Delivery *deliveries, int count)
 {
         for (const Step *s = c->steps.items; s < c->steps.items + c->steps.count; s++) {
-                bool is_promising = recipient_is_person(s->recipient);
+                bool is_promising = recipient_is_not_channel(s->recipient);
                 for (int i = 0; i < count && is_promising; i++)
                         is_promising = deliveries[i].state != DELIVERY_FAILED ||
                                        !text_equal(deliveries[i].recipient, s->recipient);
@@ -193,7 +193,7 @@ int case_audit_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditO
         const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         bool is_known = wall_is_set(c->told_at) || c->attempts > 0, is_queued = false, has_failed = false;
         for (const Delivery *d = rows; count > 0 && d < rows + count; d++) {
-                if (!recipient_is_person(d->recipient) || is_for_customer(d->message))
+                if (!recipient_is_not_channel(d->recipient) || is_for_customer(d->message))
                         continue;
                 /* An alert from before the case was reopened says nothing about this response. */
                 is_known |= d->state == DELIVERY_ACCEPTED &&
@@ -262,7 +262,7 @@ static bool is_of_another_customer(const ResponseRow *row, Response *r, Arena *a
         return stored.data && names_one && !response_is_known_as(r, stored);
 }
 
-static bool has_same_record_time(const ResponseRow *row, const Response *r)
+static bool is_undated_or_has_same_record_time(const ResponseRow *row, const Response *r)
 {
         return r->place.is_undated || row->place.record_time.us == r->place.record_time.us;
 }
@@ -286,7 +286,8 @@ static int stored_response_find(Txn *tx, Response *r, ResponseRow *ret)
                 if (best || count < 0)
                         return MIN_OF(count, 0);
                 const int error = store_response_at(tx->store, &r->place, tx->arena, ret);
-                if (error < 0 || (has_same_record_time(ret, r) && !is_of_another_customer(ret, r, tx->arena)))
+                if (error < 0 ||
+                    (is_undated_or_has_same_record_time(ret, r) && !is_of_another_customer(ret, r, tx->arena)))
                         return error;
                 response_set_topic_generation(r, r->place.log + 1, tx->arena);
         }
@@ -380,7 +381,7 @@ static bool offset_was_skipped(const OffsetRow *offsets, const Place *at)
         return at->offset < offsets->run_from && !offset_was_counted(offsets, at->offset);
 }
 
-static bool is_before_start(const Audit *a, const OffsetRow *offsets, const Place *at)
+static bool was_skipped_before_start_time(const Audit *a, const OffsetRow *offsets, const Place *at)
 {
         const bool may_be_skipped = offset_was_skipped(offsets, at) || !offsets->topic.data;
         if (!may_be_skipped || !wall_is_set(a->source_start))
@@ -393,7 +394,7 @@ static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const
 {
         if (trace->gaps > 0)
                 return MISSING_SKIPPED;
-        if (is_before_start(a, offsets, at))
+        if (was_skipped_before_start_time(a, offsets, at))
                 return MISSING_BEFORE_START;
         if (at->offset >= offsets->next_offset)
                 return MISSING_UNREAD;
@@ -455,7 +456,7 @@ static int stored_response_outcome_set(const Audit *a, Txn *tx, const OffsetRow 
         const bool is_flagged = item->answer.rule != NULL, has_updates = source_has_updates(a->source);
         if (!is_flagged && (!is_same_place || row->is_withdrawn))
                 return 0;
-        if (is_flagged && !(is_same_place && has_same_record_time(row, r)) &&
+        if (is_flagged && !(is_same_place && is_undated_or_has_same_record_time(row, r)) &&
             is_of_another_customer(row, r, tx->arena)) {
                 item->reason = MISSING_ID_CONFLICT;
                 item->has_other_content = true;
@@ -537,7 +538,7 @@ static void finding_change_decide(AuditItem *item, const FindingRow *findings, i
 }
 
 /* Returns whether the item is left out of the statistics in shares.c, as dismissed, a drill or historical. */
-static bool is_exempt_from_shares(const Audit *a, const OffsetRow *offsets, const AuditItem *item)
+static bool is_excluded_from_share_statistics(const Audit *a, const OffsetRow *offsets, const AuditItem *item)
 {
         const Place *at = &item->place;
         const bool is_old = item->answer.is_too_old ||
@@ -546,7 +547,7 @@ static bool is_exempt_from_shares(const Audit *a, const OffsetRow *offsets, cons
                 if (a->dismissed[i].partition == at->partition && a->dismissed[i].log == at->log &&
                     at->offset < a->dismissed[i].dismissed_to)
                         return true;
-        return item->is_drill || is_before_start(a, offsets, at) ||
+        return item->is_drill || was_skipped_before_start_time(a, offsets, at) ||
                (is_old && wall_before(at->record_time, a->state.configured_at));
 }
 
@@ -580,7 +581,7 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
                 finding_change_decide(item, findings, finding_count);
                 const bool is_copy = (item->outcome == AUDIT_UPDATED || item->outcome == AUDIT_DUPLICATE) &&
                                      !item->has_other_content;
-                item->is_exempt = is_exempt_from_shares(a, &offsets, item);
+                item->is_exempt = is_excluded_from_share_statistics(a, &offsets, item);
                 item->is_resent = is_copy && !item->is_exempt && item->outcome == AUDIT_DUPLICATE;
                 item->is_exempt |= is_copy;
                 const bool is_missing = item->outcome == AUDIT_MISSING;

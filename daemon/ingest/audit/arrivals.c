@@ -26,8 +26,8 @@ static int offset_marks_record(Session *session, const OffsetMark *marks, size_t
         for (size_t i = 0; i < count; i++) {
                 int64_t last_offset = -1;
                 if (i == 0 || !text_equal(marks[i].topic, marks[i - 1].topic)) {
-                        last_count = store_offset_marks_nearest(store, marks[i].topic, WALL_NEVER,
-                                                                session_scratch(session), &last);
+                        last_count = store_offset_marks_up_to_or_first(store, marks[i].topic, WALL_NEVER,
+                                                                       session_scratch(session), &last);
                         if (last_count < 0)
                                 return last_count;
                 }
@@ -52,7 +52,7 @@ int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t coun
 int arrival_offsets_load(Audit *a, Store *store)
 {
         OffsetMark *stored = NULL;
-        const int count = store_offset_marks_nearest(store, a->source->topic, a->since, a->arena, &a->arrivals);
+        const int count = store_offset_marks_up_to_or_first(store, a->source->topic, a->since, a->arena, &a->arrivals);
         bool is_marked = count > 0;
         for (int i = 0; i < count; i++)
                 is_marked &= !wall_before(a->since, a->arrivals[i].at);

@@ -19,7 +19,7 @@
 
 /* Queues a new alert, which tries all of the recipient's channels again. The recipient's failed deliveries are
  * dropped, so that retrying them cannot duplicate the alert. */
-static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
+static int alert_requeue_and_drop_failed(Txn *tx, const Case *c, const Step *step)
 {
         const bool is_alert = step->message == MESSAGE_ALERT;
         const DeliveryFilter filter = { .case_number = c->number, .only_failed = true };
@@ -47,7 +47,7 @@ static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
 
 /* Queues the case's alert again if it still has reached nobody. That is rechecked inside the transaction, so that
  * two concurrent repairs alert only once. */
-static int case_alert_again(Txn *tx, int64_t case_number)
+static int case_alert_again_if_unreached(Txn *tx, int64_t case_number)
 {
         Subject s;
         AuditOutcome outcome;
@@ -61,17 +61,18 @@ static int case_alert_again(Txn *tx, int64_t case_number)
                 s.scene.owner = s.scene.catch_all;
         const StepList steps = ladder_tell_owner(&s.scene, is_too_old ? MESSAGE_TOO_OLD : MESSAGE_ALERT, tx->arena);
         for (size_t i = 0; i < steps.count && r >= 0 && outcome == AUDIT_MISSING; i++)
-                r = alert_enqueue(tx, &s.c, &steps.items[i]);
+                r = alert_requeue_and_drop_failed(tx, &s.c, &steps.items[i]);
         subject_done(&s);
         return r;
 }
 
-static int item_store_or_repair(const Audit *a, Txn *tx, const AuditItem *item)
+static int finding_update_or_alert_again(const Audit *a, Txn *tx, const AuditItem *item)
 {
         const FindingRow row = { .source = a->source->name, .place = item->place, .reason = (int32_t)item->reason };
         if (a->repairs)
-                return item->outcome == AUDIT_MISSING && item->case_number > 0 ? case_alert_again(tx, item->case_number)
-                                                                               : 0;
+                return item->outcome == AUDIT_MISSING && item->case_number > 0
+                               ? case_alert_again_if_unreached(tx, item->case_number)
+                               : 0;
         if (item->change == FINDING_ADD)
                 return store_finding_add(tx->store, &row);
         return item->change == FINDING_REMOVE ? store_finding_remove(tx->store, &row) : 0;
@@ -86,7 +87,7 @@ int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallT
         Txn tx = txn_new(session, session_scratch(session), now);
         r = cluster_begin(&tx);
         for (size_t i = 0; i < batch->count && r >= 0; i++)
-                r = item_store_or_repair(a, &tx, &batch->items[i]);
+                r = finding_update_or_alert_again(a, &tx, &batch->items[i]);
         return cluster_end(&tx, r);
 }
 
@@ -103,7 +104,7 @@ static void sentence_append(Text *text, Text sentence, Arena *arena)
                 *text = text->data ? arena_join(arena, *text, TEXT(". "), sentence) : sentence;
 }
 
-static int hint_store(Audit *a, Txn *tx, const ProblemRow *hint, bool is_whole)
+static int hint_report_and_begin_or_end(Audit *a, Txn *tx, const ProblemRow *hint, bool is_whole)
 {
         sentence_append(&a->mention, hint->detail, a->arena);
         sentence_append(&a->hints[problem_type_named(hint->name)->notice], hint->detail, a->arena);
@@ -119,11 +120,11 @@ static int hints_store(Audit *a, Txn *tx, AuditRow *state, const SharesVerdict *
         if (r < 0)
                 return r;
         for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
-                r = hint_store(a, tx, &v->hints[sign], is_whole);
+                r = hint_report_and_begin_or_end(a, tx, &v->hints[sign], is_whole);
                 if (r < 0)
                         return r;
         }
-        r = hint_store(a, tx, &volume, is_whole);
+        r = hint_report_and_begin_or_end(a, tx, &volume, is_whole);
         return r < 0 ? r : hints_send_weekly_summary(tx);
 }
 
@@ -166,7 +167,7 @@ static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Sp
         state->warnings = v.warnings;
         state->warning = a->warning;
         for (size_t i = 0; i < a->offset_count; i++) {
-                r = store_audit_offset_advance(tx->store, &a->offsets[i]);
+                r = store_audited_offset_set(tx->store, &a->offsets[i]);
                 if (r < 0)
                         return r;
         }
@@ -180,7 +181,7 @@ static int result_store(Audit *a, Txn *tx, Text error)
 {
         AuditRow state;
         OpenFindings open;
-        int r = store_audit_add(tx->store, a->source->name, a->state.configured_at);
+        int r = store_audit_add_if_absent(tx->store, a->source->name, a->state.configured_at);
         if (r < 0)
                 return r;
         r = store_audit_load(tx->store, a->source->name, tx->arena, &state);
@@ -331,7 +332,7 @@ static int html_warnings_dismiss(Session *session, Arena *arena)
         return count;
 }
 
-static int delivery_problems_dismiss(Txn *tx)
+static int problems_without_source_dismiss(Txn *tx)
 {
         const ProblemRow given_up = problem_row(NOTICE_DELIVERIES_GIVEN_UP, NULL, TEXT_NONE, TEXT_NONE);
         const int problems = problems_dismiss(tx, TEXT_NONE, &(bool){ false });
@@ -369,7 +370,7 @@ static int findings_and_problems_dismiss(Txn *tx, Text source)
         }
         if (source.data)
                 return dismissed;
-        const int r = delivery_problems_dismiss(tx);
+        const int r = problems_without_source_dismiss(tx);
         return r < 0 ? r : dismissed + r;
 }
 

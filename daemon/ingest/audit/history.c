@@ -74,7 +74,7 @@ static int source_settings_record(Txn *tx, const Source *source)
         const uint64_t former =
                 fit_mapping(source, &config->rules) + selection; /* the hash as releases before 0.7.0 stored it */
         AuditRow row;
-        int r = store_audit_add(store, source->name, config->loaded_at);
+        int r = store_audit_add_if_absent(store, source->name, config->loaded_at);
         if (r < 0)
                 return r;
         r = store_audit_load(store, source->name, tx->arena, &row);
@@ -125,7 +125,7 @@ static Text settings_json(const Config *config, Arena *arena)
 }
 
 /* Adds `row` to the rule history unless the settings are unchanged, and updates each source's audit state. */
-static int config_record(Txn *tx, const Config *config, const RuleHistoryRow *row)
+static int rule_history_and_sources_record(Txn *tx, const Config *config, const RuleHistoryRow *row)
 {
         RuleHistoryRow *newest = NULL;
         const int count = store_rule_history(tx->store, 1, tx->arena, &newest);
@@ -151,7 +151,7 @@ int audit_record_config(Session *session, WallTime now)
         const RuleHistoryRow row = { now, settings_json(config, arena) };
         Txn tx = txn_new(session, arena, now);
         const int r = cluster_begin(&tx);
-        return cluster_end(&tx, r < 0 ? r : config_record(&tx, config, &row));
+        return cluster_end(&tx, r < 0 ? r : rule_history_and_sources_record(&tx, config, &row));
 }
 
 static void rule_period_parse(const Audit *a, Text settings, RulePeriod *period)

@@ -108,7 +108,7 @@ static uint64_t array_item_path_hash(const PathWalk *w, uint64_t array, const Js
         return array;
 }
 
-static bool is_filled_in(const JsonValue *value)
+static bool is_nonempty_scalar(const JsonValue *value)
 {
         const JsonType type = json_type(value);
         return type == JSON_TEXT ? json_text(value).len > 0
@@ -120,7 +120,8 @@ static void value_paths_collect(const PathWalk *w, const JsonValue *value, uint6
         AuditPaths *p = w->audit->paths;
         if (!w->unclassified) {
                 classified_path_add(p, path_id(hash), w->is_scored);
-        } else if (is_filled_in(value) && p->count < CANDIDATES_MAX && path_set_add(&p->unclassified, path_id(hash))) {
+        } else if (is_nonempty_scalar(value) && p->count < CANDIDATES_MAX &&
+                   path_set_add(&p->unclassified, path_id(hash))) {
                 p->candidates =
                         arena_grow(w->audit->arena, p->candidates, p->count, &p->capacity, sizeof(PathCandidate));
                 p->candidates[p->count] = (PathCandidate){ path_id(hash), *w->unclassified };

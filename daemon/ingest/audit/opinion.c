@@ -395,7 +395,7 @@ static int unflagged_response_assess(const Audit *a, Txn *tx, AuditItem *item, c
 
 /* Returns the sign that a flagged response shows, or SIGN_MAX, and may set item->cause. The response's age is
  * measured when its record was written, so that an outage of the daemon is not blamed on the mapping. */
-static AuditSign flagged_warning_sign(const Audit *a, AuditItem *item, Arena *arena)
+static AuditSign flagged_response_warning_sign(const Audit *a, AuditItem *item, Arena *arena)
 {
         Response *r = item->answer.response;
         const bool has_contact = response_text(r, FIELD_PHONE).data || response_text(r, FIELD_EMAIL).data;
@@ -471,7 +471,7 @@ int second_opinion_assess_batch(const Audit *a, Txn *tx, AuditBatch *batch)
                 item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the fault is: "), item->fault) : TEXT_NONE;
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied) {
-                        item->sign = flagged_warning_sign(a, item, tx->arena);
+                        item->sign = flagged_response_warning_sign(a, item, tx->arena);
                         item->kind =
                                 response_group_hash(item->answer.response,
                                                     item->sign == SIGN_MAX || item->sign == SIGN_SHADOW ? routing : 0);

@@ -48,7 +48,7 @@ int shared_customer_ids_find(Store *store, SharedIds *ret)
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         SharedIds found = { 0 };
         int64_t *numbers;
-        const int count = store_cases_with_most_responses(store, PEOPLE_MIN, CASES_MAX, arena, &numbers);
+        const int count = store_unclosed_cases_by_responses(store, PEOPLE_MIN, CASES_MAX, arena, &numbers);
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {

@@ -5,7 +5,7 @@
  *     records_read()              loop thread   <--+
  *     batch_check_on_reader()                      | for each batch
  *     batch_store_on_writer()                   ---+
- *     pass_end()                  loop thread
+ *     pass_verify_or_finish()                  loop thread
  *     audit_finish_on_writer()
  *     on_source_finished()        loop thread, which begins the next source
  *
@@ -201,7 +201,7 @@ static void expired_partitions_report(Auditor *x)
         }
 }
 
-static void pass_end(Auditor *x)
+static void pass_verify_or_finish(Auditor *x)
 {
         if (x->audit.repairs && !x->error.data) {
                 const bool has_alerted = x->has_alerted;
@@ -225,12 +225,12 @@ static void pass_end(Auditor *x)
 
 /* Handles an error, a shutdown or a reload, and returns true if that has ended the pass. Responses point into the
  * configuration, so a reload drops the batch, which is then read again. */
-static bool pass_handle_interruption(Auditor *x)
+static bool pass_end_if_interrupted(Auditor *x)
 {
         if (x->feed->is_stopping && !x->error.data)
                 x->error = TEXT("the daemon is stopping");
         if (x->error.data) {
-                pass_end(x);
+                pass_verify_or_finish(x);
                 return true;
         }
         if (x->config == x->feed->config)
@@ -317,7 +317,7 @@ static void on_batch_checked(void *userdata)
         Committer *committer = x->feed->committer;
         if (x->audit.repairs && !committer_can_write(committer) && !x->error.data)
                 x->error = TEXT("the database cannot be written to");
-        if (pass_handle_interruption(x))
+        if (pass_end_if_interrupted(x))
                 return;
         if (x->batch.count == 0) {
                 records_read(x);
@@ -358,7 +358,7 @@ static void on_schema_lookup_done(void *userdata, const char *error)
 
 /* Decodes a record and adds its responses to the batch. If a schema must be looked up first, it adds nothing and
  * returns the schema's URL. */
-static Text record_add_or_name_missing_schema(Auditor *x, const Record *record)
+static Text record_add_or_get_missing_schema_url(Auditor *x, const Record *record)
 {
         Feed *f = x->feed;
         const Suspect *suspect = suspect_find(f, &record->place);
@@ -381,7 +381,7 @@ static Text record_add_or_name_missing_schema(Auditor *x, const Record *record)
         return TEXT_NONE;
 }
 
-static int64_t partition_end_offset(const Auditor *x, int32_t partition)
+static int64_t partition_lookback_end(const Auditor *x, int32_t partition)
 {
         const LookRange *ranges;
         const size_t count = lookback_ranges(x->back, &ranges);
@@ -393,7 +393,7 @@ static void records_read(void *userdata)
 {
         Auditor *x = userdata;
         Record record;
-        if (pass_handle_interruption(x))
+        if (pass_end_if_interrupted(x))
                 return;
         if (x->batch.count == 0) {
                 x->batch_position = lookback_tell(x->back);
@@ -407,7 +407,7 @@ static void records_read(void *userdata)
                 record.place.topic = x->audit.source->topic;
                 record.place.log = partition_log_generation(x, record.place.partition);
                 mark_set(x->feed->mark, &record.place);
-                const Text schema_url = record_add_or_name_missing_schema(x, &record);
+                const Text schema_url = record_add_or_get_missing_schema_url(x, &record);
                 mark_clear(x->feed->mark);
                 if (schema_url.data) {
                         lookback_unread(x->back);
@@ -419,13 +419,13 @@ static void records_read(void *userdata)
         }
         Text error;
         if (x->batch.count > 0) {
-                x->batch.end_offset = partition_end_offset(x, x->batch.items->place.partition);
+                x->batch.end_offset = partition_lookback_end(x, x->batch.items->place.partition);
                 batch_check_start(x);
         } else if (!lookback_fetch(x->back)) {
                 if (lookback_error(x->back, &error) < 0)
                         x->error = arena_textf(x->audit.arena, "could not read topic \"" TEXT_F "\": " TEXT_F,
                                                TEXT_ARG(x->audit.source->topic), TEXT_ARG(error));
-                pass_end(x);
+                pass_verify_or_finish(x);
         }
 }
 
@@ -439,12 +439,12 @@ static void on_audit_opened(void *userdata)
 {
         Auditor *x = userdata;
         const Audit *a = &x->audit;
-        if (pass_handle_interruption(x) ||
+        if (pass_end_if_interrupted(x) ||
             lookback_new_since(x->feed->event, a->config, a->source->topic, a->since, a->arrivals, a->arrival_count,
                                records_read, x, &x->back) >= 0)
                 return;
         x->error = TEXT("could not create a Kafka client");
-        pass_end(x);
+        pass_verify_or_finish(x);
 }
 
 static void pass_begin(Auditor *x, bool repairs)

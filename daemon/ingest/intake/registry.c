@@ -110,7 +110,7 @@ static Text url_before(Text url, char mark)
 
 /* Marks a reference as visited. Returns 1 if it is new, 0 if it was visited before, or -ENOENT if a limit is
  * exceeded. */
-static int reference_visit(SchemaFetch *f, Text url)
+static int reference_mark_visited(SchemaFetch *f, Text url)
 {
         if (text_is_among(url, f->visited, f->visited_count))
                 return 0;
@@ -161,7 +161,7 @@ static int bundle_add_schema(SchemaFetch *f, const JsonValue *schema, Text conte
                                              TEXT_ARG(f->registry->url), TEXT_ARG(escaped), (long long)version,
                                              f->is_protobuf ? "&format=serialized" : "");
                 const JsonValue *referenced;
-                int r = reference_visit(f, url);
+                int r = reference_mark_visited(f, url);
                 if (r == 0)
                         continue;
                 if (r > 0)
@@ -301,7 +301,7 @@ static int bundle_add_artifact(SchemaFetch *f, Text api, Text url, Text content)
                         member_url_escaped(f, item.value, TEXT("groupId"), TEXT("default")), TEXT("/artifacts/"),
                         member_url_escaped(f, item.value, TEXT("artifactId"), TEXT("")), TEXT("/versions/"),
                         member_url_escaped(f, item.value, TEXT("version"), TEXT("latest")));
-                r = reference_visit(f, version);
+                r = reference_mark_visited(f, version);
                 if (r == 0)
                         continue;
                 if (r > 0)
@@ -359,8 +359,8 @@ static int apicurio_fetch(SchemaFetch *f, Text api, Text key)
 
 /* ---- interface -------------------------------------------------------------------------------------------------- */
 
-RegistryResult registry_fetch(const RegistryConfig *registry, Text schema_url, const atomic_bool *is_cancelled,
-                              Arena *arena)
+RegistryResult registry_fetch_into_cache(const RegistryConfig *registry, Text schema_url,
+                                         const atomic_bool *is_cancelled, Arena *arena)
 {
         Buffer bundle = buffer_in(arena);
         SchemaFetch f = { registry, is_cancelled, arena, .bundle = json_writer(&bundle) };
@@ -376,7 +376,7 @@ RegistryResult registry_fetch(const RegistryConfig *registry, Text schema_url, c
         }
         json_close(&f.bundle, ']');
         json_close(&f.bundle, '}');
-        if (!schema_cache_put(schema_url, buffer_text(&bundle), asked_at))
+        if (!schema_cache_compile_and_put(schema_url, buffer_text(&bundle), asked_at))
                 return (RegistryResult){ 0 };
         return (RegistryResult){ .bundle = buffer_text(&bundle), .is_ambiguous = f.is_ambiguous };
 }
@@ -386,7 +386,7 @@ DecodedRecord registry_decode(const Config *config, const Source *source, Text v
         DecodedRecord d = record_decode(source, value, header, arena);
         if (!decoded_needs_lookup(&d, SCHEMA_EVER))
                 return d;
-        const Text error = registry_fetch(config->kafka.registry, d.schema_url, NULL, arena).error;
+        const Text error = registry_fetch_into_cache(config->kafka.registry, d.schema_url, NULL, arena).error;
         if (!error.data)
                 return record_decode(source, value, header, arena);
         d.error = error.data;

@@ -57,7 +57,7 @@ static void partition_report_schema_error(const SchemaLookup *l, const Bookmark 
 
 /* Resumes the partitions that wait for this lookup, or reports `error` for them. Returns whether any is still
  * waiting. */
-static bool waiting_partitions_resume_or_report(const SchemaLookup *l, const char *error)
+static bool partitions_resume_and_check_waiting(const SchemaLookup *l, const char *error)
 {
         Feed *f = l->feed;
         bool is_awaited = false;
@@ -89,7 +89,7 @@ static void lookup_finish_or_schedule_retry(void *userdata)
                 notice_log(NOTICE_SCHEMA_ID_AMBIGUOUS, ABOUT_NOTHING,
                            "reading it as a global id; set kafka.schema_registry.apicurio_ids to what the producers "
                            "write");
-        if (waiting_partitions_resume_or_report(l, error))
+        if (partitions_resume_and_check_waiting(l, error))
                 l->retry_at = mono_add(clock_mono(), RETRY_DELAY);
         else
                 lookup_free(l);
@@ -100,7 +100,8 @@ static void lookup_finish_or_schedule_retry(void *userdata)
 static void schema_fetch_from_registry(void *userdata)
 {
         SchemaLookup *l = userdata;
-        l->result = registry_fetch(l->config->kafka.registry, l->url, &l->feed->schemas.is_cancelled, l->results);
+        l->result = registry_fetch_into_cache(l->config->kafka.registry, l->url, &l->feed->schemas.is_cancelled,
+                                              l->results);
         if (l->result.error.data)
                 notice_debug(TEXT_F, TEXT_ARG(l->result.error));
 }
@@ -127,7 +128,7 @@ static void on_store_lookup_done(void *userdata)
                                (Job){ schema_fetch_from_registry, lookup_finish_or_schedule_retry, l });
 }
 
-static void lookup_run(SchemaLookup *l)
+static void lookup_start(SchemaLookup *l)
 {
         (void)config_unref(l->config);
         l->config = config_ref(l->feed->config);
@@ -153,7 +154,7 @@ static SchemaLookup *lookup_join_or_start(Feed *f, Text url)
                 f->schemas.lookups = l;
         }
         if (!l->results)
-                lookup_run(l);
+                lookup_start(l);
         return l;
 }
 
@@ -178,10 +179,10 @@ void schema_lookups_tick(Feed *f)
                 if (l->retry_at.us == 0 || f->is_stopping)
                         continue;
                 if (l->config != f->config) { /* the record may now need another registry, or none */
-                        (void)waiting_partitions_resume_or_report(l, NULL);
+                        (void)partitions_resume_and_check_waiting(l, NULL);
                         lookup_free(l);
                 } else if (!mono_before(clock_mono(), l->retry_at)) {
-                        lookup_run(l);
+                        lookup_start(l);
                 }
         }
 }

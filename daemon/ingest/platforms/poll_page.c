@@ -65,7 +65,7 @@ static bool member_indicates_next_page(const PollRequest *request, Text key, con
 
 /* Returns the path of a member that indicates a further page, such as links.next or has_more, or TEXT_NONE. Only the
  * first two levels are searched. */
-static Text next_page_indicator_find(const PollRequest *request, const JsonValue *root, Arena *arena)
+static Text next_page_member_path_find(const PollRequest *request, const JsonValue *root, Arena *arena)
 {
         for (JsonWalk outer = json_walk(root); outer.is_object && json_next(&outer);) {
                 if (member_indicates_next_page(request, outer.key, outer.value, arena))
@@ -135,7 +135,7 @@ static Text next_url_find(const PollRequest *request, const JsonValue *root, Tex
         if (json_is_true(more))
                 announced = poll->more->text;
         else if (!is_trusted)
-                announced = next_page_indicator_find(request, root, arena);
+                announced = next_page_member_path_find(request, root, arena);
         if (!announced.data)
                 return TEXT_NONE;
         return arena_textf(arena,

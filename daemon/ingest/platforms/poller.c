@@ -91,7 +91,7 @@ static void url_set(Text *url, Text value)
         *url = value.data ? text_from(strndup(value.data, value.len)) : TEXT_NONE;
 }
 
-static void pass_end(PollPass *pass)
+static void poll_pass_reset(PollPass *pass)
 {
         url_set(&pass->first_url, TEXT_NONE);
         url_set(&pass->url, TEXT_NONE);
@@ -112,7 +112,7 @@ static bool hash_add_if_new(NumberSet *set, uint64_t hash)
 
 static void pass_begin(PollPass *pass, Text url, bool is_recheck)
 {
-        pass_end(pass);
+        poll_pass_reset(pass);
         pass->is_recheck = is_recheck;
         pass->began_at = pass->platform_began_at = clock_wall();
         url_set(&pass->first_url, url);
@@ -148,7 +148,7 @@ static Span time_until_next_request(const SourcePoller *p, WallTime now)
 
 /* ---- the end of a poll ------------------------------------------------------------------------------------------ */
 
-static int state_rows_write(const SourcePoller *p, Store *store, WallTime now)
+static int state_save_and_expire_items(const SourcePoller *p, Store *store, WallTime now)
 {
         int r = store_poll_save(store, &p->row);
         if (r < 0)
@@ -164,7 +164,7 @@ static void state_save(void *userdata, Session *session, WallTime now)
         SourcePoller *p = userdata;
         Store *store = session_store(session);
         const int r = store_begin(store);
-        p->error = store_end(store, r < 0 ? r : state_rows_write(p, store, now));
+        p->error = store_end(store, r < 0 ? r : state_save_and_expire_items(p, store, now));
 }
 
 /* Ends the recheck. Unless is_final, it starts again after the next regular poll, as long as it has requests left. */
@@ -175,7 +175,7 @@ static void recheck_end(SourcePoller *p, Text error, bool is_final)
         if (error.data && p->recheck_requests == 0)
                 notice_log(NOTICE_POLL_RECHECK_FAILED, about_topic(p->source->topic), "source \"%s\": " TEXT_F,
                            p->source->name.data, TEXT_ARG(error));
-        pass_end(&p->pass);
+        poll_pass_reset(&p->pass);
         writer_call(p, state_save, source_set_idle);
 }
 
@@ -202,7 +202,7 @@ static void poll_fail(SourcePoller *p, Text error, bool is_transient, Span retry
         }
         const bool is_throttled = retry_after.us > 0 || p->page.status == 429;
         if (!is_transient || (!is_throttled && ++p->pass.tries == PAGE_TRIES_MAX))
-                pass_end(&p->pass);
+                poll_pass_reset(&p->pass);
         writer_call(p, state_save, source_set_idle);
 }
 
@@ -213,7 +213,7 @@ static void pass_end_and_begin_due_recheck(SourcePoller *p)
         const Text url = source_poll_url(p->source->poll, poll_recheck_since(p->source, p->row.cursor), p->row_arena);
         if (text_equal(url, p->pass.first_url))
                 p->recheck_requests = 0;
-        pass_end(&p->pass);
+        poll_pass_reset(&p->pass);
         if (p->recheck_requests > 0)
                 pass_begin(&p->pass, url, true);
 }
@@ -307,7 +307,7 @@ static void chunk_store(void *userdata, Session *session, WallTime now)
         for (size_t i = p->chunk; i < p->chunk_end && r >= 0; i++)
                 if (p->items[i].needs_save)
                         r = store_poll_item_save(store, &p->items[i].row);
-        p->error = store_end(store, r < 0 ? r : state_rows_write(p, store, now));
+        p->error = store_end(store, r < 0 ? r : state_save_and_expire_items(p, store, now));
 }
 
 /* Schedules a retry after a database error, and makes the source idle. If a page was already fetched, it has used
@@ -486,7 +486,7 @@ static void on_recheck_count_saved(void *userdata)
 
 /* Requests the recheck's next page, or ends the recheck if the day's requests are used up. The count is saved before
  * the request, so that restarts cannot exceed the quota. */
-static void recheck_request(SourcePoller *p)
+static void recheck_request_next_page(SourcePoller *p)
 {
         if (p->recheck_requests == 0) {
                 recheck_end(p,
@@ -509,7 +509,7 @@ static void page_request_if_allowed(SourcePoller *p)
                 return;
         p->is_busy = true;
         if (p->pass.is_recheck)
-                recheck_request(p);
+                recheck_request_next_page(p);
         else
                 page_request(p);
 }
@@ -537,7 +537,7 @@ static int cursor_rewind_after_restore(Store *store, const Source *source, PollR
 
 /* Loads the poll's state. The cursor is reset if the query has changed, since the new one may list responses that
  * the old one missed, or if it is in the future because of a wrong clock. */
-static void state_load(void *userdata, Session *session, WallTime now)
+static void state_load_and_adjust_cursor(void *userdata, Session *session, WallTime now)
 {
         SourcePoller *p = userdata;
         Store *store = session_store(session);
@@ -558,7 +558,7 @@ static void state_load(void *userdata, Session *session, WallTime now)
         if (p->error < 0 || (row->cursor.us == stored.cursor.us && row->query_hash == stored.query_hash &&
                              row->restore == stored.restore))
                 return;
-        pass_end(&p->pass);
+        poll_pass_reset(&p->pass);
         state_save(p, session, now);
 }
 
@@ -597,7 +597,7 @@ static bool source_poller_stop_and_free(SourcePoller *p, Span timeout)
 {
         if (!job_thread_stop(p->thread, timeout))
                 return false;
-        pass_end(&p->pass);
+        poll_pass_reset(&p->pass);
         (void)arena_free(p->page_arena);
         (void)arena_free(p->row_arena);
         (void)config_unref(p->config);
@@ -632,7 +632,7 @@ static void source_tick(SourcePoller *p, const Source *source, bool has_duty)
 {
         Config *config = *p->poller->config;
         if (!has_duty)
-                pass_end(&p->pass);
+                poll_pass_reset(&p->pass);
         if (config != p->config) {
                 (void)config_unref(p->config);
                 p->config = config_ref(config);
@@ -642,7 +642,7 @@ static void source_tick(SourcePoller *p, const Source *source, bool has_duty)
         if (!has_duty || mono_before(clock_mono(), p->wake_at))
                 return;
         p->is_busy = true;
-        writer_call(p, state_load, on_state_loaded);
+        writer_call(p, state_load_and_adjust_cursor, on_state_loaded);
 }
 
 void poller_tick(Poller *poller)

@@ -122,7 +122,7 @@ bool slack_socket_probe(const Channel *channel, Arena *arena, Text *reterr_messa
 
 /* ---- envelopes --------------------------------------------------------------------------------------------------- */
 
-static void envelope_free(SlackSocket *s, SlackEnvelope *e)
+static void envelope_unlink_and_free(SlackSocket *s, SlackEnvelope *e)
 {
         SlackEnvelope **at = &s->envelopes;
         while (*at != e)
@@ -144,7 +144,7 @@ static void on_press_done(Press *p)
                 json_object(&w, J_TEXT("envelope_id", e->id));
                 websocket_send(e->socket, buffer_text(&b));
         }
-        envelope_free(e->owner, e);
+        envelope_unlink_and_free(e->owner, e);
 }
 
 /* Processes the button press in an envelope, and takes ownership of the arena. A payload without a closedloopd
@@ -377,7 +377,7 @@ SlackSocket *slack_socket_free(SlackSocket *s)
         if (!job_thread_stop(s->thread, span_times(SPAN_SECOND, STOP_SECONDS_MAX)))
                 return NULL; /* Leak s: the thread still uses it, and the process is about to exit. */
         while (s->envelopes)
-                envelope_free(s, s->envelopes);
+                envelope_unlink_and_free(s, s->envelopes);
         while (s->apps)
                 app_free(s, s->apps);
         free(s);

@@ -79,7 +79,7 @@ static bool handshake_may_continue(const Handshake *h)
 }
 
 /* Opens the TCP or TLS connection. Returns an error message, or an absent text on success. */
-static Text connection_open(const Handshake *h, const Channel *channel, Text origin)
+static Text tcp_or_tls_connect(const Handshake *h, const Channel *channel, Text origin)
 {
         WebSocket *ws = h->ws;
         ws->allows_private_network = channel->allows_private_network || proxy_for(channel->proxy, origin);
@@ -111,7 +111,7 @@ static Text connection_open(const Handshake *h, const Channel *channel, Text ori
                           : arena_text(h->arena, text_from(ws->error[0] ? ws->error : curl_easy_strerror(code)));
 }
 
-static bool handshake_wait(const Handshake *h, short events)
+static bool handshake_poll_and_may_continue(const Handshake *h, short events)
 {
         (void)poll(&(struct pollfd){ .fd = h->ws->socket, .events = events }, 1, CANCEL_CHECK_MS);
         return handshake_may_continue(h);
@@ -125,14 +125,15 @@ static Text handshake_exchange(const Handshake *h, Text request)
         while (request.len > 0) {
                 size_t count = 0;
                 CURLcode code = curl_easy_send(h->ws->easy, request.data, request.len, &count);
-                if (code == CURLE_AGAIN ? !handshake_wait(h, POLLOUT) : code != CURLE_OK)
+                if (code == CURLE_AGAIN ? !handshake_poll_and_may_continue(h, POLLOUT) : code != CURLE_OK)
                         return TEXT_NONE;
                 request = text_from_offset(request, count);
         }
         while (!text_ends(buffer_text(&response), TEXT("\r\n\r\n"))) {
                 size_t count = 0;
                 CURLcode code = curl_easy_recv(h->ws->easy, buffer_room(&response, 1), 1, &count);
-                if (code == CURLE_AGAIN ? !handshake_wait(h, POLLIN) : count == 0 || response.len == HEADER_BYTES_MAX)
+                if (code == CURLE_AGAIN ? !handshake_poll_and_may_continue(h, POLLIN)
+                                        : count == 0 || response.len == HEADER_BYTES_MAX)
                         return TEXT_NONE;
                 response.len += count;
         }
@@ -190,7 +191,8 @@ WebSocket *websocket_connect(const Channel *channel, Text url, const atomic_bool
         const Handshake h = { ws, is_cancelled, mono_add(clock_mono(), span_times(SPAN_SECOND, HANDSHAKE_SECONDS_MAX)),
                               arena };
         Text host = { rest.data, strcspn(rest.data, "/?") };
-        Text error = connection_open(&h, channel, arena_join(arena, is_tls ? TEXT("https://") : TEXT("http://"), host));
+        Text error =
+                tcp_or_tls_connect(&h, channel, arena_join(arena, is_tls ? TEXT("https://") : TEXT("http://"), host));
         if (!error.data)
                 error = connection_upgrade(&h, host, text_from_offset(rest, host.len));
         if (!error.data)

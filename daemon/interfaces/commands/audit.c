@@ -46,7 +46,7 @@ static void on_dismissal_published(void *userdata)
         request_end(userdata);
 }
 
-static void audit_state_publish(Request *q)
+static void findings_reload_after_dismissal(Request *q)
 {
         auditor_reload_findings(q->backend->auditor, on_dismissal_published, q);
 }
@@ -63,7 +63,7 @@ bool command_audit(Request *q, const AuditArgs *a)
                         return request_misused(q, TEXT("--dismiss cannot be combined with --repair or --since"));
                 Dismissal *d = q->arguments = arena_new_of(q->arena, Dismissal);
                 *d = (Dismissal){ p.source, feed_dismiss(q->backend->feed, p.source) };
-                q->then = audit_state_publish;
+                q->then = findings_reload_after_dismissal;
                 request_update(q, findings_dismiss);
                 return true;
         }

@@ -73,7 +73,7 @@ static bool actor_default_and_authorize(Request *q, const Roster *roster)
 
 /* Replaces the principal with the person given by --for. Only a principal with full access may use --for, so this
  * never widens access. */
-static bool principal_switch_to_viewer(Request *q, Session *session, WallTime now)
+static bool principal_impersonate_if_asked(Request *q, Session *session, WallTime now)
 {
         const Text *id = arguments_find(q, PARAMETER_VIEWER);
         if (!id || !id->data)
@@ -90,7 +90,7 @@ static bool principal_switch_to_viewer(Request *q, Session *session, WallTime no
 /* clang-format off */
 #define CALL_READ(id, handler) \
         static void run_##id(Request *q, Session *session, WallTime now) \
-        { if (principal_switch_to_viewer(q, session, now)) handler(q, q->arguments, session, now); }
+        { if (principal_impersonate_if_asked(q, session, now)) handler(q, q->arguments, session, now); }
 #define CALL_WRITE(id, handler) CALL_READ(id, handler)
 #define CALL_TASK(id, handler)
 #define CALL_CLIENT(id, handler)
@@ -105,7 +105,7 @@ COMMAND_ROWS(CALL)
 /* clang-format on */
 
 /* Returns true if the handler will call request_end() later, and false if the caller must end the request. */
-static bool handler_start(Request *q)
+static bool handler_run_and_check_pending(Request *q)
 {
         switch ((int)q->command->id) {
                 COMMAND_ROWS(START)
@@ -151,7 +151,8 @@ static void command_start(Request *q)
         q->then = NULL;
         q->is_long = !command_is_short_query(q);
         argument_names_canonicalize(q, roster);
-        if (q->error || !actor_default_and_authorize(q, roster) || !arguments_check(q) || !handler_start(q))
+        if (q->error || !actor_default_and_authorize(q, roster) || !arguments_check(q) ||
+            !handler_run_and_check_pending(q))
                 request_end(q);
 }
 

@@ -110,7 +110,7 @@ static void non_live_mode_explain(const Diagnoser *x, const Case *c)
 
 /* Explains why an alert has not arrived. `carrier` is the grouped notification that contains the alert, or else the
  * alert itself. */
-static void delivery_explain(const Diagnoser *x, const Case *c, const Delivery *alert, const Delivery *carrier)
+static void undelivered_alert_explain(const Diagnoser *x, const Case *c, const Delivery *alert, const Delivery *carrier)
 {
         const char *to = alert->recipient.data, *detail = sink_log(x->arena, carrier->detail).data;
         if (carrier->state == DELIVERY_FAILED && carrier->channel.len == 0) {
@@ -141,7 +141,7 @@ static void delivery_explain(const Diagnoser *x, const Case *c, const Delivery *
 
 /* Explains the state of the owner's newest pending alert, or else of the newest alert that was not dropped. Returns
  * 1 if there is such an alert, 0 if not, or a negative errno. */
-static int alert_explain(const Diagnoser *x, const Case *c)
+static int owner_alert_explain_if_any(const Diagnoser *x, const Case *c)
 {
         Delivery *rows = NULL, *lists = NULL;
         const Delivery *alert = NULL;
@@ -157,14 +157,14 @@ static int alert_explain(const Diagnoser *x, const Case *c)
         if (!alert)
                 return MIN_OF(count, 0);
         const int list_count = alert->list > 0 ? store_list(x->store, alert->list, x->arena, &lists) : 0;
-        delivery_explain(x, c, alert, list_count > 0 ? &lists[list_count - 1] : alert);
+        undelivered_alert_explain(x, c, alert, list_count > 0 ? &lists[list_count - 1] : alert);
         return list_count < 0 ? list_count : 1;
 }
 
 static int unalerted_explain(const Diagnoser *x, const CaseOutlook *o)
 {
         const Case *c = &o->c;
-        const int r = alert_explain(x, c);
+        const int r = owner_alert_explain_if_any(x, c);
         if (r != 0)
                 return MIN_OF(r, 0);
         if (o->silence) {

@@ -191,7 +191,7 @@ static bool edit_authorize_and_load(const PageView *p, int64_t number, Improveme
 
 /* Validates and saves the edit. Returns a negative errno only for store errors: a refused edit fails the request,
  * writes nothing and returns 0. */
-static int edit_apply(const PageView *p, Txn *tx, const ImprovementEdit *edit, Improvement *m)
+static int edit_validate_and_save(const PageView *p, Txn *tx, const ImprovementEdit *edit, Improvement *m)
 {
         if (!arguments_are_storable(p->q) || !edit_authorize_and_load(p, edit->fields.number, m))
                 return 0;
@@ -213,7 +213,7 @@ static void edit_run(Request *q, const ImprovementEdit *edit, Session *session, 
         Txn tx = txn_new(session, q->arena, now);
         Improvement m = { .created_by = q->principal.person, .created_at = now };
         const int r = cluster_begin(&tx);
-        if (cluster_end(&tx, r < 0 ? r : edit_apply(&p, &tx, edit, &m)) < 0)
+        if (cluster_end(&tx, r < 0 ? r : edit_validate_and_save(&p, &tx, edit, &m)) < 0)
                 (void)request_fail(q, ERROR_TEMPORARY, "could not save the improvement: %s", store_error(tx.store));
         if (q->error)
                 return;

@@ -48,7 +48,7 @@ static int item_write(const PageView *p, const WorkItem *item)
         return 0;
 }
 
-static int review_write(const PageView *p, const ReviewItem *review)
+static int review_write_if_readable(const PageView *p, const ReviewItem *review)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(8192);
         Txn tx = txn_new(p->session, scratch, p->now);
@@ -77,7 +77,7 @@ static int reviews_write(const PageView *p, Text person)
                 return count;
         json_field_open(&p->q->json, "reviews", '[');
         for (int i = 0; i < count; i++) {
-                const int r = review_write(p, &reviews[i]);
+                const int r = review_write_if_readable(p, &reviews[i]);
                 if (r < 0)
                         return r;
         }

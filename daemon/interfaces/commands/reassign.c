@@ -156,7 +156,7 @@ typedef struct TerritoryCases {
         int count;
 } TerritoryCases;
 
-static int territory_case_collect(const void *row, void *userdata)
+static int movable_territory_case_collect(const void *row, void *userdata)
 {
         const Case *c = row;
         TerritoryCases *found = userdata;
@@ -172,7 +172,7 @@ static int territory_cases_find(const BulkRequest *bulk, Store *store, const Sta
 {
         TerritoryCases found = { bulk, staff, arena_array(bulk->q->arena, Case, REASSIGN_CASES_MAX + 1) };
         const CaseFilter filter = { STATE_FILTER_OPEN, .owner = bulk->args->from_owner };
-        const int r = store_cases_visit(store, filter, territory_case_collect, &found);
+        const int r = store_cases_visit(store, filter, movable_territory_case_collect, &found);
         *ret = found.cases;
         return r < 0 ? r : found.count;
 }

@@ -72,7 +72,7 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
                                               MIN_OF(count, (size_t)SEARCHED_MAX), key);
         if (!ret->person && !likely && !mail->is_report && mail->from.data) {
                 const Txn tx = txn_new(session, arena, now);
-                const int r = customer_last_messaged_case_find(&tx, mail->from, &ret->case_number);
+                const int r = customer_last_messaged_case_or_zero(&tx, mail->from, &ret->case_number);
                 if (r < 0)
                         return r;
                 ret->is_customer = ret->case_number > 0;

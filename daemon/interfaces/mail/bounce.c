@@ -69,7 +69,7 @@ static Text server_explanation_split(Text *body)
 
 /* Returns the address or ID in a header of the returned original mail. Every line is searched, because servers
  * indent those headers or put their own summary before them. */
-static Text returned_header_find(Text returned, const char *name, Arena *arena)
+static Text returned_header_id_find(Text returned, const char *name, Arena *arena)
 {
         for (Text line; text_split(&returned, '\n', &line);) {
                 line = text_trim(line);
@@ -109,7 +109,7 @@ static void plain_text_bounce_read(const MailHeaders *headers, Text explanation,
         m->is_report = m->has_failed || is_delay;
         if (!m->has_failed)
                 return;
-        m->failed_recipient = listed.data ? listed : returned_header_find(returned, "to:", arena);
+        m->failed_recipient = listed.data ? listed : returned_header_id_find(returned, "to:", arena);
         m->status = status;
         m->blame = mail_blame(status, explanation, true, arena);
 }
@@ -137,8 +137,8 @@ void bounce_read(const MailHeaders *headers, const MailBody *body, Arena *arena,
                 plain_text_bounce_read(headers, explanation, returned, arena, m);
         if (!m->is_report)
                 return;
-        m->failed_id = returned_header_find(returned, "message-id:", arena);
-        const Text reply_to = returned_header_find(returned, "reply-to:", arena);
+        m->failed_id = returned_header_id_find(returned, "message-id:", arena);
+        const Text reply_to = returned_header_id_find(returned, "reply-to:", arena);
         if (reply_to.data)
                 m->failed_reply_to = reply_to;
 }

@@ -165,7 +165,7 @@ static bool messages_list(MailReader *r)
 
 /* Downloads a message into r->mail. A failure that affects only this message is counted in m->tries and returns
  * true, so that it does not block the other messages. */
-static bool message_fetch_or_count_failure(MailReader *r, ListedMail *m)
+static bool message_fetch_or_skip(MailReader *r, ListedMail *m)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         HttpResponse response;
@@ -199,7 +199,7 @@ bool graph_step(MailReader *r, Arena *scratch)
                         if (!message_update_or_delete(r, m->uid, "PATCH", set_aside, scratch))
                                 return false;
                         r->broken = m->uid;
-                } else if (!message_fetch_or_count_failure(r, m)) {
+                } else if (!message_fetch_or_skip(r, m)) {
                         return false;
                 }
         }

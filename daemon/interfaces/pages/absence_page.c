@@ -112,7 +112,7 @@ static int preview_write(const PageView *p, const Person *person, const Absence 
         return r;
 }
 
-static int form_write(const PageView *p, const Person *person)
+static int form_and_preview_write(const PageView *p, const Person *person)
 {
         Visit *v = p->q->userdata;
         const AwayArgs given = form_read(v);
@@ -132,7 +132,7 @@ static int form_write(const PageView *p, const Person *person)
 
 static void members_write(const PageView *p)
 {
-        const TextList members = team_members(p);
+        const TextList members = team_members_except_user(p);
         json_field_open(&p->q->json, "members", '[');
         for (size_t i = 0; i < members.count; i++) {
                 json_open(&p->q->json, '{');
@@ -154,10 +154,10 @@ int absence_page(const PageView *p)
         json_members(w, J_BOOL("is_own", person == p->reader), J_TEXT("saved", visit_parameter(v, "saved")));
         if (person == p->reader)
                 members_write(p);
-        int r = page_colleagues_write(p, person->id, true);
+        int r = page_colleagues_write_and_count_present(p, person->id, true);
         if (r < 0)
                 return r;
-        r = form_write(p, person);
+        r = form_and_preview_write(p, person);
         json_close(w, '}');
         return r;
 }

@@ -102,7 +102,7 @@ static void on_recorded(void *userdata, Act *act)
                 form_refuse(x, 409, CHANGED);
 }
 
-static Text comment_read(const Visit *v)
+static Text comment_read_without_link_tokens(const Visit *v)
 {
         return customer_link_tokens_remove(form_lines(v, "comment"), v->request->arena);
 }
@@ -116,7 +116,7 @@ static void customer_action_submit(CustomerVisit *x, EventKind kind, WallTime du
                           .case_number = x->c.number,
                           .case_id = x->c.id,
                           .key = key,
-                          .note = comment_read(v),
+                          .note = comment_read_without_link_tokens(v),
                           .due = due,
                           .done = on_recorded,
                           .userdata = x };
@@ -141,7 +141,7 @@ static void resolved_answer_handle(CustomerVisit *x, Text resolved)
 
 static void message_form_handle(CustomerVisit *x)
 {
-        const Text comment = comment_read(x->v);
+        const Text comment = comment_read_without_link_tokens(x->v);
         const WallTime due = x->due;
         const bool has_time = text_trim(web_field(x->v->request, "when")).len > 0;
         const EventKind kind = customer_view_accepts_call_time(&x->c, clock_wall()) ? EVENT_PREFER : EVENT_NOTE;
@@ -162,7 +162,7 @@ static void message_form_handle(CustomerVisit *x)
 static void posted_form_handle(CustomerVisit *x)
 {
         const Text resolved = web_field(x->v->request, "resolved");
-        if (comment_read(x->v).len > REQUEST_TEXT_BYTES_MAX)
+        if (comment_read_without_link_tokens(x->v).len > REQUEST_TEXT_BYTES_MAX)
                 form_refuse(x, 422, PHRASE("Please shorten your message."));
         else if (resolved.data)
                 resolved_answer_handle(x, resolved);
@@ -201,7 +201,7 @@ static void on_unsubscribed(Request *q)
  * is skipped, so that a double click gets the same number, and so the same idempotency key. */
 static int32_t last_event_sequence_ignoring_repeat(const CustomerVisit *x, const Conversation *all, WallTime now)
 {
-        const Text comment = comment_read(x->v);
+        const Text comment = comment_read_without_link_tokens(x->v);
         for (size_t i = all->count; i-- > 0;) {
                 const ConversationEntry *e = &all->entries[i];
                 const bool is_same = e->kind == CONVERSATION_RECEIVED && text_equal(e->text, comment) &&
@@ -258,7 +258,7 @@ static void case_and_view_load(Request *q, Session *session, WallTime now)
 
 /* Handles the request once the case is loaded. Even an expired link can unsubscribe and resume, because a customer
  * who has unsubscribed receives no newer link. */
-static void on_loaded(Request *q)
+static void customer_request_dispatch(Request *q)
 {
         CustomerVisit *x = q->userdata;
         Visit *v = x->v;
@@ -284,7 +284,7 @@ static void on_loaded(Request *q)
 
 static void case_load_start(CustomerVisit *x)
 {
-        request_init(&x->v->q, x->v->backend, x->v->request->arena, on_loaded, x);
+        request_init(&x->v->q, x->v->backend, x->v->request->arena, customer_request_dispatch, x);
         request_query(&x->v->q, case_and_view_load);
 }
 

@@ -66,7 +66,7 @@ static void csv_stream_start(Request *q)
                 visit_render(q);
                 return;
         }
-        const char *const *headers = visit_download_headers(v, v->kind->name);
+        const char *const *headers = visit_csv_download_headers(v, v->kind->name);
         v->config = config_unref(v->config);
         d->piece_arena = arena_new(1 << 17);
         d->stream = (WebStream){

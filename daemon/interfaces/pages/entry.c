@@ -171,7 +171,7 @@ static void reauthentication_page_respond(Visit *v, unsigned status, const char 
         if (v->request->is_post && (!v->config->web.user_header.data || visit_is_same_origin(v)))
                 unsaved_form_write(v, &w);
         json_close(&w, '}');
-        visit_notice_with(v, status, what, buffer_text(&b));
+        visit_notice_with_data(v, status, what, buffer_text(&b));
 }
 
 /* Handles a link that only selects the page, because the login decides who the user is. Sends a signed-in user to
@@ -320,7 +320,7 @@ void start_page_serve(Visit *v)
                         login_end(v);
                 json_object(&w, J_TEXT("stranger", text_is_utf8(address) ? address : TEXT_NONE),
                             J_BOOL("requires_login", v->config->web.requires_login));
-                visit_notice_with(v, email.len > 0 ? 422 : 200,
-                                  visit_parameter(v, "sent").data ? "is_sent" : "is_start", buffer_text(&b));
+                visit_notice_with_data(v, email.len > 0 ? 422 : 200,
+                                       visit_parameter(v, "sent").data ? "is_sent" : "is_start", buffer_text(&b));
         }
 }

@@ -271,7 +271,7 @@ static void chosen_action_add(Visit *v, const FormChoice *choice)
 
 /* Adds the action that the user chose to follow a contact: a commitment, an appointment or closing. Hidden fields
  * are posted too, so a typed commitment counts only if nothing else was chosen. */
-static void follow_up_action_add(Visit *v)
+static void post_contact_action_add(Visit *v)
 {
         const Text next = web_field(v->request, "next");
         if (text_is(next, "commit") || (!next.data && commitment_is_entered(v)))
@@ -299,7 +299,7 @@ static void action_and_resolved_mark_add(Visit *v, const FormChoice *choice, Tex
 
 /* Returns whether the form records a call or message and also says what the customer's reply to "Is it resolved?"
  * meant. */
-static bool form_marks_resolved_answer(const Visit *v)
+static bool form_interprets_customer_reply(const Visit *v)
 {
         return choices_have("spoke|message", web_field(v->request, "result")) &&
                choices_have("yes|no|neither", web_field(v->request, "meaning"));
@@ -315,7 +315,7 @@ static void form_actions_build(Visit *v)
                 visit_field_error_add(v, "result", PHRASE("Choose what happened"));
                 return;
         }
-        if (form_marks_resolved_answer(v)) {
+        if (form_interprets_customer_reply(v)) {
                 action_and_resolved_mark_add(v, choice, web_field(v->request, "meaning"));
                 return;
         }
@@ -328,7 +328,7 @@ static void form_actions_build(Visit *v)
                                     web_field(v->request, "earlier"));
         chosen_action_add(v, choice);
         if (text_is(result, "spoke"))
-                follow_up_action_add(v);
+                post_contact_action_add(v);
 }
 
 /* Returns the name of the form field that corresponds to the argument for which an action was refused. */
@@ -390,14 +390,14 @@ static void next_action_run(Visit *v)
                 return;
         }
         const size_t index = v->done++;
-        Request *q = &v->actions[form_marks_resolved_answer(v) ? index : v->action_count - 1 - index];
+        Request *q = &v->actions[form_interprets_customer_reply(v) ? index : v->action_count - 1 - index];
         ActionArgs *a = q->arguments;
         int64_t read;
         if (text_integer(web_field(v->request, "read"), &read) && read >= 0 && read < INT32_MAX)
                 a->unread_from = read + 1;
         a->number = v->link.case_number;
         a->key = action_idempotency_key(v, q, a);
-        if (q->command->id != COMMAND_UNDO && !form_marks_resolved_answer(v)) {
+        if (q->command->id != COMMAND_UNDO && !form_interprets_customer_reply(v)) {
                 q->is_deferred = q > v->actions;
                 q->next_act = v->done > 1 ? &q[1].act : NULL;
         }
@@ -433,7 +433,7 @@ static void conversation_action_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
         if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) &&
-            !form_marks_resolved_answer(v))
+            !form_interprets_customer_reply(v))
                 return;
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
                 v->refused = text_from(PHRASE("you do not have access to this case's conversation"));
@@ -465,7 +465,7 @@ static void closing_form_check(Visit *v, const JsonValue *page)
 
 /* Returns whether the page offers to undo every event that the form names. A team link may undo nothing else,
  * because the person's other actions were not recorded through that channel. */
-static bool undo_is_offered(const Visit *v, const JsonValue *page)
+static bool page_offers_requested_undo(const Visit *v, const JsonValue *page)
 {
         int64_t last = 0, earlier = 0;
         (void)json_integer(json_get(page, TEXT("undo")), &last);
@@ -483,7 +483,7 @@ static void team_link_undo_check_and_run(Request *q)
         Visit *v = q->userdata;
         const JsonValue *page = NULL;
         if (!q->error && json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE &&
-            undo_is_offered(v, page)) {
+            page_offers_requested_undo(v, page)) {
                 next_action_run(v);
                 return;
         }

@@ -195,7 +195,7 @@ static int filters_write(const Listing *l)
 
 /* Runs the query, and writes the filters and one page of rows into a JSON object that the caller must close. A page
  * number past the end selects the last page, because lists shrink while people work on them. */
-static bool listing_write(Listing *l)
+static bool listing_run_and_write_open(Listing *l)
 {
         Request *q = l->view.q;
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
@@ -261,7 +261,7 @@ static int filter_error_page_write(Listing *l)
 
 /* Writes how many deadlines or answers a report metric counted, if they outnumber its cases. The metric's list of
  * case numbers repeats a case once for each of them. Nothing is written if other filters have narrowed the list. */
-static void metric_count_write(const Listing *l)
+static void metric_count_write_if_above_cases(const Listing *l)
 {
         const Text numbers = l->query.filter.numbers;
         Text rest = numbers.len > 2 ? (Text){ numbers.data + 1, numbers.len - 2 } : TEXT_NONE, last = TEXT_NONE;
@@ -306,7 +306,7 @@ static int bulk_form_write(const Listing *l)
         const Principal *reader = &l->view.principal;
         const Text owner =
                 l->query.filter.owner.data || principal_has_team(reader) ? l->query.filter.owner : reader->person;
-        const int present = l->shows_open_case ? page_colleagues_write(&l->view, owner, true) : 0;
+        const int present = l->shows_open_case ? page_colleagues_write_and_count_present(&l->view, owner, true) : 0;
         if (present <= 0)
                 return present;
         json_field_bool(&l->view.q->json, "can_reassign", true);
@@ -318,9 +318,9 @@ static int bulk_form_write(const Listing *l)
 int cases_page(const PageView *p)
 {
         Listing l;
-        if (!listing_init_from_url(p, false, &l) || !listing_write(&l))
+        if (!listing_init_from_url(p, false, &l) || !listing_run_and_write_open(&l))
                 return filter_error_page_write(&l);
-        metric_count_write(&l);
+        metric_count_write_if_above_cases(&l);
         int r = bulk_result_write(p);
         if (r < 0)
                 return r;
@@ -374,7 +374,7 @@ int feedback_page(const PageView *p)
 {
         Request *q = p->q;
         Listing l;
-        if (!listing_init_from_url(p, true, &l) || !listing_write(&l))
+        if (!listing_init_from_url(p, true, &l) || !listing_run_and_write_open(&l))
                 return filter_error_page_write(&l);
         topics_write(&l);
         json_members(&q->json, J_BOOL("has_previous", wall_is_set(l.query.previous_until)),

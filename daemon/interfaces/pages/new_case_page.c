@@ -133,7 +133,7 @@ int new_case_page(const PageView *p)
                      J_TEXT("reader", p->reader->name),
                      J_BOOL("may_own", roster_has(&p->config->roster, p->reader->id, p->now)));
         territory_suggestions_write(p);
-        int r = page_colleagues_write(p, p->reader->id, true);
+        int r = page_colleagues_write_and_count_present(p, p->reader->id, true);
         if (r < 0)
                 return r;
         r = account_suggestions_write(p);

@@ -73,7 +73,7 @@ static int64_t owner_live_case_count(const OwnerLoad *loads, int count, Text own
         return 0;
 }
 
-int page_colleagues_write(const PageView *p, Text except, bool with_groups)
+int page_colleagues_write_and_count_present(const PageView *p, Text except, bool with_groups)
 {
         const Staff staff = query_staff(p->session, p->now);
         const Parties colleagues = colleagues_find(p, except, with_groups);
@@ -117,7 +117,7 @@ static bool has_namesake(Parties sorted, size_t i)
                (i + 1 < sorted.count && party_order_by_name(party, party + 1) == 0);
 }
 
-void page_channel_members_write(const PageView *p, const Channel *channel)
+void page_channel_people_write(const PageView *p, const Channel *channel)
 {
         const Parties all = parties_current(p, TEXT_NONE, false);
         qsort(all.items, all.count, sizeof(Party), party_order_by_name);
@@ -131,7 +131,7 @@ void page_channel_members_write(const PageView *p, const Channel *channel)
 
 /* Writes all people and groups, for referrals and hand-overs to other teams. Returns how many of them are not in the
  * menu of colleagues. Above SUGGESTIONS_MAX it writes no list, and returns the total. */
-static size_t staff_directory_write(const PageView *p, const Staff *staff, Text owner)
+static size_t staff_directory_write_and_count_others(const PageView *p, const Staff *staff, Text owner)
 {
         const Parties all = parties_current(p, p->reader->id, true), near = colleagues_find(p, owner, true);
         JsonWriter *w = &p->q->json;
@@ -192,8 +192,8 @@ int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_own
 {
         const Case *c = &s->outlook.c;
         const Staff staff = query_staff(p->session, p->now);
-        const int present = page_colleagues_write(p, c->owner, true);
-        const size_t other_count = staff_directory_write(p, &staff, c->owner);
+        const int present = page_colleagues_write_and_count_present(p, c->owner, true);
+        const size_t other_count = staff_directory_write_and_count_others(p, &staff, c->owner);
         const bool can_reroute = s->role == RECIPIENT_OWNER && !text_equal(c->owner, party_id(staff.catch_all));
         const bool can_hand_over = !is_former_owner && (can_reroute || present > 0 || other_count > 0);
         const bool can_claim =

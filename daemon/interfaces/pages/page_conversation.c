@@ -82,7 +82,7 @@ static Text preferred_time_input_value(const CasePage *page, const EventRow *wis
         return arena_textf(p->q->arena, "%04d-%02d-%02dT%02d:%02d", t.year, t.month, t.day, t.hour, t.minute);
 }
 
-static bool is_hidden_from_team(const CasePage *page, const CaseEvent *e)
+static bool note_is_hidden_from_team(const CasePage *page, const CaseEvent *e)
 {
         return page->p->link.team.data && !page_shows_note(page, e);
 }
@@ -91,7 +91,7 @@ static bool latest_message_is_hidden_from_team(const CasePage *page)
 {
         for (const EventRow *row = page->newest; row < page->newest + page->count; row++)
                 if (case_event_is_customers(&row->event) && row->event.note.len > 0)
-                        return is_hidden_from_team(page, &row->event);
+                        return note_is_hidden_from_team(page, &row->event);
         return false;
 }
 
@@ -100,11 +100,11 @@ static bool latest_message_is_hidden_from_team(const CasePage *page)
 static bool is_shown_as_unanswered(const CasePage *page, const ConversationEntry *e)
 {
         return e->awaits_answer && (e->event->kind == EVENT_NOTE || e->event->kind == EVENT_PREFER) &&
-               !is_hidden_from_team(page, e->event);
+               !note_is_hidden_from_team(page, e->event);
 }
 
 /* Writes the customer's unanswered messages. Returns the sequence number of the first one that it quotes, or 0. */
-static int32_t unanswered_messages_write(const CasePage *page, const FollowUp *reply)
+static int32_t unanswered_write_get_first_sequence(const CasePage *page, const FollowUp *reply)
 {
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
@@ -135,7 +135,7 @@ static void customer_requests_write(const CasePage *page)
         const EventRow *wish =
                 page->c->state == CASE_OPEN ? events_find_call_preference(page->newest, page->count, false) : NULL;
         const EventRow *timed = wish ? events_find_call_preference(page->newest, page->count, true) : NULL;
-        const int32_t first_quoted = reply ? unanswered_messages_write(page, reply) : 0;
+        const int32_t first_quoted = reply ? unanswered_write_get_first_sequence(page, reply) : 0;
         if (wish && (first_quoted == 0 || wish->sequence < first_quoted))
                 page_event_write(page, "wish", &wish->event);
         if (timed)
@@ -145,7 +145,7 @@ static void customer_requests_write(const CasePage *page)
 
 /* Writes the customer's latest input as "last_message", if it is a message that no longer awaits an answer. The page
  * shows other kinds of input elsewhere. */
-static void last_message_write(const CasePage *page)
+static void last_message_write_if_answered(const CasePage *page)
 {
         for (const EventRow *row = page->newest; page->has_words && row < page->newest + page->count; row++) {
                 const CaseEvent *e = &row->event;
@@ -213,7 +213,7 @@ void page_customer_messages_write(const CasePage *page)
         if (page->p->link.team.data && !page->has_words)
                 return;
         customer_requests_write(page);
-        last_message_write(page);
+        last_message_write_if_answered(page);
 }
 
 /* Users may not mark or dismiss a message that they cannot read. Recording a call counts as answering the message

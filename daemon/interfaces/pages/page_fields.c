@@ -88,7 +88,7 @@ const char *page_free_text_label(Text name)
         return field && field->type && !text_starts(text_from(field->type), TEXT("date")) ? field->label : NULL;
 }
 
-void page_fields_write(const PageView *p, int32_t commitment)
+void page_input_fields_write(const PageView *p, int32_t commitment)
 {
         const Visit *v = p->q->userdata;
         JsonWriter *w = &p->q->json;
@@ -137,7 +137,7 @@ void page_forms_write(const CasePage *page)
                                              "plan",   "help",  "note",    "close",     "reopen", "amend",
                                              "move",   "write", "address", "consent",   "assign" };
         JsonWriter *w = &page->p->q->json;
-        page_fields_write(page->p, 0);
+        page_input_fields_write(page->p, 0);
         amount_label_data_write(page);
         json_field_open(w, "forms", '{');
         for (size_t i = 0; i < COUNT_OF(FORMS); i++) {

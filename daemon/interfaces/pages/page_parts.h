@@ -124,10 +124,10 @@ Text page_mailto_subject_encoded(const CasePage *page); /* Returns the URL-encod
 /* Defined in page_actions.c: */
 
 /* Adds the people who have this channel in their roster entry. */
-void page_channel_members_write(const PageView *p, const Channel *channel);
+void page_channel_people_write(const PageView *p, const Channel *channel);
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
 /* Adds the colleagues whom the user may choose as an owner or substitute. Returns how many of them are not away. */
-int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;
+int page_colleagues_write_and_count_present(const PageView *p, Text except, bool with_groups) MUST_CHECK;
 
 /* Defined in page_work.c: */
 
@@ -157,7 +157,7 @@ void page_correction_write(const PageView *p, const Correction *correction);
 
 /* Adds the input fields of one commitment, given by its event number, or those of the case itself if `commitment` is
  * 0. */
-void page_fields_write(const PageView *p, int32_t commitment);
+void page_input_fields_write(const PageView *p, int32_t commitment);
 void page_form_state_write(const CasePage *page, Text name);         /* Adds the state of one form, for part-form.html. */
 void page_forms_write(const CasePage *page);
 /* Returns the label of a field of the case page, or NULL if there is no such field. */

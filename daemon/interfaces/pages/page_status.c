@@ -68,7 +68,7 @@ static void help_requests_write(CasePage *page)
                 if (text_equal(request.by, p->reader->id))
                         continue;
                 const bool manages_case = page->s->role == RECIPIENT_MANAGER || page->s->role == RECIPIENT_DIRECTOR;
-                can_answer |= principal_owns(&p->principal, f->who) ||
+                can_answer |= principal_has_owner_rights(&p->principal, f->who) ||
                               principal_supervises(&p->principal, request.by) || manages_case;
         }
         json_close(&p->q->json, ']');
@@ -129,11 +129,11 @@ static bool commitment_belongs_to_user(const CasePage *page, const FollowUp *f)
         const PageView *p = page->p;
         const Staff staff = query_staff(p->session, p->now);
         const Party keeper = roster_party(staff.roster, f->who, p->now);
-        if (principal_owns(&p->principal, f->who) || !staff_is_away(&staff, keeper))
-                return principal_owns(&p->principal, f->who);
+        if (principal_has_owner_rights(&p->principal, f->who) || !staff_is_away(&staff, keeper))
+                return principal_has_owner_rights(&p->principal, f->who);
         const Text owner = text_equal(f->who, page->c->owner) ? TEXT_NONE : page->c->owner;
         const Party stand_in = staff_stand_in(&staff, keeper, owner, p->q->arena).party;
-        return party_is_somebody(stand_in) && principal_owns(&p->principal, party_id(stand_in));
+        return party_is_somebody(stand_in) && principal_has_owner_rights(&p->principal, party_id(stand_in));
 }
 
 /* The groups of commitments, in the order in which the page lists them. */
@@ -161,7 +161,7 @@ static bool commitment_is_visible(const CasePage *page, const FollowUp *f)
         if (is_hidden_from_former_owner)
                 return false;
         const bool is_team_summary = p->link.team.data && !page->has_words;
-        return !is_team_summary || principal_owns(&p->principal, f->who);
+        return !is_team_summary || principal_has_owner_rights(&p->principal, f->who);
 }
 
 static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
@@ -179,7 +179,7 @@ static void commitment_write(CasePage *page, const FollowUp *f, bool is_wanted)
                      J_TEXT("reschedule", arena_textf(arena, "reschedule-%d", (int)f->number)),
                      J_TEXT("decline", arena_textf(arena, "decline-%d", (int)f->number)));
         page_form_state_write(page, form);
-        page_fields_write(p, f->number);
+        page_input_fields_write(p, f->number);
         json_close(w, '}');
 }
 

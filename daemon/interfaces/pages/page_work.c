@@ -115,7 +115,7 @@ static Text item_key(const WorkItem *item, Arena *arena)
         return arena_textf(arena, "%lld.%d.%d", (long long)item->case_number, (int)item->kind, (int)item->event);
 }
 
-static bool keys_contain(Text keys, Text key)
+static bool dash_separated_keys_contain(Text keys, Text key)
 {
         for (Text each; text_split(&keys, '-', &each);)
                 if (text_equal(each, key))
@@ -125,7 +125,7 @@ static bool keys_contain(Text keys, Text key)
 
 /* Writes the user's next due item outside the case `current`. The URL parameter "seen" lists the due items that the
  * user has already been led to. Without that list, a skipped item would be offered again after every other item. */
-static int next_due_item_write(const PageView *p, const WorkQueue *queue, int64_t current)
+static int due_count_and_next_item_write(const PageView *p, const WorkQueue *queue, int64_t current)
 {
         Arena *arena = p->q->arena;
         const Text before = web_parameter(arena, p->query, "seen");
@@ -138,7 +138,8 @@ static int next_due_item_write(const PageView *p, const WorkQueue *queue, int64_
                         continue;
                 const Text key = item_key(item, arena);
                 const bool is_here = item->case_number == current;
-                const bool is_seen = before.data ? keys_contain(before, key) : is_here && item->section == WORK_NOW;
+                const bool is_seen =
+                        before.data ? dash_separated_keys_contain(before, key) : is_here && item->section == WORK_NOW;
                 is_unfinished |= is_here;
                 if (!next && !is_here && !is_seen)
                         next = item;
@@ -158,7 +159,7 @@ int page_next_write(const PageView *p, int64_t current)
 {
         WorkQueue *queue = NULL;
         const int r = work_queue_build_first_items(p->session, p->reader->id, p->now, p->q->arena, &queue);
-        return r < 0 ? r : next_due_item_write(p, queue, current);
+        return r < 0 ? r : due_count_and_next_item_write(p, queue, current);
 }
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
@@ -239,7 +240,7 @@ int own_page(const PageView *p)
         json_open(w, '{');
         json_key(w, "absences");
         absences_write(p->q, p->session, p->reader->id, p->eyes.language, p->now);
-        r = next_due_item_write(p, queue, 0);
+        r = due_count_and_next_item_write(p, queue, 0);
         if (r < 0)
                 return r;
         r = page_own_open_improvements_write(p);

@@ -91,7 +91,7 @@ static int note_compare_newest_first(const void *a, const void *b)
 
 /* Writes a note with its case. Notes may quote the customer, so this needs full access to the case. Returns 1 if the
  * note was written, 0 if it was skipped, or a negative errno. */
-static int note_write(const PageView *p, const EventRow *note)
+static int note_write_if_full_access(const PageView *p, const EventRow *note)
 {
         Arena *arena = p->q->arena;
         ListRow row;
@@ -128,7 +128,7 @@ static int commitments_and_notes_write(const PageView *p, const FigureQuery *que
         int r = 0;
         json_field_open(&p->q->json, "notes", '[');
         for (size_t i = 0, shown = 0; i < h.note_count && shown < NOTES_MAX; i++) {
-                r = note_write(p, &h.notes[i]);
+                r = note_write_if_full_access(p, &h.notes[i]);
                 if (r < 0)
                         return r;
                 shown += r > 0;
@@ -204,7 +204,7 @@ static int open_work_write(const PageView *p, Text id)
         return team_tasks_write(p, &tasks);
 }
 
-static bool day_read(const PageView *p, const char *name, int64_t *day)
+static bool optional_day_read(const PageView *p, const char *name, int64_t *day)
 {
         const Text value = web_parameter(p->q->arena, p->query, name);
         return value.len == 0 || (!date_parse(value, p->q->arena, day) && *day > 0) ||
@@ -217,12 +217,12 @@ static bool period_read(const PageView *p, Text name, ReportPeriod *ret)
         if (name.len > 0)
                 return report_period_named(name, last, ret) ||
                        listing_reject_filter_value(&(Listing){ *p }, TEXT("period"), name);
-        if (!day_read(p, "until", &last))
+        if (!optional_day_read(p, "until", &last))
                 return false;
         const Civil end = civil_from_days(last);
         const int month = end.year * 12 + end.month - MONTHS;
         int64_t first = civil_days(month / 12, month % 12 + 1, 1);
-        if (!day_read(p, "from", &first))
+        if (!optional_day_read(p, "from", &first))
                 return false;
         /* The previous period is empty, because the page compares months instead. */
         *ret = (ReportPeriod){ first, last + 1, first, first };
@@ -232,7 +232,7 @@ static bool period_read(const PageView *p, Text name, ReportPeriod *ret)
 }
 
 /* An owner who has left may no longer be in the roster, so having cases counts too. */
-static bool owner_is_known(const PageView *p, Text id)
+static bool owner_is_in_roster_or_has_cases(const PageView *p, Text id)
 {
         const Roster *roster = &p->config->roster;
         return roster_person_last(roster, id, WALL_NEVER) || roster_group(roster, id) ||
@@ -253,7 +253,7 @@ int rep_page(const PageView *p)
                                   .notation = { p->eyes.language, p->config->reports.currency } };
         Summary summary;
         if (access_decide(&p->principal, OPERATION_READ_CASES, &(Case){ .owner = id }) == ACCESS_NONE ||
-            !owner_is_known(p, id))
+            !owner_is_in_roster_or_has_cases(p, id))
                 return -ENOENT;
         const Text period = web_parameter(p->q->arena, p->query, "period");
         request.period_name = period.len > 0 ? period : TEXT_NONE;

@@ -28,7 +28,7 @@ static int delivered_review_number_write(const PageView *p)
 
 /* Writes the posted review number as the request's result, or 0 if the review is not the user's. A review that
  * already has a case is accepted, so that a double click is harmless. */
-static int own_review_number_write(const PageView *p)
+static int posted_review_write_if_own(const PageView *p)
 {
         const Visit *v = p->q->userdata;
         ReviewItem *own = NULL;
@@ -87,7 +87,7 @@ void review_form_post(Visit *v)
 void own_form_post(Visit *v)
 {
         if (web_field(v->request, "review").data)
-                visit_run_on_database_thread(v, request_query, own_review_number_write, review_case_open);
+                visit_run_on_database_thread(v, request_query, posted_review_write_if_own, review_case_open);
         else
                 absence_form_post(v);
 }

@@ -15,7 +15,7 @@ bool person_is_user_or_team_member(const PageView *p, Text id)
                access_decide(&p->principal, OPERATION_RECORD_ABSENCE, &(Case){ .owner = id }) != ACCESS_NONE;
 }
 
-TextList team_members(const PageView *p)
+TextList team_members_except_user(const PageView *p)
 {
         const Roster *roster = &p->config->roster;
         TextList members = { arena_array(p->q->arena, Text, roster->person_count), 0 };

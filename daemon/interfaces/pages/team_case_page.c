@@ -75,7 +75,7 @@ static int case_details_write(CasePage *page)
         if (page->has_words && c->mode != MODE_UNIT)
                 r = response_details_write(page);
         if (r < 0 || !p->principal.person.data) {
-                page_channel_members_write(p, config_channel(p->config, p->link.team));
+                page_channel_people_write(p, config_channel(p->config, p->link.team));
                 return r;
         }
         page_forms_write(page);

@@ -206,7 +206,7 @@ void visit_notice(Visit *v, unsigned status, const char *what)
         notice_respond(v, status, what, TEXT_NONE, TEXT("{}"));
 }
 
-void visit_notice_with(Visit *v, unsigned status, const char *what, Text page)
+void visit_notice_with_data(Visit *v, unsigned status, const char *what, Text page)
 {
         notice_respond(v, status, what, TEXT_NONE, page);
 }
@@ -282,7 +282,7 @@ static void raw_csv_respond(Visit *v, const JsonValue *page)
         visit_respond_and_release(v, 200, WEB_CSV, buffer_text(&b), response_headers(v));
 }
 
-const char *const *visit_download_headers(Visit *v, const char *name)
+const char *const *visit_csv_download_headers(Visit *v, const char *name)
 {
         Arena *arena = v->request->arena;
         const Text today = tally_day_text(arena, zone_day(v->config->zone, clock_wall()));
@@ -296,7 +296,8 @@ static void table_export_respond(Visit *v, const JsonValue *page, Text table)
 {
         Buffer b = buffer_in(v->request->arena);
         if (table_export(&b, v->kind->name, table, page, v->language))
-                visit_respond_and_release(v, 200, WEB_CSV, buffer_text(&b), visit_download_headers(v, v->kind->name));
+                visit_respond_and_release(v, 200, WEB_CSV, buffer_text(&b),
+                                          visit_csv_download_headers(v, v->kind->name));
         else
                 visit_notice(v, 404, "is_wrong");
 }

@@ -59,7 +59,7 @@ struct Visit {
 /* Defined in visit.c: */
 void visit_notice(Visit *v, unsigned status, const char *what); /* Responds with the section `what` of link.html. */
 /* Responds like visit_notice(), and passes the JSON object `page` to the template. */
-void visit_notice_with(Visit *v, unsigned status, const char *what, Text page);
+void visit_notice_with_data(Visit *v, unsigned status, const char *what, Text page);
 /* Responds with a page that has no navigation bar. */
 void visit_respond_public(Visit *v, unsigned status, const char *view, Text page);
 /* Writes the member "typed": the posted free-text values that do not appear in `html`. */
@@ -80,7 +80,7 @@ void visit_header_add(Visit *v, const char *name, const char *value);
 /* Returns a query parameter of the URL, or absent if it is not given. */
 Text visit_parameter(const Visit *v, const char *name);
 /* Returns the response headers for a download named NAME-DATE.csv. */
-const char *const *visit_download_headers(Visit *v, const char *name);
+const char *const *visit_csv_download_headers(Visit *v, const char *name);
 
 /* Defined in entry.c: */
 void staff_page_serve(Visit *v);

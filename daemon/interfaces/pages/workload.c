@@ -144,7 +144,7 @@ static OwnerRow *row_find(OwnerRows by_id, Text id)
  * employee. */
 static OwnerRows owner_rows_build(const PageView *p, const OwnerLoad *loads, size_t load_count, const TeamTasks *tasks)
 {
-        const TextList ids = team_members(p);
+        const TextList ids = team_members_except_user(p);
         const OwnerRows members = { arena_array(p->q->arena, OwnerRow, ids.count + load_count + 1), ids.count };
         OwnerRows rows = members;
         for (size_t i = 0; i < ids.count; i++)
@@ -224,7 +224,7 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
 }
 
 /* Loads every owner's work queue if the table is being exported. Otherwise leaves *ret unchanged. */
-static int queues_load_for_export(const PageView *p, OwnerRows rows, WorkQueue **ret)
+static int queues_load_if_exporting(const PageView *p, OwnerRows rows, WorkQueue **ret)
 {
         const Text export = web_parameter(p->q->arena, p->query, "export");
         if (!export.data || (export.len > 0 && !text_is(export, "owners")))
@@ -242,7 +242,7 @@ static int rows_write(const PageView *p, OwnerRows rows)
         WorkQueue *queues = NULL;
         int64_t sizes[FOLD_MAX] = { 0 };
         qsort(rows.items, rows.count, sizeof(OwnerRow), is_by_name ? row_order_by_name : row_order_by_urgent_items);
-        int r = queues_load_for_export(p, rows, &queues);
+        int r = queues_load_if_exporting(p, rows, &queues);
         if (r < 0)
                 return r;
         json_field_bool(w, "is_by_name", is_by_name);

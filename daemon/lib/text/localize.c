@@ -95,7 +95,7 @@ Text localize_money(double value, MoneyPrecision precision, const Notation *nota
         return value < 0 ? arena_join(arena, TEXT("-"), text) : text;
 }
 
-const char *localize_month(const Language *language, int month)
+const char *localize_month_abbreviation(const Language *language, int month)
 {
         static const char *const MONTHS[] = { PHRASE("Jan"), PHRASE("Feb"), PHRASE("Mar"), PHRASE("Apr"),
                                               PHRASE("May"), PHRASE("Jun"), PHRASE("Jul"), PHRASE("Aug"),
@@ -106,7 +106,7 @@ const char *localize_month(const Language *language, int month)
 Text localize_day(int month, int day, const Language *language, Arena *arena)
 {
         return phrase_with(arena, language, PHRASE("%number% %month%"), { "number", arena_textf(arena, "%d", day) },
-                           { "month", text_from(localize_month(language, month)) });
+                           { "month", text_from(localize_month_abbreviation(language, month)) });
 }
 
 Text localize_date(Text iso, bool with_year, const Language *language, Arena *arena)
@@ -120,7 +120,7 @@ Text localize_date(Text iso, bool with_year, const Language *language, Arena *ar
         if (month < 1 || month > 12)
                 return iso;
         if (rest.len == 0)
-                return arena_join(arena, text_from(localize_month(language, (int)month)), TEXT(" "), year);
+                return arena_join(arena, text_from(localize_month_abbreviation(language, (int)month)), TEXT(" "), year);
         if (rest.len != 2 || !text_integer(rest, &day))
                 return iso;
         const Text date = localize_day((int)month, (int)day, language, arena);

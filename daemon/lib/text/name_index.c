@@ -48,7 +48,7 @@ NameIndex *name_index_new(Arena *arena)
 }
 
 /* Returns the slot that holds the key, or the empty slot in which it belongs. */
-static NameSlot *slot_find_by_key(const NameIndex *index, Text key)
+static NameSlot *slot_find_by_key_or_empty(const NameIndex *index, Text key)
 {
         size_t at = text_hash(key) & (index->capacity - 1);
         while (index->slots[at].key.data && !text_equal(index->slots[at].key, key))
@@ -63,7 +63,7 @@ static void index_grow(NameIndex *index)
         index->slots = arena_array(index->arena, NameSlot, index->capacity);
         for (size_t i = 0; i < old.capacity; i++)
                 if (old.slots[i].key.data)
-                        *slot_find_by_key(index, old.slots[i].key) = old.slots[i];
+                        *slot_find_by_key_or_empty(index, old.slots[i].key) = old.slots[i];
 }
 
 void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank)
@@ -74,7 +74,7 @@ void name_index_add_ranked(NameIndex *index, Text name, Text value, int rank)
                 return;
         if (index->count * 2 >= index->capacity)
                 index_grow(index);
-        NameSlot *slot = slot_find_by_key(index, key);
+        NameSlot *slot = slot_find_by_key_or_empty(index, key);
         if (!slot->key.data) {
                 *slot = (NameSlot){ arena_text(index->arena, key), value, rank };
                 index->count++;
@@ -91,7 +91,7 @@ void name_index_add(NameIndex *index, Text name, Text value)
 }
 
 /* Returns whether name_key() changes at most the case of this character. It turns a backtick into an apostrophe. */
-static bool is_plain_ascii(char c)
+static bool is_ascii_kept_by_name_key(char c)
 {
         return c > ' ' && c <= '~' && c != '`';
 }
@@ -101,12 +101,12 @@ static const NameSlot *slot_find_by_name(const NameIndex *index, Text name)
         /* Every response's territory is looked up, and most are short codes in printable ASCII. */
         char lower[32];
         size_t len = 0;
-        for (; len < MIN_OF(name.len, sizeof(lower)) && is_plain_ascii(name.data[len]); len++)
+        for (; len < MIN_OF(name.len, sizeof(lower)) && is_ascii_kept_by_name_key(name.data[len]); len++)
                 lower[len] = char_lower(name.data[len]);
         if (len > 0 && len == name.len)
-                return slot_find_by_key(index, (Text){ lower, len });
+                return slot_find_by_key_or_empty(index, (Text){ lower, len });
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
-        return slot_find_by_key(index, name_key(scratch, name));
+        return slot_find_by_key_or_empty(index, name_key(scratch, name));
 }
 
 Text name_index_find(const NameIndex *index, Text name)

@@ -135,7 +135,7 @@ Text search_normalize(Text text, Arena *arena)
 
 /* Returns a phone number's digits without trunk and international prefixes: leading zeros, and the "(0)" of "+44
  * (0)20". */
-static Text phone_digits(Text phone, Arena *arena)
+static Text phone_significant_digits(Text phone, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < phone.len; i++) {
@@ -163,7 +163,7 @@ TextSearch search_parse(Text query, Arena *arena)
         const bool has_hash = text_starts(rest, TEXT("#"));
         if (text_integer(text_from_offset(rest, has_hash), &search.number) && has_hash)
                 return search;
-        const Text digits = phone_digits(rest, arena);
+        const Text digits = phone_significant_digits(rest, arena);
         if (strspn(rest.data, "0123456789+-./() ") == rest.len && digits.len >= PHONE_DIGITS_MIN)
                 search.digits = digits;
         search.words = arena_array(arena, Text, rest.len / 2 + 1);
@@ -189,7 +189,7 @@ bool search_matches_phone(const TextSearch *search, Text phone, Arena *scratch)
 {
         if (!search->digits.data)
                 return false;
-        const Text digits = phone_digits(search_normalize(phone, scratch), scratch);
+        const Text digits = phone_significant_digits(search_normalize(phone, scratch), scratch);
         return folded_contains(digits, search->digits) ||
                (digits.len >= NATIONAL_DIGITS_MIN && text_ends(search->digits, digits));
 }

@@ -83,7 +83,7 @@ static const NumberingPlan PLANS[] = {
         { "39 378", "", 9, 10 },
 };
 
-static const NumberingPlan *numbering_plan_find(Text code)
+static const NumberingPlan *numbering_plan_or_default(Text code)
 {
         static const NumberingPlan USUAL = { .trunk = "0" };
         for (size_t i = 0; i < COUNT_OF(PLANS); i++)
@@ -123,7 +123,7 @@ static Text e164_number_make(Text code, Text national, Arena *arena)
         const size_t digits = code.len + national.len;
         if (digits < DIGITS_MIN || digits > DIGITS_MAX || code.data[0] == '0')
                 return TEXT_NONE;
-        if (national.data[0] == '0' && numbering_plan_find(code)->trunk[0])
+        if (national.data[0] == '0' && numbering_plan_or_default(code)->trunk[0])
                 return TEXT_NONE;
         const bool is_north_american = text_is(code, "1");
         if (is_north_american && (national.len != 10 || national.data[0] == '1'))
@@ -136,7 +136,7 @@ static Text e164_number_make(Text code, Text national, Arena *arena)
 static Text international_number_normalise(Text digits, Arena *arena)
 {
         const Text code = leading_calling_code(digits);
-        const NumberingPlan *plan = numbering_plan_find(code);
+        const NumberingPlan *plan = numbering_plan_or_default(code);
         Text national = text_from_offset(digits, code.len);
         if (plan->trunk[0] == '0')
                 (void)prefix_remove(&national, plan->trunk);
@@ -147,7 +147,7 @@ static Text international_number_normalise(Text digits, Arena *arena)
  * TEXT_NONE if the length does not show which, or whether the number is foreign: a guess would reach a stranger. */
 static Text national_number_normalise(Text digits, Text code, Arena *arena)
 {
-        const NumberingPlan *plan = numbering_plan_find(code);
+        const NumberingPlan *plan = numbering_plan_or_default(code);
         Text national = digits;
         const bool has_trunk = prefix_remove(&national, plan->trunk);
         if (has_trunk &&
@@ -179,7 +179,7 @@ Text phone_normalise(Text typed, Text calling_code, Arena *arena)
                 (void)prefix_remove(&digits, "00");
                 return international_number_normalise(digits, arena);
         }
-        if (prefix_remove(&digits, numbering_plan_find(calling_code)->exit) || prefix_remove(&digits, "00"))
+        if (prefix_remove(&digits, numbering_plan_or_default(calling_code)->exit) || prefix_remove(&digits, "00"))
                 return international_number_normalise(digits, arena);
         return calling_code.len > 0 ? national_number_normalise(digits, calling_code, arena) : TEXT_NONE;
 }
@@ -198,7 +198,7 @@ size_t phone_other_spellings(Text number, Text calling_code, Arena *arena, Text 
         (void)prefix_remove(&number, "+");
         (void)prefix_remove(&calling_code, "+");
         const Text code = leading_calling_code(number), national = text_from_offset(number, code.len);
-        const NumberingPlan *plan = numbering_plan_find(code), *home = numbering_plan_find(calling_code);
+        const NumberingPlan *plan = numbering_plan_or_default(code), *home = numbering_plan_or_default(calling_code);
         size_t count = 0;
         if (plan->trunk[0] == '0')
                 ret[count++] = arena_join(arena, TEXT("+"), code, text_from(plan->trunk), national);

@@ -96,7 +96,7 @@ bool time_of_day_take(Text *rest, TimeOfDay *ret)
 
 /* Consumes an optional UTC offset such as "Z", " UTC", "+01:00", " GMT+0100 (CET)" or "+01:00[Europe/Berlin]".
  * Returns false if the offset is invalid. */
-static bool utc_offset_take(Text *rest, DateParts *p)
+static bool optional_utc_offset_take(Text *rest, DateParts *p)
 {
         TimeOfDay offset;
         *rest = text_trim(*rest);
@@ -129,7 +129,7 @@ static bool date_number_or_time_take(Text *rest, DateParts *p)
                 if (p->has_time || !time_of_day_take(rest, &p->time) || p->time.is_bare)
                         return false;
                 p->has_time = true;
-                return utc_offset_take(rest, p);
+                return optional_utc_offset_take(rest, p);
         }
         if (p->count == 0 && (digits == 8 || digits == 14)) {
                 p->count = 3;

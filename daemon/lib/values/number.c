@@ -65,7 +65,7 @@ static bool digits_to_double(Text text, size_t point, double *ret)
 }
 
 /* Parses digits and separators in both interpretations of Number. The text must end with a digit. */
-static bool digits_parse_as_grouped_and_decimal(Text text, Number *ret)
+static bool digits_parse_both_interpretations(Text text, Number *ret)
 {
         size_t point = text.len - 1;
         while (point > 0 && char_is_digit(text.data[point]))
@@ -100,7 +100,7 @@ bool number_parse(Text text, Number *ret)
         Text suffix = text_from_offset(plain, end);
         affixes.has_currency = text_scan(&suffix, ",-") || text_scan(&suffix, ".-");
         if (!affix_read((Text){ plain.data, first }, &affixes) || !affix_read(suffix, &affixes) ||
-            !digits_parse_as_grouped_and_decimal((Text){ plain.data + first, end - first }, &n))
+            !digits_parse_both_interpretations((Text){ plain.data + first, end - first }, &n))
                 return false;
         double sign = affixes.is_negative ? -1 : 1;
         *ret = (Number){ sign * (affixes.has_currency ? n.grouped : n.decimal), sign * n.grouped };

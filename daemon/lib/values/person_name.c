@@ -30,7 +30,7 @@ static void word_or_title_add(PersonName *name, Text word, Arena *arena)
                 name->words[name->count++] = word;
 }
 
-static PersonName name_parse(Text typed, Arena *arena)
+static PersonName name_normalize_and_parse(Text typed, Arena *arena)
 {
         const Text text = search_normalize(typed, arena);
         PersonName name = { 0 };
@@ -70,7 +70,7 @@ bool person_names_agree(Text a, Text b, Arena *scratch)
 {
         if (names_match(a, b))
                 return true;
-        const PersonName x = name_parse(a, scratch), y = name_parse(b, scratch);
+        const PersonName x = name_normalize_and_parse(a, scratch), y = name_normalize_and_parse(b, scratch);
         /* "Mr Reis" and "Mrs Reis" are different people. */
         const bool is_couple = ((x.titles | y.titles) & TITLES_MR_AND_MRS) == TITLES_MR_AND_MRS;
         return !is_couple && (is_short_for(&x, &y) || is_short_for(&y, &x));

@@ -29,7 +29,7 @@ static const char *const WEEKDAYS[SPELLING_LANGUAGES][7] = {
 };
 
 /* Returns the ASCII replacement for a Unicode digit, space, dash or number separator, or 0 for any other character. */
-static char ascii_variant(uint32_t code)
+static char ascii_digit_or_separator(uint32_t code)
 {
         enum {
                 ARABIC_DECIMAL = 0x66b,
@@ -54,7 +54,7 @@ Text spelling_plain(Text text, char buffer[static PLAIN_BYTES])
                 return TEXT("");
         while (text.len > 0) {
                 Character c = text_next(&text);
-                char variant = ascii_variant(c.code);
+                char variant = ascii_digit_or_separator(c.code);
                 if (variant)
                         *end++ = variant;
                 else if (!uc_is_property_default_ignorable_code_point(c.code))

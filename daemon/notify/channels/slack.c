@@ -29,7 +29,7 @@ static Text quoted_line_escape(Arena *arena, Text line)
         return open && memchr(open, '>', line.len - (size_t)(open - line.data)) ? sink_plain(arena, line) : line;
 }
 
-static Text link_escape(Arena *arena, Text text)
+static Text link_text_escape(Arena *arena, Text text)
 {
         return sink_slack(arena, sink_inert(arena, text));
 }
@@ -57,7 +57,7 @@ static bool is_member_id(Text name)
 #define BLOCK_KIT                                                                      \
         .body = BODY, .line = LINE, .quote = { QUOTE, .escape = quoted_line_escape },  \
         .reply = "*<{{link}}|{{label}}>*", .escape = sink_slack,                       \
-        .table = { FIELD, FIELDS, .rows_max = 10, .inert = link_escape },              \
+        .table = { FIELD, FIELDS, .rows_max = 10, .inert = link_text_escape },         \
         .summary = { HEADING, ENTRY, .has_free_links = true }, .mention = "<@{{to}}>", \
         .limits = { UNIT_UTF16, .title = 150, .text = 3000, .small = 2000, .bytes = 65536 }
 

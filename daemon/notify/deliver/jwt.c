@@ -42,7 +42,7 @@ static Text header_make(const OAuthClient *client, Arena *arena)
         return base64url_write(buffer_text(&b), arena);
 }
 
-static Text claims_make(const OAuthClient *client, WallTime now, Arena *arena)
+static Text claims_encode(const OAuthClient *client, WallTime now, Arena *arena)
 {
         int64_t seconds = now.us / SPAN_SECOND.us;
         Buffer b = buffer_in(arena);
@@ -61,7 +61,7 @@ static Text claims_make(const OAuthClient *client, WallTime now, Arena *arena)
 
 Text jwt_assertion(const OAuthClient *client, WallTime now, Arena *arena)
 {
-        Text input = arena_join(arena, header_make(client, arena), TEXT("."), claims_make(client, now, arena));
+        Text input = arena_join(arena, header_make(client, arena), TEXT("."), claims_encode(client, now, arena));
         Text signature = rs256_sign(client->private_key, input, arena);
         return signature.data ? arena_join(arena, input, TEXT("."), signature) : TEXT_NONE;
 }

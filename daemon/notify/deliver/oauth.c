@@ -147,7 +147,7 @@ static void entry_renew_if_due(TokenEntry *e, const OAuthClient *client, MonoTim
         }
 }
 
-static int token_get(const OAuthClient *client, bool awaits_renewal, Arena *arena, OAuthToken *ret)
+static int token_get_nonblocking(const OAuthClient *client, bool awaits_renewal, Arena *arena, OAuthToken *ret)
 {
         cache_lock();
         client = current_client_definition(client);
@@ -171,13 +171,13 @@ static int token_get(const OAuthClient *client, bool awaits_renewal, Arena *aren
 
 int oauth_token_poll(const OAuthClient *client, Arena *arena, OAuthToken *ret)
 {
-        return token_get(client, false, arena, ret);
+        return token_get_nonblocking(client, false, arena, ret);
 }
 
 int oauth_token(const OAuthClient *client, const atomic_bool *is_cancelled, Arena *arena, OAuthToken *ret)
 {
         while (!is_cancelled || !atomic_load(is_cancelled)) {
-                int r = token_get(client, true, arena, ret);
+                int r = token_get_nonblocking(client, true, arena, ret);
                 if (r != -EINPROGRESS)
                         return r;
                 (void)poll(NULL, 0, (int)(OAUTH_POLL_INTERVAL.us / 1000));

@@ -83,7 +83,7 @@ static void session_free(SmtpSession *s)
 
 /* ---- sending ---------------------------------------------------------------------------------------------------- */
 
-static void session_watch_socket(SmtpSession *s)
+static void session_update_socket_events(SmtpSession *s)
 {
         must(sd_event_source_set_io_events(s->socket, s->unsent.len > 0 ? EPOLLIN | EPOLLOUT : EPOLLIN) >= 0);
 }
@@ -97,7 +97,7 @@ static void session_finish_exchange(SmtpSession *s, Reply reply)
         reply.was_logged_in = s->is_logged_in;
         if (s->dialogue.state == DIALOGUE_ACCEPTED && ++s->mails < MAILS_PER_SESSION_MAX) {
                 s->unsent = TEXT_NONE;
-                session_watch_socket(s);
+                session_update_socket_events(s);
                 session_timer_set(s, mono_add(clock_mono(), span_times(SPAN_SECOND, IDLE_SECONDS)));
         } else {
                 session_free(s);
@@ -151,7 +151,7 @@ static void session_continue(SmtpSession *s)
         /* The server may close an idle connection just as it is reused. */
         bool is_stale = s->mails > 0 && d->steps == 0 && (d->status == 0 || d->status == STATUS_CLOSING);
         if (code == CURLE_AGAIN) {
-                session_watch_socket(s);
+                session_update_socket_events(s);
         } else if (d->state == DIALOGUE_GARBAGE) {
                 session_fail(s, FAULT_GARBAGE);
         } else if (is_stale) {
@@ -193,7 +193,7 @@ static void session_begin_mail(SmtpSession *s)
         s->unsent = s->dialogue.say;
         session_timer_set(s, s->deadline);
         (void)session_write(s); /* an error makes the socket ready, and is handled from the loop */
-        session_watch_socket(s);
+        session_update_socket_events(s);
 }
 
 /* ---- connecting ------------------------------------------------------------------------------------------------- */

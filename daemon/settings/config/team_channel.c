@@ -65,7 +65,7 @@ static const char *team_conflict_reason(const Config *config, const Channel *cha
 
 /* Counts the people who list a channel with a fixed destination and no `team` option: 0, 1, or 2 for several.
  * Returns 0 for other channels. Past and future rows count, so that the result does not change with the date. */
-static int implicit_team_reader_count(const Config *config, const Setting *group)
+static int implicit_team_readers_count_up_to_two(const Config *config, const Setting *group)
 {
         const Channel *channel = channel_of(config, group);
         const ChannelDriver *driver = channel->driver;
@@ -89,8 +89,8 @@ void team_channels_detect(Config *config)
 {
         for (const Setting *group = first_channel_setting(config); group; group = group->next) {
                 Channel *channel = (Channel *)(uintptr_t)channel_of(config, group);
-                channel->is_team |=
-                        config->defaults.detects_team_channels && implicit_team_reader_count(config, group) > 1;
+                channel->is_team |= config->defaults.detects_team_channels &&
+                                    implicit_team_readers_count_up_to_two(config, group) > 1;
                 channel->has_buttons &= !channel->is_team;
         }
 }
@@ -98,7 +98,7 @@ void team_channels_detect(Config *config)
 bool team_channel_would_be_detected(const Config *config)
 {
         for (const Setting *group = first_channel_setting(config); group; group = group->next)
-                if (!channel_of(config, group)->is_team && implicit_team_reader_count(config, group) > 1)
+                if (!channel_of(config, group)->is_team && implicit_team_readers_count_up_to_two(config, group) > 1)
                         return true;
         return false;
 }
@@ -176,7 +176,7 @@ void team_warnings_write(const Config *config, WallTime now, Buffer *b)
         NoticeNames single = { 0 }, people = { 0 };
         for (const Setting *group = first_channel_setting(config); group; group = group->next) {
                 const Channel *channel = channel_of(config, group);
-                const int readers = implicit_team_reader_count(config, group);
+                const int readers = implicit_team_readers_count_up_to_two(config, group);
                 if (readers > 1 && !channel->is_team)
                         buffer_putf(b,
                                     TEXT_F ":%u: warning: in channel \"" TEXT_F "\": several people read it, but its "

@@ -44,7 +44,7 @@ static void integer_decode(AvroReader *r, const AvroType *type)
         else if (type->logical == AVRO_DATE)
                 scalar_put_date(r->out, value);
         else if (type->logical == AVRO_TIME)
-                scalar_put_time(r->out, value, type->scale);
+                scalar_put_time_of_day(r->out, value, type->scale);
         else
                 scalar_put_timestamp(r->out, value, type->scale, type->logical == AVRO_TIMESTAMP);
 }
@@ -71,7 +71,7 @@ static void bytes_decode(AvroReader *r, const AvroType *type)
         else if (type->logical == AVRO_DURATION)
                 duration_put(r->out, bytes);
         else
-                scalar_put_bytes(r->out, bytes);
+                scalar_put_text_or_base64(r->out, bytes);
 }
 
 static void enum_or_union_decode(AvroReader *r, const AvroType *type, unsigned depth)

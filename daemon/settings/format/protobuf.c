@@ -144,14 +144,14 @@ static const ProtoSlot *message_fields_read_into_slots(ProtoReader *r, const Pro
         return slots;
 }
 
-static const ProtoValue *slot_value(const ProtoSlot *slot)
+static const ProtoValue *slot_first_value_or_zero(const ProtoSlot *slot)
 {
         return slot->first ? slot->first : &ZERO;
 }
 
 static int32_t slot_int32(const ProtoSlot *slot)
 {
-        return (int32_t)slot_value(slot)->bits;
+        return (int32_t)slot_first_value_or_zero(slot)->bits;
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------------------------- */
@@ -188,7 +188,7 @@ static void single_value_put(ProtoReader *r, const ProtoField *field, const Prot
         else if (field->kind == PROTO_STRING)
                 json_put_text(r->out, v->bytes);
         else if (field->kind == PROTO_BYTES)
-                scalar_put_bytes(r->out, v->bytes);
+                scalar_put_text_or_base64(r->out, v->bytes);
         else if (field->kind == PROTO_MESSAGE)
                 message_put(r, field->type, v);
         else if (field->kind == PROTO_OPAQUE)
@@ -245,9 +245,9 @@ static void map_put(ProtoReader *r, const ProtoType *type, const ProtoValue *v)
         size_t count = 0, capacity = 0;
         for (; v; v = v->next, count++) {
                 const ProtoSlot *slots = message_fields_read_into_slots(r, type, &(ProtoValue){ .bytes = v->bytes });
-                const Text key = map_key_text(type->fields[0].kind, slot_value(&slots[0]), r->arena);
+                const Text key = map_key_text(type->fields[0].kind, slot_first_value_or_zero(&slots[0]), r->arena);
                 entries = arena_grow(r->arena, entries, count, &capacity, sizeof(*entries));
-                entries[count] = (ProtoMapEntry){ key, count, slot_value(&slots[1]) };
+                entries[count] = (ProtoMapEntry){ key, count, slot_first_value_or_zero(&slots[1]) };
         }
         if (count > 1)
                 qsort(entries, count, sizeof(*entries), entry_order);
@@ -270,7 +270,7 @@ static void field_put(ProtoReader *r, const ProtoField *field, const ProtoSlot *
         else if (field->has_presence && !slot->first)
                 json_put_null(r->out);
         else
-                single_value_put(r, field, slot_value(slot));
+                single_value_put(r, field, slot_first_value_or_zero(slot));
 }
 
 static void object_put(ProtoReader *r, const ProtoType *type, const ProtoSlot *slots)
@@ -282,7 +282,7 @@ static void object_put(ProtoReader *r, const ProtoType *type, const ProtoSlot *s
         }
         if (type->form == PROTO_AS_VARIABLE_DECIMAL) {
                 json_key(r->out, CONNECT_DECIMAL_KEY);
-                json_put_unscaled_decimal(r->out, slot_value(&slots[1])->bytes, slot_int32(&slots[0]));
+                json_put_unscaled_decimal(r->out, slot_first_value_or_zero(&slots[1])->bytes, slot_int32(&slots[0]));
         }
         json_close(r->out, '}');
 }
@@ -311,17 +311,18 @@ static void message_put(ProtoReader *r, const ProtoType *type, const ProtoValue 
                 break;
         }
         case PROTO_AS_TIMESTAMP:
-                timestamp_put(r->out, (int64_t)slot_value(&slots[0])->bits, slot_int32(&slots[1]));
+                timestamp_put(r->out, (int64_t)slot_first_value_or_zero(&slots[0])->bits, slot_int32(&slots[1]));
                 break;
         case PROTO_AS_DURATION:
-                json_put_number(r->out, (double)(int64_t)slot_value(&slots[0])->bits + slot_int32(&slots[1]) / 1e9);
+                json_put_number(r->out, (double)(int64_t)slot_first_value_or_zero(&slots[0])->bits +
+                                                slot_int32(&slots[1]) / 1e9);
                 break;
         case PROTO_AS_DATE:
                 json_put_text(r->out, arena_textf(r->arena, "%04d-%02d-%02d", slot_int32(&slots[0]),
                                                   slot_int32(&slots[1]), slot_int32(&slots[2])));
                 break;
         case PROTO_AS_DECIMAL:
-                json_put_unscaled_decimal(r->out, slot_value(&slots[0])->bytes, slot_int32(&slots[1]));
+                json_put_unscaled_decimal(r->out, slot_first_value_or_zero(&slots[0])->bytes, slot_int32(&slots[1]));
                 break;
         case PROTO_AS_OBJECT:
         case PROTO_AS_VARIABLE_DECIMAL:

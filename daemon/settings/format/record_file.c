@@ -8,7 +8,7 @@ enum {
 
 /* Returns the offset after the text's first JSON object or array. Returns 0 if it is not closed, or a line ends
  * inside a string. */
-static size_t value_end(Text text)
+static size_t object_or_array_end(Text text)
 {
         static const bool MATTERS[256] = {
                 ['\n'] = 1, ['\\'] = 1, ['"'] = 1, ['{'] = 1, ['}'] = 1, ['['] = 1, [']'] = 1
@@ -41,7 +41,7 @@ bool json_text_next_value(Text *rest, Text *ret)
         if (rest->len == 0)
                 return false;
         bool is_value = rest->data[0] == '{' || rest->data[0] == '[';
-        size_t bytes = is_value ? value_end(*rest) : 0;
+        size_t bytes = is_value ? object_or_array_end(*rest) : 0;
         if (bytes == 0) {
                 const char *next = memmem(rest->data, rest->len, is_value ? "\n{" : "\n", is_value ? 2 : 1);
                 bytes = next ? (size_t)(next - rest->data) : rest->len;
@@ -59,7 +59,7 @@ static Text bom_and_opening_bracket_skip(Text input)
 }
 
 /* Recognises UTF-16 without a byte order mark by its alternating characters and NUL bytes. */
-static bool starts_as_utf16(Text bytes)
+static bool starts_as_utf16_without_bom(Text bytes)
 {
         enum {
                 CHECKED_BYTES = 8
@@ -81,7 +81,7 @@ bool record_file_is_binary(Text bytes)
                         return false;
         for (size_t i = 0; i < MIN_OF(bytes.len, (size_t)SNIFFED_BYTES); i++)
                 if ((uint8_t)bytes.data[i] < ' ' && !memchr("\t\r\n", bytes.data[i], 3))
-                        return !starts_as_utf16(bytes);
+                        return !starts_as_utf16_without_bom(bytes);
         return false;
 }
 
@@ -102,7 +102,7 @@ static bool length_prefixed_next(Text *rest, Text *ret)
 static bool schema_prefixed_json_next(Text *rest, Text *ret)
 {
         const Text json = json_unframed(*rest);
-        const size_t length = json.len < rest->len ? value_end(json) : 0;
+        const size_t length = json.len < rest->len ? object_or_array_end(json) : 0;
         if (length == 0)
                 return false;
         *ret = (Text){ rest->data, ID_PREFIX_BYTES + length };

@@ -12,7 +12,7 @@ enum {
         LAST_DAY = 2932896,  /* 9999-12-31 */
 };
 
-void scalar_put_bytes(JsonWriter *w, Text bytes)
+void scalar_put_text_or_base64(JsonWriter *w, Text bytes)
 {
         if (!text_is_utf8(bytes)) {
                 Buffer encoded = buffer_in(w->buffer->arena);
@@ -69,7 +69,7 @@ void scalar_put_date(JsonWriter *w, int64_t days)
                               text_cut(instant_format(days * DAY_SECONDS * 1000, 1000, buffer), strlen("YYYY-MM-DD")));
 }
 
-void scalar_put_time(JsonWriter *w, int64_t ticks, int64_t ticks_per_second)
+void scalar_put_time_of_day(JsonWriter *w, int64_t ticks, int64_t ticks_per_second)
 {
         char buffer[ISO8601_BYTES];
         if (ticks < 0 || ticks >= DAY_SECONDS * ticks_per_second) {

@@ -54,7 +54,8 @@ static size_t descriptors_split(Text set, Arena *arena, Text **ret_files)
         return in.error ? 0 : count;
 }
 
-const RecordSchema *schema_from_files(const Text *files, size_t count, Arena *arena, const char **reterr_message)
+const RecordSchema *schema_from_avro_or_descriptor_set(const Text *files, size_t count, Arena *arena,
+                                                       const char **reterr_message)
 {
         Text *descriptors;
         const size_t descriptor_count = descriptors_split(arena_join_all(arena, files, count), arena, &descriptors);

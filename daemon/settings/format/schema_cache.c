@@ -76,7 +76,7 @@ static SchemaEntry *entry_new(Text url, Text bundle, WallTime checked_at)
         return entry;
 }
 
-static void entry_insert(SchemaEntry *entry)
+static void entry_insert_or_free(SchemaEntry *entry)
 {
         cache_lock();
         SchemaEntry *known = entry_find_and_move_to_front(entry->url);
@@ -101,12 +101,12 @@ CachedSchema schema_cache_get(Text url, Arena *arena)
         return cached;
 }
 
-bool schema_cache_put(Text url, Text bundle, WallTime checked_at)
+bool schema_cache_compile_and_put(Text url, Text bundle, WallTime checked_at)
 {
         SchemaEntry *entry = entry_new(url, bundle, checked_at);
         const RecordSchema *schema = schema_from_bundle(bundle, entry->arena, &entry->cached.error);
         entry->cached.schema = schema;
-        entry_insert(entry);
+        entry_insert_or_free(entry);
         return schema != NULL;
 }
 
@@ -114,5 +114,5 @@ void schema_cache_put_failure(Text url, const char *error, WallTime checked_at)
 {
         SchemaEntry *entry = entry_new(url, TEXT_NONE, checked_at);
         entry->cached.error = arena_text(entry->arena, text_from(error)).data;
-        entry_insert(entry);
+        entry_insert_or_free(entry);
 }

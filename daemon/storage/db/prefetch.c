@@ -107,7 +107,7 @@ void prefetch_phase_set(Db *db, bool is_asking)
         db->ahead->is_asking = is_asking;
 }
 
-bool prefetch_send(Db *db, const Statement *statement, const BoundValue *marks)
+bool prefetch_intercept_query(Db *db, const Statement *statement, const BoundValue *marks)
 {
         Ahead *a = db->ahead;
         if (!a || !statement->prefetch)

@@ -126,7 +126,7 @@ int row_add_deferred(Db *db, const Statement *statement, const Statement *last, 
 /* Returns a cursor over the prefetched or a fresh result, or NULL in the prefetch phase. */
 static Cursor *cursor_open(Db *db, const Statement *statement, const BoundValue *values, bool is_long)
 {
-        if (db->ahead && prefetch_send(db, statement, values))
+        if (db->ahead && prefetch_intercept_query(db, statement, values))
                 return NULL;
         Cursor *known = db->ahead ? prefetch_result(db, statement, values) : NULL;
         return known ? db->driver->again(known) : db->driver->ask(db, statement, values, is_long);

@@ -79,7 +79,7 @@ CaseStage case_stage(const Fact *f, WallTime now)
                 return fact_first_no(f, now) ? STAGE_AFTER_NO : STAGE_IN_PROGRESS;
         if (f->outcome == OUTCOME_LOST || f->outcome == OUTCOME_DECLINED)
                 return STAGE_LOST;
-        return fact_is_disputed(f) ? STAGE_CLOSED_AFTER_NO : STAGE_OTHER_OUTCOME;
+        return fact_customer_says_unresolved(f) ? STAGE_CLOSED_AFTER_NO : STAGE_OTHER_OUTCOME;
 }
 
 uint32_t funnel_items(const Fact *f, WallTime now)

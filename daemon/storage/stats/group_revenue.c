@@ -36,7 +36,7 @@ RevenueCase revenue_case_of(const Fact *f, RevenueRole role)
                 .class = (uint8_t) class,
                 .role = (uint8_t)role,
                 .is_unclosed = f->outcome == OUTCOME_MAX,
-                .is_disputed = class == VALUE_AT_RISK && fact_is_disputed(f),
+                .is_disputed = class == VALUE_AT_RISK && fact_customer_says_unresolved(f),
                 .was_erased_unclosed = f->outcome == OUTCOME_FORGOTTEN,
                 .is_erased = wall_is_set(f->forgotten_at),
         };
@@ -52,7 +52,7 @@ RevenueCase revenue_case_of(const Fact *f, RevenueRole role)
         return c;
 }
 
-static bool is_loss(const RevenueCase *c)
+static bool is_counted_loss(const RevenueCase *c)
 {
         return c->class == VALUE_LOST && c->role != REVENUE_VALUE_ONLY;
 }
@@ -80,7 +80,7 @@ static double value_left_after_losses(CaseRange cases, double value, WallTime at
 {
         double left = value > 0 ? value : INFINITY, taken = 0;
         for (const RevenueCase *c = cases.end; c > cases.first && left > 0;) {
-                if (!is_loss(--c) || !wall_before(at, loss_expires_at(c->lost_at)))
+                if (!is_counted_loss(--c) || !wall_before(at, loss_expires_at(c->lost_at)))
                         continue;
                 if (isnan(c->amount))
                         return 0;
@@ -91,7 +91,7 @@ static double value_left_after_losses(CaseRange cases, double value, WallTime at
 }
 
 /* Amounts that together exceed what is left are reduced in proportion. */
-static double amount_capped(double amount, double sum, double left)
+static double amount_capped_pro_rata(double amount, double sum, double left)
 {
         if (!(left > 0))
                 return 0;
@@ -104,18 +104,18 @@ static double losses_allocate_value(CaseRange round, RevenueRole role, double le
 {
         double sum = 0, wholes = 0;
         EACH_CASE (c, round)
-                if (is_loss(c) && c->role == role) {
+                if (is_counted_loss(c) && c->role == role) {
                         sum += fmax(c->amount, 0);
                         wholes += isnan(c->amount) ? 1 : 0;
                 }
         const double rest = fmax(left - sum, 0);
         EACH_CASE (c, round) {
-                if (!is_loss(c) || c->role != role || isnan(c->worth))
+                if (!is_counted_loss(c) || c->role != role || isnan(c->worth))
                         continue;
                 if (isnan(c->amount))
                         c->worth = isinf(rest) ? 0 : rest / wholes;
                 else
-                        c->worth = amount_capped(c->amount, sum, left);
+                        c->worth = amount_capped_pro_rata(c->amount, sum, left);
         }
         return wholes > 0 ? 0 : rest;
 }
@@ -127,7 +127,7 @@ static ValueClass status_of(CaseRange cases, WallTime since, bool with_losses)
         WallTime risk_until = WALL_NONE;
         bool has_unclosed = false;
         EACH_CASE (c, cases) {
-                if (!is_kept_or_at_risk_since(c, since) && !(with_losses && is_loss(c)))
+                if (!is_kept_or_at_risk_since(c, since) && !(with_losses && is_counted_loss(c)))
                         continue;
                 latest = c;
                 has_unclosed |= c->is_unclosed;
@@ -150,10 +150,10 @@ static ValueClass unlost_cases_allocate_value(CaseRange all, CaseRange tail, dou
         WallTime latest_at = WALL_NONE;
         bool has_loss = false;
         EACH_CASE (c, all) {
-                has_loss |= is_loss(c);
-                if (is_loss(c) && isnan(c->amount))
+                has_loss |= is_counted_loss(c);
+                if (is_counted_loss(c) && isnan(c->amount))
                         since = wall_later(since, loss_expires_at(c->lost_at));
-                if (is_loss(c) || is_kept_or_at_risk_since(c, WALL_NONE))
+                if (is_counted_loss(c) || is_kept_or_at_risk_since(c, WALL_NONE))
                         latest_at = c->asked_at;
         }
         const double left = value_left_after_losses(all, value, latest_at);
@@ -171,7 +171,7 @@ static ValueClass unlost_cases_allocate_value(CaseRange all, CaseRange tail, dou
                         continue;
                 const bool decides = c >= tail.first && c->class == status;
                 if (!isnan(c->amount))
-                        c->worth = amount_capped(c->amount, sum, left);
+                        c->worth = amount_capped_pro_rata(c->amount, sum, left);
                 else if (decides && !isinf(left))
                         c->worth = fmin(left / deciding, fmax(left - sum, 0) / sharing);
         }
@@ -185,7 +185,7 @@ static CaseRange first_loss_round_find(CaseRange cases, const RevenueCase **ret_
         *ret_last_loss = NULL;
         for (WallTime ends_at = WALL_NEVER; round.end < cases.end && !wall_before(ends_at, round.end->asked_at);
              round.end++)
-                if (is_loss(round.end)) {
+                if (is_counted_loss(round.end)) {
                         ends_at = wall_earlier(ends_at, round.end->lost_at);
                         *ret_last_loss = round.end;
                 }
@@ -223,7 +223,7 @@ GroupRevenue group_revenue(RevenueCase *cases, size_t count, bool is_value_per_c
         const ValueClass status = unlost_cases_allocate_value(all, tail, value);
         double lost_value = 0;
         EACH_CASE (c, all)
-                if (status == VALUE_LOST && is_loss(c) && c->worth > 0)
+                if (status == VALUE_LOST && is_counted_loss(c) && c->worth > 0)
                         lost_value = fmax(lost_value, c->value);
         return (GroupRevenue){ lost_value > 0 ? lost_value : value, status };
 }

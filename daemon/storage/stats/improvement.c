@@ -96,12 +96,12 @@ int improvement_effect(Store *store, const Config *config, const Improvement *m,
                        case_add_to_rates);
         if (r < 0)
                 return r;
-        *ret = (ImprovementEffect){ days, elapsed < RATE_DAYS_MAX, rate_series_compare(&scan.own, days),
-                                    rate_series_compare(&scan.others, days) };
+        *ret = (ImprovementEffect){ days, elapsed < RATE_DAYS_MAX, rate_series_compare_before_after(&scan.own, days),
+                                    rate_series_compare_before_after(&scan.others, days) };
         return r;
 }
 
-static int case_collect(const Fact *f, void *userdata)
+static int matching_case_number_collect(const Fact *f, void *userdata)
 {
         MatchScan *scan = userdata;
         if (is_in_unit(scan->improvement, f->unit) && fact_matches(scan, f) == TRUTH_TRUE)
@@ -121,7 +121,7 @@ int improvement_figures(Store *store, const Config *config, const Improvement *m
         FigureTable table;
         query.includes = is_collected;
         query.userdata = &scan.cases;
-        int r = facts_scan(store, &scan, query.from, query.until, case_collect);
+        int r = facts_scan(store, &scan, query.from, query.until, matching_case_number_collect);
         if (r >= 0)
                 r = figures_make(store, config, &query, scratch, &table);
         if (r >= 0)

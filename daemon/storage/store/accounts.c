@@ -36,7 +36,7 @@ STATEMENT(SQL_ACCOUNTS_STORED, SCAN,
           .rows = &STORED_ACCOUNT);
 STATEMENT(SQL_ACCOUNT_SET, KEYED, "UPDATE cases SET account = ? WHERE number = ?");
 
-int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratch)
+int store_account_keys_backfill(Store *store, int64_t first, int64_t last, Arena *scratch)
 {
         StoredAccount *rows = NULL;
         const int count =

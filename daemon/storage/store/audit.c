@@ -6,7 +6,7 @@
 
 STATEMENT(SQL_AUDIT_ADD, KEYED, "INSERT INTO audit ({audit}) VALUES ({audit?}) ON CONFLICT DO NOTHING");
 
-int store_audit_add(Store *store, Text source, WallTime now)
+int store_audit_add_if_absent(Store *store, Text source, WallTime now)
 {
         const AuditRow row = { .source = source, .configured_at = now, .resume_at = now };
         return statement_run(store->db, &SQL_AUDIT_ADD, &row, NULL);
@@ -65,7 +65,7 @@ STATEMENT(SQL_AUDIT_OFFSET_ADVANCE, KEYED,
           "INSERT INTO audit_offset ({audit_offset}) VALUES ({audit_offset?}) ON CONFLICT (topic, partition, log) "
           "DO UPDATE SET audited_to = excluded.audited_to");
 
-int store_audit_offset_advance(Store *store, const AuditOffset *row)
+int store_audited_offset_set(Store *store, const AuditOffset *row)
 {
         return statement_run(store->db, &SQL_AUDIT_OFFSET_ADVANCE, row, NULL);
 }
@@ -108,7 +108,7 @@ STATEMENT(SQL_OFFSET_MARKS, SCAN,
           "(SELECT max(at) FROM " MARKS_OF_K " AND at <= ?2), (SELECT min(at) FROM " MARKS_OF_K ")) "
           "FROM kafka_offset AS k WHERE topic = ?1)");
 
-int store_offset_marks_nearest(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows)
+int store_offset_marks_up_to_or_first(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows)
 {
         return rows_find(store->db, &SQL_OFFSET_MARKS, VALUES(V_TEXT(topic), V_INTEGER(at.us)), arena, ret_rows);
 }
@@ -305,7 +305,7 @@ ROW_TYPE(FUNNEL_SUM, "funnel_sum", FunnelRow, { OF(FunnelRow, stage) },
          { AS(TYPED("sum(count)", "bigint"), FunnelRow, count) });
 STATEMENT(SQL_FUNNEL, SCAN, "SELECT {funnel_sum} FROM funnel WHERE hour >= ? GROUP BY stage", .rows = &FUNNEL_SUM);
 
-int store_funnel(Store *store, WallTime now, Arena *arena, FunnelRow **ret_rows)
+int store_funnel_recent_stage_counts(Store *store, WallTime now, Arena *arena, FunnelRow **ret_rows)
 {
         return rows_find(store->db, &SQL_FUNNEL, VALUES(V_INTEGER(now.us / SPAN_HOUR.us - FUNNEL_HOURS)), arena,
                          ret_rows);

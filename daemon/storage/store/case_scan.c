@@ -152,7 +152,7 @@ static void conditions_put(Select *s, const CaseFilter *f, bool is_by_number)
 }
 
 /* SQLite has no statistics here, so the query names the index. Returns that hint and the start of the WHERE clause. */
-static const char *index_clause(const CaseFilter *f, int64_t recent, bool is_by_number)
+static const char *index_hint_and_where_prefix(const CaseFilter *f, int64_t recent, bool is_by_number)
 {
         if (f->customer.data)
                 return EITHER("INDEXED BY case_customer", "") " WHERE";
@@ -173,7 +173,7 @@ static const char *index_clause(const CaseFilter *f, int64_t recent, bool is_by_
 static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t recent)
 {
         const bool is_by_number = recent != 0 || f->number != 0 || has_few_numbers(f);
-        buffer_putf(&s->sql, "%s FROM cases %s", head, index_clause(f, recent, is_by_number));
+        buffer_putf(&s->sql, "%s FROM cases %s", head, index_hint_and_where_prefix(f, recent, is_by_number));
         conditions_put(s, f, is_by_number);
         if (recent > 0 && f->before > 0)
                 put_if_nonzero(s, " AND number >= ?", MAX_OF(f->before - recent, INT64_C(1)));
@@ -485,7 +485,7 @@ STATEMENT(SQL_SCAN_TASKS, SCAN,
           "SELECT {cases} FROM cases" EITHER(" INDEXED BY case_follow_up", "") " WHERE has_tasks = 1 "
           "AND " NEEDS_CALL " AND is_drill = 0");
 
-int store_scan_cases_with_follow_ups(Store *store, ScanVisitor visit_case, void *userdata)
+int store_scan_live_cases_with_follow_ups(Store *store, ScanVisitor visit_case, void *userdata)
 {
         return rows_visit(store->db, &SQL_SCAN_TASKS, NULL, visit_case, userdata);
 }

@@ -72,7 +72,7 @@ static int case_identity_update_or_erase(Store *store, const Case *before, const
 {
         if (!case_is_forgotten(c)) {
                 const bool has_moved = c->account != before->account || !text_equal(c->customer, before->customer);
-                return has_moved ? store_case_move_to_group(store, c) : 0;
+                return has_moved ? store_case_save_ids_and_group(store, c) : 0;
         }
         if (!case_is_forgotten(before)) {
                 const int r = store_group_detach_erased_case(store, before);

@@ -67,7 +67,7 @@ Text store_library(Arena *arena)
 
 /* ---- transactions, and the cached state that is committed or rolled back with them ---- */
 
-static int shared_begin(Store *store)
+static int shared_caches_refresh(Store *store)
 {
         if (store->db->snapshot.others_wrote)
                 numbered_doubt(store);
@@ -82,7 +82,7 @@ int store_begin(Store *store)
         if (store->db->is_reader)
                 numbered_forget(store); /* the writer may have added some */
         const int r = db_begin(store->db);
-        return r >= 0 && store->db->is_shared ? shared_begin(store) : r;
+        return r >= 0 && store->db->is_shared ? shared_caches_refresh(store) : r;
 }
 
 int store_commit(Store *store)

@@ -68,7 +68,7 @@ int store_customer_log_erase_texts(Store *store, int64_t case_number, WallTime b
 
 STATEMENT(SQL_ASKED, KEYED, "UPDATE cases SET customer_asked_at = ? WHERE number = ? AND customer_asked_at IS NULL");
 
-int store_customer_asked_at_set(Store *store, int64_t case_number, WallTime at)
+int store_customer_asked_at_set_once(Store *store, int64_t case_number, WallTime at)
 {
         return statement_run(store->db, &SQL_ASKED, NULL, VALUES(V_TIME(at), V_INTEGER(case_number)));
 }

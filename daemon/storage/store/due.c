@@ -25,7 +25,7 @@ int store_case_recheck_set(Store *store, int64_t number, WallTime at)
 STATEMENT(SQL_CASE_IS_HELD, KEYED, "SELECT is_held FROM cases WHERE number = ?",
           PREFETCH("cases", { BY_MEMBER(Case, number) }));
 
-int store_case_is_held(Store *store, int64_t number, bool *ret)
+int store_case_has_held_steps(Store *store, int64_t number, bool *ret)
 {
         int64_t is_held;
         const int r = number_find(store->db, &SQL_CASE_IS_HELD, VALUES(V_INTEGER(number)), 0, &is_held);
@@ -64,7 +64,7 @@ STATEMENT(SQL_CHANNELS_DUE, KEYED,
           "FROM pending) AS pending "
           "WHERE next_at IS NOT NULL", .rows = &CHANNEL_DUE);
 
-int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows)
+int store_channel_next_due_times(Store *store, Arena *arena, ChannelDue **ret_rows)
 {
         return rows_find(store->db, &SQL_CHANNELS_DUE, NULL, arena, ret_rows);
 }

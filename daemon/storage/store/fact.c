@@ -1,7 +1,7 @@
 /* fact.c - what a case's outcome and the customer's answers mean for its revenue. Pure. */
 #include "store/reporting.h"
 
-bool fact_is_disputed(const Fact *f)
+bool fact_customer_says_unresolved(const Fact *f)
 {
         bool has_no = false;
         for (size_t i = 0; i < f->resolutions.count && !wall_is_set(f->contacted_at); i++)
@@ -40,7 +40,7 @@ ValueClass fact_value_class(const Fact *f)
 {
         if (fact_is_lost(f))
                 return VALUE_LOST;
-        if (fact_is_disputed(f))
+        if (fact_customer_says_unresolved(f))
                 return VALUE_AT_RISK;
         const Outcome outcome = f->outcome;
         const bool is_confirmed = !f->has_own_value && f->customer_view == CUSTOMER_CONFIRMS;

@@ -20,18 +20,18 @@ STATEMENT(SQL_DELIVERY_KEYS, KEYED,
           "SELECT epoch, rung, occurrence, recipient FROM delivery WHERE case_number = ? LIMIT ?",
           PREFETCH(NULL, { BY_MEMBER(Delivery, case_number) }));
 
-void store_deliveries_prefetch(Store *store, int64_t case_number)
+void store_delivery_add_prefetch(Store *store, int64_t case_number)
 {
-        (void)prefetch_send(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(case_number));
-        (void)prefetch_send(store->db, &SQL_DELIVERY_LAST, NULL);
+        (void)prefetch_intercept_query(store->db, &SQL_DELIVERY_KEYS, KEYS_OF(case_number));
+        (void)prefetch_intercept_query(store->db, &SQL_DELIVERY_LAST, NULL);
 }
 
 STATEMENT(SQL_DELIVERY_STATE, KEYED, "SELECT state FROM delivery WHERE number = ?",
           PREFETCH("delivery", { BY_MEMBER(Delivery, row) }));
 
-void store_delivery_prefetch(Store *store, int64_t row)
+void store_delivery_state_prefetch(Store *store, int64_t row)
 {
-        (void)prefetch_send(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row)));
+        (void)prefetch_intercept_query(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row)));
 }
 
 STATEMENT(SQL_DELIVERY_ADD, KEYED,

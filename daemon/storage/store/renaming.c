@@ -110,7 +110,7 @@ static int author_refresh(Store *store, const CaseEvent *e, Arena *arena)
 STATEMENT(SQL_COMPLAINT_EVENTS, SCAN,
           "SELECT {case_event} FROM case_event WHERE case_number BETWEEN ? AND ? AND detail LIKE '%" MANUAL_SOURCE "%'");
 
-int store_authors_refresh(Store *store, int64_t first_case, int64_t last_case, Arena *scratch)
+int store_complaint_authors_refresh(Store *store, int64_t first_case, int64_t last_case, Arena *scratch)
 {
         EventRow *events = NULL;
         const int count = rows_find(store->db, &SQL_COMPLAINT_EVENTS,

@@ -20,12 +20,12 @@ void store_response_prefetch(Store *store, Text source, Text id, const Place *pl
 {
         int64_t number;
         if (number_of_name(store, source, &number) >= 0)
-                (void)prefetch_send(store->db, &SQL_RESPONSE_FIND, BY_ID(id, number));
+                (void)prefetch_intercept_query(store->db, &SQL_RESPONSE_FIND, BY_ID(id, number));
         if (number_of_name(store, place->topic, &number) >= 0)
-                (void)prefetch_send(store->db, &SQL_RESPONSE_AT, BY_PLACE(*place, number));
-        (void)prefetch_send(store->db, &SQL_CASE_NEXT, NULL);
-        (void)prefetch_send(store->db, &SQL_RESPONSE_LAST, NULL);
-        (void)prefetch_send(store->db, &SQL_DELIVERY_LAST, NULL);
+                (void)prefetch_intercept_query(store->db, &SQL_RESPONSE_AT, BY_PLACE(*place, number));
+        (void)prefetch_intercept_query(store->db, &SQL_CASE_NEXT, NULL);
+        (void)prefetch_intercept_query(store->db, &SQL_RESPONSE_LAST, NULL);
+        (void)prefetch_intercept_query(store->db, &SQL_DELIVERY_LAST, NULL);
 }
 
 /* Returns the number of the row that the prefetched query has found, 0 if it has found none, or -1 if it was not
@@ -221,7 +221,7 @@ STATEMENT(SQL_CASES_MOST_JOINED, SCAN,
           "SELECT {number} FROM cases WHERE " IS_UNCLOSED " AND responses >= ? ORDER BY responses DESC, number "
           "LIMIT ?");
 
-int store_cases_with_most_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows)
+int store_unclosed_cases_by_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows)
 {
         return rows_find(store->db, &SQL_CASES_MOST_JOINED, VALUES(V_INTEGER(responses_min), V_LIMIT(limit)), arena,
                          ret_rows);
@@ -241,7 +241,7 @@ STATEMENT(SQL_SCAN_CLOSED, SCAN,
           SELECT_CURRENT(" NOT INDEXED", "cases.number > (SELECT max(number) FROM cases) - 20000 AND closed_at >= ? AND "
                                          "outcome <> 'duplicate' AND forgotten_at IS NULL"), .rows = &CURRENT_RESPONSE);
 
-int store_scan_worked_case_responses(Store *store, WallTime closed_since, RowVisit visit, void *userdata)
+int store_scan_unclosed_or_closed_since(Store *store, WallTime closed_since, RowVisit visit, void *userdata)
 {
         return wall_is_set(closed_since)
                        ? rows_visit(store->db, &SQL_SCAN_CLOSED, VALUES(V_TIME(closed_since)), visit, userdata)

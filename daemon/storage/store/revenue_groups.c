@@ -29,7 +29,7 @@ int store_group_choose(Store *store, const Case *c, int64_t *ret)
 
 STATEMENT(SQL_GROUP_MOVE, KEYED, "UPDATE cases SET customer = ?, account = ?, revenue_group = ? WHERE number = ?");
 
-int store_case_move_to_group(Store *store, const Case *c)
+int store_case_save_ids_and_group(Store *store, const Case *c)
 {
         int64_t group;
         const int r = store_group_choose(store, c, &group);
@@ -55,7 +55,7 @@ int store_group_detach_erased_case(Store *store, const Case *c)
                                   VALUES(V_TEXT(c->customer), V_INTEGER(c->number)), 0, &other);
         if (r < 0 || other == 0)
                 return r;
-        return store_case_move_to_group(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
+        return store_case_save_ids_and_group(store, &(Case){ .number = c->number, .sequence = c->sequence + 1 });
 }
 
 #define FIRST_NUMBER(which) "(SELECT min(" which ") FROM cases AS other WHERE "
@@ -65,7 +65,7 @@ STATEMENT(SQL_GROUPS_FILL, SCAN,
           "WHEN customer IS NOT NULL THEN " FIRST_NUMBER(NOT_BY("number")) OF_CUSTOMER("cases.customer") ") "
           "ELSE number END WHERE number BETWEEN ? AND ?");
 
-int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch UNUSED)
+int store_revenue_groups_backfill(Store *store, int64_t first, int64_t last, Arena *scratch UNUSED)
 {
         return statement_run(store->db, &SQL_GROUPS_FILL, NULL, VALUES(V_INTEGER(first), V_INTEGER(last)));
 }

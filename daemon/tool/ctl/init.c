@@ -158,7 +158,7 @@ static bool kafka_ask(InitRun *x)
 static bool source_ask(InitRun *x)
 {
         if (!init_polling_ask(&x->prompt, &x->source, &x->answers) ||
-            !init_question_ids_ask(&x->prompt, x->source.preset, x->args) ||
+            !init_question_ids_ask_and_make_paths(&x->prompt, x->source.preset, x->args) ||
             !init_input_read(&x->prompt, x->config, &x->source, &x->input))
                 return false;
         if (x->source.polling.data)
@@ -216,7 +216,7 @@ static bool deadline_ask(InitRun *x)
 
 /* Sets up the survey webhook. Prompts only if the source is not polled and the topic may have no producer yet: in a
  * container, or if the sample is empty. */
-static bool webhook_ask(InitRun *x)
+static bool webhook_ask_and_configure(InitRun *x)
 {
         Arena *arena = x->q->arena;
         Text signature = x->args->webhook.data ? x->args->webhook : TEXT("none");
@@ -545,7 +545,7 @@ static bool all_questions_ask(InitRun *x)
                 return false;
         if (!time_zone_and_hours_ask(x) || !deadline_ask(x))
                 return false;
-        return init_web_ask(&x->prompt, &x->answers) && webhook_ask(x);
+        return init_web_ask(&x->prompt, &x->answers) && webhook_ask_and_configure(x);
 }
 
 void command_init(Request *q, const InitArgs *a, const ClientOptions *options)

@@ -62,7 +62,7 @@ static void sample_build(SampleReader *x, const Path *split)
                         unreadable_record_note(x, sample_add(&x->input.sample, json));
         }
         sample_analyse(&x->input.sample);
-        score_renumber_candidates_first(&x->input.sample);
+        score_menu_renumber_if_uncertain(&x->input.sample);
 }
 
 static bool is_array(Text json)
@@ -72,8 +72,9 @@ static bool is_array(Text json)
 
 static bool split_ask(SampleReader *x)
 {
-        Text split =
-                x->input.sample.count == 0 && is_array(x->records[0]) ? TEXT(".") : split_path_detect(&x->input.sample);
+        Text split = x->input.sample.count == 0 && is_array(x->records[0])
+                             ? TEXT(".")
+                             : response_array_path_detect(&x->input.sample);
         Path path = { 0 };
         TextFault fault;
         if (!split.data && !x->prompt->args->split.data)
@@ -111,7 +112,7 @@ static bool pages_are_unsplittable(const ResponseFile *f, const Reservoir *pages
         for (size_t i = 0; i < pages->count; i++)
                 (void)sample_add(&s, pages->records[i]);
         sample_analyse(&s);
-        return s.count > 0 && !split_path_detect(&s).data;
+        return s.count > 0 && !response_array_path_detect(&s).data;
 }
 
 static bool sample_records_from_open_file(SampleReader *x, ResponseFile *f)

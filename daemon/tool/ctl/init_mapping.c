@@ -271,7 +271,7 @@ static bool mapping_ask(MappingDialog *x)
         if (!score && !score_choose(x, &score))
                 return false;
         if (x->prompt->is_interactive && score && score->filled > 0)
-                fprintf(stderr, "The score is read from the field %s.\n", leaf_text(x->q->arena, score));
+                fprintf(stderr, "The score is read from the field %s.\n", leaf_path_with_example(x->q->arena, score));
         other_fields_detect(x, score);
         if (!score_question_choose_if_mixed(x, score))
                 return false;

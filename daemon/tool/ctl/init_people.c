@@ -70,7 +70,7 @@ static const Person *manager_propose(const StaffList *s, Arena *arena)
 
 /* Proposes the rep who gets the cases that no territory covers. Those cases must escalate too, so a manager who has
  * no manager is the last choice. Returns NULL if nobody is active. */
-static const Person *rep_propose(const StaffList *s, const Person *manager)
+static const Person *catch_all_rep_propose(const StaffList *s, const Person *manager)
 {
         const Person *best = manager;
         int best_rank = -1;
@@ -125,11 +125,11 @@ static bool rep_and_manager_ask_from_list(InitPrompt *p, const Config *config, I
         const StaffList s = { config_roster_read(&mapped, lists, TEXT_NONE, now, p->q->arena), now };
         const Person *leader = manager_propose(&s, p->q->arena);
         const Person *proposed =
-                leader ? leader : rep_propose(&s, p->args->rep.data ? person_find(&s, p->args->rep) : NULL);
+                leader ? leader : catch_all_rep_propose(&s, p->args->rep.data ? person_find(&s, p->args->rep) : NULL);
         if (!proposed)
                 return init_fail_no_active_people(p->q, a, p->args->people);
         const Person *manager = person_ask(p, &s, &MANAGER, p->args->manager, proposed);
-        const Person *rep = manager ? person_ask(p, &s, &REP, p->args->rep, rep_propose(&s, manager)) : NULL;
+        const Person *rep = manager ? person_ask(p, &s, &REP, p->args->rep, catch_all_rep_propose(&s, manager)) : NULL;
         if (!rep)
                 return false;
         a->rep_id = rep->id;

@@ -38,7 +38,7 @@ static Text question_path(Arena *arena, Text pattern, Text id)
                        : id;
 }
 
-bool init_question_ids_ask(InitPrompt *p, const SourcePreset *preset, InitArgs *args)
+bool init_question_ids_ask_and_make_paths(InitPrompt *p, const SourcePreset *preset, InitArgs *args)
 {
         Arena *arena = p->q->arena;
         const Text pattern = preset_score_leaf(preset, &(ResponseSample){ arena })->path;
@@ -92,7 +92,7 @@ static bool is_id(Text text)
         return text.len > 0 && text_is_word(text, "._-");
 }
 
-static bool is_host_or_none(Text text)
+static bool is_host_or_word_none(Text text)
 {
         return text_is(text, "none") || (is_id(text) && memchr(text.data, '.', text.len));
 }
@@ -100,7 +100,7 @@ static bool is_host_or_none(Text text)
 static bool preset_input_ask(InitPrompt *p, PresetInput input, Text given, Text *answer)
 {
         const bool takes_host = text_ends(input.placeholder, TEXT("_HOST")) || strcmp(input.option, "api-host") == 0;
-        const InitQuestion question = { input.option, input.prompt, takes_host ? is_host_or_none : is_id,
+        const InitQuestion question = { input.option, input.prompt, takes_host ? is_host_or_word_none : is_id,
                                         takes_host ? "a full host name, without https:// or a path"
                                                    : "an ID of letters, digits and ._-" };
         return prompt_ask(p, &question, given, answer);

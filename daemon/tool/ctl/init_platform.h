@@ -9,7 +9,7 @@
 
 /* Does nothing unless the preset addresses answers by question ID. Without a sample, prompts for the IDs of the
  * score and the comment. Then replaces the IDs in *args (--score, --comment, --customer and others) with paths. */
-bool init_question_ids_ask(InitPrompt *p, const SourcePreset *preset, InitArgs *args);
+bool init_question_ids_ask_and_make_paths(InitPrompt *p, const SourcePreset *preset, InitArgs *args);
 
 /* Prompts for the polling settings, and sets source->polling, a->oauth and a->poll_secret. Leaves them unchanged if
  * the source is not to be polled. */

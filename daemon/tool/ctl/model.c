@@ -35,7 +35,7 @@ static bool file_check_fault_and_encoding(Request *q, Text path, ResponseFile *f
 
 /* ---- Sources of labelled comments ---- */
 
-static void training_file_close(ResponseFile *f, Examples *examples)
+static void file_close_and_keep_warnings(ResponseFile *f, Examples *examples)
 {
         for (size_t i = 0; i < f->warnings.count; i++)
                 examples_warn(examples, "%s", f->warnings.texts[i].data);
@@ -59,7 +59,7 @@ static bool examples_collect_from_file(Request *q, const ModelTrainArgs *a, doub
         ResponseFile file = { 0 };
         const bool is_read = input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
                              examples_collect_from_columns(q, a, &file, max_score, examples);
-        training_file_close(&file, examples);
+        file_close_and_keep_warnings(&file, examples);
         return is_read;
 }
 
@@ -76,7 +76,7 @@ static bool responses_collect_from_export(Request *q, const ModelTrainArgs *a, P
         file->options = (SurveyOptions){ past->config, past->source };
         const bool is_read =
                 file_check_fault_and_encoding(q, a->file, file, response_file_read(file, export_record_add, past));
-        training_file_close(file, past->examples);
+        file_close_and_keep_warnings(file, past->examples);
         return is_read;
 }
 

@@ -190,7 +190,7 @@ static bool has_name_or_id_suffix(const SampleLeaf *leaf)
 
 /* Returns true if the heading names a unit. Unless it ends in a word such as "name" or "ID", every word must fit,
  * because "Distance to store" and "qualité service" are questions about a unit. */
-static bool heading_names_unit(const SampleLeaf *leaf)
+static bool heading_may_name_unit(const SampleLeaf *leaf)
 {
         for (Text words = leaf->words; words.len > 1 && !has_name_or_id_suffix(leaf);
              words = words_without_last(words)) {
@@ -223,7 +223,7 @@ static const SampleLeaf *unit_column_find(const AssessColumns *c, bool may_guess
                                 continue;
                         if (!has_suffix && is_one_of_several_ratings(c, leaf))
                                 continue;
-                        if (leaf->distinct >= SAMPLE_RESPONSES_MAX || (!may_guess && !heading_names_unit(leaf)))
+                        if (leaf->distinct >= SAMPLE_RESPONSES_MAX || (!may_guess && !heading_may_name_unit(leaf)))
                                 continue;
                         if (!words_are_question(leaf->words) && source_plan_leaf_is_available(&c->plan, s, leaf))
                                 found = leaf;

@@ -194,7 +194,7 @@ static void column_warnings_write(const Writer *x)
         const Assessment *a = x->a;
         if (x->plan->counts)
                 json_put_text(x->w, phrase_format(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
-        const SampleLeaf *twin = contradiction_find_complementary_score(&a->columns->sample, x->plan);
+        const SampleLeaf *twin = contradiction_find_gap_filling_score(&a->columns->sample, x->plan);
         if (twin)
                 json_put_text(x->w, phrase_format(x, TWIN_WARNING, { "column", leaf_title(twin) }));
         if (a->columns->unused_score)

@@ -125,7 +125,7 @@ static Text trend_step_label(const Writer *x, const TrendStep *step, int64_t ind
                 return wording_date(x->arena, x->notation.language, civil_from_days(index * step->days - 3));
         if (step->months > 1)
                 return arena_textf(x->arena, "%d", (int)index);
-        return arena_textf(x->arena, "%s %d", localize_month(x->notation.language, (int)(index % 12) + 1),
+        return arena_textf(x->arena, "%s %d", localize_month_abbreviation(x->notation.language, (int)(index % 12) + 1),
                            (int)(index / 12));
 }
 

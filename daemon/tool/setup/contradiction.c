@@ -414,7 +414,7 @@ const char *sample_narrow_to_chosen_question(ResponseSample *s, const SampleLeaf
 
 /* ---- Scores in two columns ---- */
 
-const SampleLeaf *contradiction_find_complementary_score(const ResponseSample *s, const SourcePlan *plan)
+const SampleLeaf *contradiction_find_gap_filling_score(const ResponseSample *s, const SourcePlan *plan)
 {
         const ScoreChoice *score = plan->scores;
         for (const SampleLeaf *leaf = s->leaves; score->leaf && leaf < s->leaves + s->leaf_count; leaf++) {
@@ -486,7 +486,7 @@ static void scale_point_put(Buffer *b, const ResponseSample *s, const ScoreChoic
 
 /* Returns a value for --scale that includes the unread words, or TEXT_NONE. A word that does not praise is put at
  * the worst point, so that no dissatisfied customer is missed if the user leaves it there. */
-static Text scale_text_with_words(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words)
+static Text scale_option_with_unread_words(const ResponseSample *s, const ScoreChoice *score, const UnreadWords *words)
 {
         Buffer b = buffer_in(s->arena);
         if (score->leaf->numbers == 0 && !score->labels) {
@@ -514,7 +514,7 @@ UnreadAnswers contradiction_check_off_scale_words(const ResponseSample *s, const
         /* Among numbers, a word that occurs once is a typing error. Among words, it is a rare answer. */
         if (words.answers < 2 || (words.answers == words.count && !score->labels))
                 return (UnreadAnswers){ 0 };
-        const Text scale = scale_text_with_words(s, score, &words);
+        const Text scale = scale_option_with_unread_words(s, score, &words);
         buffer_putf(&b, "%s has answers that are not numbers and not on its scale:", score->leaf->path.data);
         for (size_t i = 0; i < words.count; i++)
                 buffer_putf(&b, "%s \"%s\"", i > 0 ? "," : "", sample_example_text(s->arena, words.items[i]));

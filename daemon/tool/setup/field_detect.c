@@ -57,7 +57,7 @@ static bool referent_is_not_response_or_customer(Referent referent)
         return !referent_may_be_response(referent) && referent != REFERENT_PERSON;
 }
 
-static bool is_top_level(const SampleLeaf *leaf)
+static bool is_top_level_or_in_envelope(const SampleLeaf *leaf)
 {
         return spelling_is_one_of(leaf->parent, "|data|payload|after|result|event_data|hidden|values");
 }
@@ -68,14 +68,14 @@ static int score_proximity_bonus(const Detector *d, const SampleLeaf *leaf)
 {
         const size_t len = leaf->holder.len;
         if (len == 0 || !d->score)
-                return is_top_level(leaf) * STEP;
+                return is_top_level_or_in_envelope(leaf) * STEP;
         const bool holds = text_starts(d->score->path, leaf->holder) && strchr(".[", d->score->path.data[len]);
         return holds ? STEP * (1 + (int)MIN_OF(len, (size_t)TIER / STEP / 2)) : 0;
 }
 
 static int name_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
-        const bool needs_parent = !is_top_level(leaf) && spelling_is_one_of(leaf->name, "id|name|uuid");
+        const bool needs_parent = !is_top_level_or_in_envelope(leaf) && spelling_is_one_of(leaf->name, "id|name|uuid");
         const int alone = needs_parent ? 0 : field_name_rank(field, leaf->name);
         const int qualified = field_name_rank(field, arena_join(d->arena, leaf->parent, TEXT(" "), leaf->name));
         return MAX_OF(alone, qualified > 1 ? qualified : 0);
@@ -474,7 +474,7 @@ static bool holds_opinions(const ResponseSample *s, const SampleLeaf *leaf)
 }
 
 /* Returns true if at least a fifth of the values threaten to leave. */
-static bool holds_threats(const ResponseSample *s, const SampleLeaf *leaf)
+static bool values_often_threaten_to_leave(const ResponseSample *s, const SampleLeaf *leaf)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         const ThreatFinder *finder = threat_finder_new(scratch);
@@ -540,7 +540,7 @@ static bool is_likely_comment(const Detector *d, const SampleLeaf *leaf, bool ha
 {
         if (!may_hold_complaints(d, leaf, heading_words(d, leaf)) || is_write_in(d, leaf))
                 return false;
-        return (!has_asked && holds_opinions(d->sample, leaf)) || holds_threats(d->sample, leaf);
+        return (!has_asked && holds_opinions(d->sample, leaf)) || values_often_threaten_to_leave(d->sample, leaf);
 }
 
 static void texts_split_into_comments_and_others(Detector *d, LeafList texts)
@@ -582,7 +582,8 @@ static bool is_comment_candidate(const Detector *d, const SampleLeaf *leaf)
         if (words_have(leaf->about, "long text|long answer|textarea|essay|open ended") ||
             (words_have(leaf->about, "qid") && words_have(leaf->about, "text")))
                 return true;
-        const bool is_near = is_top_level(leaf) || (d->score && text_equal(leaf->parent, d->score->parent));
+        const bool is_near =
+                is_top_level_or_in_envelope(leaf) || (d->score && text_equal(leaf->parent, d->score->parent));
         if (!is_near || leaf_is_constant(leaf))
                 return false;
         if (field_name_rank(FIELD_COMMENT, leaf->name) > 1 || words_have(leaf->words, "text"))
@@ -732,7 +733,7 @@ static Text response_array_path_find(const ResponseSample *s, Text at, const Jso
         return path;
 }
 
-Text split_path_detect(const ResponseSample *s)
+Text response_array_path_detect(const ResponseSample *s)
 {
         Text path = TEXT_NONE;
         for (size_t i = 0; i < s->count && !path.data; i++)

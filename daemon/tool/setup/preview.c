@@ -136,7 +136,7 @@ static void unused_fields_list(Previewer *x, const SourcePlan *plan)
         }
 }
 
-static void count_line_put(Buffer *b, const char *indent, size_t count, const char *predicate)
+static void count_line_put_unless_zero(Buffer *b, const char *indent, size_t count, const char *predicate)
 {
         if (count > 0)
                 buffer_putf(b, "%s%zu response%s %s.\n", indent, count, count == 1 ? "" : "s", predicate);
@@ -147,13 +147,15 @@ static void counts_put(Preview *p, size_t count, Text rule)
         Buffer *b = &p->text;
         buffer_putf(b, "\nDissatisfied (%s): %zu of %zu sampled response%s.\n", rule.data, p->flagged,
                     count - p->ignored, count - p->ignored == 1 ? "" : "s");
-        count_line_put(b, "  ", p->alerted, "would trigger an alert if received today");
-        count_line_put(b, "  ", p->too_old, "would be too old for an alert (source.max_age)");
-        count_line_put(b, "  ", p->anonymous, "had no customer ID or contact details and would only be counted");
-        count_line_put(b, "  ", p->repeated, "repeated an earlier response ID");
-        count_line_put(b, "", p->ignored, "came from previews or tests and would be ignored");
-        count_line_put(b, "", count - p->ignored - p->judged, "had no ID or no valid score");
-        count_line_put(b, "", p->undated, "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
+        count_line_put_unless_zero(b, "  ", p->alerted, "would trigger an alert if received today");
+        count_line_put_unless_zero(b, "  ", p->too_old, "would be too old for an alert (source.max_age)");
+        count_line_put_unless_zero(b, "  ", p->anonymous,
+                                   "had no customer ID or contact details and would only be counted");
+        count_line_put_unless_zero(b, "  ", p->repeated, "repeated an earlier response ID");
+        count_line_put_unless_zero(b, "", p->ignored, "came from previews or tests and would be ignored");
+        count_line_put_unless_zero(b, "", count - p->ignored - p->judged, "had no ID or no valid score");
+        count_line_put_unless_zero(b, "", p->undated,
+                                   "had an unreadable time, so Kafka's is used (see source.timestamp_format)");
 }
 
 static const char *no_alerts_explanation(const Preview *p)
@@ -165,7 +167,7 @@ static const char *no_alerts_explanation(const Preview *p)
                                : "the dissatisfied responses are too old. If they are recent, check --time";
 }
 
-static void alert_counts_warn(Previewer *x)
+static void alert_and_routing_warnings_add(Previewer *x)
 {
         Preview *p = &x->p;
         if (p->alerted == 0)
@@ -212,7 +214,7 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (plan->counts)
                 buffer_putf(b, "%s\n",
                             phrase_with(b->arena, NULL, COUNTS_WARNING, { "column", leaf_title(plan->counts) }).data);
-        const SampleLeaf *twin = contradiction_find_complementary_score(x->sample, plan);
+        const SampleLeaf *twin = contradiction_find_gap_filling_score(x->sample, plan);
         if (twin)
                 buffer_putf(b, "%s\n", phrase_with(b->arena, NULL, TWIN_WARNING, { "column", leaf_title(twin) }).data);
         const char *unread = score->leaf ? contradiction_check_off_scale_words(x->sample, score).message : NULL;
@@ -244,7 +246,7 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
         unused_fields_list(&x, plan);
         if (x.p.judged + x.p.ignored > 0) {
                 counts_put(&x.p, s->count, rule);
-                alert_counts_warn(&x);
+                alert_and_routing_warnings_add(&x);
         }
         doubts_warn(&x, plan);
         return x.p;

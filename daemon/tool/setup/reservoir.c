@@ -44,7 +44,7 @@ const char *sample_read_file(ResponseFile *file, ResponseSample *ret)
                 if ((fault = sample_add(ret, r.records[i])))
                         unreadable = fault;
         sample_analyse(ret);
-        score_renumber_candidates_first(ret);
+        score_menu_renumber_if_uncertain(ret);
         if (ret->leaf_count >= SAMPLE_LEAVES_MAX)
                 response_file_warn(file, arena_textf(file->arena,
                                                      "only the first %d columns are searched for the score and the "

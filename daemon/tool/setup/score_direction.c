@@ -27,8 +27,8 @@ static int response_sentiment_sign(LeafList comments, const ScoreChoice *other, 
 
 /* Returns the z statistic of the two-by-two table of score and sentiment, or 0 if the association is weak. An
  * association, unlike a count of agreements, is not misled by a question that asks everybody for criticism. */
-static double sentiment_agreement_z_score(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
-                                          const ScoreChoice *score)
+static double score_sentiment_association_z(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
+                                            const ScoreChoice *score)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         double n[2][2] = { 0 };
@@ -61,7 +61,7 @@ static bool scores_lean_high_or_are_few(const ResponseSample *s, const ScoreChoi
 void score_direction_check_and_correct(const ResponseSample *s, LeafList comments, const ScoreChoice *other,
                                        ScoreChoice *score)
 {
-        const double agreement = sentiment_agreement_z_score(s, comments, other, score);
+        const double agreement = score_sentiment_association_z(s, comments, other, score);
         const bool is_assumed = score->evidence == EVIDENCE_NONE;
         if (agreement <= -2.5 && is_assumed && !score->needs_answer) {
                 score->is_reversed = score->needs_answer = true;

@@ -102,7 +102,7 @@ static LeafList preset_line_leaves(Text line, const ResponseSample *s)
         Text rest, before, path;
         (void)text_split(&line, ';', &rest);
         while (text_split(&rest, '"', &before) && text_split(&rest, '"', &path))
-                leaves_add(s->arena, &list, sample_leaf(s, path));
+                leaves_add(s->arena, &list, sample_leaf_or_empty(s, path));
         return list;
 }
 
@@ -120,7 +120,7 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
 {
         for (Text rest = text_from(preset->text), line; text_split(&rest, '\n', &line);)
                 if (field_is_score(preset_line_field(line)) && preset_line_path(line, s).data)
-                        return sample_leaf(s, preset_line_path(line, s));
+                        return sample_leaf_or_empty(s, preset_line_path(line, s));
         return NULL;
 }
 
@@ -239,7 +239,7 @@ static void customer_put(Buffer *b, const SourcePlan *plan, LeafList paths)
 
 /* Maps the field that marks previews and tests. Returns the condition that selects them, or NULL if there is no such
  * field. */
-static const char *test_field_put(Buffer *b, const Detection *d)
+static const char *test_field_put_and_get_condition(Buffer *b, const Detection *d)
 {
         if (d->test_flag) {
                 buffer_putf(b, "    is_test   = { at = %s; type = \"flag\"; default = false; };\n",
@@ -298,7 +298,7 @@ static void remaining_fields_and_settings_put(Buffer *b, const SourcePlan *plan,
                 score_put(b, &plan->scores[i]);
         if (plan->value.leaf)
                 value_put(b, plan);
-        const char *ignore = is_generic ? test_field_put(b, &plan->detected) : NULL;
+        const char *ignore = is_generic ? test_field_put_and_get_condition(b, &plan->detected) : NULL;
         if (is_generic && plan->detected.status)
                 ignore = status_field_put(b, &plan->detected, ignore);
         if (plan->question.data)
@@ -333,13 +333,13 @@ static bool is_rejected_as_comment(const SourcePlan *plan, const SampleLeaf *lea
 
 /* Returns true if the preset's line for the comment agrees with the sample. Some presets only assume which question
  * is the comment, and a path by position shifts when the customer skips a question. */
-static bool comment_line_fits(const SourcePlan *plan, const ResponseSample *s, Text line)
+static bool preset_comment_path_fits_sample(const SourcePlan *plan, const ResponseSample *s, Text line)
 {
         const LeafList found = plan->detected.comments;
         const Text path = preset_line_path(line, s);
         if (!path.data || found.count > 1)
                 return found.count == 0; /* a small sample may well have no comment */
-        const SampleLeaf *assumed = sample_leaf(s, path);
+        const SampleLeaf *assumed = sample_leaf_or_empty(s, path);
         if (found.count == 0)
                 return plan->preset->has_one_score ||
                        !(leaf_holds_short_labels(s, assumed) || is_rejected_as_comment(plan, assumed));
@@ -366,7 +366,7 @@ static bool preset_line_is_kept(const SourcePlan *plan, const ResponseSample *s,
         if (plan->chosen[field])
                 return false;
         if (field == FIELD_COMMENT)
-                return comment_line_fits(plan, s, line);
+                return preset_comment_path_fits_sample(plan, s, line);
         /* A platform sends empty contact fields if the survey itself asks for the details. */
         if ((field == FIELD_NAME || field == FIELD_EMAIL || field == FIELD_PHONE) && source_plan_leaf(plan, field))
                 return preset_line_has_values(line, s);

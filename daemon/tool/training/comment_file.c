@@ -105,7 +105,7 @@ static void example_add(void *userdata, const CommentRow *row)
                              score <= l->max_score);
 }
 
-static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
+static const char *scale_and_threshold_choose(const CommentFile *f, Text scale, Labeller *l)
 {
         const SampleLeaf *text = f->leaves[COMMENT_TEXT], *leaf = f->leaves[COMMENT_SCORE];
         Arena *arena = f->sample.arena;
@@ -139,6 +139,6 @@ const char *comment_file_add_examples(const CommentFile *f, Text scale, double m
 {
         Labeller l = { f, .max_score = max_score, .examples = examples };
         const bool has_scores = f->leaves[COMMENT_SCORE] && f->leaves[COMMENT_SCORE]->filled > 0;
-        const char *fault = has_scores ? scale_choose(f, scale, &l) : NULL;
+        const char *fault = has_scores ? scale_and_threshold_choose(f, scale, &l) : NULL;
         return fault ? fault : comment_file_read(f, example_add, &l);
 }

@@ -40,7 +40,7 @@ static void precision_recall_f1_write(const Confusion *c, JsonWriter *w)
 
 /* Returns the label that a rule would use: the one most associated with flagged responses, or else one named like
  * "yes" or "negative", or else the rarer of two. */
-static size_t main_label(const Examples *examples)
+static size_t positive_label_choose(const Examples *examples)
 {
         size_t best = examples->label_count == 2 ? 1 : 0, flagged = 0;
         double highest = 0;
@@ -91,7 +91,7 @@ static void label_evaluation_write(const Examples *examples, const Training *t, 
 
 void evaluation_write(const Examples *examples, const Training *training, JsonWriter *w)
 {
-        const size_t main = main_label(examples);
+        const size_t main = positive_label_choose(examples);
         const bool is_binary = examples->label_count == 2 && !examples->is_multi_label;
         Confusion all = { 0 };
         size_t cases = 0;

@@ -30,7 +30,7 @@ typedef struct LabelGroup {
 } LabelGroup;
 
 /* Returns the most text, in bytes, that training reads. The limit bounds its time and memory. */
-static size_t text_bytes_max(void)
+static size_t total_text_bytes_max(void)
 {
         return (size_t)memory_share(MEMORY_PER_BYTE, 64 << 10, EXAMPLES_BYTES_MAX);
 }
@@ -67,7 +67,7 @@ void examples_add(Examples *examples, Text text, Text cell, bool has_case)
         examples->items[examples->count++] =
                 (Example){ arena_text(arena, text), arena_text(arena, cell), .rank = rank, .has_case = has_case };
         examples->bytes += text.len;
-        if (examples->bytes > text_bytes_max())
+        if (examples->bytes > total_text_bytes_max())
                 examples_shrink_sample(examples);
 }
 
@@ -101,7 +101,7 @@ static void yes_no_spellings_merge(LabelUse *uses, size_t count)
                         uses[i].key = value ? TEXT("yes") : TEXT("no");
 }
 
-static int label_use_order(const void *a, const void *b)
+static int label_use_order_by_key(const void *a, const void *b)
 {
         const LabelUse *x = a, *y = b;
         const int by_key = text_compare(x->key, y->key);
@@ -123,7 +123,7 @@ static size_t label_uses_collect(const Examples *examples, LabelUse **ret)
                                                     text_cut(written, MODEL_LABEL_BYTES_MAX), i };
                 }
         yes_no_spellings_merge(uses, count);
-        qsort(uses, count, sizeof(LabelUse), label_use_order);
+        qsort(uses, count, sizeof(LabelUse), label_use_order_by_key);
         *ret = uses;
         return count;
 }
@@ -133,7 +133,7 @@ static LabelGroup label_group_from_leading_uses(const LabelUse *uses, size_t cou
         LabelGroup group = { .uses = uses };
         for (size_t most = 0; group.count < count && text_equal(uses[group.count].key, uses[0].key);) {
                 const size_t start = group.count;
-                while (group.count < count && label_use_order(&uses[group.count], &uses[start]) == 0)
+                while (group.count < count && label_use_order_by_key(&uses[group.count], &uses[start]) == 0)
                         group.count++;
                 const bool is_most_frequent = group.count - start > most;
                 group.other_spelling = is_most_frequent ? group.name : uses[start].written;
@@ -220,7 +220,7 @@ const char *examples_prepare(Examples *examples)
                 examples_warn(examples,
                               "using a sample of %zu of the %zu comments; training reads at most %.1f MiB of text, and "
                               "less under a memory limit",
-                              examples->count, examples->seen, (double)text_bytes_max() / (1 << 20));
+                              examples->count, examples->seen, (double)total_text_bytes_max() / (1 << 20));
         const size_t count = label_groups_collect(examples, &groups), labelled = examples->count;
         const size_t frequent = FIRST_INDEX(count, i, groups[i].count < EXAMPLES_PER_LABEL_MIN);
         if (frequent > MODEL_LABELS_MAX)

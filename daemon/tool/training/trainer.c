@@ -43,7 +43,7 @@ static int frequency_order(const void *a, const void *b)
 
 /* Sets *ret to the sorted feature hashes, with one entry for each comment that has the feature. Returns their
  * number. */
-static size_t feature_hashes_collect(Trainer *t, Arena *arena, uint32_t **ret)
+static size_t feature_occurrences_collect(Trainer *t, Arena *arena, uint32_t **ret)
 {
         size_t count = 0, capacity = 0;
         uint32_t *hashes = arena_grow(arena, NULL, 0, &capacity, sizeof(uint32_t));
@@ -72,7 +72,7 @@ static void vocabulary_build(Trainer *t)
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 20);
         Model *model = &t->model;
         uint32_t *hashes = NULL;
-        const size_t total = feature_hashes_collect(t, arena, &hashes);
+        const size_t total = feature_occurrences_collect(t, arena, &hashes);
         FeatureCount *features = arena_array(arena, FeatureCount, total / FEATURE_COMMENTS_MIN + 1);
         size_t count = 0;
         for (size_t start = 0, end = 0; start < total; start = end) {

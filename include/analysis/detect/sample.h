@@ -62,7 +62,7 @@ void sample_filter_by_question(ResponseSample *s, const SampleLeaf *column, Text
 
 bool sample_has_path(const ResponseSample *s, Text path);
 /* Returns the leaf for a path or a column heading, never NULL. If the sample lacks the path, the leaf has no values. */
-const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
+const SampleLeaf *sample_leaf_or_empty(const ResponseSample *s, Text path);
 /* Finds the leaf that the user means by a path, heading, question or menu number. "none" gives a leaf without a
  * path. Returns NULL, or an error message. */
 const char *sample_find_chosen_leaf(const ResponseSample *s, Text given, const SampleLeaf **ret);
@@ -93,6 +93,6 @@ Referent leaf_referent(const SampleLeaf *leaf);  /* Returns the entity that the 
 
 void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf);
 bool leaves_have(LeafList list, const SampleLeaf *leaf);
-const char *leaf_text(Arena *arena, const SampleLeaf *leaf); /* Formats the leaf's path with its range or an example value. */
+const char *leaf_path_with_example(Arena *arena, const SampleLeaf *leaf); /* Formats the leaf's path with its range or an example value. */
 /* Formats the leaves as a numbered menu, each with its range or an example value. */
 const char *leaves_menu_text(Arena *arena, LeafList list);

@@ -38,7 +38,7 @@ typedef struct ScoreCandidates {
 
 ScoreCandidates score_candidates(const ResponseSample *s);
 /* If the score field is uncertain, renumbers the leaves so that the candidates come first in the user's menu. */
-void score_renumber_candidates_first(ResponseSample *s);
+void score_menu_renumber_if_uncertain(ResponseSample *s);
 /* Returns a message that says why no score field was chosen. Call it only if candidates.is_certain is false. */
 const char *score_uncertainty_message(const ResponseSample *s, ScoreCandidates candidates);
 /* Returns true if the leaf's name, question or answer labels identify it as a score. */

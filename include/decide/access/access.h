@@ -57,7 +57,7 @@ Principal principal_of_token(const Config *config, const ApiToken *token, WallTi
 
 /* Returns whether `owner` is the principal's person or one of their groups. Always true for the administrator and
  * for a token without a person. */
-bool principal_owns(const Principal *p, Text owner);
+bool principal_has_owner_rights(const Principal *p, Text owner);
 /* Returns whether the principal is an operator, or a manager at any level above `owner`. */
 bool principal_supervises(const Principal *p, Text owner);
 bool principal_has_team(const Principal *p);

@@ -26,7 +26,7 @@ bool complaint_would_disclose_last_case(const StaffComplaint *complaint, const C
 
 /* Returns whether a person has entered the complaint and has shown that they know the customer whom `view` describes. A
  * customer ID alone does not show that, because it can be guessed. */
-bool complaint_author_knows_customer(Txn *tx, const StaffComplaint *complaint, Response *view);
+bool complaint_author_gave_customer_details(Txn *tx, const StaffComplaint *complaint, Response *view);
 
 /* Gives the complaint's response the language of the customer's last case, and its account unless the complaint names one. */
 void complaint_inherit_account_and_language(const Response *last_view, Response *response);

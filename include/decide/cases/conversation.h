@@ -13,7 +13,7 @@
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 /* Prepares the event for the customer's "not resolved". It reopens the case, or is passed on to the customer's other
  * unclosed case. `words` is an excerpt of their message, or absent. */
-int customer_rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event) MUST_CHECK;
+int not_resolved_event_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event) MUST_CHECK;
 
 /* conversation.c */
 /* Returns how many of the customer's messages await a reply, and points *ret_first at the oldest. The reply with the

@@ -15,7 +15,7 @@ int complaint_match_case_by_contact(Txn *tx, const StaffComplaint *complaint, Ca
 
 /* Matches a survey response by the rule of complaint_match_case_by_contact(). Succeeds only if that finds the unclosed case of a
  * complaint without a real customer ID, and nothing suggests a different person. Otherwise returns -ENOENT. */
-int response_match_complaint_by_contact(Txn *tx, Response *r, Case *ret) MUST_CHECK;
+int response_find_complaint_by_contact(Txn *tx, Response *r, Case *ret) MUST_CHECK;
 
 /* Returns whether the complaint has the name, the phone number or the email address of the customer in `view`. */
 bool customer_detail_matches(Txn *tx, const StaffComplaint *complaint, Response *view);

@@ -45,7 +45,7 @@ int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret) M
 int customer_address_state_by_hash(const Txn *tx, Text address_hash, AddressState *ret) MUST_CHECK;
 
 /* Sets *ret to the case of the last message that was sent to this email address within 90 days, or to 0. */
-int customer_last_messaged_case_find(const Txn *tx, Text address, int64_t *ret) MUST_CHECK;
+int customer_last_messaged_case_or_zero(const Txn *tx, Text address, int64_t *ret) MUST_CHECK;
 
 /* Carries out an EVENT_UNSUBSCRIBE or EVENT_UNBLOCK. */
 int customer_address_stop_or_unblock(Txn *tx, const Subject *s, EventKind kind) MUST_CHECK;

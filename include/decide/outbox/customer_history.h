@@ -32,7 +32,7 @@ bool message_was_accepted_for_address(const CustomerHistory *h, const Delivery *
 Text customer_visible_assignee_name(const Txn *tx, const CustomerHistory *h, Text person, WallTime at);
 /* Returns the name of whoever recorded the last action of this kind that was not undone; absent if there is none, or
  * its author is not a person. */
-Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind);
+Text customer_history_last_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind);
 
 typedef struct AppointmentTold {
         WallTime at;     /* the appointment's time; unset if it is past or was cancelled */

@@ -13,11 +13,11 @@ enum {
 const Rule *review_case_rule_or_default(const Txn *tx, Response *r, Arena *arena, Verdict *ret);
 Routed review_route(const Txn *tx, Response *r);
 /* Returns the notification that asks the reviewer to review the entry `number`. It is not stored. */
-Delivery review_request(Txn *tx, const Subject *s, int64_t number, WallTime due_at);
+Delivery review_request_make(Txn *tx, const Subject *s, int64_t number, WallTime due_at);
 
 /* Forwards a pending request to the current reviewer. Returns 1, or 0 if its recipient is still the reviewer. s
  * comes from subject_of_message(). */
-int review_forward(Txn *tx, Subject *s, Delivery *row) MUST_CHECK;
+int review_forward_if_reviewer_changed(Txn *tx, Subject *s, Delivery *row) MUST_CHECK;
 /* Sends the unopened reviews of people who are away or have left to their substitutes. Safe to repeat. */
 int reviews_cover(Txn *tx) MUST_CHECK;
 

@@ -16,7 +16,7 @@ void outbox_committed(Txn *tx);
 void outbox_rolled_back(Txn *tx);
 /* Returns whether any instance is sending the delivery, or this transaction has handed it over. */
 bool outbox_is_in_flight(const Txn *tx, int64_t row);
-bool outbox_is_idle(const Txn *tx);
+bool outbox_has_nothing_in_flight(const Txn *tx);
 
 /* The flag is false only if no problem is open that an accepted delivery could end, which saves a query for each
  * delivery. */

@@ -68,7 +68,7 @@ DeliveryKey delivery_key_of_delegate_notice(int64_t first_day_away, const Follow
 DeliveryKey delivery_key_of_receipt(CaseId reply);
 
 /* Adds to the number of responses that an update reports, when it replaces an earlier update. See
- * delivery_response_count(). */
+ * delivery_further_response_count(). */
 static inline void delivery_add_responses(Delivery *d, int32_t count)
 {
         d->occurrence += count;
@@ -182,7 +182,7 @@ static inline int32_t delivery_digest_number(const Delivery *d)
 
 /* Returns how many further responses the message reports. Applies to MESSAGE_JOINED and the kinds of
  * is_postscript(). */
-static inline int32_t delivery_response_count(const Delivery *d)
+static inline int32_t delivery_further_response_count(const Delivery *d)
 {
         return d->occurrence;
 }

@@ -44,6 +44,6 @@ typedef struct RateChange {
 /* Returns the number of days to compare: the longest period, up to days_max, that has data on both sides of the
  * change. */
 int64_t rate_series_comparable_days(const RateSeries *series, int64_t days_max);
-RateChange rate_series_compare(const RateSeries *series, int64_t days);
+RateChange rate_series_compare_before_after(const RateSeries *series, int64_t days);
 RateCounts rate_counts_sum(const RateCounts *days, int64_t count);
 double rate_per_thousand(RateCounts counts); /* Returns matching cases per 1,000 responses, or NAN without responses. */

@@ -20,7 +20,7 @@ bool territory_code_has_space_at(const TerritoryCode *code, size_t at);
 bool territory_code_breaks_at(const TerritoryCode *code, size_t at);
 /* Returns whether a code without digits could be a British postcode area: one or two letters, perhaps after a
  * country, as in "BA" or "GB B". */
-bool territory_code_is_area(const TerritoryCode *code);
+bool territory_code_may_be_uk_area(const TerritoryCode *code);
 /* Returns whether the code consists of digits, perhaps after a country: "86", "DE 86". Corsica's "2A" and "2B" count
  * too. */
 bool territory_code_is_number(const TerritoryCode *code);

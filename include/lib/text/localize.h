@@ -30,7 +30,7 @@ Text localize_currency_symbol(Text unit);
 Text localize_count(const char *one, const char *many, int64_t count, const Language *language, Arena *arena);
 
 /* Returns the abbreviated name of month 1 to 12, such as "Dec". */
-const char *localize_month(const Language *language, int month);
+const char *localize_month_abbreviation(const Language *language, int month);
 Text localize_day(int month, int day, const Language *language, Arena *arena); /* Formats a day like "20 Nov". */
 /* Formats an ISO date ("2026-11-20") or month ("2026-11"). A month always keeps its year. Any other text is returned
  * unchanged. */

@@ -16,6 +16,6 @@ typedef struct RecordSchema {
 const RecordSchema *schema_from_bundle(Text bundle, Arena *arena, const char **reterr_message);
 
 /* Compiles the contents of Avro schema files or Protobuf descriptor sets. The main file comes last. */
-const RecordSchema *schema_from_files(const Text *files, size_t count, Arena *arena, const char **reterr_message);
+const RecordSchema *schema_from_avro_or_descriptor_set(const Text *files, size_t count, Arena *arena, const char **reterr_message);
 
 bool schema_has_message(const RecordSchema *schema, Text name);

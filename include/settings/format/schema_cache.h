@@ -14,6 +14,6 @@ typedef struct CachedSchema {
 CachedSchema schema_cache_get(Text url, Arena *arena);
 /* Compiles and caches the bundle. Returns false if it does not compile; the error is then cached as by
  * schema_cache_put_failure(). */
-bool schema_cache_put(Text url, Text bundle, WallTime checked_at);
+bool schema_cache_compile_and_put(Text url, Text bundle, WallTime checked_at);
 /* Caches a failed lookup. If a schema is already cached for the URL, it stays in use. */
 void schema_cache_put_failure(Text url, const char *error, WallTime checked_at);

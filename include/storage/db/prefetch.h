@@ -26,7 +26,7 @@ typedef struct Lookup {
 void prefetch_phase_set(Db *db, bool is_asking);
 /* Sends the query in the prefetch phase, or caches its result if it recurs. Returns true in the prefetch phase, when
  * the caller must not read a result. */
-bool prefetch_send(Db *db, const Statement *statement, const BoundValue *marks);
+bool prefetch_intercept_query(Db *db, const Statement *statement, const BoundValue *marks);
 /* Returns the prefetched result, or NULL if there is none or a write has invalidated it. */
 Cursor *prefetch_result(Db *db, const Statement *statement, const BoundValue *marks);
 /* Frees all prefetched results, when the transaction has ended. */

@@ -11,4 +11,4 @@
 int store_account_name(Store *store, int64_t case_number, int64_t key, Arena *arena, Text *ret) MUST_CHECK;
 
 /* For a migration: earlier releases stored the key only with quiet.links. Computes it for these cases. */
-int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
+int store_account_keys_backfill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;

@@ -21,7 +21,7 @@ typedef struct AuditRow {
         WallTime changed_at;         /* When those settings changed; unset once an audit has checked the earlier records. */
         WallTime learnt_at;          /* when an audit last added to its ShareRows */
 } AuditRow;
-int store_audit_add(Store *store, Text source, WallTime now) MUST_CHECK; /* Does nothing if the source has a row. */
+int store_audit_add_if_absent(Store *store, Text source, WallTime now) MUST_CHECK; /* Does nothing if the source has a row. */
 int store_audit_load(Store *store, Text source, Arena *arena, AuditRow *ret) MUST_CHECK; /* -ENOENT */
 int store_audit_save(Store *store, const AuditRow *row) MUST_CHECK;
 int store_audits(Store *store, Arena *arena, AuditRow **ret_rows) MUST_CHECK;
@@ -50,7 +50,7 @@ typedef struct AuditOffset {
         int32_t partition, log;
         int64_t audited_to, dismissed_to;
 } AuditOffset;
-int store_audit_offset_advance(Store *store, const AuditOffset *row) MUST_CHECK; /* Adds the row, or updates only its audited_to. */
+int store_audited_offset_set(Store *store, const AuditOffset *row) MUST_CHECK; /* Adds the row, or updates only its audited_to. */
 int store_audit_offsets(Store *store, Text topic, Arena *arena, AuditOffset **ret_rows) MUST_CHECK;
 /* Accepts the source's current rates, and marks its audited offsets as dismissed. */
 int store_warnings_dismiss(Store *store, const AuditRow *source, WallTime now) MUST_CHECK;
@@ -65,7 +65,7 @@ typedef struct OffsetMark {
 /* Adds the mark. Among the partition's marks before `expired`, only the newest is kept. */
 int store_offset_mark_add(Store *store, const OffsetMark *mark, WallTime expired) MUST_CHECK;
 /* Lists each partition's last mark up to `at` or, if there is none, its first mark. */
-int store_offset_marks_nearest(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows) MUST_CHECK;
+int store_offset_marks_up_to_or_first(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows) MUST_CHECK;
 /* Lists each partition's lowest offset among the responses that were stored since then and were not too old. This
  * scans the responses. */
 int store_lowest_response_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
@@ -128,4 +128,4 @@ typedef struct FunnelRow {
 } FunnelRow;
 /* The funnel counts cover the last 24 hours, rounded up to whole hours. Adding deletes older ones. */
 int store_funnel_add(Store *store, const FunnelRow *row, WallTime now) MUST_CHECK;
-int store_funnel(Store *store, WallTime now, Arena *arena, FunnelRow **ret_rows) MUST_CHECK;
+int store_funnel_recent_stage_counts(Store *store, WallTime now, Arena *arena, FunnelRow **ret_rows) MUST_CHECK;

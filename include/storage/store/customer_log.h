@@ -41,4 +41,4 @@ int store_customer_log_erase(Store *store, int64_t case_number) MUST_CHECK;
 int store_customer_log_erase_texts(Store *store, int64_t case_number, WallTime before) MUST_CHECK;
 
 /* Records when the customer was first asked whether the case is resolved. Later calls change nothing. */
-int store_customer_asked_at_set(Store *store, int64_t case_number, WallTime at) MUST_CHECK;
+int store_customer_asked_at_set_once(Store *store, int64_t case_number, WallTime at) MUST_CHECK;

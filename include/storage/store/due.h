@@ -8,7 +8,7 @@
 int store_cases_to_recheck(Store *store, WallTime now, WallTime horizon, size_t limit, Arena *arena,
                            int64_t **ret_numbers) MUST_CHECK;
 int store_case_recheck_set(Store *store, int64_t number, WallTime at) MUST_CHECK;
-int store_case_is_held(Store *store, int64_t number, bool *ret) MUST_CHECK; /* false if there is no such case */
+int store_case_has_held_steps(Store *store, int64_t number, bool *ret) MUST_CHECK; /* false if there is no such case */
 
 /* Lists the cases with a number in (after, up_to] that have an event later than now. */
 int store_cases_with_future_events(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena,
@@ -23,7 +23,7 @@ typedef struct ChannelDue {
 } ChannelDue;
 
 /* Lists each channel that has a scheduled delivery, with the time of its earliest attempt. */
-int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows) MUST_CHECK;
+int store_channel_next_due_times(Store *store, Arena *arena, ChannelDue **ret_rows) MUST_CHECK;
 
 enum {
         CASE_NUMBERS_MAX = 10

@@ -61,5 +61,5 @@ int store_deliveries_retryable(Store *store, Text channel, int64_t after_row, si
                                Delivery **ret_rows) MUST_CHECK;
 
 /* These prefetch what adding deliveries to this case, or saving this delivery, will look up; see store_ask_ahead(). */
-void store_deliveries_prefetch(Store *store, int64_t case_number);
-void store_delivery_prefetch(Store *store, int64_t row);
+void store_delivery_add_prefetch(Store *store, int64_t case_number);
+void store_delivery_state_prefetch(Store *store, int64_t row);

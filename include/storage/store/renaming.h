@@ -11,4 +11,4 @@ typedef struct Rename {
 int store_people_rename(Store *store, Rename *renames, size_t count, WallTime now) MUST_CHECK;
 
 /* Copies the author of each complaint in these cases from its event, which is renamed, to the fields of its response. */
-int store_authors_refresh(Store *store, int64_t first_case, int64_t last_case, Arena *scratch) MUST_CHECK;
+int store_complaint_authors_refresh(Store *store, int64_t first_case, int64_t last_case, Arena *scratch) MUST_CHECK;

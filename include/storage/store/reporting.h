@@ -66,7 +66,7 @@ typedef struct Fact {
 } Fact;
 
 /* Returns whether the customer has said "not resolved", and has neither confirmed since nor been contacted again. */
-bool fact_is_disputed(const Fact *f);
+bool fact_customer_says_unresolved(const Fact *f);
 /* Returns whether the case counts as lost. An account's loss outlasts a reopening, until the case is closed as
  * recovered or partly. */
 bool fact_is_lost(const Fact *f);

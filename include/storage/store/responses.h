@@ -71,7 +71,7 @@ int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret
 void store_response_prefetch(Store *store, Text source, Text id, const Place *place);
 
 /* Lists the numbers of the unclosed cases with at least responses_min responses, those with the most first. */
-int store_cases_with_most_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
+int store_unclosed_cases_by_responses(Store *store, int responses_min, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 
 typedef struct CurrentResponse {
         int64_t case_number;
@@ -80,7 +80,7 @@ typedef struct CurrentResponse {
 } CurrentResponse;
 /* Visits the responses of the unclosed cases that staff work on, the newest case first. With closed_since, instead those of
  * the cases among the last 20,000 that were closed since then, except as duplicates. */
-int store_scan_worked_case_responses(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
+int store_scan_unclosed_or_closed_since(Store *store, WallTime closed_since, int (*visit)(const void *row, void *userdata),
                        void *userdata) MUST_CHECK;
 /* Lists those of the last 1,000 manual complaints that are in unclosed cases without a survey response, newest case
  * first. */

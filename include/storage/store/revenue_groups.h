@@ -8,12 +8,12 @@
 /* Chooses the group for a case that is new, or is about to get this account or customer. It reads the case's number,
  * sequence, account and customer. */
 int store_group_choose(Store *store, const Case *c, int64_t *ret) MUST_CHECK;
-int store_case_move_to_group(Store *store, const Case *c) MUST_CHECK; /* Stores the case's new account or customer, and their group. */
+int store_case_save_ids_and_group(Store *store, const Case *c) MUST_CHECK; /* Stores the case's new account or customer, and their group. */
 /* Moves an erased case without an account to a new group, if its old group still identifies the customer. `c` is the
  * case before its erasure. */
 int store_group_detach_erased_case(Store *store, const Case *c) MUST_CHECK;
 /* For a migration: gives these cases their groups. */
-int store_groups_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
+int store_revenue_groups_backfill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
 /* An older instance that was stalled or cut off during the migration goes on to open cases with group 0. This gives them their
  * groups, in a transaction of its own. Each instance calls it at its start, so the last one to be upgraded finds them all. */
 int store_groups_assign_missing(Store *store) MUST_CHECK;

@@ -22,7 +22,7 @@ const char *contradiction_check_summary_table(const ResponseSample *s, SourcePla
 const char *sample_narrow_to_chosen_question(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan);
 
 /* Returns a column that has scores only where the first score is missing, as with one column per language, or NULL. */
-const SampleLeaf *contradiction_find_complementary_score(const ResponseSample *s, const SourcePlan *plan);
+const SampleLeaf *contradiction_find_gap_filling_score(const ResponseSample *s, const SourcePlan *plan);
 #define TWIN_WARNING PHRASE("Some responses only have a score in “%column%” and are not counted. If it is the same question, merge the two columns")
 
 typedef struct UnreadAnswers {

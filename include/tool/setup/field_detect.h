@@ -30,4 +30,4 @@ bool leaf_holds_short_labels(const ResponseSample *s, const SampleLeaf *leaf);
 
 /* Returns the path of the array of responses in records that hold several, or TEXT_NONE if each record is one
  * response. */
-Text split_path_detect(const ResponseSample *s);
+Text response_array_path_detect(const ResponseSample *s);

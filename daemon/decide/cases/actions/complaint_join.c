@@ -63,7 +63,7 @@ int response_find_complaint_case(Txn *tx, Response *response, Case *ret)
                 return r;
         if (r >= 0 && ret->state != CASE_CLOSED)
                 return 0;
-        return response_match_complaint_by_contact(tx, response, ret);
+        return response_find_complaint_by_contact(tx, response, ret);
 }
 
 int complaint_case_adopt_customer_id(Txn *tx, const Case *c, Text customer)
@@ -104,7 +104,7 @@ bool complaint_would_disclose_last_case(const StaffComplaint *complaint, const C
         return !complaint_author_may_act_on(complaint, last) && complaint_author_may_act_on(complaint, &next);
 }
 
-bool complaint_author_knows_customer(Txn *tx, const StaffComplaint *complaint, Response *view)
+bool complaint_author_gave_customer_details(Txn *tx, const StaffComplaint *complaint, Response *view)
 {
         if (complaint->author.kind != PRINCIPAL_PERSON)
                 return false;

@@ -45,7 +45,7 @@ static bool scan_matches_email(const CustomerScan *scan, Text email)
 
 /* Returns whether this customer ID is the email address or phone number that is searched for. Many surveys use one
  * as the ID, and map no contact details. */
-static bool scan_matches_customer_id(const CustomerScan *scan, Text customer)
+static bool scan_contact_equals_customer_id(const CustomerScan *scan, Text customer)
 {
         return scan_matches_email(scan, customer) || (scan->phone.data && text_equal(scan->phone, customer));
 }
@@ -60,7 +60,7 @@ static int candidate_add_if_plausible(const void *scanned, void *userdata)
         const bool is_listed = scan->count > 0 && scan->candidates[scan->count - 1] == row->case_number;
         if (is_listed)
                 return 0;
-        const bool may_match = row->is_corrected || scan_matches_customer_id(scan, row->customer) ||
+        const bool may_match = row->is_corrected || scan_contact_equals_customer_id(scan, row->customer) ||
                                scan_matches_email(scan, row->email) || scan_matches_phone(scan, row->phone);
         if (!may_match)
                 return 0;
@@ -75,8 +75,8 @@ static bool view_matches(const CustomerScan *scan, const Case *c, Response *view
         if (scan_matches_email(scan, response_text(view, FIELD_EMAIL)) || scan_matches_email(scan, c->customer))
                 return true;
         if (!name.data)
-                return scan_matches_customer_id(scan, c->customer);
-        return (scan_matches_customer_id(scan, c->customer) ||
+                return scan_contact_equals_customer_id(scan, c->customer);
+        return (scan_contact_equals_customer_id(scan, c->customer) ||
                 scan_matches_phone(scan, response_text(view, FIELD_PHONE))) &&
                person_names_agree(scan->name, name, scan->scratch);
 }
@@ -107,7 +107,8 @@ static int matching_candidates_count(CustomerScan scan, Case *ret)
 
 static int matching_customers_count(CustomerScan scan, WallTime closed_since, Case *ret)
 {
-        const int r = store_scan_worked_case_responses(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
+        const int r =
+                store_scan_unclosed_or_closed_since(scan.tx->store, closed_since, candidate_add_if_plausible, &scan);
         return r < 0 ? r : matching_candidates_count(scan, ret);
 }
 
@@ -143,7 +144,7 @@ int complaint_match_case_by_contact(Txn *tx, const StaffComplaint *complaint, Ca
 
 /* Returns whether the case's customer ID was derived by customer_derive(). Any other ID was entered by staff, and
  * such a case matches only by its ID. */
-static bool has_derived_id(const Txn *tx, const CurrentResponse *row)
+static bool has_derived_customer_id(const Txn *tx, const CurrentResponse *row)
 {
         return customer_is_address(row->customer) || text_starts(row->customer, TEXT(UNIQUE_ID_PREFIX)) ||
                (row->phone.data && text_equal(row->customer, customer_phone_key(tx, row->phone, tx->arena)));
@@ -151,7 +152,7 @@ static bool has_derived_id(const Txn *tx, const CurrentResponse *row)
 
 /* Returns whether the address is an office's shared mailbox, or a placeholder that people type when a form demands
  * an address. */
-static bool address_is_generic_mailbox(Text address, Arena *arena)
+static bool address_is_generic_or_placeholder(Text address, Arena *arena)
 {
         static const char *const MAILBOXES[] = { "accounts", "admin",  "billing", "contact",   "contacto", "contato",
                                                  "email",    "hello",  "info",    "kontakt",   "mail",     "na",
@@ -168,7 +169,7 @@ static bool address_is_generic_mailbox(Text address, Arena *arena)
 static bool response_may_be_from_complainant(const CustomerScan *scan, Response *view)
 {
         const Text name = response_text(view, FIELD_NAME);
-        const bool is_personal = scan->email.data && !address_is_generic_mailbox(scan->email, scan->scratch);
+        const bool is_personal = scan->email.data && !address_is_generic_or_placeholder(scan->email, scan->scratch);
         if (!scan->name.data)
                 return is_personal;
         return is_personal || scan_matches_phone(scan, response_text(view, FIELD_PHONE))
@@ -176,7 +177,7 @@ static bool response_may_be_from_complainant(const CustomerScan *scan, Response 
                        : names_match(scan->name, name);
 }
 
-int response_match_complaint_by_contact(Txn *tx, Response *response, Case *ret)
+int response_find_complaint_by_contact(Txn *tx, Response *response, Case *ret)
 {
         if (!tx->complaints.is_loaded)
                 tx->complaints.count =
@@ -192,7 +193,7 @@ int response_match_complaint_by_contact(Txn *tx, Response *response, Case *ret)
         const CustomerScan scan = scan_from_complaint(tx, &details, scratch);
         CustomerScan manual = scan;
         for (int i = 0; i < tx->complaints.count && (scan.email.data || scan.phone.data); i++)
-                if (has_derived_id(tx, &tx->complaints.rows[i]))
+                if (has_derived_customer_id(tx, &tx->complaints.rows[i]))
                         (void)candidate_add_if_plausible(&tx->complaints.rows[i], &manual);
         Response view;
         int matches = matching_candidates_count(manual, ret);

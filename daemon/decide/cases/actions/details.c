@@ -61,7 +61,7 @@ const char *detail_parse(ContactDetail detail, Text typed, Arena *arena, Text *r
         return ret->data ? NULL : PARSERS[detail].problem;
 }
 
-static int opt_out_warn(const Txn *tx, const Subject *s, Act *act)
+static int new_address_warn_if_opted_out(const Txn *tx, const Subject *s, Act *act)
 {
         AddressState state = ADDRESS_WORKING;
         const bool is_address = act->details[customer_channel_is_email(tx->config) ? DETAIL_EMAIL : DETAIL_PHONE].data;
@@ -100,7 +100,7 @@ int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
             !phone_normalise(phone, tx->config->customers.calling_code, tx->arena).data)
                 act->warning = PHRASE("we cannot text this number; enter it with + and the country code");
         act->is_done = act->is_repeated = is_given && !is_changed;
-        return is_given ? opt_out_warn(tx, s, act)
+        return is_given ? new_address_warn_if_opted_out(tx, s, act)
                         : act_refuse(tx->batch, act, "a correction needs a phone number, email address or name");
 }
 

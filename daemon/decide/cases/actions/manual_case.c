@@ -128,7 +128,7 @@ static const StaffComplaint *complaint_copy_as_comment_only(const StaffComplaint
         return restricted;
 }
 
-static void response_set_text(Response *r, FieldId field, Text text)
+static void response_set_text_if_given(Response *r, FieldId field, Text text)
 {
         if (text.data)
                 r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
@@ -162,8 +162,8 @@ static Response *response_build(const Txn *tx, const CaseRequest *request, Text 
         r->entered_by = arena_text(arena, request->act->by);
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 if (FIELDS[f].field != FIELDS_MAX)
-                        response_set_text(r, FIELDS[f].field, values[f]);
-        response_set_text(r, FIELD_CUSTOMER, customer);
+                        response_set_text_if_given(r, FIELDS[f].field, values[f]);
+        response_set_text_if_given(r, FIELD_CUSTOMER, customer);
         return r;
 }
 
@@ -196,12 +196,12 @@ static int customer_identify(Txn *tx, const StaffComplaint *complaint, CaseReque
         int r = complaint_match_case_by_contact(tx, complaint, c);
         if (r > 0 && (c->state != CASE_CLOSED || !c->customer.data))
                 request->matched = c;
-        response_set_text(request->response, FIELD_CUSTOMER,
-                          r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
+        response_set_text_if_given(request->response, FIELD_CUSTOMER,
+                                   r > 0 && c->customer.data ? c->customer : customer_derive(tx, complaint, false));
         /* A rule may test the ID, so that is set first. */
         rule_choose(tx, complaint->values[COMPLAINT_SEVERITY], request);
         if (r == 0 && (r = request_find_case_to_join(tx, request, c)) > 0)
-                response_set_text(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
+                response_set_text_if_given(request->response, FIELD_CUSTOMER, customer_derive(tx, complaint, true));
         return r;
 }
 

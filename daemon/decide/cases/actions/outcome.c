@@ -7,7 +7,7 @@
 #include "text/phrase.h"
 #include "txn/contact_details.h"
 
-static bool cause_is_known(const Txn *tx, Text cause)
+static bool cause_is_allowed(const Txn *tx, Text cause)
 {
         return tx->config->cause_count == 0 || !cause.data ||
                text_is_among(cause, tx->config->causes, tx->config->cause_count);
@@ -109,7 +109,7 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (has_talked && s->policy->requires_cause && event->outcome <= OUTCOME_LOST &&
             text_trim(event->cause).len == 0)
                 return act_reject(act, "cause", PHRASE("choose a cause before you close this case"));
-        if (!text_equal(event->cause, s->c.cause) && !cause_is_known(tx, event->cause))
+        if (!text_equal(event->cause, s->c.cause) && !cause_is_allowed(tx, event->cause))
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
         if (act->kind == EVENT_CLOSE && !s->c.is_drill)
                 act->warning = outcome_warning(&s->c, event->outcome);

@@ -21,7 +21,7 @@ typedef struct PriorState {
         bool has_reopened_loss; /* The customer has reopened a lost case, and the manager was not notified. */
 } PriorState;
 
-static bool opens_case(const CaseEvent *e)
+static bool opens_or_reopens_case(const CaseEvent *e)
 {
         return e->kind == EVENT_REOPEN || ((e->kind == EVENT_FLAGGED || e->kind == EVENT_REJECT) && e->has_steps);
 }
@@ -29,7 +29,7 @@ static bool opens_case(const CaseEvent *e)
 static bool event_may_need_review(const CaseEvent *e)
 {
         if (case_event_is_complaint(e))
-                return opens_case(e);
+                return opens_or_reopens_case(e);
         if (e->kind == EVENT_CLOSE)
                 return e->outcome >= OUTCOME_LOST && e->outcome <= OUTCOME_UNREACHABLE;
         const bool is_reopened_by_staff = e->kind == EVENT_REOPEN && !case_event_is_nobodys(e);
@@ -43,7 +43,7 @@ static PriorState prior_state(const EventRow *newest, int count, int index)
                 const CaseEvent *e = &newest[i].event;
                 if (e->kind == EVENT_DUE || events_is_undone(newest, i))
                         continue;
-                if (opens_case(e)) {
+                if (opens_or_reopens_case(e)) {
                         if (state.outcome != OUTCOME_MAX)
                                 state.has_reopened_loss = state.outcome == OUTCOME_LOST && !event_may_need_review(e);
                         state.outcome = OUTCOME_MAX;
@@ -153,7 +153,7 @@ static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, co
 
 /* Drops the unsent notices about the event `sequence`. Returns 1 if a notice of a loss is already sent or on its
  * way, 0 if not, or a negative errno. */
-static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text reason)
+static int notices_withdraw_and_check_loss_sent(Txn *tx, const Case *next, int32_t sequence, Text reason)
 {
         Delivery *rows;
         const int count = store_deliveries(tx->store, &(DeliveryFilter){ next->number, .limit = DELIVERIES_MAX },
@@ -181,7 +181,7 @@ static int notices_withdraw(Txn *tx, const Case *next, int32_t sequence, Text re
  * correction. */
 static int undo_withdraw_notices(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
-        const int r = notices_withdraw(tx, next, event->undoes, TEXT("the action was undone"));
+        const int r = notices_withdraw_and_check_loss_sent(tx, next, event->undoes, TEXT("the action was undone"));
         if (r <= 0 || !case_is_lost(&s->c))
                 return MIN_OF(r, 0);
         return managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK,
@@ -189,12 +189,13 @@ static int undo_withdraw_notices(Txn *tx, const Subject *s, const CaseEvent *eve
 }
 
 /* Drops the unsent notices about unmarked replies. They need no review once the customer's yes or no is recorded. */
-static int unmarked_notices_withdraw(Txn *tx, const Case *next, const EventRow *newest, int count)
+static int unmarked_reply_notices_withdraw(Txn *tx, const Case *next, const EventRow *newest, int count)
 {
         for (int i = 0; i < count; i++) {
                 if (!newest[i].event.leaves_unmarked)
                         continue;
-                const int r = notices_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"));
+                const int r = notices_withdraw_and_check_loss_sent(tx, next, newest[i].sequence,
+                                                                   TEXT("the customer has said yes or no"));
                 if (r < 0)
                         return r;
         }
@@ -223,7 +224,7 @@ int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, cons
         const int count = store_events(tx->store, next->number, PAGE_ALL, tx->arena, &newest);
         if (count <= 0)
                 return count;
-        int r = is_verdict ? unmarked_notices_withdraw(tx, next, newest, count) : 0;
+        int r = is_verdict ? unmarked_reply_notices_withdraw(tx, next, newest, count) : 0;
         const char *reason = outcome_check_reason(newest, count, 0);
         if (r < 0 || !reason)
                 return r;

@@ -98,7 +98,7 @@ void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_
 
 /* When an appointment is cancelled, the messages that it alone had answered await a reply again, with a new
  * deadline. */
-static int reply_deadline_restart_on_cancel(Txn *tx, Subject *s, CaseEvent *event)
+static int appointment_cancel_restart_reply_due(Txn *tx, Subject *s, CaseEvent *event)
 {
         EventRow *stored;
         const EventRow *first;
@@ -163,7 +163,7 @@ int unanswered_settle(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
         EventRow *newest = NULL;
         if (cancels_appointments(event) && follow_up_appointment(s->c.follow_ups, tx->now) &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY))
-                return reply_deadline_restart_on_cancel(tx, s, event);
+                return appointment_cancel_restart_reply_due(tx, s, event);
         if ((event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT) && s->c.state == CASE_CLOSED &&
             !follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY)) {
                 const int r = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);

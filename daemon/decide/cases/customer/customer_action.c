@@ -54,7 +54,7 @@ static bool goes_to_team_channel(const Txn *tx, Text recipient, Message kind)
 
 /* Adds the notification of a message only for recipients on a team channel. NOTIFIED_MAX does not apply to them: a
  * team link shows only what the channel was sent, so nobody could read the message otherwise. */
-static void team_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
+static void team_channel_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const StepList notes = owner_note_steps(tx, s);
         for (size_t i = 0; i < notes.count; i++)
@@ -64,7 +64,7 @@ static void team_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
 
 /* Adds a private notification with the customer's words for each recipient whose alert goes to a team channel, which
  * must not quote the customer. */
-static void private_note_steps_add(Txn *tx, const Subject *s, CaseEvent *event)
+static void team_alert_private_copies_add(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const StepList notes = owner_note_steps(tx, s);
         for (size_t i = 0; i < notes.count; i++) {
@@ -87,7 +87,7 @@ static void rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
         } else {
                 reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
                 if (words.data && !event->is_mark && event->tells.count > 0)
-                        private_note_steps_add(tx, s, event);
+                        team_alert_private_copies_add(tx, s, event);
         }
         event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }
@@ -121,7 +121,7 @@ static int rejection_join_unclosed_case(Txn *tx, const Subject *s, Text words, C
         return r < 0 ? r : 1;
 }
 
-int customer_rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
+int not_resolved_event_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
         const int is_joined = rejection_join_unclosed_case(tx, s, words, event);
         if (is_joined == 0)
@@ -202,7 +202,7 @@ static int message_needing_reply_prepare(Txn *tx, Subject *s, Act *act, const Ev
         if (unanswered < NOTIFIED_MAX || is_last || is_first_confirmation(&s->c, act))
                 event->tells = owner_note_steps(tx, s);
         else
-                team_note_steps_add(tx, s, event);
+                team_channel_note_steps_add(tx, s, event);
         return 0;
 }
 
@@ -231,7 +231,7 @@ int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (is_answer && !case_takes_customer_view(&s->c))
                 return act_refuse(tx->batch, act, PHRASE("the case is not closed"));
         if (act->kind == EVENT_REJECT)
-                return customer_rejection_prepare(tx, s, words, event);
+                return not_resolved_event_prepare(tx, s, words, event);
         if (wall_is_set(act->due) &&
             (!wall_before(tx->now, act->due) || wall_before(wall_add(tx->now, WISH_AHEAD_MAX), act->due)))
                 return act_reject(act, "due", PHRASE("choose a time in the next three months"));

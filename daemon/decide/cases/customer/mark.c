@@ -81,7 +81,7 @@ static bool mark_is_repeated(const Case *c, const EventRow *newest, int count, E
 
 /* Notifies the manager of a threat to leave in the waiting messages, since a yes or a stop ends them without a
  * reply. */
-static void threat_report(Txn *tx, Subject *s, Act *act, Text threat, CaseEvent *event)
+static void threat_to_leave_notify_manager(Txn *tx, Subject *s, Act *act, Text threat, CaseEvent *event)
 {
         const size_t notified = event->tells.count;
         event_notify_above(event, &s->scene, MESSAGE_NOTE, tx->arena);
@@ -109,7 +109,7 @@ int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         event->is_mark = event->answers = true;
         event->note = is_stop ? TEXT_NONE : message;
         if (act->kind == EVENT_REJECT)
-                return customer_rejection_prepare(tx, s, words, event);
+                return not_resolved_event_prepare(tx, s, words, event);
 
         subject_say(s,
                     is_stop ? PHRASE("%who% stopped messages to the customer, who wrote: %what%")
@@ -119,7 +119,7 @@ int resolve_mark(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena), act->by);
         const Text threat = unanswered_threat(newest, count, tx->arena);
         if (threat.data)
-                threat_report(tx, s, act, threat, event);
+                threat_to_leave_notify_manager(tx, s, act, threat, event);
         if (s->c.state != CASE_CLOSED)
                 act->warning = MARK_UNCLOSED_WARNING;
         return subject_answer(tx, s); /* Load the response, which has the customer's address. */

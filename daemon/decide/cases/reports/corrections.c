@@ -39,9 +39,9 @@ static ScoreCounts *cell_counts_find_or_add(ScoreList *changes, const ScoreCell 
         return &changes->items[changes->count++].counts;
 }
 
-/* Returns whether `next` is older than the counted version. Cases use the same order: see is_outdated() in
+/* Returns whether `next` is older than the counted version. Cases use the same order: see next_version_is_older() in
  * cases/version.c. */
-static bool is_outdated(const ScoreVersion *counted, const ScoreVersion *next)
+static bool next_version_is_older(const ScoreVersion *counted, const ScoreVersion *next)
 {
         const bool is_submitted_earlier = wall_is_set(next->given_at) && wall_before(next->given_at, counted->given_at);
         const bool is_earlier_page = counted->is_complete && next->is_partial;
@@ -70,7 +70,7 @@ static void score_version_apply(ScoreVersion *counted, const ScoreVersion *next,
         counted->is_complete |= next->is_complete;
 }
 
-static int version_store(Txn *tx, const ScoreVersion *next, ScoreList *changes)
+static int score_version_count_or_correct(Txn *tx, const ScoreVersion *next, ScoreList *changes)
 {
         const Source *source = config_source(tx->config, next->cell.source);
         const Span updates = source ? source->updates : SPAN_ZERO;
@@ -82,7 +82,8 @@ static int version_store(Txn *tx, const ScoreVersion *next, ScoreList *changes)
                 counted =
                         (ScoreVersion){ .id = mark, .cell = next->cell, .editable_until = wall_add(tx->now, editable) };
                 cell_counts_find_or_add(changes, &counted.cell, tx->arena)->responses++;
-        } else if (r < 0 || is_outdated(&counted, next) || wall_before(counted.editable_until, next->record_at)) {
+        } else if (r < 0 || next_version_is_older(&counted, next) ||
+                   wall_before(counted.editable_until, next->record_at)) {
                 return MIN_OF(r, 0);
         }
         score_version_apply(&counted, next,
@@ -98,7 +99,7 @@ int score_versions_store(Txn *tx)
         if (scores->version_count == 0)
                 return 0;
         for (size_t i = 0; i < scores->version_count; i++) {
-                const int r = version_store(tx, &scores->versions[i], &changes);
+                const int r = score_version_count_or_correct(tx, &scores->versions[i], &changes);
                 if (r < 0)
                         return r;
         }

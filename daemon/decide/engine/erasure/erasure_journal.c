@@ -136,7 +136,7 @@ typedef struct Merge {
         size_t marker_count, marker_capacity, address_count;
 } Merge;
 
-static void keys_merge(Merge *m, Text keys)
+static void reply_keys_merge(Merge *m, Text keys)
 {
         for (Text key; text_split(&keys, ' ', &key);) {
                 m->has_own_key |= text_equal(key, session_reply_key(m->tx->session));
@@ -196,7 +196,7 @@ static int lines_merge(Merge *m, Text lines)
         for (Text line; text_split(&lines, '\n', &line);) {
                 arena_reset(m->scratch);
                 if (text_scan(&line, "key ")) {
-                        keys_merge(m, line);
+                        reply_keys_merge(m, line);
                         continue;
                 }
                 r = entry_line_merge(m, line);

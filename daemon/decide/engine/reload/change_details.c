@@ -268,7 +268,7 @@ static const Territory *routed_territory(const Config *config, Text territory, W
 
 /* Returns the territory's Handover, which is added if it is new, or NULL if the territory keeps its owner. A
  * territory that had no row belonged to the catch-all owner. */
-static Handover *handover_find_or_add(Handovers *h, Text territory)
+static Handover *handover_find_or_add_if_new_owner(Handovers *h, Text territory)
 {
         const Territory *was = routed_territory(h->before, territory, h->now),
                         *is = routed_territory(h->next, territory, h->now);
@@ -293,7 +293,7 @@ static int handover_count_case(const void *row, void *userdata)
         /* The cases of somebody who leaves are reassigned automatically. */
         if (c->mode != MODE_LIVE || c->is_drill || !roster_has(&h->next->roster, owner, h->now))
                 return 0;
-        Handover *handover = handover_find_or_add(h, c->territory);
+        Handover *handover = handover_find_or_add_if_new_owner(h, c->territory);
         if (handover && text_equal(handover->former, owner))
                 handover->cases++;
         return 0;
@@ -334,7 +334,7 @@ static int territories_compare(Session *session, const Config *next, WallTime no
             routes_have_owner(&h.before->routes, ROUTE_OWNER_TERRITORY))
                 return 0;
         for (size_t i = 0; i < before->territory_count; i++)
-                (void)handover_find_or_add(&h, before->territories[i].pattern);
+                (void)handover_find_or_add_if_new_owner(&h, before->territories[i].pattern);
         const int r =
                 store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, handover_count_case, &h);
         for (size_t i = 0; i < h.count; i++)
@@ -343,7 +343,7 @@ static int territories_compare(Session *session, const Config *next, WallTime no
         return r;
 }
 
-static const Retention *retention_of(const Config *config, Text name)
+static const Retention *source_retention_or_default(const Config *config, Text name)
 {
         const Source *source = config_source(config, name);
         return source ? &source->retention : &config->retention;
@@ -353,8 +353,9 @@ static int retention_compare(Session *session, const Config *next, Text source, 
                              Change *change)
 {
         for (Erasure erasure = ERASURE_COMMENTS; erasure < ERASURE_MAX; erasure++) {
-                const WallTime old = retention_start(retention_of(session_config(session), source), erasure, now),
-                               new = retention_start(retention_of(next, source), erasure, now);
+                const WallTime old = retention_start(source_retention_or_default(session_config(session), source),
+                                                     erasure, now),
+                               new = retention_start(source_retention_or_default(next, source), erasure, now);
                 int64_t cases = 0;
                 if (new.us <= old.us)
                         continue;

@@ -33,7 +33,7 @@ static int response_use_last_comment(Txn *tx, Subject *s)
 
 /* Returns whether response a was first stored before b. It compares times, because an edit makes a row the newest
  * but keeps its times. */
-static bool is_earlier(const ResponseRow *a, const ResponseRow *b)
+static bool response_was_stored_before(const ResponseRow *a, const ResponseRow *b)
 {
         return a->recorded_at.us != b->recorded_at.us ? wall_before(a->recorded_at, b->recorded_at)
                                                       : !wall_before(b->submitted_at, a->submitted_at);
@@ -47,7 +47,7 @@ static int response_use_first_value(Txn *tx, Subject *s, FieldId field)
         const int count = store_responses_of_case(tx->store, s->c.number, PAGE_ALL, scratch, &rows);
         for (int i = 0; i < count; i++) {
                 response_restore(tx, &rows[i], scratch, &r);
-                if (has_value(&r, field) && (!first || is_earlier(&rows[i], first)))
+                if (has_value(&r, field) && (!first || response_was_stored_before(&rows[i], first)))
                         first = &rows[i];
         }
         if (first) {

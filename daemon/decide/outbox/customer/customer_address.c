@@ -14,7 +14,7 @@
 
 enum {
         HASH_DIGITS = 16,
-        KNOWN_DAYS = 90, /* how far back customer_last_messaged_case_find() searches */
+        KNOWN_DAYS = 90, /* how far back customer_last_messaged_case_or_zero() searches */
 };
 
 bool customer_channel_is_email(const Config *config)
@@ -165,7 +165,7 @@ int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret)
         return 0;
 }
 
-int customer_last_messaged_case_find(const Txn *tx, Text address, int64_t *ret)
+int customer_last_messaged_case_or_zero(const Txn *tx, Text address, int64_t *ret)
 {
         CustomerLogRow *rows;
         const int count = store_customer_log_of_address(tx->store, address_stored_hash(tx, address), tx->arena, &rows);

@@ -111,7 +111,7 @@ static void recent_case_append(Health *h, int64_t signed_number)
         h->cases[h->case_count++] = signed_number;
 }
 
-static bool all_cases_are_refused(const Health *h)
+static bool recent_cases_are_all_refused(const Health *h)
 {
         size_t refused = 0;
         for (size_t i = 0; i < h->case_count; i++)
@@ -138,7 +138,7 @@ static void address_refusal_record(Health *h, const Txn *tx, int64_t case_number
                 recent_case_append(h, -case_number);
         else if (known < h->case_count)
                 h->cases[known] = -case_number;
-        if (all_cases_are_refused(h))
+        if (recent_cases_are_all_refused(h))
                 fault_raise(&h->faults[CUSTOMER_FAULT_ADDRESSES],
                             arena_textf(tx->arena, "%d of the last %d customers; the latest is case %lld: " TEXT_F,
                                         CUSTOMER_REFUSALS_IN_A_ROW, CUSTOMER_REFUSALS_IN_A_ROW, (long long)case_number,

@@ -68,7 +68,7 @@ Text customer_visible_assignee_name(const Txn *tx, const CustomerHistory *h, Tex
                                                                                                            : TEXT_NONE;
 }
 
-Text customer_visible_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind)
+Text customer_history_last_actor_name(const Txn *tx, const CustomerHistory *h, EventKind kind)
 {
         for (int i = 0; i < h->event_count; i++)
                 if (h->events[i].event.kind == kind && !events_is_undone(h->events, i)) {

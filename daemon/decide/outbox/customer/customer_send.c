@@ -82,9 +82,9 @@ static Text staff_name(const Outgoing *o, const FollowUp *appointment, const Cas
         if (appointment)
                 return customer_visible_assignee_name(tx, &o->history, appointment->who, appointment->due_at);
         if (o->row->message == MESSAGE_CUSTOMER_TRIED)
-                return customer_visible_actor_name(tx, &o->history, EVENT_ATTEMPT);
+                return customer_history_last_actor_name(tx, &o->history, EVENT_ATTEMPT);
         if (o->row->message == MESSAGE_CUSTOMER_RESOLVED)
-                return wall_is_set(c->contacted_at) ? customer_visible_actor_name(tx, &o->history, EVENT_CONTACT)
+                return wall_is_set(c->contacted_at) ? customer_history_last_actor_name(tx, &o->history, EVENT_CONTACT)
                                                     : TEXT_NONE;
         return customer_visible_assignee_name(tx, &o->history, c->owner, tx->now);
 }
@@ -231,7 +231,7 @@ static WallTime send_time_decide(const Outgoing *o)
 
 /* Sets *ret to the reason if the address's state or limits forbid the message, and sets the row's obstacle. The
  * caller initialises *ret to NULL. */
-static int address_check(const Outgoing *o, const char **ret)
+static int address_check_and_set_obstacle(const Outgoing *o, const char **ret)
 {
         static const Obstacle OBSTACLES[ADDRESS_STATE_MAX] = {
                 [ADDRESS_BOUNCED] = OBSTACLE_BOUNCED,      [ADDRESS_STOPPED] = OBSTACLE_STOPPED,
@@ -372,7 +372,7 @@ static int outgoing_dispatch(Outgoing *o)
         if (r < 0)
                 return r;
         if (!why_not) {
-                r = address_check(o, &why_not);
+                r = address_check_and_set_obstacle(o, &why_not);
                 if (r < 0)
                         return r;
         }

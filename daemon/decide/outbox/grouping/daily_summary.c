@@ -71,7 +71,7 @@ static int entry_justifies_summary(Txn *tx, const SummaryLine *line, const Case 
         return count < 0 ? count : 1;
 }
 
-static int entry_add_to_draft(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
+static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
 {
         const Case *c = &s->c;
         const SummarySection section = daily_summary_section(row);
@@ -109,7 +109,7 @@ static int entries_add_to_draft(Txn *tx, SummaryDraft *draft)
                 int r = rows[i].case_number > 0 ? subject_load(tx, rows[i].case_number, false, &s)
                                                 : subject_of_message(tx, &rows[i], tx->arena, &s);
                 if (r >= 0)
-                        r = entry_add_to_draft(tx, draft, &s, &rows[i]);
+                        r = entry_add_to_draft_or_drop(tx, draft, &s, &rows[i]);
                 else if (r == -ENOENT)
                         r = outbox_drop(tx, &rows[i], TEXT_NONE);
                 if (rows[i].case_number > 0)

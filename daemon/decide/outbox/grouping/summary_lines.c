@@ -79,7 +79,7 @@ static bool concerns_reader(const LineSearch *search, Party assignee, Delivery *
                reader_is_or_covers(search, party_id(assignee), RECIPIENT_OWNER, TEXT_NONE, ret);
 }
 
-static int owner_lines_add(LineSearch *search, Party owner)
+static int owner_overdue_lines_add(LineSearch *search, Party owner)
 {
         Delivery address;
         Case *cases;
@@ -101,7 +101,7 @@ static int owner_lines_add(LineSearch *search, Party owner)
 
 /* Adds lines for a case's overdue commitments and replies. These have their own assignee, and remain after the case
  * is closed. */
-static int task_lines_add(const void *row, void *userdata)
+static int overdue_task_lines_add(const void *row, void *userdata)
 {
         LineSearch *search = userdata;
         const Case *c = row;
@@ -120,7 +120,7 @@ static int task_lines_add(const void *row, void *userdata)
         return 0;
 }
 
-static int escalated_line_add(LineSearch *search, const Delivery *step)
+static int escalated_line_add_if_overdue(LineSearch *search, const Delivery *step)
 {
         Subject s;
         const int r = subject_load(search->tx, step->case_number, false, &s);
@@ -140,14 +140,14 @@ int summary_lines_compute(Txn *tx, Text reader, Delivery **ret)
         const WallTime since = wall_sub(tx->now, span_times(SPAN_DAY, ESCALATION_DAYS));
         const int count =
                 store_escalations_beyond_manager(tx->store, reader, since, ESCALATIONS_MAX, tx->arena, &steps);
-        int r = count < 0 ? count : store_scan_cases_with_follow_ups(tx->store, task_lines_add, &search);
+        int r = count < 0 ? count : store_scan_live_cases_with_follow_ups(tx->store, overdue_task_lines_add, &search);
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count && r >= 0; p++)
                 if (!wall_before(tx->now, p->from) && wall_before(tx->now, p->until))
-                        r = owner_lines_add(&search, (Party){ .person = p });
+                        r = owner_overdue_lines_add(&search, (Party){ .person = p });
         for (size_t i = 0; i < roster->group_count && r >= 0; i++)
-                r = owner_lines_add(&search, (Party){ .group = &roster->groups[i] });
+                r = owner_overdue_lines_add(&search, (Party){ .group = &roster->groups[i] });
         for (int i = 0; i < count && r >= 0; i++)
-                r = escalated_line_add(&search, &steps[i]);
+                r = escalated_line_add_if_overdue(&search, &steps[i]);
         *ret = search.lines;
         return r < 0 ? r : (int)search.count;
 }

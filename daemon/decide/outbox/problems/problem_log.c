@@ -68,7 +68,7 @@ Text problem_message(const ProblemRow *row, bool is_over, Arena *arena)
 
 /* Loads the problem, and returns 1 if it is open, 0 if not, or a negative errno. *ret is all zeros if it was never
  * recorded. */
-static int problem_load(Txn *tx, const ProblemRow *key, ProblemRow *ret)
+static int problem_load_and_test_open(Txn *tx, const ProblemRow *key, ProblemRow *ret)
 {
         *ret = (ProblemRow){ 0 };
         const int r = store_problem_load(tx->store, key, tx->arena, ret);
@@ -88,12 +88,12 @@ static bool hint_was_reported_lately(const ProblemRow *hint, const ProblemRow *k
 int problem_begin(Txn *tx, const ProblemRow *found)
 {
         ProblemRow row = *found, known;
-        const int is_open = problem_load(tx, found, &known);
+        const int is_open = problem_load_and_test_open(tx, found, &known);
         row.since = is_open > 0 ? known.since : wall_is_set(found->since) ? found->since : tx->now;
         int r = is_open;
         /* A live check may have reported the same hint, without an item, before the audit found it. */
         if (r >= 0 && is_hint(found) && !wall_is_set(known.notified_at))
-                r = problem_load(tx, &(ProblemRow){ found->name, found->subject, TEXT("") }, &known);
+                r = problem_load_and_test_open(tx, &(ProblemRow){ found->name, found->subject, TEXT("") }, &known);
         if (r < 0)
                 return r;
         const bool is_known = is_hint(found) ? hint_was_reported_lately(found, &known, tx->now) : is_open;
@@ -110,7 +110,7 @@ int problem_begin(Txn *tx, const ProblemRow *found)
 
 int problem_begin_or_notify_again(Txn *tx, const ProblemRow *found)
 {
-        const int is_open = problem_load(tx, found, &(ProblemRow){ 0 });
+        const int is_open = problem_load_and_test_open(tx, found, &(ProblemRow){ 0 });
         const int r = is_open < 0 ? is_open : problem_begin(tx, found);
         return r < 0 || !is_open ? r : outbox_notify_operators(tx, problem_message(found, false, tx->arena));
 }
@@ -126,7 +126,7 @@ int problem_forget(Txn *tx, const ProblemRow *row)
 static int problem_end_and_notify(Txn *tx, const ProblemRow *key, Text prefix, Text detail)
 {
         ProblemRow row;
-        int r = problem_load(tx, key, &row);
+        int r = problem_load_and_test_open(tx, key, &row);
         if (r <= 0)
                 return r;
         r = problem_forget(tx, &row);

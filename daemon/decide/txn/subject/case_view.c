@@ -36,7 +36,7 @@ static void field_fill_if_unknown(Response *view, const Response *from, FieldId 
 
 /* Fills the unknown fields of a complaint's view from the newest survey response. The view keeps its source's name,
  * but takes the scales and labels of the survey's source. */
-static void survey_merge(const CaseResponses *all, Response *view)
+static void complaint_view_fill_from_survey(const CaseResponses *all, Response *view)
 {
         int found = -1;
         for (int i = 0; i < all->count; i++) {
@@ -118,7 +118,7 @@ static void account_value_merge(const Case *c, const CaseResponses *all, FieldId
 
 /* Merges the case's other responses into the view. Returns 1 if several people share the case, 0 if not, or a
  * negative errno. */
-static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *view)
+static int responses_merge_and_check_shared(Txn *tx, const Case *c, Corrections known, Response *view)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         const bool is_complaint = source_is_manual(view->source->name);
@@ -131,7 +131,7 @@ static int responses_merge(Txn *tx, const Case *c, Corrections known, Response *
         if (r < 0)
                 return r;
         if (is_complaint)
-                survey_merge(&all, view);
+                complaint_view_fill_from_survey(&all, view);
         if (!tx->config->reports.is_value_per_case && view->fields->fields[value].type == FIELD_TYPE_NUMBER)
                 account_value_merge(c, &all, value, view, scratch);
         const bool is_shared = contact_fields_merge_and_check_shared(c, &all, known, view, scratch);
@@ -156,7 +156,7 @@ int case_view_load(Txn *tx, const Case *c, Arena *arena, Response *ret)
         r = contact_corrections_load(tx->store, c, scratch, &known);
         if (r < 0)
                 return r;
-        const int is_shared = c->responses > 1 ? responses_merge(tx, c, known, ret) : 0;
+        const int is_shared = c->responses > 1 ? responses_merge_and_check_shared(tx, c, known, ret) : 0;
         if (is_shared < 0)
                 return is_shared;
         if (c->is_corrected)

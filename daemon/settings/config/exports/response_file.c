@@ -233,7 +233,7 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
 }
 
 /* The first object decides whether the file consists of pages. */
-static bool array_enter(Pass *p, Text *text)
+static bool array_or_page_enter(Pass *p, Text *text)
 {
         if (!p->split && !p->has_plain_records && text_starts(*text, TEXT("{"))) {
                 p->page_depth = page_enter(p, text, 1);
@@ -245,7 +245,7 @@ static bool array_enter(Pass *p, Text *text)
         return p->is_in_array;
 }
 
-static bool array_leave(Pass *p, Text *text)
+static bool array_or_page_leave(Pass *p, Text *text)
 {
         if (!text_scan(text, "]"))
                 return false;
@@ -262,7 +262,7 @@ static void json_records_take(Pass *p, Text *text, bool is_last)
 {
         for (blanks_and_separators_skip(text); text->len > (is_last ? 0 : JSON_LOOKAHEAD_BYTES);
              blanks_and_separators_skip(text)) {
-                if (array_leave(p, text) || (!p->is_in_array && array_enter(p, text)))
+                if (array_or_page_leave(p, text) || (!p->is_in_array && array_or_page_enter(p, text)))
                         continue;
                 Text rest = *text, record;
                 if (!(p->is_in_array ? value_take : json_text_next_value)(&rest, &record) ||

@@ -427,7 +427,8 @@ static void date_order_infer(SurveyReader *r, size_t column)
         r->has_ambiguous_dates = is_ambiguous && r->date_order == DATE_ORDER_UNKNOWN;
 }
 
-static void shape_add_field(SurveyReader *r, const FieldPlace *place, const Path *path, SurveyColumn *column)
+static void json_shape_add_column_at_path(SurveyReader *r, const FieldPlace *place, const Path *path,
+                                          SurveyColumn *column)
 {
         ShapeNode *node = &r->root;
         for (size_t i = 0; i < path->count; i++)
@@ -452,7 +453,7 @@ static void columns_assign_to_fields(SurveyReader *r)
                 for (const Path *path = place->paths; path < place->paths + place->path_count; path++) {
                         SurveyColumn *column = column_find(r, place, path, RANK_PATH_PART);
                         if (column)
-                                shape_add_field(r, place, path, column);
+                                json_shape_add_column_at_path(r, place, path, column);
                         is_placed[place->field] |= column != NULL;
                 }
         }
@@ -461,7 +462,7 @@ static void columns_assign_to_fields(SurveyReader *r)
                         continue;
                 SurveyColumn *column = column_find(r, place, place->paths, 1);
                 if (column || place->field == FIELD_ID)
-                        shape_add_field(r, place, place->paths, column);
+                        json_shape_add_column_at_path(r, place, place->paths, column);
         }
 }
 
@@ -478,7 +479,7 @@ static bool column_place_under_key(SurveyReader *r, SurveyColumn *column, Text k
 
 /* Places the unused columns under their headings, so that `map test` can list them. A repeated heading gets the
  * number of its column appended. */
-static void other_columns_place(SurveyReader *r)
+static void unused_columns_place_by_heading(SurveyReader *r)
 {
         for (size_t i = 0; i < r->width; i++) {
                 const Text heading = r->columns[i].headings[0];
@@ -619,7 +620,7 @@ SurveyReader *survey_csv_open(const SurveyOptions *options, Text *text, Arena *a
         if (r->has_row && r->source)
                 columns_assign_to_fields(r);
         if (r->has_row)
-                other_columns_place(r);
+                unused_columns_place_by_heading(r);
         *text = r->scan.rest;
         return r;
 }

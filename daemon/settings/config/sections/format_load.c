@@ -26,7 +26,7 @@ static const RecordSchema *schema_read(Loader *l, const Setting *group)
                 }
         }
         const char *error;
-        const RecordSchema *schema = schema_from_files(files, count, l->arena, &error);
+        const RecordSchema *schema = schema_from_avro_or_descriptor_set(files, count, l->arena, &error);
         if (!schema)
                 setting_error(l, where, "invalid schema_file: %s", error);
         return schema;

@@ -466,7 +466,7 @@ static void person_write(const Loader *l, const Person *p, JsonWriter *w)
 
 /* Returns the leaver's ID, or "KEY:former" if the ID has been reused, so that their cases and statistics do not pass
  * to its new holder. No row's ID has a colon. */
-static Text leaver_id(const Loader *l, const KnownPerson *k)
+static Text leaver_unique_id(const Loader *l, const KnownPerson *k)
 {
         return roster_knows_person(l, k->id) ? arena_join(l->scratch, k->key, TEXT(":former")) : k->id;
 }
@@ -475,7 +475,7 @@ static Text leaver_id(const Loader *l, const KnownPerson *k)
 static void leaver_write(const Loader *l, KnownPerson k, JsonWriter *w)
 {
         k.dropped_day = k.dropped_day ?: l->known->today;
-        k.id = leaver_id(l, &k);
+        k.id = leaver_unique_id(l, &k);
         entry_write_open(w, &k);
         json_close(w, '}');
 }
@@ -489,7 +489,7 @@ static const Roster *leavers_roster_build(const Loader *l)
                 if (k->match || !k->id.data)
                         continue;
                 persons = arena_grow(l->arena, persons, leavers->person_count, &capacity, sizeof(Person));
-                persons[leavers->person_count++] = (Person){ .id = arena_text(l->arena, leaver_id(l, k)),
+                persons[leavers->person_count++] = (Person){ .id = arena_text(l->arena, leaver_unique_id(l, k)),
                                                              .name = arena_text(l->arena, k->name),
                                                              .manager = arena_text(l->arena, k->manager),
                                                              .director = arena_text(l->arena, k->director),

@@ -42,7 +42,7 @@ static int code_errno(int extended)
 }
 
 /* Returns whether the last write hit a disk quota. As on a full disk, nothing was written. */
-static bool quota_is_exceeded(Db *db)
+static bool last_write_hit_disk_quota(Db *db)
 {
         static const int files[] = { SQLITE_FCNTL_FILE_POINTER, SQLITE_FCNTL_JOURNAL_POINTER };
         bool is_full = false;
@@ -61,7 +61,7 @@ int sqlite_failed(Db *db, int code)
         int error = code_errno(code);
         (void)snprintf(db->error, sizeof(db->error), "%s",
                        db->sqlite->handle ? sqlite3_errmsg(db->sqlite->handle) : sqlite3_errstr(code));
-        if (code == SQLITE_IOERR_WRITE && quota_is_exceeded(db))
+        if (code == SQLITE_IOERR_WRITE && last_write_hit_disk_quota(db))
                 error = -ENOSPC;
         if (error == -EIO || error == -EUCLEAN)
                 db_leave(db, error);
@@ -296,7 +296,7 @@ int64_t sqlite_wal_bytes(sqlite3 *handle)
 /* The first commit after a complete checkpoint truncates the WAL file to journal_size_limit. That can take 2 ms per MB
  * while alerts wait, so a file that grew during a long read shrinks by one step per checkpoint. On failure the previous
  * limit stays in force. */
-static void wal_size_limit_set(sqlite3 *handle)
+static void wal_size_limit_step_down(sqlite3 *handle)
 {
         sqlite3_int64 bytes = sqlite_wal_bytes(handle);
         char sql[64];
@@ -321,7 +321,7 @@ static int checkpoint_if_due(Db *db, int frames_min)
 {
         if (db->sqlite->log_frames < frames_min)
                 return 0;
-        wal_size_limit_set(db->sqlite->handle);
+        wal_size_limit_step_down(db->sqlite->handle);
         return log_to_file(db);
 }
 

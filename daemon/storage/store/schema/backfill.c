@@ -16,10 +16,10 @@ typedef struct Backfill {
 } Backfill;
 
 static const Backfill BACKFILLS[] = {
-        { "accounts_unfilled", store_accounts_fill },
-        { "groups_unfilled", store_groups_fill }, /* needs the accounts */
+        { "accounts_unfilled", store_account_keys_backfill },
+        { "groups_unfilled", store_revenue_groups_backfill }, /* needs the accounts */
         { "resolutions_to_rebuild", store_resolutions_rebuild },
-        { "authors_to_refresh", store_authors_refresh },
+        { "authors_to_refresh", store_complaint_authors_refresh },
 };
 
 enum {
