@@ -21,4 +21,5 @@ PollItem *poll_items_make(const Config *config, const Source *source, const Json
 
 /* Compares the item with its stored row, and sets is_wanted and needs_save. It does not write to the database. The
  * session's cache of erasures must be current. Returns 0 or the store's error. */
-int poll_item_compare_with_stored(Session *session, const Source *source, PollCutoff cutoff, WallTime now, PollItem *item) MUST_CHECK;
+int poll_item_compare_with_stored(Session *session, const Source *source, PollCutoff cutoff, WallTime now,
+                                  PollItem *item) MUST_CHECK;

@@ -111,7 +111,8 @@ const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t s
 /* Returns the customer's latest call preference (EVENT_PREFER) since the last contact or closing, or NULL. With
  * with_time, only a preference that names a time counts. */
 const EventRow *events_find_call_preference(const EventRow *newest, int count, bool with_time);
-void page_customer_messages_write(const CasePage *page);     /* Adds the customer's unanswered messages, or else their latest message. */
+/* Adds the customer's unanswered messages, or else their latest message. */
+void page_customer_messages_write(const CasePage *page);
 /* Adds the output of page_customer_messages_write(), and the actions that the user can take on those messages. */
 void page_reply_section_write(const CasePage *page);
 /* Adds the delivery state of a message to the customer. */

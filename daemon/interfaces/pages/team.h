@@ -8,7 +8,8 @@
 #include "query/work_queue.h"
 #include "store/case_scan.h"
 
-bool person_is_user_or_team_member(const PageView *p, Text id); /* Returns whether `id` is the user or a current member of their team. */
+/* Returns whether `id` is the user or a current member of their team. */
+bool person_is_user_or_team_member(const PageView *p, Text id);
 TextList team_members_except_user(const PageView *p);      /* Returns the IDs of the team's members, sorted, without the user. */
 /* Returns 1 if the owner has a case in this state, 0 if not, or a negative errno. */
 int owner_has_cases_in_state(const PageView *p, Text owner, StateFilter state) MUST_CHECK;

@@ -12,4 +12,4 @@ typedef struct GrantState {
 
 /* Obtains a new token. Errors are those of oauth_token(). New texts in *state and *ret are in the arena. */
 int grant_obtain_token(const OAuthClient *client, const atomic_bool *is_cancelled, GrantState *state, Arena *arena,
-                  OAuthToken *ret) MUST_CHECK;
+                       OAuthToken *ret) MUST_CHECK;

@@ -93,6 +93,7 @@ Referent leaf_referent(const SampleLeaf *leaf);  /* Returns the entity that the 
 
 void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf);
 bool leaves_have(LeafList list, const SampleLeaf *leaf);
-const char *leaf_path_with_example(Arena *arena, const SampleLeaf *leaf); /* Formats the leaf's path with its range or an example value. */
+/* Formats the leaf's path with its range or an example value. */
+const char *leaf_path_with_example(Arena *arena, const SampleLeaf *leaf);
 /* Formats the leaves as a numbered menu, each with its range or an example value. */
 const char *leaves_menu_text(Arena *arena, LeafList list);

@@ -10,7 +10,7 @@
 /* Loads a case with up to `max` notifications that it will cause if nobody acts. Returns -ENOENT if there is no such
  * case. */
 int query_forecast(Session *session, int64_t case_number, WallTime now, size_t max, Arena *arena,
-                  CaseOutlook *ret) MUST_CHECK;
+                   CaseOutlook *ret) MUST_CHECK;
 
 /* A case and its forecast as shown to one person, in their time zone. */
 typedef struct CaseSight {
@@ -31,7 +31,7 @@ int query_case_widen(Session *session, WallTime now, Arena *arena, CaseSight *s)
 /* Loads a promoter's response that is listed for a thank-you. In ret->outlook.c only contacted_at is valid, and
  * holds the time of the thanks. Returns -ENOENT if there is no longer anybody to thank. */
 int query_promoter(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena,
-                           CaseSight *ret) MUST_CHECK;
+                   CaseSight *ret) MUST_CHECK;
 /* Loads a response on a review list. ret->outlook.c is the case that now contains the response; its number is 0 if
  * there is none. Returns -ENOENT if the response is not found. */
 int query_review(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret) MUST_CHECK;

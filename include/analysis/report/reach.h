@@ -34,4 +34,4 @@ int reach_has_any(Store *store, const Config *config, const FigureQuery *query) 
 int reach_has_comment(Store *store, const Config *config, const FigureQuery *query, Text numbers, Text cause) MUST_CHECK;
 /* Counts the topics of the comments. Only ret->topics and ret->sample_step are valid. */
 int comment_topics_count(Store *store, const Config *config, const FigureQuery *query, Text numbers, Arena *arena,
-                 CaseResults *ret) MUST_CHECK;
+                         CaseResults *ret) MUST_CHECK;

@@ -20,7 +20,8 @@ int outbox_enable_channel(Session *session, Text channel, Text recipient) MUST_C
 int outbox_send_link(Session *session, Text person, Text expired, WallTime now) MUST_CHECK; /* For `expired`, see link_renew(). */
 /* Queues a receipt with the text `words` for a person's reply, on the type of channel that the reply came by. It is
  * sent once for each key. */
-int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute route, Text key, Text words, WallTime now) MUST_CHECK;
+int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute route, Text key, Text words,
+                 WallTime now) MUST_CHECK;
 
 typedef struct Bounce {
         int64_t case_number;

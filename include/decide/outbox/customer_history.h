@@ -41,6 +41,6 @@ typedef struct AppointmentTold {
 
 /* Returns the last appointment that was announced to this address, ignoring the message `before`. */
 AppointmentTold customer_last_announced_appointment(const Txn *tx, const CustomerHistory *h, const Delivery *before,
-                                          Text address_hash);
+                                                    Text address_hash);
 /* Returns whether the customer was told that somebody would contact them, and nobody has tried yet. */
 bool customer_awaits_promised_contact(const CustomerHistory *h, const Case *c);

@@ -18,7 +18,8 @@ static inline bool event_declines_contact(const CaseEvent *e)
 /* Sets s->occasion, and the next steps both with and without quotes from the customer; recipient_quoting() chooses
  * between them. c may be NULL. */
 int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call) MUST_CHECK;
-void next_steps_add_sentence(Subject *s, Text sentence); /* Appends the sentence to both s->next_steps and s->unquoted_next_steps. */
+/* Appends the sentence to both s->next_steps and s->unquoted_next_steps. */
+void next_steps_add_sentence(Subject *s, Text sentence);
 
 /* Builds a table of the case's earlier responses since it was last opened, oldest first, each with its time, score
  * and comment. */

@@ -47,7 +47,7 @@ uint64_t model_labels_choose(const Model *model, const double *probabilities);
 
 /* Finds the words of the text that weigh most for the label (or against it), heaviest first. Returns their number. */
 size_t model_heaviest_words(const Model *model, Text text, size_t label, bool is_against, Arena *arena,
-                   Text ret[static MODEL_WORDS_MAX]);
+                            Text ret[static MODEL_WORDS_MAX]);
 
 /* Returns a normalised key for comparing labels, so that "Waiting time" and "waiting_time" are the same label. */
 Text model_label_key(Text label, Arena *arena);

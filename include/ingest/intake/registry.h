@@ -19,8 +19,8 @@ typedef struct RegistryResult {
 } RegistryResult;
 
 /* Fetches the schema and its references. is_cancelled may be NULL. */
-RegistryResult registry_fetch_into_cache(const RegistryConfig *registry, Text schema_url, const atomic_bool *is_cancelled,
-                              Arena *arena) MUST_CHECK;
+RegistryResult registry_fetch_into_cache(const RegistryConfig *registry, Text schema_url,
+                                         const atomic_bool *is_cancelled, Arena *arena) MUST_CHECK;
 
 /* Decodes a record like record_decode(), but first fetches its schema if that is not cached. If the registry is
  * unavailable, the error says so and decoded_needs_lookup(d, SCHEMA_EVER) is true. */

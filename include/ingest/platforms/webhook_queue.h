@@ -27,6 +27,7 @@ void webhook_queue_attach(WebhookQueue *q, Feed *feed); /* call it once the data
 void webhook_queue_add(WebhookQueue *q, const Source *source, Text value, WebhookSender sender, Arena *scratch);
 
 void webhook_queue_tick(WebhookQueue *q);
-void webhook_queue_shorten_timeouts(WebhookQueue *q);          /* Shortens the timeout of the waiting requests to two seconds, for shutdown. */
+/* Shortens the timeout of the waiting requests to two seconds, for shutdown. */
+void webhook_queue_shorten_timeouts(WebhookQueue *q);
 /* Returns whether no request is waiting, and the last HTTP response has had a full tick to be sent. */
 bool webhook_queue_is_idle(const WebhookQueue *q);

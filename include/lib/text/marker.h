@@ -4,5 +4,6 @@
 
 #include "base/text.h"
 
-size_t marker_prefix_length(Text text, const char *markers); /* Returns the length of the first marker that the text starts with, or 0. */
+/* Returns the length of the first marker that the text starts with, or 0. */
+size_t marker_prefix_length(Text text, const char *markers);
 bool marker_occurs(Text text, const char *markers);

@@ -69,7 +69,7 @@ int store_offset_marks_up_to_or_first(Store *store, Text topic, WallTime at, Are
 /* Lists each partition's lowest offset among the responses that were stored since then and were not too old. This
  * scans the responses. */
 int store_lowest_response_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
-                        OffsetMark **ret_rows) MUST_CHECK;
+                                  OffsetMark **ret_rows) MUST_CHECK;
 int store_source_day_add(Store *store, Text source, int64_t day, int64_t records, int64_t expired_day) MUST_CHECK;
 int store_source_days(Store *store, Text source, Arena *arena, Tally **ret_rows) MUST_CHECK; /* newest first */
 

@@ -119,7 +119,7 @@ int store_scan_promoters_and_reviews(Store *store, ScanVisitor visit_key, void *
  * members that a queue needs.
  * Lists the owner's critical or other cases: open ones by deadline, then contacted ones. */
 int store_work_queue_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena,
-                        Case **ret_rows) MUST_CHECK;
+                              Case **ret_rows) MUST_CHECK;
 /* Lists the cases, in any state, that have pending follow-ups. */
 int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows) MUST_CHECK;
 int store_response_by_number(Store *store, int64_t number, Arena *arena, ResponseRow *ret) MUST_CHECK;
@@ -142,4 +142,5 @@ typedef struct MissedDeadline {
         Text notified_manager; /* A manager who was notified after the deadline, or is about to be; may be absent. */
 } MissedDeadline;
 /* Lists the open live cases past their deadline, by deadline and number, starting behind `after`. */
-int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena, MissedDeadline **ret_rows) MUST_CHECK;
+int store_missed_deadlines(Store *store, MissedDeadline after, WallTime now, size_t limit, Arena *arena,
+                           MissedDeadline **ret_rows) MUST_CHECK;

@@ -12,7 +12,7 @@ int store_case_has_held_steps(Store *store, int64_t number, bool *ret) MUST_CHEC
 
 /* Lists the cases with a number in (after, up_to] that have an event later than now. */
 int store_cases_with_future_events(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena,
-                          int64_t **ret_numbers) MUST_CHECK;
+                                   int64_t **ret_numbers) MUST_CHECK;
 /* Lists, by number, the live cases that are next due after the horizon, or are never due although they have
  * follow-ups or a resolution deadline. */
 int store_cases_due_after_horizon(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers) MUST_CHECK;

@@ -47,7 +47,8 @@ int store_sweep_end(Store *store, const SweepRow *sweep) MUST_CHECK;
 
 /* Lists, newest first, the escalations about missed deadlines that this person has received since then, other than
  * as the owner or the owner's manager. */
-int store_escalations_beyond_manager(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+int store_escalations_beyond_manager(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena,
+                                     Delivery **ret_rows) MUST_CHECK;
 
 /* Moves the due lists of the same kind as `list` behind the other messages that wait for its channel. */
 int store_lists_requeue(Store *store, const Delivery *list, WallTime now) MUST_CHECK;

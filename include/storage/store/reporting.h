@@ -116,7 +116,8 @@ typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);
 int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata) MUST_CHECK;
 /* Lists all actions in the cases from about this period in which the person has acted or was given a task: by case,
  * newest first. */
-int store_actions_in_cases_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows) MUST_CHECK;
+int store_actions_in_cases_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena,
+                                     EventRow **ret_rows) MUST_CHECK;
 /* Visits the cases of any period that have a pending FollowUp. */
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
 /* Visits the cases that began before `from`, and may have been reopened with a new deadline since. */

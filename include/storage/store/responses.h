@@ -46,7 +46,7 @@ typedef struct ResponseKey {
 } ResponseKey;
 /* Lists the keys of the responses with a number below `before`, newest first. */
 int store_response_keys(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
-                       ResponseKey **ret_rows) MUST_CHECK;
+                        ResponseKey **ret_rows) MUST_CHECK;
 /* Loads the case's newest response that is not withdrawn, or else its newest. Returns -ENOENT if there is none. */
 int store_response_of_case(Store *store, int64_t case_number, Arena *arena, ResponseRow *ret) MUST_CHECK;
 /* Finds the submission time of the case's earliest response at or after t, ignoring withdrawn ones; WALL_NEVER if

@@ -8,7 +8,8 @@
 /* Chooses the group for a case that is new, or is about to get this account or customer. It reads the case's number,
  * sequence, account and customer. */
 int store_group_choose(Store *store, const Case *c, int64_t *ret) MUST_CHECK;
-int store_case_save_ids_and_group(Store *store, const Case *c) MUST_CHECK; /* Stores the case's new account or customer, and their group. */
+/* Stores the case's new account or customer, and their group. */
+int store_case_save_ids_and_group(Store *store, const Case *c) MUST_CHECK;
 /* Moves an erased case without an account to a new group, if its old group still identifies the customer. `c` is the
  * case before its erasure. */
 int store_group_detach_erased_case(Store *store, const Case *c) MUST_CHECK;
