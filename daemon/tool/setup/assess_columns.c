@@ -188,8 +188,8 @@ static bool has_name_or_id_suffix(const SampleLeaf *leaf)
         return words_have(words_last(leaf->words), "name|id|code|no|nr|number");
 }
 
-/* Returns true if the heading names a unit. Unless it ends in a word such as "name" or "ID", every word must fit,
- * because "Distance to store" and "qualité service" are questions about a unit. */
+/* Returns false if the heading has a word that does not belong in a unit's name, because "Distance to store" and
+ * "qualité service" are questions about a unit. Any heading that ends in a word such as "name" or "ID" passes. */
 static bool heading_may_name_unit(const SampleLeaf *leaf)
 {
         for (Text words = leaf->words; words.len > 1 && !has_name_or_id_suffix(leaf);
