@@ -162,8 +162,8 @@ static void input_finish_as_already_stored(Txn *tx, Input *input)
 {
         if (input->kind == INPUT_RESULT) {
                 channels_expect(tx->channels, input->sent->channel, tx->now);
-                /* The action is from Kafka. If it was refused, it is already a dead letter. */
         } else if (input->kind == INPUT_ACT) {
+                /* The action is from Kafka. If it was refused, it is already a dead letter. */
                 input->act->is_done = input->act->is_repeated = true;
         }
 }

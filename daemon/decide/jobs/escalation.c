@@ -7,7 +7,8 @@
 enum {
         CASES_MAX = 256,          /* per transaction */
         BACKLOG_CASES_MAX = 1024, /* takes about 20 ms, which an alert may have to wait */
-        BACKLOG_SEND_EVERY = 16,  /* During a backlog, only every 16th transaction sends. */
+        /* During a backlog, only every 16th transaction passes deliveries on to the event loop. */
+        BACKLOG_SEND_EVERY = 16,
 };
 
 typedef struct EscalationJob {

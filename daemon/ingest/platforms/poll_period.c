@@ -1,7 +1,7 @@
 #include "platforms/poll_period.h"
 
 enum {
-        RECHECK_REQUESTS_MIN = 50 /* the least daily budget, which applies to a source that is polled rarely */
+        RECHECK_REQUESTS_MIN = 50 /* the daily budget of a rarely polled source, unless its rate limit is lower */
 };
 
 WallTime poll_first_cursor(const Source *source, WallTime now)

@@ -24,7 +24,7 @@ enum {
         CHUNK_ITEMS = 250, /* items per transaction; alerts may have to wait behind that transaction */
         PAGES_MAX = 20000,
         BARREN_PAGES_MAX = 20,      /* the most consecutive pages that are empty or repeat an earlier page's items */
-        VOUCHED_PAGES_MAX = 1000,   /* the same limit while poll.more confirms that there are further pages */
+        VOUCHED_PAGES_MAX = 1000,   /* replaces BARREN_PAGES_MAX while poll.more confirms further pages */
         TRANSIENT_FAILURES_MAX = 2, /* more consecutive transient failures than this are reported as a problem */
         PAGE_TRIES_MAX = 5,         /* after this many tries the poll restarts, as the page's token may have expired */
         ITEM_DAYS = 7,              /* how long an item is remembered after the platform stops listing it */

@@ -9,8 +9,9 @@ enum {
         WRAPPED_BYTES_MIN = 60,
 };
 
-/* A warning line must begin with one of OPENINGS and contain one of TOPICS and one of MAIL_WORDS, so that "Caution,
- * she is angry" and "External technician booked" are not removed. The lists are case-folded. */
+/* A warning sentence must begin with one of OPENINGS and contain one of TOPICS and one of MAIL_WORDS, so that
+ * "Caution, she is angry" and "External technician booked" are not removed. A line that begins with one of LABELS is
+ * removed too. The lists are case-folded. */
 static const char OPENINGS[] =
         "caution|warning|attention|notice|extern|this email|this e-mail|this mail|this message|you don|some people|do "
         "not|"

@@ -88,7 +88,7 @@ static Text author_json_member(Text id, Arena *arena)
 
 STATEMENT(SQL_AUTHOR_REPLACE, KEYED, "UPDATE response SET fields = replace(fields, ?, ?) WHERE number = ?");
 
-/* An erased response has no author. */
+/* Copies a complaint's author from its event to its stored response. An erased response has no author. */
 static int author_refresh(Store *store, const CaseEvent *e, Arena *arena)
 {
         ResponseRow row;

@@ -1,5 +1,5 @@
-/* job_tbl.h - lists all periodic jobs, in the order in which a transaction runs them. Each row has a job's ID and
- * its JobType, which is usually defined in daemon/decide/jobs/. */
+/* job_tbl.h - lists all periodic jobs. A transaction runs them by JobType.phase, and within a phase in this order.
+ * Each row has a job's ID and its JobType, which is usually defined in daemon/decide/jobs/. */
 #pragma once
 
 #define JOBS(X)                                 \

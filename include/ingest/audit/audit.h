@@ -217,7 +217,7 @@ int audit_store(const Audit *a, const AuditBatch *batch, Session *session, WallT
  * complete. */
 int audit_finish(Audit *a, Text error, Session *session, WallTime now) MUST_CHECK;
 /* Dismisses the findings, problems and hints of a source. If `source` is absent, it dismisses those of all sources
- * and the delivery problems. Returns how many were dismissed. */
+ * and the delivery problems, and enables all disabled addresses again. Returns how many were dismissed. */
 int audit_dismiss(Session *session, Text source, WallTime now) MUST_CHECK;
 /* The meta key that lists the channels whose warning about HTML responses was dismissed. Each name is between line
  * feeds. */

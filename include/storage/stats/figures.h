@@ -114,7 +114,7 @@ typedef struct Figures {
         int64_t excused; /* closed before the deadline as needing no call */
         int64_t delayed; /* delayed by the daemon or its inputs, not by a rep */
         int64_t untold;  /* Only in `all`: shadow and control cases, which `cases` does not include. */
-        /* Only in `all`: lost cases, including earlier ones, that lack a value although others have one. */
+        /* Only in `all`: lost cases, including earlier ones, that lack a value although reports.value is set. */
         int64_t unvalued_losses;
         int64_t claimed, sampled; /* Cases with a recorded contact, and those among them whose customer was asked to confirm it. */
         int64_t waiting, overdue; /* as of now */

@@ -20,7 +20,8 @@ int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
 /* Records the reply on the case about which the customer was last asked before said_at, unless that case already has
  * one. */
 int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
-int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* Returns the case's Confirmation. */
+/* Returns the customer's reply about the contact, a Confirmation. */
+int store_confirmation(Store *store, int64_t number) MUST_CHECK;
 
 /* What an erasure by a release up to 0.6.0 has left on a case. Stored as value_repeats. */
 typedef enum ValueMark {
