@@ -49,7 +49,7 @@ static bool is_daily_work_repeat(const Delivery *d, const Case *c, const Policy 
                is_a_day_or_longer(overdue_interval(policy, work->kind));
 }
 
-static bool case_message_belongs_in_summary(const Delivery *d, const Case *c, const Policy *policy)
+static bool case_message_kind_goes_to_summary(const Delivery *d, const Case *c, const Policy *policy)
 {
         if (delivery_is_of_step(d))
                 return is_daily_step_repeat(d, policy);
@@ -74,7 +74,7 @@ ListKind daily_summary_list_kind(const Delivery *d, const Person *reader, const 
                 return LIST_OF_SUMMARY;
         if (!c || !policy || c->is_drill)
                 return kind;
-        return case_message_belongs_in_summary(d, c, policy) ? LIST_OF_SUMMARY : kind;
+        return case_message_kind_goes_to_summary(d, c, policy) ? LIST_OF_SUMMARY : kind;
 }
 
 Message overdue_work_message_kind(const FollowUp *work)

@@ -83,7 +83,7 @@ struct Poller {
 };
 
 static void page_request_if_allowed(SourcePoller *p);
-static void next_chunk_start(SourcePoller *p);
+static void page_items_process_next(SourcePoller *p);
 
 static void url_set(Text *url, Text value)
 {
@@ -329,7 +329,7 @@ static void on_chunk_stored(void *userdata)
                                       p->source->topic.data, topic_error_words(p->kafka_error)),
                           true, SPAN_ZERO);
         else
-                next_chunk_start(p);
+                page_items_process_next(p);
 }
 
 static void on_chunk_produced(SourcePoller *p)
@@ -407,7 +407,7 @@ static void chunk_compare_with_stored(void *userdata, Session *session, WallTime
                 p->error = poll_item_compare_with_stored(session, p->source, p->cutoff, now, &p->items[i]);
 }
 
-static void next_chunk_start(SourcePoller *p)
+static void page_items_process_next(SourcePoller *p)
 {
         p->chunk = p->chunk_end;
         p->chunk_end = MIN_OF(p->chunk + CHUNK_ITEMS, p->item_count);
@@ -457,7 +457,7 @@ static void on_page_fetched(void *userdata)
         else if (page->error.data)
                 poll_fail(p, page->error, page->is_transient, page->retry_after);
         else
-                next_chunk_start(p);
+                page_items_process_next(p);
 }
 
 static MonoTime next_request_allowed_at(const SourcePoller *p)

@@ -97,7 +97,7 @@ static Text value_label(const Listing *l, FilterId id, Text value)
 }
 
 /* Writes one option of a filter's drop-down list. Returns whether that option is selected. */
-static bool option_write(const Listing *l, FilterId id, Text value)
+static bool option_write_and_check_selected(const Listing *l, FilterId id, Text value)
 {
         const bool is_selected = text_equal(value, l->values[id]);
         json_object(&l->view.q->json, J_TEXT("value", value), J_BOOL("is_selected", is_selected),
@@ -130,15 +130,15 @@ static void filter_dropdown_write(const Listing *l, FilterId id, TextList occurr
         json_members(w, J_WORD("name", FILTER_KINDS[id].name), J_TEXT("title", translated(l, FILTER_KINDS[id].title)));
         json_field_open(w, "options", '[');
         if (id != FILTER_SORT)
-                (void)option_write(l, id, TEXT_NONE);
+                (void)option_write_and_check_selected(l, id, TEXT_NONE);
         for (const FilterChoice *choice = FILTER_KINDS[id].choices; choice && choice->value; choice++)
-                has_selected |= option_write(l, id, text_from(choice->value));
+                has_selected |= option_write_and_check_selected(l, id, text_from(choice->value));
         for (size_t i = 0; i < occurring.count; i++)
-                has_selected |= option_write(l, id, occurring.texts[i]);
+                has_selected |= option_write_and_check_selected(l, id, occurring.texts[i]);
         for (size_t i = 0; id == FILTER_TOPIC && i < config->reports.taxonomy->topic_count; i++)
-                has_selected |= option_write(l, id, config->reports.taxonomy->topics[i].name);
+                has_selected |= option_write_and_check_selected(l, id, config->reports.taxonomy->topics[i].name);
         if (!has_selected)
-                (void)option_write(l, id, l->values[id]);
+                (void)option_write_and_check_selected(l, id, l->values[id]);
         json_close(w, ']');
         json_close(w, '}');
 }

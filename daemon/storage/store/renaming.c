@@ -89,7 +89,7 @@ static Text author_json_member(Text id, Arena *arena)
 STATEMENT(SQL_AUTHOR_REPLACE, KEYED, "UPDATE response SET fields = replace(fields, ?, ?) WHERE number = ?");
 
 /* Copies a complaint's author from its event to its stored response. An erased response has no author. */
-static int author_refresh(Store *store, const CaseEvent *e, Arena *arena)
+static int author_copy_to_response(Store *store, const CaseEvent *e, Arena *arena)
 {
         ResponseRow row;
         const JsonValue *fields = NULL;
@@ -118,7 +118,7 @@ int store_complaint_authors_refresh(Store *store, int64_t first_case, int64_t la
         if (count < 0)
                 return count;
         for (int i = 0; i < count; i++) {
-                const int r = author_refresh(store, &events[i].event, scratch);
+                const int r = author_copy_to_response(store, &events[i].event, scratch);
                 if (r < 0)
                         return r;
         }
@@ -150,7 +150,7 @@ static int stored_case_rename(Renaming *x, int64_t number, Arena *arena)
                 r = x->has_changed ? store_event_rewrite(x->store, &events[i]) : 0;
                 if (r < 0)
                         return r;
-                r = author_refresh(x->store, &events[i].event, arena);
+                r = author_copy_to_response(x->store, &events[i].event, arena);
                 if (r < 0)
                         return r;
         }
