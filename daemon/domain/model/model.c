@@ -179,9 +179,9 @@ bool model_label_find(const Model *model, Text name, Arena *scratch, size_t *ret
         bool value = false;
         for (size_t i = 0; i < model->label_count; i++) {
                 const bool accepts_synonym = is_flag && found == model->label_count;
-                if (text_equal(model_label_key(model->labels[i], scratch), key))
-                        found = i;
-                else if (accepts_synonym && model_label_parse_as_boolean(model->labels[i], &value) && value == is_yes)
+                const bool is_same = text_equal(model_label_key(model->labels[i], scratch), key);
+                const bool is_boolean = accepts_synonym && model_label_parse_as_boolean(model->labels[i], &value);
+                if (is_same || (is_boolean && value == is_yes))
                         found = i;
         }
         if (found < model->label_count)
