@@ -25,7 +25,7 @@ static int copy_enqueue_unless_duplicate(Txn *tx, Delivery *copy)
         for (int i = 0; i < count; i++) {
                 if (!delivery_is_same_notification(&rows[i], copy))
                         continue;
-                if (rows[i].state == DELIVERY_PENDING || rows[i].state == DELIVERY_ACCEPTED)
+                if (!delivery_has_ended_unsent(&rows[i]))
                         return 0;
                 /* If this channel has failed, reuse the fallback channel's row. */
                 if (channel && text_equal(rows[i].channel, channel->name))

@@ -140,8 +140,7 @@ static bool entry_belongs_to_current_address(const Writing *x, const Conversatio
  * tells its author that it was "not delivered". */
 static bool entry_is_shown(const Writing *x, const ConversationEntry *e)
 {
-        const bool is_written = e->kind == CONVERSATION_WRITTEN &&
-                                (e->row->state == DELIVERY_PENDING || e->row->state == DELIVERY_ACCEPTED);
+        const bool is_written = e->kind == CONVERSATION_WRITTEN && !delivery_has_ended_unsent(e->row);
         const bool is_own = e->kind == CONVERSATION_RECEIVED && !text_is(e->event->channel, CHANNEL_OTHER_SENDER) &&
                             !text_is(e->event->channel, CHANNEL_AUTOMATIC);
         return (is_written || is_own) && entry_belongs_to_current_address(x, e);

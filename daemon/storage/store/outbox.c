@@ -140,7 +140,7 @@ int store_delivery_save(Store *store, const Delivery *row)
 
 int store_delivery_record_bounce(Store *store, const Delivery *row)
 {
-        must(row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED);
+        must(delivery_has_ended_unsent(row));
         const int r = delivery_save_if_in_state(store, row, DELIVERY_ACCEPTED);
         return MIN_OF(r, 0);
 }

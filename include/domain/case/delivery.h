@@ -205,5 +205,11 @@ static inline bool delivery_is_untried(const Delivery *d)
         return d->fate.kind == FATE_UNTRIED || (d->fate.kind == FATE_WITHDRAWN && d->message == MESSAGE_LIST);
 }
 
+/* Returns whether the delivery has failed or was dropped. Any other delivery is pending or was accepted. */
+static inline bool delivery_has_ended_unsent(const Delivery *d)
+{
+        return d->state == DELIVERY_FAILED || d->state == DELIVERY_DROPPED;
+}
+
 /* Any number, the same on each try: spreads what would be tried again at one moment. */
 uint64_t delivery_chance(const Delivery *d);

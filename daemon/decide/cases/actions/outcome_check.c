@@ -171,8 +171,7 @@ static int notices_withdraw_and_check_loss_sent(Txn *tx, const Case *next, int32
                         if (r < 0)
                                 return r;
                 }
-                const bool is_or_will_be_sent = row->state == DELIVERY_PENDING || row->state == DELIVERY_ACCEPTED;
-                knows_of_loss |= is_affected && row->message == MESSAGE_LOST && is_or_will_be_sent;
+                knows_of_loss |= is_affected && row->message == MESSAGE_LOST && !delivery_has_ended_unsent(row);
         }
         return knows_of_loss;
 }

@@ -313,8 +313,7 @@ static const Delivery *unrecorded_undelivered_message_find(const CustomerHistory
 {
         for (int i = h->row_count - 1; i >= 0; i--) {
                 const Delivery *row = &h->rows[i];
-                const bool has_ended_unsent = row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED;
-                if (row->message == MESSAGE_CUSTOMER_MESSAGE && has_ended_unsent &&
+                if (row->message == MESSAGE_CUSTOMER_MESSAGE && delivery_has_ended_unsent(row) &&
                     !is_reported_undelivered(h->events, h->event_count - delivery_staff_message_event(row)))
                         return row;
         }

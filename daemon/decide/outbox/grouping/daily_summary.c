@@ -66,7 +66,7 @@ static int entry_justifies_summary(Txn *tx, const SummaryLine *line, const Case 
                 store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = ENTRIES_MAX }, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 if (rows[i].message == MESSAGE_LOST && rows[i].sequence == entry->sequence &&
-                    (rows[i].state == DELIVERY_PENDING || rows[i].state == DELIVERY_ACCEPTED))
+                    !delivery_has_ended_unsent(&rows[i]))
                         return 0;
         return count < 0 ? count : 1;
 }
