@@ -28,7 +28,6 @@
 static const Span RECHECK_INTERVAL = { INT64_C(1800) * 1000000 };
 
 enum {
-        STATUS_ERROR_MIN = 400, /* HTTP and SMTP codes from here on are errors */
         HTTP_GATEWAY_TIMEOUT = 504,
         BOUNCE_ROWS_MAX = 64, /* how many of a case's newest deliveries are searched for a bounced mail */
 };
@@ -186,7 +185,7 @@ static Text error_text_safe_to_store(const Txn *tx, const Delivery *row)
                 return arena_textf(tx->arena, "HTTP %d", row->fate.code);
         /* The server has not seen the message if the login failed. */
         bool is_of_login = smtp_code_is_auth_failure(row->fate.code);
-        bool is_quoted = row->fate.code >= STATUS_ERROR_MIN && !is_of_login && channel_is_mail(tx, row->channel);
+        bool is_quoted = fate_has_error_status(&row->fate) && !is_of_login && channel_is_mail(tx, row->channel);
         return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
 }
 

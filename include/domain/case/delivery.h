@@ -100,6 +100,12 @@ typedef struct Fate {
                                          * message: for the case and its deliveries, never for a log or a figure */
 } Fate;
 
+/* Returns whether the receiver answered with an HTTP or SMTP error status. */
+static inline bool fate_has_error_status(const Fate *fate)
+{
+        return fate->code >= 400;
+}
+
 /* Why a message did not reach the customer's address. Stored. */
 typedef enum Obstacle {
         OBSTACLE_NONE,

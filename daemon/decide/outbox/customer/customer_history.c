@@ -3,10 +3,6 @@
 #include "case/delivery_key.h"
 #include "store/outbox.h"
 
-enum {
-        STATUS_ERROR_MIN = 400 /* HTTP and SMTP codes from here on are errors */
-};
-
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret)
 {
         EventRow *events = NULL;
@@ -87,7 +83,7 @@ static bool may_have_arrived(const CustomerHistory *h, const Delivery *row, Text
         const CustomerLogRow *entry = customer_history_last_log_row(h, row);
         const bool was_sent_here = entry && text_equal(entry->address, address_hash);
         const bool was_rejected =
-                row->state == DELIVERY_FAILED || row->obstacle != OBSTACLE_NONE || row->fate.code >= STATUS_ERROR_MIN;
+                row->state == DELIVERY_FAILED || row->obstacle != OBSTACLE_NONE || fate_has_error_status(&row->fate);
         return was_sent_here && !was_rejected;
 }
 
