@@ -51,9 +51,8 @@ static void sent_entry_add(const Txn *tx, const Case *c, const Delivery *row, Co
         const CaseEvent *written = row->message == MESSAGE_CUSTOMER_MESSAGE
                                            ? customer_history_event(&all->history, delivery_staff_message_event(row))
                                            : NULL;
-        const bool is_address_usable = all->address_state == ADDRESS_WORKING || all->address_state == ADDRESS_AT_LIMIT;
         Text problem = delivery_has_ended_unsent(row) ? row->detail : TEXT_NONE;
-        if (row->state == DELIVERY_PENDING && !is_address_usable)
+        if (row->state == DELIVERY_PENDING && !address_is_usable(all->address_state))
                 problem = text_from(address_state_problem(all->address_state));
         const bool is_unsent = text_scan(&problem, CUSTOMER_UNSENT);
         const bool is_overtaken = message_became_obsolete_unsent(tx, c, row, problem, is_unsent);

@@ -38,7 +38,7 @@ static void case_load_start(CustomerVisit *x);
 
 static bool mail_to_customer_is_blocked(const CustomerVisit *x)
 {
-        return x->address_state != ADDRESS_WORKING && x->address_state != ADDRESS_AT_LIMIT;
+        return !address_is_usable(x->address_state);
 }
 
 static void notice_respond(const CustomerVisit *x, unsigned status, const char *notice)

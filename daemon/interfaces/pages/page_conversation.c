@@ -255,9 +255,7 @@ void page_address_and_draft_write(const CasePage *page, Response *response, bool
         const PageView *p = page->p;
         const Conversation *all = &page->conversation;
         const bool is_email = customer_channel_is_email(p->config);
-        const bool is_otherwise_usable =
-                all->address_state == ADDRESS_WORKING || all->address_state == ADDRESS_AT_LIMIT;
-        const bool is_dead = is_reported_dead && is_otherwise_usable;
+        const bool is_dead = is_reported_dead && address_is_usable(all->address_state);
         const char *refusal = is_dead ? address_state_problem(ADDRESS_BOUNCED) : all->refusal;
         const Text given = response_text(response, is_email ? FIELD_EMAIL : FIELD_PHONE);
         JsonWriter *w = &p->q->json;

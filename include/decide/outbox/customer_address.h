@@ -36,6 +36,8 @@ typedef enum AddressState {
 
 const char *address_state_text(AddressState state);    /* "working", "at-limit", ... */
 bool address_is_opted_out(AddressState state);
+/* Returns whether the address works. An address at its message limit still works, because the limit is temporary. */
+bool address_is_usable(AddressState state);
 /* Returns a translatable reason why such an address gets no message; NULL for ADDRESS_WORKING. */
 const char *address_state_problem(AddressState state);
 

@@ -183,6 +183,11 @@ static const char *const address_state_texts[ADDRESS_STATE_MAX] = { "working",  
                                                                     "unsubscribed", "of-staff", "invalid" };
 DEFINE_TEXT(AddressState, address_state)
 
+bool address_is_usable(AddressState state)
+{
+        return state == ADDRESS_WORKING || state == ADDRESS_AT_LIMIT;
+}
+
 bool address_is_opted_out(AddressState state)
 {
         return state == ADDRESS_STOPPED || state == ADDRESS_UNSUBSCRIBED;
