@@ -530,6 +530,11 @@ bool count_is_majority_of_values(const SampleLeaf *leaf, size_t count)
         return count * 2 > leaf->filled;
 }
 
+bool leaf_holds_email_addresses(const SampleLeaf *leaf)
+{
+        return count_is_majority_of_values(leaf, leaf->addresses);
+}
+
 bool leaf_is_constant(const SampleLeaf *leaf)
 {
         return leaf->distinct == 1 && leaf->filled >= 3;

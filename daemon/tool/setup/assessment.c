@@ -450,14 +450,13 @@ static void columns_to_mask_collect(Counter *x, const AssessColumns *c)
                                      may_name_person_or_account(leaf) && leaf != c->unit && leaf->sentences == 0;
                 const bool is_answer =
                         count_is_majority_of_values(leaf, leaf->sentences) || leaf_is_labelled_as_score(s, leaf);
-                const bool holds_addresses = leaf->addresses > 0 && count_is_majority_of_values(leaf, leaf->addresses);
                 const bool names_staff = referent == REFERENT_STAFF && !is_answer;
                 const bool is_detected_name =
                         leaf == d->first_name || leaf == d->last_name || leaf == d->fields[FIELD_NAME];
                 const bool is_account_or_customer = leaf == d->fields[FIELD_ACCOUNT] || leaf == c->value.account ||
                                                     leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER);
                 const bool names_person = is_name || is_detected_name || names_staff;
-                if (names_person || holds_addresses || is_account_or_customer)
+                if (names_person || leaf_holds_email_addresses(leaf) || is_account_or_customer)
                         x->names[x->name_count++] = leaf_path(x->arena, leaf);
         }
 }

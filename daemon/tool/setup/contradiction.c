@@ -50,7 +50,7 @@ static HeadingLikeness heading_likeness_to_values(const ResponseSample *s, const
         Text heading = leaf->name;
         DateTime t;
         double number = 0;
-        if (count_is_majority_of_values(leaf, leaf->addresses))
+        if (leaf_holds_email_addresses(leaf))
                 return customer_is_address(heading) ? LIKENESS_CERTAIN : LIKENESS_UNLIKE;
         if (count_is_majority_of_values(leaf, leaf->times) && !count_is_majority_of_values(leaf, leaf->numbers))
                 return datetime_parse_skipping_unknown_zone(heading, DATE_ORDER_DAY_FIRST, &t) ||

@@ -186,8 +186,7 @@ static int email_rank(const Detector *d, const SampleLeaf *leaf, FieldId field)
 {
         const Referent referent = leaf_referent(leaf);
         const int named = name_rank(d, leaf, field);
-        if (!count_is_majority_of_values(leaf, leaf->addresses) || is_about_staff_or_survey(leaf) ||
-            leaf_is_constant(leaf))
+        if (!leaf_holds_email_addresses(leaf) || is_about_staff_or_survey(leaf) || leaf_is_constant(leaf))
                 return 0;
         if (words_have(leaf->words, "from|cc|bcc|reply to|by|mailbox") || text_is(leaf->parent, "mailbox"))
                 return 0;

@@ -124,16 +124,11 @@ const SampleLeaf *preset_score_leaf(const SourcePreset *preset, const ResponseSa
         return NULL;
 }
 
-static bool holds_email_addresses(const SampleLeaf *leaf)
-{
-        return leaf->addresses > 0 && count_is_majority_of_values(leaf, leaf->addresses);
-}
-
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
 {
         const SampleLeaf *leaf = plan->chosen[field] ? plan->chosen[field] : plan->detected.fields[field];
         const SampleLeaf *customer = plan->chosen[FIELD_CUSTOMER];
-        if (!leaf && field == FIELD_EMAIL && customer && holds_email_addresses(customer))
+        if (!leaf && field == FIELD_EMAIL && customer && leaf_holds_email_addresses(customer))
                 leaf = customer;
         return leaf && leaf->path.data ? leaf : NULL;
 }

@@ -87,6 +87,8 @@ Path leaf_path(Arena *arena, const SampleLeaf *leaf); /* Parses the leaf's path.
 bool leaf_is_in_envelope(const SampleLeaf *leaf);
 /* Returns true if count is more than half of the leaf's non-empty values. */
 bool count_is_majority_of_values(const SampleLeaf *leaf, size_t count);
+/* Returns true if most of the leaf's values are e-mail addresses. */
+bool leaf_holds_email_addresses(const SampleLeaf *leaf);
 /* Returns true if the leaf has only one value, and has it in at least three responses. */
 bool leaf_is_constant(const SampleLeaf *leaf);
 Referent leaf_referent(const SampleLeaf *leaf);  /* Returns the entity that the leaf's name refers to, or else leaf->owner. */
