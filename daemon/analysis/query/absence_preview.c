@@ -1,5 +1,6 @@
 #include "query/absence_preview.h"
 
+#include "case/substitute.h"
 #include "cases/owners.h"
 
 /* Finds who would take over the item's case. Sets *ret to an empty Party if the item would not move. */
@@ -25,7 +26,7 @@ static Party substitute_or_nobody(Txn *tx, Text id)
 {
         const Staff staff = txn_staff(tx);
         const Party party = roster_party(staff.roster, id, tx->now);
-        return staff_is_away(&staff, party) ? staff_stand_in(&staff, party, TEXT_NONE, tx->arena).party : (Party){ 0 };
+        return substitute_find(&staff, party, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party;
 }
 
 static int absence_effect_find(Txn *tx, PreviewItem *item)

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "case/substitute.h"
 #include "query/query.h"
 #include "store/case_scan.h"
 #include "store/retention.h"
@@ -81,8 +82,8 @@ static int tasks_load(QueueBuild *b)
                                 fallback = notifiable_party_or_fallback(&b->staff, manager, b->staff.catch_all);
                         }
                         t.keeper = notifiable_party_or_fallback(&b->staff, t.follow_up->who, fallback);
-                        if (staff_is_away(&b->staff, t.keeper))
-                                t.stand_in = staff_stand_in(&b->staff, t.keeper, TEXT_NONE, b->scratch).party;
+                        t.stand_in = substitute_find(&b->staff, t.keeper, COVERING_CURRENT_WORK, TEXT_NONE, b->scratch)
+                                             .party;
                         b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));
                         b->tasks[b->task_count++] = t;
                 }
@@ -97,10 +98,12 @@ static void absent_owners_find(QueueBuild *b)
                 const Party owner = absence_at(staff->absences, a->person, staff->now) == a
                                             ? roster_party(staff->roster, a->person, staff->now)
                                             : (Party){ 0 };
-                if (owner.person)
-                        b->absent[b->absent_count++] =
-                                (AbsentOwner){ a->person, absence_back_at(staff->absences, a->person, staff->now),
-                                               staff_stand_in(staff, owner, TEXT_NONE, b->scratch).party };
+                if (!owner.person)
+                        continue;
+                const Party substitute =
+                        substitute_find(staff, owner, COVERING_CURRENT_WORK, TEXT_NONE, b->scratch).party;
+                const WallTime back_at = absence_back_at(staff->absences, a->person, staff->now);
+                b->absent[b->absent_count++] = (AbsentOwner){ a->person, back_at, substitute };
         }
 }
 

@@ -12,6 +12,7 @@
 
 #include "access/link.h"
 #include "case/delivery_key.h"
+#include "case/substitute.h"
 #include "outbox/alert_failure.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
@@ -276,7 +277,8 @@ Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text exclu
         const Person *known = roster_person_last(staff.roster, person, tx->now) ?: roster_named(staff.roster, person);
         const Party missing = { known ?: &(Person){ .id = person } };
         for (;;) { /* each round rules out one person */
-                const Party found = staff_stand_in(&staff, missing, excluded, tx->arena).party;
+                const Substitute substitute = substitute_find(&staff, missing, COVERING_NEW_WORK, excluded, tx->arena);
+                const Party found = substitute.why == COVER_NONE ? missing : substitute.party;
                 if (!found.person || recipient_message_cover_reason(tx, row, found.person->id, at) != COVER_UNREACHABLE)
                         return found;
                 absence_assume(&staff, found.person->id, tx->arena);

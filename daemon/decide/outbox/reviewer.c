@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "case/delivery_key.h"
+#include "case/substitute.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "store/outbox.h"
@@ -48,8 +49,9 @@ static void request_set_recipient(Txn *tx, Party owner, Delivery *request)
         Staff staff = txn_staff(tx);
         if (owner.person)
                 staff.now = review_list_send_time(tx, owner.person, request);
-        const bool is_away = staff_is_away(&staff, owner);
-        const Party candidates[] = { is_away ? staff_stand_in(&staff, owner, TEXT_NONE, tx->arena).party : owner,
+        const Substitute substitute = substitute_find(&staff, owner, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena);
+        const bool is_away = substitute.why == COVER_AWAY;
+        const Party candidates[] = { is_away ? substitute.party : owner,
                                      roster_party(staff.roster, roster_manager(staff.roster, owner, tx->now), tx->now),
                                      staff.catch_all };
         const Person *reviewer = NULL;

@@ -1,5 +1,7 @@
 #include "case/overdue.h"
 
+#include "case/substitute.h"
+
 enum {
         RESOLUTION_REMINDER_HOURS = 8 /* The reminder comes at most this many working hours before the deadline. */
 };
@@ -98,10 +100,8 @@ static bool same_message_was_sent_that_day(const LadderScene *scene, const Follo
 static bool manager_is_delegate(const LadderScene *scene, Arena *arena)
 {
         const Staff staff = ladder_staff(scene);
-        if (!staff_is_away(&staff, scene->owner))
-                return false;
-        const StandIn stand_in = staff_stand_in(&staff, scene->owner, TEXT_NONE, arena);
-        return party_is_somebody(stand_in.party) && text_equal(party_id(stand_in.party), party_manager(scene->owner));
+        const Party substitute = substitute_find(&staff, scene->owner, COVERING_CURRENT_WORK, TEXT_NONE, arena).party;
+        return party_is_somebody(substitute) && text_equal(party_id(substitute), party_manager(scene->owner));
 }
 
 static StepList assignee_notice_plan(const LadderScene *scene, FollowUp *work, Arena *arena)

@@ -218,7 +218,7 @@ StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena)
                         continue;
                 buffer_putf(&asked.trail, ": " TEXT_F " stands in as %s", TEXT_ARG(party_id(p)),
                             as[text_equal(party_id(p), heads[i]) ? i : 0]);
-                return (StandIn){ p, buffer_text(&asked.trail) };
+                return (StandIn){ p, buffer_text(&asked.trail), .is_delegate = i == 0 };
         }
         buffer_put_literal(&asked.trail, ": nobody can stand in");
         return (StandIn){ .trail = buffer_text(&asked.trail) };

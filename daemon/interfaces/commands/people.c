@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "answers.h"
+#include "case/substitute.h"
 #include "commands/absences.h"
 #include "commands/page_view.h"
 #include "jobs/commands.h"
@@ -152,7 +153,7 @@ void absences_write(Request *q, Session *session, Text person, const Language *l
                 if (!p || !wall_before(now, a->until))
                         continue;
                 const Reader eyes = { p->zone, language };
-                StandIn found = staff_stand_in(&staff, (Party){ p }, TEXT_NONE, q->arena);
+                const Substitute found = substitute_find(&staff, (Party){ p }, COVERING_CURRENT_WORK, TEXT_NONE, q->arena);
                 WallTime back = absence_back_at(staff.absences, p->id, a->from);
                 bool is_found = party_is_somebody(found.party);
                 json_object(&q->json, J_TEXT("person", a->person), J_TIME("from", a->from), J_TIME("until", a->until),

@@ -2,6 +2,7 @@
  * user. */
 #include "case/deadline.h"
 #include "case/resolution_history.h"
+#include "case/substitute.h"
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "query/work_queue.h"
@@ -129,10 +130,10 @@ static bool commitment_belongs_to_user(const CasePage *page, const FollowUp *f)
         const PageView *p = page->p;
         const Staff staff = query_staff(p->session, p->now);
         const Party keeper = roster_party(staff.roster, f->who, p->now);
-        if (principal_has_owner_rights(&p->principal, f->who) || !staff_is_away(&staff, keeper))
-                return principal_has_owner_rights(&p->principal, f->who);
+        if (principal_has_owner_rights(&p->principal, f->who))
+                return true;
         const Text owner = text_equal(f->who, page->c->owner) ? TEXT_NONE : page->c->owner;
-        const Party stand_in = staff_stand_in(&staff, keeper, owner, p->q->arena).party;
+        const Party stand_in = substitute_find(&staff, keeper, COVERING_CURRENT_WORK, owner, p->q->arena).party;
         return party_is_somebody(stand_in) && principal_has_owner_rights(&p->principal, party_id(stand_in));
 }
 

@@ -51,8 +51,9 @@ bool staff_is_back(const Staff *staff, Party p); /* free, and their work has beg
 typedef struct StandIn {
         Party party; /* nobody: all are away */
         Text trail;  /* "ana is away, ben is away, the delegates go round in a circle: joe stands in as manager" */
+        bool is_delegate; /* found along the delegates of who is away */
 } StandIn;
-/* For somebody who is not free. but: the id of who it must not be; may be absent. */
+/* For somebody who is not free. but: the id of who it must not be; may be absent. Other modules ask substitute_find(). */
 StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena);
 Party staff_delegate(const Staff *staff, Party away, Arena *arena); /* the same, but only along the delegates */
 /* These persons, and the delegates of those who are away; each once. The IDs are copies. */

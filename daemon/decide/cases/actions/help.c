@@ -1,6 +1,7 @@
 /* help.c - handles requests for help, and notes. A request stays in the helper's queue until they answer, and the
  * answer is passed to whoever asked. The owner is also notified of other people's notes. */
 #include "case/follow_up.h"
+#include "case/substitute.h"
 #include "cases/actions.h"
 #include "store/events.h"
 #include "text/phrase.h"
@@ -67,10 +68,9 @@ static bool event_answers_help_request(Txn *tx, const FollowUp *request, Text as
         if (text_equal(event->by, request->who) || group_has(helper.group, event->by) ||
             roster_is_under(staff.roster, asker, event->by, tx->now))
                 return true;
-        if (!party_is_somebody(helper))
-                helper = staff.catch_all;
-        else if (staff_is_away(&staff, helper))
-                helper = staff_stand_in(&staff, helper, asker, tx->arena).party;
+        helper = party_is_somebody(helper)
+                         ? substitute_find(&staff, helper, COVERING_CURRENT_WORK, asker, tx->arena).party
+                         : staff.catch_all;
         return party_is_somebody(helper) &&
                (text_equal(party_id(helper), event->by) || group_has(helper.group, event->by));
 }

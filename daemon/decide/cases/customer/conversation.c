@@ -4,6 +4,7 @@
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "case/overdue.h"
+#include "case/substitute.h"
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "cases/owners.h"
@@ -88,9 +89,8 @@ void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_
         if (waiting)
                 follow_up_end(waiting, tx->arena, event);
         FollowUp f = reply_follow_up_new(&s->scene, &s->c, number, written_at);
-        const Party stand_in = staff_is_away(&staff, s->scene.owner)
-                                       ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party
-                                       : (Party){ 0 };
+        const Party stand_in =
+                substitute_find(&staff, s->scene.owner, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party;
         if (party_is_somebody(stand_in))
                 f.who = party_id(stand_in);
         follow_up_add(event, f, tx->arena);

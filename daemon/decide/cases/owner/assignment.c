@@ -1,5 +1,6 @@
 /* assignment.c - who gets a case, once the routes have named somebody: of a group whose turn it is, for who is away their
  * delegate, and nobody more than their share of a week. */
+#include "case/substitute.h"
 #include "cases/owners.h"
 #include "store/meta.h"
 #include "store/people.h"
@@ -25,9 +26,9 @@ Party owner_cover(Txn *tx, Party owner, CaseEvent *event)
         if (session_absences(tx->session).count == 0)
                 return owner;
         const Staff staff = txn_staff(tx);
-        if (staff_is_free(&staff, owner))
+        const Substitute found = substitute_find(&staff, owner, COVERING_NEW_WORK, TEXT_NONE, tx->arena);
+        if (found.why == COVER_NONE)
                 return owner;
-        StandIn found = staff_stand_in(&staff, owner, TEXT_NONE, tx->arena);
         choice_add(tx, event, found.trail);
         if (!party_is_somebody(found.party))
                 return owner;

@@ -2,6 +2,7 @@
  * case does not move, they stay with the assignee, and the delegate is notified of them. */
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
+#include "case/substitute.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "outbox/outbox.h"
@@ -67,9 +68,8 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
         int r = customer_facing_follow_up_origin_find(tx, &(Case){ .number = number }, f, &origin);
         if (r < 0 || !origin || (r = subject_load(tx, number, false, &s)) < 0)
                 return r;
-        const LadderScene scene = { .roster = staff->roster,
-                                    .owner = staff_stand_in(staff, keeper, TEXT_NONE, tx->arena).party,
-                                    .now = tx->now };
+        const Party substitute = substitute_find(staff, keeper, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party;
+        const LadderScene scene = { .roster = staff->roster, .owner = substitute, .now = tx->now };
         StepList readers = ladder_tell_owner(&scene, follow_up_message(f), tx->arena);
         if (f->kind == FOLLOW_UP_COMMITMENT && f->asked > 1) /* The manager's daily list has it already. */
                 readers = steps_without(readers, party_manager(keeper));

@@ -2,6 +2,7 @@
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
 #include "case/delivery_key.h"
 #include "case/follow_up.h"
+#include "case/substitute.h"
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "cases/owners.h"
@@ -44,7 +45,7 @@ static int refuser_replace(Txn *tx, Subject *s, CaseEvent *event, Party *next)
         if (owner_is_gone(tx, s->c.owner))
                 r = owner_next(tx, s, &other);
         else
-                other = staff_stand_in(&staff, s->scene.owner, party_id(*next), tx->arena).party;
+                other = substitute_find(&staff, s->scene.owner, COVERING_NEW_WORK, party_id(*next), tx->arena).party;
         if (party_is_somebody(other)) {
                 event->choice = arena_join(tx->arena, party_id(*next), TEXT(" has given it away before"));
                 *next = other;

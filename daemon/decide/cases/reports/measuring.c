@@ -2,6 +2,7 @@
 #include "case/deadline.h"
 #include "case/measure.h"
 #include "case/resolution_history.h"
+#include "case/substitute.h"
 #include "cases/events.h"
 #include "store/reporting.h"
 #include "txn/contact_details.h"
@@ -128,7 +129,7 @@ static Text miss_accountable(Txn *tx, const Subject *s, const Resolution *r, con
         Staff staff = txn_staff(tx);
         staff.now = r->due_at;
         const Absence *absence = absence_at(staff.absences, s->c.owner, r->due_at);
-        const Party stand_in = absence ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party : (Party){ 0 };
+        const Party stand_in = absence ? substitute_find(&staff, s->scene.owner, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party : (Party){ 0 };
         if (party_is_somebody(stand_in) &&
             !lacks_time(tx, s, party_id(stand_in), wall_later(absence->from, r->began_at), r->due_at, true))
                 return party_id(stand_in);

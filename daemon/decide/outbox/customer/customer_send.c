@@ -5,6 +5,7 @@
 
 #include "calendar/country.h"
 #include "case/delivery_key.h"
+#include "case/substitute.h"
 #include "cluster/cluster.h"
 #include "deliver/about.h"
 #include "outbox/customer.h"
@@ -62,10 +63,9 @@ static const Person *member_at_work_with_email(const Staff *staff, Party party)
 static const Person *reply_recipient_without_inbox(Txn *tx, Party owner)
 {
         const Staff staff = txn_staff(tx);
-        const Party parties[] = {
-                owner, staff_is_away(&staff, owner) ? staff_stand_in(&staff, owner, TEXT_NONE, tx->arena).party : owner,
-                roster_party(staff.roster, party_manager(owner), tx->now), staff.catch_all
-        };
+        const Party parties[] = { owner,
+                                  substitute_find(&staff, owner, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party,
+                                  roster_party(staff.roster, party_manager(owner), tx->now), staff.catch_all };
         const Person *found = NULL;
         for (size_t i = 0; i < COUNT_OF(parties) && !found; i++)
                 found = member_at_work_with_email(&staff, parties[i]);

@@ -1,0 +1,25 @@
+#include "case/substitute.h"
+
+static CoverWhy absence_or_departure(const Staff *staff, Party party, Covering covering)
+{
+        if (!party_is_somebody(party))
+                return COVER_NONE;
+        if (!roster_has(staff->roster, party_id(party), staff->now))
+                return COVER_LEFT;
+        const bool is_away = covering == COVERING_NEW_WORK ? !staff_is_free(staff, party) : staff_is_away(staff, party);
+        return is_away ? COVER_AWAY : COVER_NONE;
+}
+
+Substitute substitute_find(const Staff *staff, Party party, Covering covering, Text excluded, Arena *arena)
+{
+        const CoverWhy why = absence_or_departure(staff, party, covering);
+        if (why != COVER_NONE) {
+                const StandIn found = staff_stand_in(staff, party, excluded, arena);
+                return (Substitute){ why, found.party, found.is_delegate, found.trail };
+        }
+
+        const Person *delegate = covering == COVERING_REQUESTS ? staff_day_off_delegate(staff, party.person) : NULL;
+        if (!delegate || text_equal(delegate->id, excluded))
+                return (Substitute){ COVER_NONE };
+        return (Substitute){ COVER_DAY_OFF, { .person = delegate }, .is_delegate = true };
+}
