@@ -178,6 +178,12 @@ static bool alert_is_to_come(World *w, const Case *c)
         return is_to_come;
 }
 
+static bool has_appointment_after_absence(const Case *c, const Staff *staff)
+{
+        const WallTime back = absence_ends(staff->absences, c->owner, staff->now);
+        return follow_up_appointment(c->follow_ups, (WallTime){ back.us - 1 });
+}
+
 /* S3: an owner, and a next time. L1: nothing stays due. */
 static void promise_ladder(World *w, const Case *c)
 {
@@ -187,7 +193,7 @@ static void promise_ladder(World *w, const Case *c)
         const Staff staff = query_staff(w->stage.session, w->stage.now);
         const Party owner = roster_party(staff.roster, c->owner, w->stage.now);
         if (climbs && !w->in_doubt && w->stage.wake_at.us > w->stage.now.us && staff_is_away(&staff, owner) &&
-            party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
+            !has_appointment_after_absence(c, &staff) && party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
                 fail(w, "S3: case %lld is with " TEXT_F ", who is away", (long long)c->number, TEXT_ARG(c->owner));
         if (climbs && !wall_is_set(c->due_at) && !c->is_held)
                 fail(w, "S3: case %lld is open and waits for nothing", (long long)c->number);

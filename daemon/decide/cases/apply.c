@@ -123,6 +123,7 @@ int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
                         (EventStamp){ ret->next.number, ret->next.sequence, ret->next.opened_at, event->at };
                 case_log_collect(tx->batch, &s->c, event, ret);
         }
+        handover_recheck(tx, &s->c, &ret->next);
         if (ret->next.is_drill)
                 scheduler_hint(tx->writer->scheduler, JOB_DRILL, tx->now);
         if (wall_is_set(ret->next.due_at))

@@ -1,6 +1,7 @@
 #include "cases/forecast.h"
 
 #include "case/delivery_key.h"
+#include "case/substitute.h"
 #include "outbox/lists.h"
 #include "outbox/recipient.h"
 
@@ -59,12 +60,21 @@ static void said_divert(Outlook *o, Delivery d)
         }
 }
 
+/* Returns the start of the owner's next absence that will move the case. */
+static WallTime moving_absence_begins(const LadderScene *scene, const Case *c)
+{
+        WallTime at = absence_begins(scene->absences, c->owner, scene->now);
+        while (case_waits_for_absent_owner(c, scene->absences, at))
+                at = absence_begins(scene->absences, c->owner, absence_ends(scene->absences, c->owner, at));
+        return at;
+}
+
 WallTime forecast_hand_over(const LadderScene *scene, const Case *c)
 {
         WallTime at = scene->owner.person ? scene->owner.person->until : WALL_NEVER;
         if (c->state != CASE_OPEN || c->mode != MODE_LIVE)
                 return at;
-        const WallTime more[] = { absence_begins(scene->absences, c->owner, scene->now),
+        const WallTime more[] = { moving_absence_begins(scene, c),
                                   c->cover.why == COVER_AWAY && scene->policy->returns
                                           ? absence_back_at(scene->absences, c->cover.of, scene->now)
                                           : WALL_NEVER };

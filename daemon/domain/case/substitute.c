@@ -23,3 +23,15 @@ Substitute substitute_find(const Staff *staff, Party party, Covering covering, T
                 return (Substitute){ COVER_NONE };
         return (Substitute){ COVER_DAY_OFF, { .person = delegate }, .is_delegate = true };
 }
+
+bool case_waits_for_absent_owner(const Case *c, AbsenceList absences, WallTime at)
+{
+        const FollowUp *appointment = c->state == CASE_OPEN ? follow_up_appointment(c->follow_ups, at) : NULL;
+        if (!appointment || !absence_at(absences, c->owner, at))
+                return false;
+
+        /* If the customer has complained again since it was booked, a call is due first. */
+        if (wall_before(c->paused_until, appointment->due_at))
+                return false;
+        return !wall_before(appointment->due_at, absence_ends(absences, c->owner, at));
+}

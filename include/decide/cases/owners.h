@@ -28,6 +28,8 @@ int follow_ups_cover(Txn *tx) MUST_CHECK;
 bool handover_is_possible(Txn *tx, Text owner, Text away);
 /* Who would get it now, and why; nobody: it stays. */
 int handover_resolve(Txn *tx, Subject *s, CaseEvent *event, Party *ret) MUST_CHECK;
+/* After an event: hands the case over in this transaction if it has stopped waiting for its absent owner. */
+void handover_recheck(Txn *tx, const Case *before, const Case *after);
 /* Not done: it stays with whom it is, there is nobody better. */
 int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done) MUST_CHECK;
 /* A ladder that begins with what the customer said then. */

@@ -1,7 +1,7 @@
 /* substitute.h - says who acts for a person at a given time: during an absence, on a day off, or after they have left.
  * Hand-overs, recipients, access rights, pages and replies all ask substitute_find(). roster/absence.h describes the
  * chain of candidates.
- * Owns:    nothing; the function is pure. */
+ * Owns:    nothing; the functions are pure. */
 #pragma once
 
 #include "case/case.h"
@@ -27,3 +27,7 @@ typedef struct Substitute {
 
 /* Returns who acts for the person or group at staff->now. `excluded` is never chosen, and may be absent. */
 Substitute substitute_find(const Staff *staff, Party party, Covering covering, Text excluded, Arena *arena);
+
+/* Returns whether an open case needs no substitute for its owner, who is away at `at`: its escalation waits for an
+ * appointment that follows their return. */
+bool case_waits_for_absent_owner(const Case *c, AbsenceList absences, WallTime at);

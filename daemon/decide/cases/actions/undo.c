@@ -7,6 +7,7 @@
 #include <errno.h>
 
 #include "case/delivery_key.h"
+#include "case/substitute.h"
 #include "cases/actions.h"
 #include "cases/events.h"
 #include "cases/mark.h"
@@ -230,7 +231,9 @@ static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, 
 {
         const Case *back = event->back;
         event->cover = back->cover;
-        Party owner = owner_then(tx, s, back, event);
+        Party owner = roster_party(&tx->config->roster, back->owner, tx->now);
+        if (!party_is_somebody(owner) || !case_waits_for_absent_owner(back, s->scene.absences, tx->now))
+                owner = owner_then(tx, s, back, event);
         AlertState alert;
         Text had = s->c.owner;
         int r = case_alert_state(tx, before, &alert, &event->told_at);

@@ -62,6 +62,8 @@ int handover_resolve(Txn *tx, Subject *s, CaseEvent *event, Party *ret)
             !handover_is_possible(tx, c->owner, s->policy->returns ? away : TEXT_NONE))
                 return 0;
         const Staff staff = txn_staff(tx);
+        if (!owner_is_gone(tx, c->owner) && case_waits_for_absent_owner(c, staff.absences, tx->now))
+                return 0;
         Party next = s->scene.owner, first = roster_party(staff.roster, away, tx->now);
         int r = subject_answer(tx, s);
         if (owner_is_gone(tx, c->owner)) {
@@ -82,6 +84,13 @@ int handover_resolve(Txn *tx, Subject *s, CaseEvent *event, Party *ret)
         if (!text_equal(party_id(next), c->owner))
                 *ret = next;
         return r;
+}
+
+void handover_recheck(Txn *tx, const Case *before, const Case *after)
+{
+        const AbsenceList absences = session_absences(tx->session);
+        if (case_waits_for_absent_owner(before, absences, tx->now) && !case_waits_for_absent_owner(after, absences, tx->now))
+                txn_wake_case(tx, after->number);
 }
 
 /* Once, however many cases they had, and nothing of a customer: they do not work here any more. */
