@@ -545,7 +545,7 @@ void promise_message(World *w, const Delivery *d)
         if (case_is_forgotten(d->about->c) &&
             ((d->message != MESSAGE_CLOSED && d->message != MESSAGE_SYNC) || (r && response_text(r, FIELD_CUSTOMER).data)))
                 fail(w, "manners: " TEXT_F " is told of a customer who was forgotten", TEXT_ARG(d->recipient));
-        bool is_beside = outlasts_contact(d->message) || is_of_follow_up(d->message) ||
+        bool is_beside = delivery_outlasts_contact(d) || is_of_follow_up(d->message) ||
                          (d->message == MESSAGE_HELP_NEEDED && d->rung < 0);
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)
                 fail(w, "S3: " TEXT_F " is told %s of case %lld, which is %s", TEXT_ARG(d->recipient),

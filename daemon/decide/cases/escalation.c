@@ -96,7 +96,7 @@ static int policy_reassign(Txn *tx, Subject *s, bool *ret_is_done)
         for (size_t i = 0; i < s->c.steps.count; i++)
                 if (s->c.steps.items[i].rung != step.rung)
                         rest.steps.items[rest.steps.count++] = s->c.steps.items[i];
-        event.tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), event.owner);
+        former_owner_notify(tx, s, &event);
         s->note = party_name(next);
         subject_scene(tx, s, next);
         event_steps(&event, ladder_retarget(&s->scene, &rest, true, tx->arena));

@@ -4,6 +4,7 @@
  * holds notifications that leave the escalation as it is. The ladder_*() functions compute both from the policy (its
  * option `ladder` lists the steps) and from the subject's scene: the owner, the roster and the time. */
 #include "cases/events.h"
+#include "cases/owners.h"
 #include "opening.h"
 #include "text/phrase.h"
 
@@ -19,6 +20,7 @@ static void escalation_start(Txn *tx, CaseOpening *o)
         event->has_steps = true;
         if (o->mode == MODE_LIVE)
                 event->steps = ladder_plan(scene, tx->arena);
+        former_owner_notify(tx, &o->subject, event);
 }
 
 /* Returns the notifications that tell the owner of a further response, which happens at most once an hour. */

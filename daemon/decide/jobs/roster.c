@@ -164,6 +164,8 @@ static int round_end(Txn *tx, RosterJob *job)
         int r = job->has_new_calendar ? store_meta_set(tx->store, CALENDARS, calendars_text(tx, roster)) : 0;
         if (r >= 0)
                 r = reviews_cover(tx);
+        if (r >= 0)
+                r = former_owner_notices_reschedule(tx);
         return r < 0 ? r : follow_ups_cover(tx);
 }
 

@@ -157,8 +157,11 @@ int outbox_follow_case(Txn *tx, const Subject *s, const CaseOutcome *outcome)
                 int r = 0;
                 if (outbox_is_in_flight(tx, row->row))
                         continue;
-                /* An undo may restore a follow-up, so its messages are dropped only when they leave. */
-                if (outcome->drops_queued && !outlasts_contact(row->message) && !is_of_follow_up(row->message)) {
+                if (delivery_is_to_former_owner(row)) {
+                        const char *reason = recipient_drop_reason(tx, &now.c, row);
+                        r = reason ? outbox_drop(tx, row, text_from(reason)) : 0;
+                } else if (outcome->drops_queued && !outlasts_contact(row->message) && !is_of_follow_up(row->message)) {
+                        /* An undo may restore a follow-up, so its messages are dropped only when they leave. */
                         const char *reason = recipient_drop_reason(tx, &now.c, row) ?: "the case has changed";
                         r = outbox_drop(tx, row, row->detail.data ? row->detail : text_from(reason));
                 } else if (has_new_owner) {

@@ -60,6 +60,8 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
                 return "the outcome has changed";
         if (kind == MESSAGE_ALERT_FAILED && alert_failure_notice_is_redundant(tx, row))
                 return "the alert has been accepted, or will arrive as soon as this";
+        if (delivery_is_to_former_owner(row))
+                return text_equal(c->owner, row->recipient) ? "the case is theirs again" : NULL;
         if (outlasts_contact(kind))
                 return NULL;
         if (row->epoch != c->epoch)
@@ -324,7 +326,7 @@ TextList recipient_operators(Txn *tx)
 /* Returns how to handle a message whose recipient cannot get it, for the reason `cover`. */
 static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
 {
-        const Handling if_away = RULES[row->message].if_away;
+        const Handling if_away = delivery_is_to_former_owner(row) ? HANDLING_WAIT : RULES[row->message].if_away;
         if (row->message == MESSAGE_OPERATOR && cover != COVER_AWAY) /* A delegate already has their own copy. */
                 return is_operator(tx, row->recipient) ? HANDLING_FORWARD : HANDLING_DROP;
         if (cover == COVER_LEFT) /* Any role of theirs has been forwarded already. */
@@ -609,8 +611,11 @@ Quoting recipient_quoting(const Txn *tx, const Subject *s, const Case *c, const 
 
 /* ---- 4. Which channel? ------------------------------------------------------------------------------------------- */
 
-static bool channel_accepts_kind(const Channel *channel, Message kind)
+static bool channel_suits_message(const Channel *channel, const Delivery *row)
 {
+        const Message kind = message_kind_for_channel_choice(row);
+        if (channel->driver->has_incidents && delivery_is_to_former_owner(row)) /* See cases/owner/former_owner.c. */
+                return false;
         if (channel->is_shared || (channel->is_team && message_has(kind, KIND_IS_PRIVATE)))
                 return false;
         return kind != MESSAGE_DIGEST || channel->driver->takes_digests;
@@ -629,7 +634,7 @@ static const Channel *usable_channel_after(const Txn *tx, const Delivery *row, T
                 if (!channel ||
                     (channel->is_team && !message_has(kind, KIND_FOR_TEAMS)) != (i >= reader->channel_count))
                         continue;
-                if (is_past && channel_accepts_kind(channel, kind) &&
+                if (is_past && channel_suits_message(channel, row) &&
                     !session_address_is_disabled(tx->session, channel->name, reader->id))
                         return channel;
                 is_past |= text_equal(channel->name, after);
@@ -661,7 +666,7 @@ static bool has_wrong_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = config_channel(tx->config, row->channel);
         const Person *reader = channel && row->list == 0 && !row->changes.data ? txn_recipient(tx, row) : NULL;
-        return reader && !(channel_accepts_kind(channel, message_kind_for_channel_choice(row)) &&
+        return reader && !(channel_suits_message(channel, row) &&
                            text_is_among(channel->name, reader->channels, reader->channel_count));
 }
 

@@ -1,5 +1,7 @@
 #include "txn/batch.h"
 
+#include "case/delivery_key.h"
+
 #include <stdlib.h>
 
 Batch *batch_new(const Config *config)
@@ -90,7 +92,7 @@ static bool is_withdrawn(const Batch *batch, const Delivery *d)
                 const Withdrawal *x = &batch->result.withdrawals[i];
                 if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
                     (x->accepted.row > 0 ? is_same_message(&x->accepted, d)
-                                         : x->is_all || !outlasts_contact(d->message)))
+                                         : x->is_all || !delivery_outlasts_contact(d)))
                         return true;
         }
         return false;

@@ -200,6 +200,14 @@ int store_deliveries_wake(Store *store, Text channel, WallTime now, size_t max, 
         return 0;
 }
 
+STATEMENT(SQL_DELIVERY_RESCHEDULE, KEYED,
+          "UPDATE delivery SET due_at = ?1, next_at = ?1 WHERE number = ?2 AND " IS_PENDING);
+
+int store_delivery_reschedule(Store *store, int64_t row, WallTime due_at)
+{
+        return statement_run(store->db, &SQL_DELIVERY_RESCHEDULE, NULL, VALUES(V_TIME(due_at), V_INTEGER(row)));
+}
+
 /* ---- reading ---------------------------------------------------------------------------------------------------- */
 
 STATEMENT(SQL_DELIVERY_LOAD, KEYED, "SELECT {delivery} FROM delivery WHERE number = ?",
@@ -208,6 +216,16 @@ STATEMENT(SQL_DELIVERY_LOAD, KEYED, "SELECT {delivery} FROM delivery WHERE numbe
 int store_delivery_load(Store *store, int64_t number, Arena *arena, Delivery *ret)
 {
         return row_find(store->db, &SQL_DELIVERY_LOAD, VALUES(V_INTEGER(number)), arena, ret);
+}
+
+STATEMENT(SQL_FORMER_OWNER_NOTICES, KEYED,
+          "SELECT {delivery} FROM delivery WHERE " IS_PENDING " AND message = " N_MESSAGE_CLAIMED
+          " AND occurrence = ?1 AND due_at > ?2 AND next_at IS NOT NULL");
+
+int store_former_owner_notices_waiting(Store *store, WallTime now, Arena *arena, Delivery **ret_rows)
+{
+        return rows_find(store->db, &SQL_FORMER_OWNER_NOTICES, VALUES(V_INTEGER(OCCURRENCE_FORMER_OWNER), V_TIME(now)),
+                         arena, ret_rows);
 }
 
 STATEMENT(SQL_DELIVERY_TRIED, KEYED,

@@ -23,6 +23,12 @@ int follow_ups_heir(Txn *tx, const Case *c, Party *ret) MUST_CHECK;
 /* Hands those over, and notifies the delegates of those who are away of what falls due meanwhile. Safe to repeat. */
 int follow_ups_cover(Txn *tx) MUST_CHECK;
 
+/* former_owner.c */
+/* Completes an event that may change the owner: whoever loses an unclosed case is notified. */
+void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event);
+/* Moves the waiting notices to their recipients' return, after absences have changed. */
+int former_owner_notices_reschedule(Txn *tx) MUST_CHECK;
+
 /* handover.c */
 /* Has its owner left, are they away, or is `away` back, for whom they stand in? */
 bool handover_is_possible(Txn *tx, Text owner, Text away);

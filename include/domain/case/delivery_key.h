@@ -31,6 +31,7 @@ enum {
         RUNG_OF_REPLIES = -(1 << 30),
 
         OCCURRENCE_OWN = -1, /* The store substitutes a new number, so the message is never taken for a duplicate. */
+        OCCURRENCE_FORMER_OWNER = 1, /* Of MESSAGE_CLAIMED: see delivery_is_to_former_owner(). */
         /* The epoch of grouped notifications. Other messages without a case have epoch 0, until a review is
          * forwarded. */
         EPOCH_OF_LISTS = 1,
@@ -144,6 +145,19 @@ static inline bool delivery_is_help_request(const Delivery *d)
 static inline bool delivery_is_customer_note(const Delivery *d)
 {
         return d->message == MESSAGE_NOTE && d->occurrence > 0;
+}
+
+/* Returns whether the delivery tells a person that they have lost their own case, as opposed to a group's case that a
+ * colleague has claimed. */
+static inline bool delivery_is_to_former_owner(const Delivery *d)
+{
+        return d->message == MESSAGE_CLAIMED && d->occurrence == OCCURRENCE_FORMER_OWNER && !d->changes.data;
+}
+
+/* Returns whether the queued message is still sent after a contact, a closing or a reassignment. */
+static inline bool delivery_outlasts_contact(const Delivery *d)
+{
+        return outlasts_contact(d->message) || delivery_is_to_former_owner(d);
 }
 
 /* Returns whether both are the same notification, perhaps on different channels. */

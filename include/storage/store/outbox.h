@@ -42,6 +42,10 @@ int store_deliveries_shift(Store *store, Span by) MUST_CHECK;
 int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *ret) MUST_CHECK;
 /* Makes up to `max` deliveries on this channel due now that wait for a retry or were postponed. */
 int store_deliveries_wake(Store *store, Text channel, WallTime now, size_t max, size_t *ret_count) MUST_CHECK;
+/* Lists the pending notices to former owners that are not due yet. */
+int store_former_owner_notices_waiting(Store *store, WallTime now, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+/* Gives a pending delivery that was never tried a new due time. */
+int store_delivery_reschedule(Store *store, int64_t row, WallTime due_at) MUST_CHECK;
 typedef struct DeliveryFilter {
         int64_t case_number; /* 0: any */
         int64_t list;        /* If set without a case, it selects this list's entries by rank, and only_failed is ignored. */

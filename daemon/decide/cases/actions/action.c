@@ -321,14 +321,14 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (r < 0)
                 return r;
         s->note = party_name(owner);
-        StepList tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), act->by);
         event_owner(event, owner);
+        former_owner_notify(tx, s, event);
         subject_scene(tx, s, owner);
         if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
                 event_steps(event, ladder_hand_over(&s->scene, &s->c, tx->arena));
-                event->tells = steps_without(tells, party_id(owner));
         } else if (s->c.mode == MODE_LIVE && s->c.state == CASE_CONTACTED) {
-                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena), act->by);
+                const StepList heirs = ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena);
+                steps_append(&event->tells, steps_without(heirs, act->by), tx->arena);
                 if (act->is_bulk)
                         follow_up_outcome(&s->scene, &s->c, tx->arena, event);
         } else if (s->c.mode == MODE_UNIT) {

@@ -333,6 +333,15 @@ static StepList tells_of_undo(Txn *tx, const Subject *s, const Messages *m, cons
         return tells;
 }
 
+/* A contacted case has no alert, so an owner who has heard of losing it is told that it is theirs again. */
+static StepList tells_of_return(Txn *tx, const Subject *s, const Messages *m, const Act *act, const CaseEvent *event)
+{
+        for (const Delivery *row = m->rows; row < m->rows + m->count; row++)
+                if (has_heard(tx, row, event->undoes) && text_equal(row->recipient, event->owner))
+                        return steps_without(ladder_tell(&s->scene, event->owner, RECIPIENT_OWNER, MESSAGE_HANDED_OVER, tx->arena), act->by);
+        return (StepList){ 0 };
+}
+
 static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const Case *back)
 {
         const FollowUp *kept = follow_up_find(back->follow_ups, undone->keeps);
@@ -401,7 +410,6 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const CaseEvent *undone = past_event(&past, event->undoes);
         standing_find(&past, back, event->undoes, tx->batch->arena, act);
         bool was_open = s->c.state == CASE_OPEN;
-        LadderScene now = s->scene;
         event->back = back;
         event->undone_at = undone->at;
         event->is_mark = undone->is_mark;
@@ -414,10 +422,11 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 r = unsent_drop(tx, &m, event->undoes);
         if (r < 0 || back->mode != MODE_LIVE)
                 return r;
-        if (back->state == CASE_OPEN && (undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN))
-                event->tells = steps_without(ladder_tell_owner(&now, MESSAGE_CLAIMED, tx->arena), act->by);
+        if (undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN)
+                event->tells = back->state == CASE_CONTACTED ? tells_of_return(tx, s, &m, act, event) : (StepList){ 0 };
         else if (is_beside_ladder(undone) || back->state == CASE_OPEN || was_open)
                 event->tells = tells_of_undo(tx, s, &m, act, event, undone);
+        former_owner_notify(tx, s, event);
         undo_say(s, act, undone, back);
         return undone->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
 }
@@ -448,4 +457,5 @@ void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
         owner_alert_leave_out(&event->steps);
         event->tells = (event->kind == EVENT_REJECT ? ladder_alert_owner : ladder_tell_owner)(&s->scene, MESSAGE_REOPENED, tx->arena);
         event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
+        former_owner_notify(tx, s, event);
 }

@@ -122,13 +122,12 @@ int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
                 r = leaver_tell(tx, s->c.owner);
         if (r < 0)
                 return r;
-        if (event.cover.why == COVER_BACK)
-                event.tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), event.owner);
+        former_owner_notify(tx, s, &event);
         subject_scene(tx, s, next);
         if (s->c.state == CASE_OPEN) {
                 event_steps(&event, ladder_hand_over(&s->scene, &s->c, tx->arena));
         } else {
-                event.tells = ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena);
+                steps_append(&event.tells, ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena), tx->arena);
                 follow_up_outcome(&s->scene, &s->c, tx->arena, &event);
         }
         if (s->c.severity != SEVERITY_CRITICAL) /* leave begins at midnight */

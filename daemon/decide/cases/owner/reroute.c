@@ -10,7 +10,7 @@ static int case_reassign_to_routed_owner(Txn *tx, Subject *s, Party next)
         const int r = owner_choose_member(tx, s, &next, &event);
         if (r < 0 || text_equal(event.owner, s->c.owner))
                 return r;
-        event.tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), event.owner);
+        former_owner_notify(tx, s, &event);
         s->saying = NULL;
         s->note = party_name(next);
         subject_scene(tx, s, next);

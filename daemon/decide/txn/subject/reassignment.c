@@ -46,6 +46,21 @@ static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const 
         return MIN_OF(count, 0);
 }
 
+/* Returns 1 if the former owner may have lost several cases at once, 0 if not, or a negative errno. */
+static int former_owner_notice_is_bulk(Txn *tx, const Case *c, const Delivery *row, bool is_read_by_person)
+{
+        EventRow *cause;
+        const int count =
+                store_events_after(tx->store, c->number, delivery_causing_event(row, c) - 1, 1, tx->arena, &cause);
+        if (count <= 0)
+                return count;
+        const CaseEvent *event = &cause->event;
+        if (text_starts(event->choice, TEXT(CHOICE_BULK)))
+                return 1;
+        const bool was_away = absence_at(session_absences(tx->session), row->recipient, event->at);
+        return is_read_by_person && (was_away || event->cover.why != COVER_NONE);
+}
+
 /* Reassignments that the roster causes count as bulk only on channels that people read. A webhook's receiver gets
  * them one by one, like alerts. */
 int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
@@ -55,6 +70,8 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         const bool is_read_by_person = channel && !channel->driver->is_system;
         if (is_to_follow_up_assignee(row) && delivery_is_of_cover(row))
                 return is_read_by_person;
+        if (delivery_is_to_former_owner(row))
+                return former_owner_notice_is_bulk(tx, c, row, is_read_by_person);
         const int r = reassignment_find(tx, c, row, &event);
         if (r <= 0)
                 return r;

@@ -1,0 +1,75 @@
+/* former_owner.c - tells a person that their case has gone to somebody else. The notice waits until they are at work,
+ * and is sent whatever has become of the case by then, unless it is theirs again. */
+#include "case/delivery_key.h"
+#include "cases/owners.h"
+#include "outbox/outbox.h"
+#include "outbox/state.h"
+#include "store/outbox.h"
+
+static WallTime next_at_work(const Txn *tx, const Person *p)
+{
+        const WallTime start = hours_next_open(&p->hours, p->zone, tx->now);
+        return absence_back_at(session_absences(tx->session), p->id, start);
+}
+
+static bool is_paged_first(const Txn *tx, const Person *p)
+{
+        const Channel *first = outbox_first_channel(tx, &(Delivery){ .recipient = p->id, .message = MESSAGE_CLAIMED });
+        return first && first->driver->has_incidents;
+}
+
+/* Returns the notice for one person, or none. A pager gets no notice that may arrive late, because it would
+ * acknowledge whichever incident the case has by then. */
+static StepList person_notice(const Txn *tx, const Case *c, const Person *p, StepList plain)
+{
+        if (is_paged_first(tx, p)) {
+                if (c->state == CASE_OPEN && !absence_at(session_absences(tx->session), p->id, tx->now))
+                        return plain;
+                const Delivery notice = { .key = delivery_key_of_event(c->sequence + 1, OCCURRENCE_FORMER_OWNER),
+                                          .recipient = p->id,
+                                          .message = MESSAGE_CLAIMED };
+                if (!outbox_first_channel(tx, &notice))
+                        return (StepList){ 0 };
+        }
+        plain.items[0].occurrence = OCCURRENCE_FORMER_OWNER;
+        plain.items[0].due_at = next_at_work(tx, p);
+        return plain;
+}
+
+void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
+{
+        const Case *c = &s->c;
+        const bool has_work = c->mode == MODE_LIVE && (c->state == CASE_OPEN || c->state == CASE_CONTACTED);
+        if (!has_work || !event->owner.data || text_equal(event->owner, c->owner))
+                return;
+
+        LadderScene former = s->scene;
+        former.owner = roster_party(former.roster, c->owner, tx->now);
+        StepList notices = steps_without(ladder_tell_owner(&former, MESSAGE_CLAIMED, tx->arena), event->owner);
+        /* The event's author knows of the change, unless their own absence has caused it. */
+        if (!text_equal(event->cover.of, event->by))
+                notices = steps_without(notices, event->by);
+        if (notices.count > 0 && former.owner.person)
+                notices = person_notice(tx, c, former.owner.person, notices);
+        steps_append(&event->tells, notices, tx->arena);
+}
+
+int former_owner_notices_reschedule(Txn *tx)
+{
+        Delivery *rows;
+        const int count = store_former_owner_notices_waiting(tx->store, tx->now, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                const Person *reader = txn_recipient(tx, row);
+                const WallTime at = reader ? next_at_work(tx, reader) : tx->now;
+                if (at.us == row->due_at.us)
+                        continue;
+                const int r = store_delivery_reschedule(tx->store, row->row, at);
+                if (r < 0)
+                        return r;
+                channels_expect(tx->channels, row->channel, at);
+        }
+        return 0;
+}
