@@ -69,8 +69,8 @@ static int owner_refine(Txn *tx, CaseOpening *o)
         if (r < 0)
                 return r;
 
-        /* 2. A delegate covers a day off, except for an owner whom staff have named or who is opening the case. */
-        if (!text_equal(event->owner, named) && !text_equal(event->owner, event->by))
+        /* 2. A delegate covers a day off, except for an owner whom staff have named. */
+        if (!text_equal(event->owner, named))
                 o->owner = owner_cover_day_off(tx, s, o->owner, event);
 
         /* 3. A new case goes to somebody else, or waits, if the owner has used up the week's budget. */

@@ -50,8 +50,9 @@ static bool is_covered_on_days_off(Message message, RecipientKind why)
 {
         if (message == MESSAGE_UNRESOLVED || message == MESSAGE_UNANSWERED || message == MESSAGE_COMMITMENT_DUE)
                 return why != RECIPIENT_OWNER && why != RECIPIENT_PERSON; /* who is the assignee */
-        return (message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_ALERT_FAILED) &&
-               why != RECIPIENT_OWNER && why != RECIPIENT_INFORM;
+        const bool is_escalation = message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED ||
+                                   message == MESSAGE_ALERT_FAILED || message == MESSAGE_OUTCOME_QUESTIONED;
+        return is_escalation && why != RECIPIENT_OWNER && why != RECIPIENT_INFORM;
 }
 
 DayOffCover ladder_day_off_cover(const LadderScene *scene, const Delivery *d, WallTime t)

@@ -10,7 +10,8 @@ Party owner_cover(Txn *tx, Party owner, CaseEvent *event);
 const Person *person_or_stand_in(Txn *tx, Text id); /* they, or the one person who stands in; NULL: they have left */
 /* The same, and of a group whose turn it is. */
 int owner_choose_member(Txn *tx, const Subject *s, Party *owner, CaseEvent *event) MUST_CHECK;
-/* For a response that starts a deadline: the owner, or who covers their day off. May change the subject's scene. */
+/* For an event that starts a deadline at event->submitted_at: the owner, or who covers their day off. An owner who is
+ * the event's author is at work. May change the subject's scene. */
 Party owner_cover_day_off(Txn *tx, Subject *s, Party owner, CaseEvent *event);
 /* Counts a new case, or gives it to who has room for it. *ret_waits: nobody has, it is for the morning's list. */
 int owner_apply_budget(Txn *tx, const Subject *s, Party *owner, CaseEvent *event, bool *ret_waits) MUST_CHECK;

@@ -450,6 +450,9 @@ void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
 {
         Party owner = owner_then(tx, s, &s->c, event);
         event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
+        event->submitted_at = asked_at;
+        if (event->mode == MODE_LIVE)
+                owner = owner_cover_day_off(tx, s, owner, event);
         subject_scene(tx, s, owner);
         event_start_escalation(tx, s, event->mode, asked_at, event);
         if (event->mode != MODE_LIVE)
