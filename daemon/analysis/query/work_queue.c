@@ -82,8 +82,9 @@ static int tasks_load(QueueBuild *b)
                                 fallback = notifiable_party_or_fallback(&b->staff, manager, b->staff.catch_all);
                         }
                         t.keeper = notifiable_party_or_fallback(&b->staff, t.follow_up->who, fallback);
-                        t.stand_in = substitute_find(&b->staff, t.keeper, COVERING_CURRENT_WORK, TEXT_NONE, b->scratch)
-                                             .party;
+                        const Covering covering =
+                                t.follow_up->kind == FOLLOW_UP_HELP ? COVERING_REQUESTS : COVERING_CURRENT_WORK;
+                        t.stand_in = substitute_find(&b->staff, t.keeper, covering, TEXT_NONE, b->scratch).party;
                         b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));
                         b->tasks[b->task_count++] = t;
                 }

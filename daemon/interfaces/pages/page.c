@@ -236,7 +236,9 @@ static int body_write(CasePage *page)
                      J_BOOL("is_forgotten", case_is_forgotten(c)),
                      J_BOOL("takes_calls", c->state != CASE_CLOSED || (follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) && !case_page_is_cut(page))),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0));
-        page_status_write(page);
+        r = page_status_write(page);
+        if (r < 0)
+                return r;
         page_forms_write(page);
         silence_write(p, s);
         next_step_write(p, &s->outlook.said);

@@ -101,7 +101,7 @@ void page_saved_write(const CasePage *page);
 int page_history_write(const CasePage *page) MUST_CHECK;
 
 /* Adds the case's status and the tasks that wait for the user, and sets page->focus (page_status.c). */
-void page_status_write(CasePage *page);
+int page_status_write(CasePage *page) MUST_CHECK;
 void page_deadlines_and_calls_write(const CasePage *page); /* Adds only the case's deadlines and planned calls. */
 
 /* Defined in page_conversation.c: */

@@ -3,6 +3,7 @@
 #include "case/deadline.h"
 #include "case/resolution_history.h"
 #include "case/substitute.h"
+#include "cases/actions.h"
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "query/work_queue.h"
@@ -53,10 +54,11 @@ static void late_contact_time_question_write(CasePage *page)
                 TEXT("call-time"));
 }
 
-static void help_requests_write(CasePage *page)
+static int help_requests_write(CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
+        Txn tx = txn_new(p->session, p->q->arena, p->now);
         bool can_answer = false;
         json_field_open(&p->q->json, "help", '[');
         for (size_t i = 0; i < c->follow_ups.count; i++) {
@@ -66,15 +68,15 @@ static void help_requests_write(CasePage *page)
                 CaseEvent request = *page_event(page, f->number);
                 request.keeper = f->who;
                 page_event_write(page, NULL, &request);
-                if (text_equal(request.by, p->reader->id))
-                        continue;
-                const bool manages_case = page->s->role == RECIPIENT_MANAGER || page->s->role == RECIPIENT_DIRECTOR;
-                can_answer |= principal_has_owner_rights(&p->principal, f->who) ||
-                              principal_supervises(&p->principal, request.by) || manages_case;
+                const int r = help_may_answer(&tx, c, f, request.by, p->reader->id);
+                if (r < 0)
+                        return r;
+                can_answer |= r > 0;
         }
         json_close(&p->q->json, ']');
         json_field_bool(&p->q->json, "can_answer", can_answer);
         focus_set_if_unset(page, can_answer, TEXT("answer"));
+        return 0;
 }
 
 /* Writes what the user should read before calling: the customer's answer to "Is it resolved?", the hand-over, and a
@@ -273,13 +275,15 @@ void page_deadlines_and_calls_write(const CasePage *page)
                 planned_calls_write(page);
 }
 
-void page_status_write(CasePage *page)
+int page_status_write(CasePage *page)
 {
         const Case *c = page->c;
         const bool is_shown = !case_page_is_cut(page) && !case_is_forgotten(c);
         page_deadlines_and_calls_write(page);
         if (is_shown) {
-                help_requests_write(page);
+                const int r = help_requests_write(page);
+                if (r < 0)
+                        return r;
                 notes_before_call_write(page);
                 page_reply_section_write(page);
                 late_contact_time_question_write(page);
@@ -293,4 +297,5 @@ void page_status_write(CasePage *page)
                            follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         focus_set_if_unset(page, c->state != CASE_OPEN && has_new_response_since_contact(page), TEXT("reopen"));
         focus_set_if_unset(page, !waits && (c->state == CASE_CONTACTED || c->mode == MODE_UNIT), TEXT("close"));
+        return 0;
 }

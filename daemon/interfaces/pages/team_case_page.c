@@ -66,7 +66,9 @@ static int case_details_write(CasePage *page)
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0), J_BOOL("is_limited", !page->has_words),
                      J_TEXT("recipient", c->owner_is_group ? TEXT_NONE : p->link.person));
         if (p->principal.person.data) {
-                page_status_write(page);
+                r = page_status_write(page);
+                if (r < 0)
+                        return r;
         } else {
                 page_deadlines_and_calls_write(page);
                 page_customer_messages_write(page);

@@ -34,6 +34,9 @@ int owner_next(Txn *tx, Subject *s, Party *ret) MUST_CHECK;
 /* help.c */
 int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+/* Returns 1 if the person can answer the request: the helper, their substitute, another superior of the asker, or
+ * anybody who was sent it. Otherwise 0, or a negative errno. */
+int help_may_answer(Txn *tx, const Case *c, const FollowUp *request, Text asker, Text person) MUST_CHECK;
 int help_answer(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* ends the requests that it answers */
 
 /* outcome.c */

@@ -1,9 +1,11 @@
 /* help.c - handles requests for help, and notes. A request stays in the helper's queue until they answer, and the
  * answer is passed to whoever asked. The owner is also notified of other people's notes. */
+#include "case/delivery_key.h"
 #include "case/follow_up.h"
 #include "case/substitute.h"
 #include "cases/actions.h"
 #include "store/events.h"
+#include "store/outbox.h"
 #include "text/phrase.h"
 
 /* Returns the ID of the person or group whom these notifications ask for help. */
@@ -54,25 +56,42 @@ int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
-/* Returns whether the event answers the request for help. Its author must be the helper, their substitute, or
- * another superior of the asker. Of the administrator's actions only notes and reassignments count, because a system
- * may record calls under that name. */
-static bool event_answers_help_request(Txn *tx, const FollowUp *request, Text asker, const CaseEvent *event)
+/* Returns 1 if the request was sent to this person, 0 if not, or a negative errno. */
+static int help_request_was_sent_to(Txn *tx, const Case *c, const FollowUp *request, Text person)
+{
+        Delivery *rows;
+        const int count = store_deliveries(tx->store, &(DeliveryFilter){ .case_number = c->number }, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                const bool is_of_request = delivery_is_help_request(row) && delivery_is_of_event(row, request->number);
+                if (is_of_request && text_equal(row->recipient, person) && !delivery_has_ended_unsent(row))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
+int help_may_answer(Txn *tx, const Case *c, const FollowUp *request, Text asker, Text person)
 {
         const Staff staff = txn_staff(tx);
-        Party helper = roster_party(staff.roster, request->who, tx->now);
+        const Party named = roster_party(staff.roster, request->who, tx->now);
+        const Party helper = party_is_somebody(named) ? named : staff.catch_all;
+        if (text_equal(person, asker))
+                return 0;
+        if (party_includes(helper, person) || roster_is_under(staff.roster, asker, person, tx->now))
+                return 1;
+        if (party_includes(substitute_find(&staff, helper, COVERING_REQUESTS, asker, tx->arena).party, person))
+                return 1;
+        return help_request_was_sent_to(tx, c, request, person);
+}
+
+/* Returns 1 if the event answers the request for help, 0 if not, or a negative errno. Of the administrator's actions
+ * only notes and reassignments count, because a system may record calls under that name. */
+static int event_answers_help_request(Txn *tx, const Case *c, const FollowUp *request, Text asker,
+                                      const CaseEvent *event)
+{
         if (text_is(event->by, "administrator"))
                 return event->kind == EVENT_NOTE || event->kind == EVENT_ASSIGN;
-        if (text_equal(event->by, asker))
-                return false;
-        if (text_equal(event->by, request->who) || group_has(helper.group, event->by) ||
-            roster_is_under(staff.roster, asker, event->by, tx->now))
-                return true;
-        helper = party_is_somebody(helper)
-                         ? substitute_find(&staff, helper, COVERING_CURRENT_WORK, asker, tx->arena).party
-                         : staff.catch_all;
-        return party_is_somebody(helper) &&
-               (text_equal(party_id(helper), event->by) || group_has(helper.group, event->by));
+        return help_may_answer(tx, c, request, asker, event->by);
 }
 
 /* Adds a notification with the answer for whoever asked, and returns its recipient, or absent. If the asker is away,
@@ -108,9 +127,11 @@ int help_answer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 const int count = f->kind == FOLLOW_UP_HELP ? store_events_after(tx->store, s->c.number, f->number - 1,
                                                                                  1, tx->arena, &request)
                                                             : 0;
-                if (count < 0)
-                        return count;
-                if (count > 0 && event_answers_help_request(tx, f, request->event.by, event)) {
+                const int answers =
+                        count > 0 ? event_answers_help_request(tx, &s->c, f, request->event.by, event) : count;
+                if (answers < 0)
+                        return answers;
+                if (answers > 0) {
                         follow_up_end(f, tx->arena, event);
                         act->passed_to =
                                 arena_text(tx->batch->arena, asker_notification_add(tx, s, request->event.by, event));
