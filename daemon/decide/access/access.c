@@ -119,6 +119,14 @@ static AccessLevel access_level_for_owner(const Principal *p, Text owner)
         return p->is_catch_all || party_is_led_by(party, &p->teams) ? ACCESS_FULL : ACCESS_PARTIAL;
 }
 
+/* Returns the access that follows from the principal's relation to the case's owner. */
+static AccessLevel access_level_by_role(const Principal *p, const Case *c)
+{
+        if (p->covered_case > 0 && c->number == p->covered_case)
+                return ACCESS_FULL;
+        return access_level_for_owner(p, c->owner);
+}
+
 static bool is_in_territory(const Principal *p, const Case *c)
 {
         return !p->territory.data || text_equal(c->territory, p->territory) ||
@@ -137,7 +145,7 @@ static AccessLevel access_level_for_case(const Principal *p, const Case *c)
         /* Whoever must reply to the customer, in place of an absent or former owner, sees everything. */
         if (reply && principal_has_owner_rights(p, reply->who))
                 return ACCESS_FULL;
-        const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : access_level_for_owner(p, c->owner);
+        const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : access_level_by_role(p, c);
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;
 }
 
@@ -243,9 +251,7 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
         case OPERATION_SETTLE:
                 return p->scope == API_READ ? ACCESS_NONE : access_level_for_commitments(p, c);
         case OPERATION_AMEND:
-                if (c && p->is_delegate && c->number == p->linked_case)
-                        return access_level_for_case(p, c);
-                return p->scope == API_READ || (c && access_level_for_owner(p, c->owner) == ACCESS_NONE)
+                return p->scope == API_READ || (c && access_level_by_role(p, c) == ACCESS_NONE)
                                ? ACCESS_NONE
                                : access_level_for_case(p, c);
         case OPERATION_READ_COMMENTS:

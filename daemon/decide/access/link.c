@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "case/substitute.h"
 #include "config/team_channel.h"
 #include "store/outbox.h"
 
@@ -15,36 +16,65 @@ Principal principal_at_work(Session *session, Text id, WallTime now)
         Txn tx = txn_new(session, scratch, now);
         const Staff staff = txn_staff(&tx);
         Principal p = principal_of_person(tx.config, id, now);
-        for (size_t i = 0; p.person.data && i < staff.absences.count; i++) {
-                const Absence *a = &staff.absences.items[i];
-                if (wall_before(now, a->from) || !wall_before(now, a->until))
-                        continue;
-                const Party away = roster_party(staff.roster, a->person, now);
-                const Party delegate = away.person ? staff_delegate(&staff, away, scratch) : (Party){ 0 };
-                if (party_is_somebody(delegate) && principal_has_owner_rights(&p, party_id(delegate)))
-                        principal_add_covered_teams(&p, &LEADER(away.person->id));
-        }
         for (size_t i = 0; p.person.data && i < staff.roster->person_count; i++) {
-                const Person *off = &staff.roster->persons[i], *delegate = staff_day_off_delegate(&staff, off);
-                if (delegate && text_equal(delegate->id, id) && off == roster_person(staff.roster, off->id, now))
-                        principal_add_covered_teams(&p, &LEADER(off->id));
+                const Person *other = &staff.roster->persons[i];
+                if (other != roster_person(staff.roster, other->id, now))
+                        continue;
+                const Substitute found =
+                        substitute_find(&staff, (Party){ other }, COVERING_REQUESTS, TEXT_NONE, scratch);
+                if (found.is_delegate && party_includes(found.party, id))
+                        principal_add_covered_teams(&p, &LEADER(other->id));
         }
         return p;
 }
 
-/* Returns whether `person` is `other`, or stands in for `other` during an absence or a day off. */
+/* Returns 1 if the person has got a notification that asks for the owner's work, 0 if not, or a negative errno. */
+static int owners_work_was_sent_to(Store *store, const Case *c, Text person, Arena *arena)
+{
+        Delivery *rows;
+        const int count =
+                store_deliveries(store, &(DeliveryFilter){ c->number, .limit = NOTIFICATIONS_MAX }, arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                const bool is_forwarded_work = row->instead_of.data && delivery_is_to_assignee(row);
+                const bool is_owners_work = is_forwarded_work || row->why == RECIPIENT_DELEGATE;
+                if (is_owners_work && text_equal(row->recipient, person) && !delivery_has_ended_unsent(row))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
+int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal *p)
+{
+        if (p->kind != PRINCIPAL_PERSON || text_equal(p->person, c->owner))
+                return 0;
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        if (reply && principal_has_owner_rights(p, reply->who)) {
+                p->covered_case = c->number;
+                return 0;
+        }
+
+        Txn tx = txn_new(session, arena, p->now);
+        const Staff staff = txn_staff(&tx);
+        const Party owner = roster_party(staff.roster, c->owner, p->now);
+        if (!party_includes(substitute_find(&staff, owner, COVERING_REQUESTS, TEXT_NONE, arena).party, p->person))
+                return 0;
+        const int was_sent = owners_work_was_sent_to(tx.store, c, p->person, arena);
+        if (was_sent > 0)
+                p->covered_case = c->number;
+        return MIN_OF(was_sent, 0);
+}
+
+/* Returns whether `person` is `other`, or stands in for `other` during an absence or a day off. The owner never stands
+ * in for their own manager or colleague. */
 static bool is_or_stands_in_for(const Subject *s, Text person, Text other)
 {
+        if (text_equal(person, other))
+                return true;
         const Staff staff = ladder_staff(&s->scene);
         const Party party = roster_party(staff.roster, other, staff.now);
-        const Person *delegate = staff_day_off_delegate(&staff, party.person);
-        if (delegate && text_equal(delegate->id, person))
-                return true;
-        if (text_equal(person, other) || !staff_is_away(&staff, party))
-                return text_equal(person, other);
-        Party found =
-                staff_stand_in(&staff, party, text_equal(other, s->c.owner) ? TEXT_NONE : s->c.owner, s->memory).party;
-        return party_is_somebody(found) && (text_equal(party_id(found), person) || group_has(found.group, person));
+        const Text excluded = text_equal(other, s->c.owner) ? TEXT_NONE : s->c.owner;
+        return party_includes(substitute_find(&staff, party, COVERING_REQUESTS, excluded, s->memory).party, person);
 }
 
 static bool is_responsible_for_follow_up(const Subject *s, Text person, const FollowUp *f)

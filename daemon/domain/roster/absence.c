@@ -181,7 +181,7 @@ static Party chain_follow(const Staff *staff, Text id, Asked *asked)
         return (Party){ 0 };
 }
 
-Party staff_delegate(const Staff *staff, Party away, Arena *arena)
+static Party staff_delegate(const Staff *staff, Party away, Arena *arena)
 {
         return chain_follow(staff, party_id(away), &(Asked){ .count = 1, .trail = buffer_in(arena) });
 }

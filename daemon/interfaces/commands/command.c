@@ -30,6 +30,8 @@ static void case_access_check(Request *q, Session *session, WallTime now UNUSED)
         Case c;
         const int64_t *number = arguments_find(q, PARAMETER_CASE);
         int r = store_case_load(session_store(session), *number, q->arena, &c);
+        if (r >= 0)
+                r = principal_add_cover(session, &c, q->arena, &q->principal);
         if (r >= 0 && access_decide(&q->principal, q->command->operation, &c) == ACCESS_NONE)
                 r = -ENOENT;
         (void)store_answered(q, session, r);

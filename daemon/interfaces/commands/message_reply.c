@@ -104,7 +104,9 @@ static int takeover_check(MessageReply *r, Store *store, const Case *c)
 static void case_find(Request *q, Session *session, WallTime now)
 {
         MessageReply *reply = q->userdata;
-        const Principal holder = principal_of_person(session_config(session), q->caller, now);
+        const Principal holder = principal_at_work(session, q->caller, now);
+        for (reply->teams.count = 0; reply->teams.count < holder.teams.count; reply->teams.count++)
+                reply->teams.ids[reply->teams.count] = arena_text(q->arena, holder.teams.ids[reply->teams.count]);
         CaseSight s;
         Link link = { 0 };
         int r = link_find(reply, session, &link);
@@ -124,9 +126,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         reply->sequence = link.sequence;
         reply->customer = r < 0 ? TEXT_NONE : s.values[WORDING_CUSTOMER];
         reply->state = r < 0 ? CASE_CLOSED : s.outlook.c.state;
-        const FollowUp *message = r < 0 ? NULL : follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_REPLY);
-        reply->awaits_answer = message != NULL;
-        reply->is_delegate = r >= 0 && (s.role == RECIPIENT_DELEGATE || (message && text_equal(message->who, q->caller)));
+        reply->awaits_answer = r >= 0 && follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_REPLY);
         reply->is_lost = r >= 0 && case_is_lost(&s.outlook.c);
         reply->has_commitment = r >= 0 && follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_COMMITMENT);
         reply->may_assign = r >= 0 && s.role != RECIPIENT_INFORM && s.role != RECIPIENT_PERSON;
@@ -219,7 +219,7 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
 {
         Principal person = principal_of_person(r->config, r->person->id, clock_wall());
         person.linked_case = r->case_number;
-        person.is_delegate = r->is_delegate;
+        principal_add_covered_teams(&person, &r->teams);
         request_start(r, then);
         r->q.told_at = r->sent_at;
         r->q.case_id = r->case_id;

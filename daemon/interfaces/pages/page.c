@@ -269,14 +269,18 @@ static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, 
         return access_link_opens(session_store(p->session), &link, p->q->arena, ret);
 }
 
-static int case_page_write(const PageView *p, bool with_next)
+static int case_page_write(const PageView *view, bool with_next)
 {
+        PageView covering = *view;
+        const PageView *p = &covering;
         Request *q = p->q;
         Store *store = session_store(p->session);
         CaseSight s;
         EventRow *events;
         bool has_it = false;
         int r = query_case(p->session, p->link.case_number, p->reader->id, p->now, q->arena, &s);
+        if (r >= 0)
+                r = principal_add_cover(p->session, &s.outlook.c, q->arena, &covering.principal);
         if (r >= 0)
                 r = theirs_find(p, &s, p->link.sequence, &has_it);
         const bool reads_all = r >= 0 && p->principal.is_case_reader &&

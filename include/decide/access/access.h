@@ -4,6 +4,7 @@
  *     Principal                                    Access
  *     the administrator, a token without a person  every case in full; for a token, only within its territory
  *     the owner, the owning group, their tokens    the case in full
+ *     the owner's substitute, while covering       the owner's rights, in a case whose work they were sent
  *     the owner's manager and director             the case in full
  *     managers further up, operators               the case and the customer's name; managers also the masked comment
  *     a manager's delegate, during the absence     the manager's rights over the team
@@ -45,7 +46,7 @@ typedef struct Principal {
          * person may then read the masked comments of those cases. */
         bool has_counted_cases;
         Leaders teams; /* The managers whose teams the person leads: the person, then each manager for whom they stand in. */
-        bool is_delegate; /* The person stands in for the owner of the linked case. */
+        int64_t covered_case; /* a case in which the person has the owner's rights: see principal_add_cover(); 0: none */
 } Principal;
 
 #define PRINCIPAL_OF_ADMINISTRATOR ((Principal){ .kind = PRINCIPAL_ADMINISTRATOR, .scope = API_ADMIN })
@@ -73,7 +74,7 @@ typedef enum Operation {
         OPERATION_ACT,
         /* Keep, reschedule or decline a commitment. The commitment's assignee and their managers may also do this. */
         OPERATION_SETTLE,
-        OPERATION_AMEND,  /* Correct a closed case's outcome. The owner and their superiors may; a link alone does not suffice. */
+        OPERATION_AMEND,  /* Correct a closed case's outcome. The owner, their substitute and superiors may; a link alone does not suffice. */
         OPERATION_READ_COMMENTS,
         OPERATION_READ_REPORTS,
         OPERATION_RECORD_ABSENCE, /* Record an absence of the case's owner, who must be the principal or a member of their team. */

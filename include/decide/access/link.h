@@ -12,6 +12,10 @@
 /* Returns principal_of_person(), extended by the teams of the absent managers for whom the person stands in now. */
 Principal principal_at_work(Session *session, Text id, WallTime now);
 
+/* Gives a person the owner's rights in this case if they substitute for the owner now and were sent work in it, or if
+ * the customer's message waits for their reply. Leaves tokens and team links unchanged. */
+int principal_add_cover(Session *session, const Case *c, Arena *arena, Principal *p) MUST_CHECK;
+
 /* Returns the person's current role in the case. RECIPIENT_INFORM means that they have none, and may not see the
  * customer's words. */
 RecipientKind access_role(const Subject *s, Text person);

@@ -55,7 +55,6 @@ typedef struct StandIn {
 } StandIn;
 /* For somebody who is not free. but: the id of who it must not be; may be absent. Other modules ask substitute_find(). */
 StandIn staff_stand_in(const Staff *staff, Party away, Text but, Arena *arena);
-Party staff_delegate(const Staff *staff, Party away, Arena *arena); /* the same, but only along the delegates */
 /* These persons, and the delegates of those who are away; each once. The IDs are copies. */
 TextList staff_with_delegates(const Staff *staff, const Text *ids, size_t count, Arena *arena);
 

@@ -48,7 +48,7 @@ struct MessageReply {
         bool may_take_over; /* the case was escalated to this person, so "I take it" assigns it to them */
         const char *refusal;
         bool is_theirs;
-        bool is_delegate; /* of the owner */
+        Leaders teams; /* as in the person's Principal */
         bool was_owner; /* when the reply was sent; the case was handed over while it waited */
         Request q;
 };
