@@ -24,7 +24,8 @@ static void confirmation_enqueue(Request *q, Session *session, WallTime now)
 {
         const Press *p = q->userdata;
         const MessageReply *r = &p->reply;
-        if (outbox_reply(session, r->case_number, r->person->id, p->route, r->key, text_from(r->said), now) < 0)
+        if (outbox_reply(session, message_reply_receipt_case(r), r->person->id, p->route, r->key, text_from(r->said),
+                         now) < 0)
                 (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 
@@ -38,7 +39,8 @@ static bool press_needs_confirmation_message(const Press *p)
         const bool is_attempt = r->kind == REPLY_VOICEMAIL || r->kind == REPLY_NO_ANSWER;
         const bool marks_customer_message =
                 r->kind == REPLY_MARK_YES || r->kind == REPLY_MARK_NO || r->kind == REPLY_DISMISS;
-        return r->is_refused || r->asks_when || is_attempt || marks_customer_message;
+        const bool has_own_text = r->is_refused || r->asks_when || r->is_report;
+        return has_own_text || is_attempt || marks_customer_message;
 }
 
 static void on_reply_step_done(MessageReply *r)

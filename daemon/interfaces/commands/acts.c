@@ -142,6 +142,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .expected = q->sequence,
                 .unread_from = a->unread_from,
                 .has_meaning = a->has_meaning,
+                .is_by_former_owner = a->is_by_former_owner,
                 .told_at = q->told_at,
                 .note = a->text.data ? a->text : a->what.data ? a->what : a->note,
                 .to = a->to,

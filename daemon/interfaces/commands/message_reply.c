@@ -67,14 +67,9 @@ static void times_take(MessageReply *r, const Case *c, WallTime now)
 
 static int former_owner_check(MessageReply *r, Store *store, int64_t case_number)
 {
-        EventRow *newest;
-        const WallTime sent_by = wall_add(r->sent_at, SPAN_SECOND); /* servers give whole seconds */
+        EventRow *newest = NULL;
         const int count = store_events(store, case_number, PAGE_ALL, r->arena, &newest);
-        for (int i = count - 1; i >= 0; i--) {
-                const CaseEvent *e = &newest[i].event;
-                if (e->owner.data && (i == count - 1 || wall_before(case_event_done_at(e), sent_by)))
-                        r->was_owner = text_equal(e->owner, r->person->id);
-        }
+        r->is_former_owner = events_name_owner(newest, count, r->person->id);
         return MIN_OF(count, 0);
 }
 
@@ -120,7 +115,7 @@ static void case_find(Request *q, Session *session, WallTime now)
                 times_take(reply, &s.outlook.c, now);
         if (r >= 0)
                 r = takeover_check(reply, session_store(session), &s.outlook.c);
-        if (r >= 0 && !reply->is_theirs && wall_is_set(reply->sent_at))
+        if (r >= 0 && !reply->is_theirs)
                 r = former_owner_check(reply, session_store(session), link.case_number);
         reply->case_number = r < 0 ? 0 : link.case_number;
         reply->sequence = link.sequence;
@@ -238,6 +233,7 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
                 a->as = text_from(value);
         else
                 a->result = text_from(value);
+        a->is_by_former_owner = kind == REPLY_SPOKE && r->is_report;
         a->unread_from = kind >= REPLY_MARK_YES ? r->sequence + 1 : 0;
         (void)arguments_parse(&r->q, &a->event, kind == REPLY_NOTE ? TEXT_NONE : r->event);
         command_run(&person, &r->q);
@@ -405,16 +401,55 @@ static void call_time_read(MessageReply *r)
         r->called_at = stated.at;
 }
 
+static void on_reported(Request *q)
+{
+        MessageReply *r = q->userdata;
+        const Language *language = language_find(r->person->language);
+        r->is_put_off = is_temporary(q);
+        r->is_refused = q->error != 0;
+        const char *title = phrase(language, r->is_refused ? PHRASE("Nothing was recorded") : PHRASE("Your report was saved"));
+        r->said = arena_textf(r->arena, "%s (#%lld)\n%s", title, (long long)r->case_number,
+                              phrase(language, PHRASE("The case is now assigned to someone else."))).data;
+        r->done(r);
+}
+
+/* A former owner may have called without knowing of the hand-over. Closing is for the new owner, and an attempt must not
+ * pause the new owner's reminders, so anything but a contact becomes a note. */
+static void report_start(MessageReply *r, Text note)
+{
+        r->is_report = true;
+        if (r->kind == REPLY_SPOKE) {
+                act_start(r, REPLY_SPOKE, ACTS[REPLY_SPOKE].value, note, "", on_reported);
+                return;
+        }
+        const Text words = r->words.data ? r->words : text_from(phrase(language_find(r->person->language), reply_ready(r->kind)));
+        act_start(r, REPLY_NOTE, NULL, words, "", on_reported);
+}
+
+/* Words that we cannot read may be about a call, too. */
+static bool may_report_call(const MessageReply *r)
+{
+        if (r->kind == REPLY_NOTE)
+                return !r->outcome && text_trim(r->words).len > 0;
+        return r->kind == REPLY_SPOKE || r->kind == REPLY_VOICEMAIL || r->kind == REPLY_NO_ANSWER;
+}
+
+int64_t message_reply_receipt_case(const MessageReply *r)
+{
+        return r->is_report ? 0 : r->case_number;
+}
+
 void message_reply_act(MessageReply *r)
 {
         ReplyIntent intent = r->kind == REPLY_NOTE ? words_read(r) : (ReplyIntent){ .kind = r->kind };
         r->kind = intent.kind;
         r->outcome = intent.outcome;
         call_time_read(r);
-        const bool reports_own_call = r->was_owner && r->kind == REPLY_SPOKE;
-        if (reports_own_call) /* closing is for the new owner */
-                r->outcome = NULL;
-        r->is_refused = !r->is_theirs && !reports_own_call && r->kind != REPLY_UNDO; /* of "not mine" */
+        if (r->is_former_owner && may_report_call(r)) {
+                report_start(r, intent.note);
+                return;
+        }
+        r->is_refused = !r->is_theirs && r->kind != REPLY_UNDO; /* of "not mine" */
         if (r->is_refused)
                 refuse(r, PHRASE("the case is now assigned to someone else"));
         else if (r->kind == REPLY_NOTE && r->outcome)

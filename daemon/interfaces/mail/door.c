@@ -79,8 +79,8 @@ static void answer_run(Request *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
         const MessageReply *r = &d->reply;
-        if (outbox_reply(session, r->case_number, r->person->id, REPLIES_BY_MAIL, d->answer_key, text_from(r->said),
-                         now) < 0)
+        if (outbox_reply(session, message_reply_receipt_case(r), r->person->id, REPLIES_BY_MAIL, d->answer_key,
+                         text_from(r->said), now) < 0)
                 (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 

@@ -516,7 +516,11 @@ static void form_check_and_run(Request *q)
         else if (is_theirs)
                 conversation_action_check(v, page);
         closing_form_check(v, page);
-        if (is_theirs && v->errors.len == 0 && !v->refused.data)
+        const bool reports_call =
+                json_get(page, TEXT("call_report")) && text_is(result, "spoke") && v->action_count == 1;
+        if (reports_call)
+                ((ActionArgs *)v->actions[0].arguments)->is_by_former_owner = true;
+        if ((is_theirs || reports_call) && v->errors.len == 0 && !v->refused.data)
                 next_action_run(v);
         else if (q->error)
                 visit_render(q);

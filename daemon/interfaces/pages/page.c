@@ -263,6 +263,18 @@ static int body_write(CasePage *page)
         return r < 0 ? r : earlier_write(p, c);
 }
 
+/* A former owner may have spoken to the customer without knowing of the hand-over. */
+static void call_report_form_write(const CasePage *page)
+{
+        const PageView *p = page->p;
+        if (case_is_forgotten(page->c) || page->c->mode == MODE_UNIT || !events_name_owner(page->newest, page->count, p->reader->id))
+                return;
+        json_field_open(&p->q->json, "call_report", '{');
+        page_form_state_write(page, TEXT("reached"));
+        page_input_fields_write(p, 0);
+        json_close(&p->q->json, '}');
+}
+
 static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, bool *ret)
 {
         const CaseLink link = { &p->principal, &s->outlook.c, s->role, sequence };
@@ -305,6 +317,8 @@ static int case_page_write(const PageView *view, bool with_next)
                      J_TEXT("has_it", page_name(p, c->owner)));
         CasePage page = { p, &s, c, events, count, history_end, .has_words = s.role != RECIPIENT_INFORM };
         r = has_it || reads_all ? body_write(&page) : 0;
+        if (!has_it && !reads_all)
+                call_report_form_write(&page);
         if (r >= 0)
                 page_saved_write(&page);
         if (r >= 0 && with_next)

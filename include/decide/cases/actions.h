@@ -31,6 +31,12 @@ int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 /* Whom the next route names that matches and has not had the case yet, else the catch-all. */
 int owner_next(Txn *tx, Subject *s, Party *ret) MUST_CHECK;
 
+/* former_owner_call.c */
+/* Returns 1 if the call that a former owner reports counts as a contact, 0 if not, or a negative errno. Limits the
+ * action to the customer's messages from before the hand-over. */
+int former_owner_call_counts(Txn *tx, const Case *c, Act *act) MUST_CHECK;
+Act former_owner_call_as_note(const Txn *tx, const Act *call);
+
 /* help.c */
 int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;

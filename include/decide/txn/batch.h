@@ -46,6 +46,7 @@ struct Act {
         bool is_customers; /* The customer is the actor: see act_by_customer(). */
         bool is_mark; /* Staff record what a customer's message means: see cases/mark.h. */
         bool has_meaning; /* CONTACT, MESSAGE: the form also said what the customer's reply to "Is it resolved?" meant. */
+        bool is_by_former_owner; /* CONTACT: see former_owner_call_counts() */
         bool is_bulk; /* ASSIGN: part of a bulk reassignment, whose notifications are grouped */
         int32_t expected; /* the case's sequence as the actor last saw it; 0: not checked */
         int64_t unread_from; /* the first event that the actor's page or notification did not show; 0: unknown */

@@ -49,7 +49,8 @@ struct MessageReply {
         const char *refusal;
         bool is_theirs;
         Leaders teams; /* as in the person's Principal */
-        bool was_owner; /* when the reply was sent; the case was handed over while it waited */
+        bool is_former_owner; /* and the case is not theirs in any other role */
+        bool is_report;       /* the reply was taken as a former owner's report of a call */
         Request q;
 };
 
@@ -61,3 +62,5 @@ void message_reply_find(MessageReply *r);
 const char *message_reply_outdated(const MessageReply *r);
 /* After that: what they say becomes an act. */
 void message_reply_act(MessageReply *r);
+/* The case with which to queue the receipt. 0 for a former owner's report, so that it shows nothing of the case as it is now. */
+int64_t message_reply_receipt_case(const MessageReply *r);

@@ -107,7 +107,7 @@ def test_a_slack_app_writes_to_people_by_their_mail_address_and_takes_their_answ
     office.daemon.ctl("undo", 1, "--by", "ana")
     office.daemon.ctl("assign", 1, "--to", "joe")
     assert office.press(spoke) == 200 and office.case()["state"] == "open"
-    eventually(lambda: "the case is now assigned to someone else" in json.dumps(office.got(POST)), "she reads why nothing has come of it")
+    eventually(lambda: "The case is now assigned to someone else" in json.dumps(office.got(POST)), "she reads that the case has moved")
     assert office.daemon.stop() == 0
     assert "hunter2" not in office.daemon.log.read_text(encoding="utf-8")
 

@@ -141,10 +141,14 @@ def test_who_gave_the_case_away_by_mail_can_take_that_back_and_do_nothing_else(e
     assert office.owner() == "joe"
     told = office.got("ana", lambda mail: "the case is now assigned to someone else" in mail.as_string())
     for i, mail in enumerate((office.alert, told)):
-        office.hand_over(f"Message-ID: <s{i}@example.com>\n\nspoke to her\n", mail)
+        office.hand_over(f"Message-ID: <s{i}@example.com>\n\nClose as lost\n", mail)
     assert office.state() == "open"
     office.hand_over("Message-ID: <u1@example.com>\n\nundo\n")
     assert office.owner() == "ana"
+    office.hand_over("Message-ID: <n2@example.com>\n\nnot mine\n")
+    for i, mail in enumerate((office.alert, told)):
+        office.hand_over(f"Message-ID: <c{i}@example.com>\n\nspoke to her\n", mail)
+    assert office.state() == "open"
 
 
 def test_a_real_mail_server_carries_the_alert_the_reply_and_what_could_not_be_delivered(env: Env) -> None:

@@ -657,6 +657,22 @@ static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subje
         return r < 0 || act->reason ? r : decide(tx, s, event, act);
 }
 
+/* A report that does not count, or that the case refuses, is kept as a note. So its result reveals nothing about the case. */
+static int former_owner_call_perform(Txn *tx, Subject *s, Act *act)
+{
+        int r = former_owner_call_counts(tx, &s->c, act);
+        if (r > 0)
+                r = act_perform(tx, s, act, act_decide);
+        if (r < 0 || act->is_done || act->invalid)
+                return r;
+        Act note = former_owner_call_as_note(tx, act);
+        r = act_perform(tx, s, &note, act_decide);
+        act->is_done = note.is_done;
+        act->is_repeated = note.is_repeated;
+        act->reason = note.reason;
+        return r;
+}
+
 /* Whom it is about, for whoever has mistyped a number. */
 static Text customer_words(const Txn *tx, const Subject *s)
 {
@@ -722,7 +738,8 @@ int case_on_action(Txn *tx, Act *act)
         if (r < 0)
                 return r;
         act->reached_before = case_reached_at(&s.c);
-        r = act_perform(tx, &s, act, act->is_customers ? reply_decide : act_decide);
+        r = act->is_by_former_owner ? former_owner_call_perform(tx, &s, act)
+                                    : act_perform(tx, &s, act, act->is_customers ? reply_decide : act_decide);
         if (r >= 0 && act->is_done && s.c.is_corrected && (act->kind == EVENT_CORRECT || act->kind == EVENT_UNDO)) {
                 s.response = NULL; /* the confirmation has the name as it is now */
                 r = subject_answer(tx, &s);

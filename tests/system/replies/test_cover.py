@@ -1,0 +1,109 @@
+"""Former owners and substitutes can answer what they were asked, on the page and by mail alike."""
+
+import subprocess
+
+from delivery.test_customer_messages import Shop, link, text
+from harness.company import complaint, day
+from harness.core import CTL, eventually
+from harness.forms import Page
+from harness.mailserver import ADDRESS
+from harness.reply_team import reply_to
+
+ANA, BEN, JOE, MARTA = "ana@example.com", "ben@example.com", "joe@example.com", "marta@example.org"
+
+
+class Office(Shop):
+    """Ben is Ana's delegate, and Ana has been alerted to Marta's case."""
+
+    def __init__(self, env):
+        super().__init__(env, per_address=20)
+        self.main["inbox"] = {"address": ADDRESS}
+        self.people = {who: row | {"delegate": "ben" if who == "ana" else ""} for who, row in self.people.items()}
+        self.start(complaint("Marta", "ana", mail=MARTA))
+        self.alert = self.mail(ANA, "Nobody called back")
+        self.customers_link = link(self.mail(MARTA, "received your feedback"))
+
+    def reply(self, mail, words):
+        subprocess.run([CTL, "-s", self.daemon.socket, "mail"], input=bytes(reply_to(mail, words)), check=True)
+
+    def case(self):
+        return self.ctl("case", 1)["case"]
+
+    def acts(self, who):
+        return [(event["kind"], event["detail"].get("note")) for event in self.ctl("case", 1)["events"] if event["by"] == who]
+
+    def ana_falls_ill(self):
+        self.ctl("away", "ana", "--until", day(1))
+
+    def case_moves_to_ben(self):
+        self.ana_falls_ill()
+        eventually(lambda: self.case()["owner"] == "ben", "Ben has the case")
+
+
+def test_a_former_owners_call_counts_after_an_absence(env):
+    office = Office(env)
+    office.case_moves_to_ben()
+    office.reply(office.alert, "I spoke to them. She wants a refund.")
+    assert office.case()["state"] == "contacted" and office.acts("ana") == [("contact", "She wants a refund.")]
+    assert office.mail(ANA, "assigned to someone else")["Subject"] == "Your report was saved (#1)"
+    office.mail(BEN, "Ana Lima")
+
+
+def test_a_former_owner_reports_a_call_on_the_page(env):
+    office = Office(env)
+    office.case_moves_to_ben()
+    Page(office.customers_link, [("comment", "A secret of the new owner's")])
+    page = Page(link(office.alert))
+    assert "now assigned to Ben Okoye" in page.text
+    saved = page.submit(result="spoke", spoke_note="All is well")
+    assert "Saved." in saved.text and "secret" not in saved.text
+    case = office.case()
+    assert case["state"] == "contacted" and "reply" in {work["kind"] for work in case["follow_ups"]}
+    assert Page(page.url, [("result", "recovered")]).status != 500 and office.case()["state"] == "contacted"
+
+
+def test_other_reports_are_notes_and_the_receipts_are_alike(env):
+    office = Office(env)
+    office.ctl("assign", 1, "--to", "dan", "--by", "joe")
+    office.reply(office.alert, "I spoke to them")
+    office.reply(office.alert, "No answer")
+    Page(link(office.alert)).submit(result="spoke", spoke_note="She rang me")
+    assert office.case()["state"] == "open" and office.case()["attempts"] == 0
+    office.ctl("close", 1, "--by", "dan", "--outcome", "lost")
+    office.reply(office.alert, "She told me at the fair that she would stay")
+    notes = ["I spoke to them", "No answer", "I spoke to them. She rang me", "She told me at the fair that she would stay"]
+    assert office.acts("ana") == [("note", note) for note in notes]
+    receipts = {(mail["Subject"], text(mail)) for mail in (office.mail(ANA, "assigned to someone else", count) for count in (1, 2, 3))}
+    assert len(receipts) == 1
+    office.mail("dan@example.com", "She rang me")
+
+
+def test_a_call_is_a_note_once_the_case_has_reopened_or_closed(env):
+    office = Office(env)
+    office.case_moves_to_ben()
+    office.ctl("contact", 1, "--by", "ben")
+    office.ctl("close", 1, "--by", "ben", "--outcome", "recovered")
+    office.reply(office.alert, "I spoke to them")
+    office.ctl("mark", 1, "--by", "ben", "--as", "no")
+    office.reply(office.alert, "I spoke to them")
+    assert office.case()["state"] == "open" and office.acts("ana") == [("note", "I spoke to them")] * 2
+
+
+def closed_while_ana_is_away(env, message="We have decided to cancel our contract."):
+    office = Office(env)
+    office.ctl("contact", 1, "--by", "ana")
+    office.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    office.ana_falls_ill()
+    Page(office.customers_link, [("comment", message)])
+    return office, office.mail(BEN, message)
+
+
+def test_a_substitute_amends_only_while_covering(env):
+    office, mail = closed_while_ana_is_away(env)
+    page = Page(link(mail)).submit(result="spoke", meaning="neither")
+    page = page.submit(result="amend", outcome="partly")
+    assert office.case()["outcome"] == "partly"
+    office.ctl("away", "ana", "--back")
+    assert page.submit(result="amend", outcome="lost").status == 409
+    office.reply(mail, "Close as lost")
+    assert office.case()["outcome"] == "partly"
