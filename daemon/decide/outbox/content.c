@@ -27,6 +27,12 @@ static Text manager_name(const Txn *tx, const LadderScene *scene)
         return manager ? manager->name : TEXT_NONE;
 }
 
+static Text owner_name(const Txn *tx, const Case *c)
+{
+        const Party owner = roster_party(&tx->config->roster, c->owner, tx->now);
+        return party_is_somebody(owner) ? party_name(owner) : TEXT_NONE;
+}
+
 static Text follow_up_assignee_name(const Subject *s, const Case *c, const Delivery *row)
 {
         const FollowUp *f = delivery_follow_up(c, row);
@@ -238,6 +244,8 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         d->recipient = arena_text(memory, row->recipient);
         d->channel = about->channel->name;
         d->note = arena_text(memory, row->note);
+        if (c && delivery_is_to_former_owner(row)) /* The case may have moved again while the notice waited. */
+                d->note = owner_name(tx, c);
         if (row->message == MESSAGE_OPERATOR)
                 d->note = person_labels_insert(&tx->config->roster, d->note, memory);
         d->language = arena_text(memory, row->language);

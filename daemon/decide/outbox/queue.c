@@ -40,12 +40,6 @@ static bool closes_case_after_owner_alert(const Case *before, const Case *after)
         return true;
 }
 
-static Text owner_name(const Txn *tx, const Case *c)
-{
-        const Party owner = roster_party(&tx->config->roster, c->owner, tx->now);
-        return party_is_somebody(owner) ? party_name(owner) : TEXT_NONE;
-}
-
 static void queue_prepare(const Txn *tx, Queueing *q)
 {
         Delivery *row = &q->row;
@@ -60,9 +54,7 @@ static void queue_prepare(const Txn *tx, Queueing *q)
         }
         row->next_at = wall_later(row->due_at, tx->now);
 
-        if (delivery_is_to_former_owner(row))
-                row->note = owner_name(tx, q->c);
-        else if (!delivery_is_of_step(row))
+        if (!delivery_is_of_step(row))
                 row->note = outbox_note(tx, q->subject, row);
 }
 

@@ -343,7 +343,10 @@ static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, C
         if (row->why == RECIPIENT_INFORM ||
             (group_has(peers, row->recipient) && !staff_is_away(&staff, (Party){ .group = peers })))
                 return HANDLING_DROP;
-        return is_owner_alert(row->message, row->why) ? HANDLING_SEND : if_away;
+        if (!is_owner_alert(row->message, row->why))
+                return if_away;
+        /* Otherwise the case is still the absent owner's only if nobody can substitute. */
+        return case_waits_for_absent_owner(&s->c, staff.absences, at) ? HANDLING_WAIT : HANDLING_SEND;
 }
 
 static Addressing forwarding_copies_make(Txn *tx, const Subject *s, const Delivery *row, StepList readers,

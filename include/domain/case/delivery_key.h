@@ -147,8 +147,8 @@ static inline bool delivery_is_customer_note(const Delivery *d)
         return d->message == MESSAGE_NOTE && d->occurrence > 0;
 }
 
-/* Returns whether the delivery tells a person that they have lost their own case, as opposed to a group's case that a
- * colleague has claimed. */
+/* Returns whether the delivery tells a person that they have lost a case, as opposed to the news that a group's open case
+ * has found an owner. */
 static inline bool delivery_is_to_former_owner(const Delivery *d)
 {
         return d->message == MESSAGE_CLAIMED && d->occurrence == OCCURRENCE_FORMER_OWNER && !d->changes.data;

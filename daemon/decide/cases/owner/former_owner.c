@@ -18,22 +18,21 @@ static bool is_paged_first(const Txn *tx, const Person *p)
         return first && first->driver->has_incidents;
 }
 
-/* Returns the notice for one person, or none. A pager gets no notice that may arrive late, because it would
- * acknowledge whichever incident the case has by then. */
-static StepList person_notice(const Txn *tx, const Case *c, const Person *p, StepList plain)
+/* Makes the notice wait for its recipient and outlast further events. Returns false if it is not to be sent. A pager
+ * gets no such notice, because it would acknowledge whichever incident the case has by then. */
+static bool notice_prepare(const Txn *tx, const Case *c, Step *notice)
 {
-        if (is_paged_first(tx, p)) {
-                if (c->state == CASE_OPEN && !absence_at(session_absences(tx->session), p->id, tx->now))
-                        return plain;
-                const Delivery notice = { .key = delivery_key_of_event(c->sequence + 1, OCCURRENCE_FORMER_OWNER),
-                                          .recipient = p->id,
-                                          .message = MESSAGE_CLAIMED };
-                if (!outbox_first_channel(tx, &notice))
-                        return (StepList){ 0 };
-        }
-        plain.items[0].occurrence = OCCURRENCE_FORMER_OWNER;
-        plain.items[0].due_at = next_at_work(tx, p);
-        return plain;
+        const Person *p = roster_person(&tx->config->roster, notice->recipient, tx->now);
+        const bool is_at_work = !absence_at(session_absences(tx->session), p->id, tx->now);
+        if (c->state == CASE_OPEN && (c->owner_is_group || (is_at_work && is_paged_first(tx, p))))
+                return true; /* It remains ordinary news, which a contact makes obsolete. */
+
+        notice->occurrence = OCCURRENCE_FORMER_OWNER;
+        notice->due_at = next_at_work(tx, p);
+        const Delivery probe = { .key = delivery_key_of_event(c->sequence + 1, notice->occurrence),
+                                 .recipient = p->id,
+                                 .message = MESSAGE_CLAIMED };
+        return !is_paged_first(tx, p) || outbox_first_channel(tx, &probe);
 }
 
 void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
@@ -49,9 +48,9 @@ void former_owner_notify(const Txn *tx, const Subject *s, CaseEvent *event)
         /* The event's author knows of the change, unless their own absence has caused it. */
         if (!text_equal(event->cover.of, event->by))
                 notices = steps_without(notices, event->by);
-        if (notices.count > 0 && former.owner.person)
-                notices = person_notice(tx, c, former.owner.person, notices);
-        steps_append(&event->tells, notices, tx->arena);
+        for (size_t i = 0; i < notices.count; i++)
+                if (notice_prepare(tx, c, &notices.items[i]))
+                        steps_append(&event->tells, (StepList){ &notices.items[i], 1 }, tx->arena);
 }
 
 int former_owner_notices_reschedule(Txn *tx)
