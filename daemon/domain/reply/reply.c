@@ -128,8 +128,7 @@ static ReplyFound own_words_read(const ReplyWords *line, const ReplyWords *all, 
         return (ReplyFound){ .reading = best, .is_greeting = best.is_empty && is_address };
 }
 
-/* Appends as many words of the following lines as fit. The end of a line ends a sentence. */
-static ReplyWords words_extend(const ReplyWords *line, Text rest, Arena *arena)
+ReplyWords words_extend(const ReplyWords *line, Text rest, Arena *arena)
 {
         ReplyWords all = *line;
         for (Text text; line->is_all && all.count < REPLY_WORDS_MAX && text_split(&rest, '\n', &text);) {

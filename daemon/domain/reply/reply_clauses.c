@@ -241,6 +241,18 @@ static const char *no_contact_outcome_find_by_name(const ReplyWords *w, size_t f
         return NULL;
 }
 
+/* Returns the outcome if the bits hold exactly its meaning, and otherwise NULL. */
+static const char *outcome_of_meanings(unsigned meanings)
+{
+        if (meanings == BIT(RECOVERED))
+                return "recovered";
+        if (meanings == BIT(PARTLY))
+                return "partly";
+        if (meanings == BIT(LOST))
+                return "lost";
+        return NULL;
+}
+
 /* Returns the outcome that a request to close states in free words, or NULL. The request's whole sentence must be
  * understood: "if she agrees, close as recovered" closes nothing. */
 static const char *outcome_find_in_request(const Clauses *cs)
@@ -255,14 +267,7 @@ static const char *outcome_find_in_request(const Clauses *cs)
                 if (!c->is_question && (c->sentence == request->sentence || !(cs->line & OBSCURE)))
                         said |= c->all;
         }
-        said = (said & OUTCOMES) | (said & BIT(FINE) ? BIT(RECOVERED) : 0);
-        if (said == BIT(RECOVERED))
-                return "recovered";
-        if (said == BIT(PARTLY))
-                return "partly";
-        if (said == BIT(LOST))
-                return "lost";
-        return NULL;
+        return outcome_of_meanings((said & OUTCOMES) | (said & BIT(FINE) ? BIT(RECOVERED) : 0));
 }
 
 ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t contact_words)
@@ -285,4 +290,39 @@ ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, siz
         unsigned implied = FILLER | BIT(kind) | BIT(CALLED) | BIT(MISTAKE) | (BIT(kind) & FAILED ? FAILED : 0);
         reading.is_all_said = kind != REPLY_NOTE && !(cs.line & ~implied);
         return reading;
+}
+
+/* ---- answers to a question --------------------------------------------------------------------------------------- */
+
+/* Returns the meanings of the first line's first sentence, as bits. If that is a question, it counts as unknown. */
+static unsigned first_sentence_meanings(const Clauses *cs)
+{
+        unsigned meanings = 0;
+        for (const Clause *c = cs->list; c < cs->list + cs->line_count && c->sentence == 0; c++)
+                meanings |= c->is_question ? BIT(UNKNOWN) : c->all;
+        return meanings;
+}
+
+bool reply_clauses_support_yes(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t answer_words)
+{
+        Clauses cs;
+        clauses_split(l, w, line_words, answer_words, &cs);
+        return reply_kind_decide(&cs) == REPLY_SPOKE && !(first_sentence_meanings(&cs) & BIT(ASIDE));
+}
+
+bool reply_clauses_blame_customer(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t answer_words)
+{
+        Clauses cs;
+        clauses_split(l, w, line_words, answer_words, &cs);
+        const Clause *reason = &cs.list[1];
+        if (cs.line_count < 2 || reason->is_question || cs.line & (BIT(ASIDE) | BIT(HEARD)))
+                return false;
+        return reason->is_theirs || reason->all & FAILED;
+}
+
+const char *reply_clauses_bare_outcome(const ReplyLanguage *l, const ReplyWords *line)
+{
+        Clauses cs;
+        clauses_split(l, line, line->count, 0, &cs);
+        return outcome_of_meanings(first_sentence_meanings(&cs) & ~BIT(SMALL));
 }

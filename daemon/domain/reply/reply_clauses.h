@@ -15,3 +15,13 @@ typedef struct ReplyReading {
  * later words can only confirm or contradict it. The first contact_words words are already known to report a
  * contact. */
 ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t contact_words);
+
+/* These two read what follows a yes or a no to "Did you reach them?", which takes the first `answer_words` words. */
+
+/* Returns whether nothing casts doubt on the contact, as "Yes, her assistant" or "Yes, we meet next week" does. */
+bool reply_clauses_support_yes(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t answer_words);
+/* Returns whether the customer is why they were not reached, as in "No, she was not at home", but not in "No, I forgot"
+ * or "No, she comes tomorrow". */
+bool reply_clauses_blame_customer(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t answer_words);
+/* Returns the outcome whose name is the line's whole first sentence, as in "Recovered.", or NULL. */
+const char *reply_clauses_bare_outcome(const ReplyLanguage *l, const ReplyWords *line);

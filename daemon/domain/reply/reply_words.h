@@ -58,6 +58,8 @@ typedef struct ReplyWords {
 } ReplyWords;
 
 ReplyWords words_read(Text line, Arena *arena);
+/* Appends as many words of the following lines as fit. The end of a line ends a sentence. */
+ReplyWords words_extend(const ReplyWords *line, Text rest, Arena *arena);
 /* Each word that is one of these names is the customer. */
 void names_mark(ReplyWords *w, Text names, Arena *arena);
 

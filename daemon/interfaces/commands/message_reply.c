@@ -5,6 +5,7 @@
 #include "access/link.h"
 #include "base/clock.h"
 #include "case/deadline.h"
+#include "case/delivery_key.h"
 #include "commands/command.h"
 #include "query/links.h"
 #include "query/query.h"
@@ -12,6 +13,9 @@
 #include "reply/reply_time.h"
 #include "store/events.h"
 #include "store/outbox.h"
+
+#define ASK_FOR_CONTACT PHRASE("saved as a note; did you reach them?")
+#define ASK_FOR_OUTCOME PHRASE("saved as a note; what was the outcome?")
 
 static void request_start(MessageReply *r, void (*answered)(Request *q))
 {
@@ -85,15 +89,52 @@ static bool is_escalation(const Case *c, const Delivery *row)
                                          m == MESSAGE_WAITING_LIST || m == MESSAGE_ALERT_FAILED);
 }
 
-static int takeover_check(MessageReply *r, Store *store, const Case *c)
+/* Returns the question that the notification asks. A receipt ends with its question. */
+static ReplyQuestion question_of(const MessageReply *r, const Delivery *row)
+{
+        const Language *language = language_find(r->person->language);
+        const bool is_receipt = row->message == MESSAGE_ANSWER;
+        if (row->message == MESSAGE_DID_YOU_MEET)
+                return ASKED_PLANNED_CALL;
+        if (is_receipt && text_is(row->note, phrase(language, ASK_FOR_CONTACT)))
+                return ASKED_CONTACT;
+        if (row->message == MESSAGE_COMMITMENT_DUE)
+                return ASKED_COMMITMENT;
+        if (is_receipt && text_is(row->note, phrase(language, ASK_FOR_OUTCOME)))
+                return ASKED_OUTCOME;
+        return message_has(row->message, KIND_ASKS_FOR_RESULT) ? ASKED_OUTCOME : ASKED_NOTHING;
+}
+
+/* Notifications that one event has caused share their reply address. If they ask different things, a short answer
+ * could be meant for either, so none is the question. */
+static void question_find(MessageReply *r, const Delivery *rows, int count, int64_t sequence)
+{
+        const Delivery *asking = NULL;
+        for (const Delivery *row = rows; row < rows + count; row++) {
+                const bool is_answered = row->sequence == sequence && text_equal(row->recipient, r->person->id);
+                const bool asks = question_of(r, row) != ASKED_NOTHING || row->message == MESSAGE_HELP_NEEDED;
+                if (!is_answered || !asks || delivery_has_ended_unsent(row))
+                        continue;
+                if (asking && !delivery_is_same_notification(asking, row))
+                        return;
+                asking = row;
+        }
+        r->question = asking ? question_of(r, asking) : ASKED_NOTHING;
+        r->asked_about = r->question == ASKED_COMMITMENT ? delivery_follow_up_number(asking) : 0;
+}
+
+/* What were they asked, and may they take the case over? */
+static int notifications_check(MessageReply *r, Store *store, const Case *c, int64_t sequence)
 {
         Delivery *rows;
-        if (c->owner_is_group && c->state == CASE_OPEN) /* it can be claimed */
-                return 0;
+        const bool can_be_claimed = c->owner_is_group && c->state == CASE_OPEN;
         const int count = store_deliveries(store, &(DeliveryFilter){ .case_number = c->number }, r->arena, &rows);
-        for (int i = 0; i < count; i++)
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count && !can_be_claimed; i++)
                 r->may_take_over |= text_equal(rows[i].recipient, r->person->id) && is_escalation(c, &rows[i]);
-        return MIN_OF(count, 0);
+        question_find(r, rows, count, sequence);
+        return 0;
 }
 
 static void case_find(Request *q, Session *session, WallTime now)
@@ -114,7 +155,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         if (r >= 0)
                 times_take(reply, &s.outlook.c, now);
         if (r >= 0)
-                r = takeover_check(reply, session_store(session), &s.outlook.c);
+                r = notifications_check(reply, session_store(session), &s.outlook.c, link.sequence);
         if (r >= 0 && !reply->is_theirs)
                 r = former_owner_check(reply, session_store(session), link.case_number);
         reply->case_number = r < 0 ? 0 : link.case_number;
@@ -256,12 +297,14 @@ static void ask_back(MessageReply *r)
                                        PHRASE("your note was passed on to %name%"), { "name", asker }).data;
         } else if (r->awaits_answer) { /* the reply may have been meant for the customer */
                 question = PHRASE("saved as an internal note, not sent to the customer; reply to them from the case page");
+        } else if (r->has_said_no) {
+                question = ACTS[REPLY_NOTE].done;
         } else if (r->state == CASE_OPEN) {
                 r->choices = results;
-                question = PHRASE("saved as a note; did you reach them?");
+                question = ASK_FOR_CONTACT;
         } else if (r->state == CASE_CONTACTED) {
                 r->choices = outcomes;
-                question = PHRASE("saved as a note; what was the outcome?");
+                question = ASK_FOR_OUTCOME;
         }
         if (r->refusal)
                 say(r, r->refusal, PHRASE("Your reply has been saved as a note."));
@@ -364,6 +407,15 @@ static void on_noted(Request *q)
                 act_start(r, r->kind, ACTS[r->kind].value, TEXT_NONE, "", on_act);
 }
 
+static ReplyIntent answer_read(MessageReply *r)
+{
+        const QuestionAnswer answer = reply_answer_read(r->question, r->words, r->customer, r->arena);
+        r->has_said_no = answer.is_no;
+        if (answer.intent.kind == REPLY_KEPT)
+                r->event = arena_textf(r->arena, "%d", (int)r->asked_about);
+        return answer.intent;
+}
+
 static ReplyIntent words_read(MessageReply *r)
 {
         const Language *language = language_find(r->person->language);
@@ -382,7 +434,7 @@ static ReplyIntent words_read(MessageReply *r)
                 r->refusal = PHRASE("not assigned; please give the colleague's full name or email address");
         const bool is_kept = r->event.data || (r->has_commitment && reply_begins_with(r->words, REPLY_KEPT, r->arena));
         intent.kind = r->assignee ? REPLY_NOT_MINE : is_kept ? REPLY_KEPT : REPLY_NOTE;
-        return intent;
+        return intent.kind == REPLY_NOTE && !r->refusal ? answer_read(r) : intent;
 }
 
 /* A time alone never reports a contact; it only corrects a late one. */

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "commands/request.h"
-#include "reply/reply.h"
+#include "reply/reply_question.h"
 
 typedef struct MessageReply MessageReply;
 struct MessageReply {
@@ -44,6 +44,9 @@ struct MessageReply {
         bool awaits_answer;  /* likewise: the customer has written */
         const char *outcome; /* to close the case with; NULL: none */
         const Person *assignee; /* whom the reply names as the new owner; NULL: nobody */
+        ReplyQuestion question; /* what the notification has asked */
+        int32_t asked_about;    /* ASKED_COMMITMENT: its number */
+        bool has_said_no;       /* to the question whether the customer was reached */
         bool may_assign;
         bool may_take_over; /* the case was escalated to this person, so "I take it" assigns it to them */
         const char *refusal;

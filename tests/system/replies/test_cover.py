@@ -1,13 +1,17 @@
 """Former owners and substitutes can answer what they were asked, on the page and by mail alike."""
 
+import re
 import subprocess
+from datetime import timedelta
 
+import pytest
 from delivery.test_customer_messages import Shop, link, text
 from harness.company import complaint, day
 from harness.core import CTL, eventually
 from harness.forms import Page
 from harness.mailserver import ADDRESS
 from harness.reply_team import reply_to
+from intake.test_review import restart_later
 
 ANA, BEN, JOE, MARTA = "ana@example.com", "ben@example.com", "joe@example.com", "marta@example.org"
 
@@ -107,3 +111,27 @@ def test_a_substitute_amends_only_while_covering(env):
     assert page.submit(result="amend", outcome="lost").status == 409
     office.reply(mail, "Close as lost")
     assert office.case()["outcome"] == "partly"
+
+
+@pytest.mark.parametrize(("words", "kind"), [("Yes", "contact"), ("No, she was not at home", "attempt"), ("No, I forgot", "note")])
+def test_a_reply_answers_whether_they_met(env, words, kind):
+    office = Office(env)
+    office.ctl("appointment", 1, "--by", "ana", "--at", "1 hour")
+    office.mail(MARTA, "ppointment")
+    restart_later(env, office.daemon, timedelta(hours=2))
+    office.reply(office.mail(ANA, "We won't ask again"), words)
+    assert office.acts("ana")[-1] == (kind, words)
+    receipt = eventually(lambda: [mail for mail in office.mails(ANA) if re.search("logged|saved as a note", mail["Subject"])], "a receipt")
+    assert "Did you reach" not in receipt[0]["Subject"]
+
+
+def test_a_reply_answers_the_receipts_question_but_not_the_alert(env):
+    office = Office(env)
+    office.reply(office.alert, "Yes")
+    question = office.mail(ANA, "has been saved as a note")
+    assert office.case()["state"] == "open" and question["Subject"].startswith("Did you reach Marta?")
+    office.reply(question, "Yes")
+    assert office.case()["state"] == "contacted"
+    office.reply(office.alert, "Recovered")
+    office.reply(office.mail(ANA, "has been saved as a note", 2), "Recovered")
+    assert [kind for kind, _ in office.acts("ana")] == ["note", "contact", "note", "close"]
