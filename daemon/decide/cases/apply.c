@@ -76,22 +76,25 @@ static int owner_tally(Txn *tx, const Case *before, const CaseEvent *event, cons
 }
 
 /* The resolution deadline depends on what the event leaves open, and belongs to the same event. */
-static void event_step(Txn *tx, const Subject *s, CaseEvent *event, CaseOutcome *ret)
+static void event_step(Txn *tx, const Subject *s, WallTime kept_until, CaseEvent *event, CaseOutcome *ret)
 {
         event->keeps_appointment = event->kind != EVENT_DUE && follow_up_appointment(s->c.follow_ups, tx->now);
         silence_step(session_silences(tx->session), &tx->config->roster, &s->c, event, tx->arena, ret);
-        if (ret->is_recorded && resolution_update(&s->scene, &ret->next, tx->arena, event))
+        if (ret->is_recorded && resolution_update(&s->scene, &ret->next, kept_until, tx->arena, event))
                 case_step(&s->c, event, tx->arena, ret);
 }
 
 int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
 {
+        WallTime kept_until;
         int r = event->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
         if (r >= 0)
                 r = case_measure(tx, s, event);
+        if (r >= 0)
+                r = kept_work_until(tx, s, event, &kept_until);
         if (r < 0)
                 return r;
-        event_step(tx, s, event, ret);
+        event_step(tx, s, kept_until, event, ret);
         if (!ret->is_recorded)
                 return 0;
         tx->complaints.is_loaded &= !source_is_manual(ret->next.source);

@@ -12,24 +12,21 @@ static WallTime least_notice_end(const LadderScene *scene, WallTime from)
         return ladder_delay_from(scene, scene->policy->least_notice, from);
 }
 
-/* Returns the latest due time of the case's commitments and appointments. An appointment gets least_notice on top,
- * because it must be over before its result can be recorded. */
-static WallTime last_commitment_time(const LadderScene *scene, const Case *c)
+WallTime resolution_time_for_work(const LadderScene *scene, const FollowUp *work)
 {
-        WallTime last = WALL_NONE;
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                if (f->kind == FOLLOW_UP_COMMITMENT || f->is_appointment)
-                        last = wall_later(last, f->is_appointment ? least_notice_end(scene, f->due_at) : f->due_at);
-        }
-        return last;
+        if (work->is_appointment)
+                return least_notice_end(scene, work->due_at);
+        return work->kind == FOLLOW_UP_COMMITMENT ? work->due_at : WALL_NONE;
 }
 
-static WallTime deadline_extended(const LadderScene *scene, const Case *c, WallTime began_at, WallTime by_policy)
+/* Returns how far the case's open and finished work extends the deadline, within at_most. */
+static WallTime extension_end(const LadderScene *scene, const Case *c, WallTime began_at, WallTime kept_until)
 {
         const Delay at_most = scene->policy->has_resolution ? scene->policy->resolve_at_most : AT_MOST_WITHOUT_POLICY;
-        return wall_later(by_policy,
-                          wall_earlier(last_commitment_time(scene, c), ladder_delay_from(scene, at_most, began_at)));
+        WallTime last = kept_until;
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                last = wall_later(last, resolution_time_for_work(scene, &c->follow_ups.items[i]));
+        return wall_earlier(last, ladder_delay_from(scene, at_most, began_at));
 }
 
 /* An owner who records the contact after the deadline gets least_notice to close the case. */
@@ -44,7 +41,7 @@ static FollowUp deadline_new(const LadderScene *scene, Text owner, WallTime due_
         return f;
 }
 
-bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena, CaseEvent *event)
+bool resolution_update(const LadderScene *scene, const Case *next, WallTime kept_until, Arena *arena, CaseEvent *event)
 {
         const FollowUp *old = follow_up_find(next->follow_ups, FOLLOW_UP_OF_CASE);
         if (next->state != CASE_CONTACTED || event->kind == EVENT_DUE)
@@ -64,8 +61,8 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
                 by_policy = attempt->first_due_at;
         else
                 by_policy = ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
-        WallTime due_at = deadline_extended(scene, next, began_at, by_policy);
-        if (old) /* when a commitment ends early, the owner has time to close the case */
+        WallTime due_at = wall_later(by_policy, extension_end(scene, next, began_at, kept_until));
+        if (old) /* when work is declined or cancelled, the owner has time to close the case */
                 due_at = wall_later(due_at, wall_earlier(old->due_at, least_notice_end(scene, scene->now)));
         const bool has_moved = !old || old->due_at.us != due_at.us;
         if (!has_moved && text_equal(old->who, next->owner))
@@ -92,7 +89,10 @@ WallTime resolution_limit_without_extensions(const LadderScene *scene, const Cas
 FollowUp resolution_limit(const LadderScene *scene, const Case *c, WallTime by_policy, FollowUp f)
 {
         const Resolution *attempt = resolution_last(c->resolutions);
-        const WallTime extended = deadline_extended(scene, c, attempt ? attempt->began_at : c->contacted_at, by_policy);
+        const WallTime began_at = attempt ? attempt->began_at : c->contacted_at;
+        /* An extension may rest on finished work, which the case no longer lists. */
+        const WallTime kept_until = wall_before(c->resolve_by_policy, f.due_at) ? f.due_at : WALL_NONE;
+        const WallTime extended = wall_later(by_policy, extension_end(scene, c, began_at, kept_until));
         const WallTime limit = wall_later(extended, least_notice_end(scene, scene->now));
         if (wall_before(limit, f.due_at) || (f.asked > 0 && wall_before(scene->now, f.due_at)))
                 return deadline_new(scene, f.who, wall_earlier(f.due_at, limit));

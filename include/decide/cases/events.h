@@ -12,6 +12,11 @@ int case_apply_due(Txn *tx, Subject *s, Text by, Text note, StepList more) MUST_
 /* Has its owner been told? */
 int case_alert_state(Txn *tx, const Case *c, AlertState *ret, WallTime *ret_told_at) MUST_CHECK;
 
+/* kept_work.c */
+/* Finds the resolution deadline that the commitments and appointments kept since the contact justify, also by this event.
+ * It is never later than the present deadline; unset: there are none. */
+int kept_work_until(Txn *tx, const Subject *s, const CaseEvent *event, WallTime *ret) MUST_CHECK;
+
 /* escalation.c */
 int case_on_timer(Txn *tx, int64_t case_number) MUST_CHECK;
 /* The case and what its ladder will say until then. */
