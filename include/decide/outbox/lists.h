@@ -29,6 +29,9 @@ int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 /* Brings a summary that is about to leave up to date. Returns the number of lines to show, in the order of their sections;
  * 0: none is worth a message. */
 int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts) MUST_CHECK;
+/* Returns 1 if the list is a summary, and an escalation to its reader is just being sent. The summary waits for the
+ * result, for at most a minute, because it omits the case only if that escalation is accepted. */
+int daily_summary_awaits_escalation(Txn *tx, const Delivery *list) MUST_CHECK;
 void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line); /* adds the assignee's absence to s->occasion */
 
 /* summary_lines.c. The lines are not stored; the functions return their count. */

@@ -50,5 +50,14 @@ int store_sweep_end(Store *store, const SweepRow *sweep) MUST_CHECK;
 int store_escalations_beyond_manager(Store *store, Text recipient, WallTime since, size_t limit, Arena *arena,
                                      Delivery **ret_rows) MUST_CHECK;
 
+typedef struct RecentEscalations {
+        Text recipient;
+        WallTime due_since, accepted_since, now;
+        size_t limit;
+} RecentEscalations;
+/* Lists, newest first, the escalations about missed deadlines that this person has accepted lately, or that are ready
+ * to be sent to them. Messages to the owner are left out. */
+int store_recent_escalations(Store *store, const RecentEscalations *which, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+
 /* Moves the due lists of the same kind as `list` behind the other messages that wait for its channel. */
 int store_lists_requeue(Store *store, const Delivery *list, WallTime now) MUST_CHECK;

@@ -12,8 +12,9 @@
 #include "store/outbox.h"
 
 enum {
-        ENTRIES_MAX = 500,   /* Further lines are only counted. */
-        CORRECTION_DAYS = 14 /* how long a correction waits for a summary that is sent anyway */
+        ENTRIES_MAX = 500,    /* Further lines are only counted. */
+        CORRECTION_DAYS = 14, /* how long a correction waits for a summary that is sent anyway */
+        ESCALATION_DAYS = 7   /* how long an escalation may have waited before it was sent */
 };
 
 typedef struct SummaryLine {
@@ -26,12 +27,51 @@ typedef struct SummaryDraft {
         SummaryLine *lines;
         size_t count, capacity;
         bool is_needed;
+        Delivery *escalations; /* the reader's recent ones */
+        int escalation_count;
 } SummaryDraft;
 
 static void draft_add(Txn *tx, SummaryDraft *draft, SummaryLine line)
 {
         draft->lines = arena_grow(tx->arena, draft->lines, draft->count, &draft->capacity, sizeof(SummaryLine));
         draft->lines[draft->count++] = line;
+}
+
+/* ---- cases that an escalation has just reported ------------------------------------------------------------------ */
+
+static int recent_escalations_load(Txn *tx, Text reader, Delivery **ret)
+{
+        const RecentEscalations which = { .recipient = reader,
+                                          .due_since = wall_sub(tx->now, span_times(SPAN_DAY, ESCALATION_DAYS)),
+                                          .accepted_since = wall_sub(tx->now, SPAN_HOUR),
+                                          .now = tx->now,
+                                          .limit = ENTRIES_MAX };
+        return store_recent_escalations(tx->store, &which, tx->arena, ret);
+}
+
+int daily_summary_awaits_escalation(Txn *tx, const Delivery *list)
+{
+        if (list_kind(list, NULL) != LIST_OF_SUMMARY || wall_since(tx->now, list->due_at).us >= SPAN_MINUTE.us)
+                return 0;
+        Delivery *rows;
+        const int count = recent_escalations_load(tx, list->recipient, &rows);
+        for (int i = 0; i < count; i++)
+                if (rows[i].state == DELIVERY_PENDING && rows[i].attempts == 0)
+                        return 1;
+        return MIN_OF(count, 0);
+}
+
+/* Returns whether the line would only repeat an escalation that the reader has received within the hour. */
+static bool line_repeats_escalation(const SummaryDraft *draft, const Delivery *line)
+{
+        const bool is_about_missed_call = delivery_is_of_step(line) || line->message == MESSAGE_WINDOW_MISSED;
+        for (int i = 0; i < draft->escalation_count && is_about_missed_call; i++) {
+                const Delivery *sent = &draft->escalations[i];
+                const bool is_same_opening = sent->case_number == line->case_number && sent->epoch == line->epoch;
+                if (is_same_opening && sent->state == DELIVERY_ACCEPTED && sent->message == MESSAGE_WINDOW_MISSED)
+                        return true;
+        }
+        return false;
 }
 
 /* ---- queued entries ---------------------------------------------------------------------------------------------- */
@@ -86,6 +126,8 @@ static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, 
                 return outbox_drop(tx, row, TEXT("the case is silenced"));
         if (delivery_is_computed_line(row) && !line.is_overdue)
                 return outbox_drop(tx, row, TEXT("the due time has changed"));
+        if (line_repeats_escalation(draft, row))
+                return outbox_drop(tx, row, TEXT("an escalation has just reported it"));
         if ((section == SUMMARY_REVIEWS ||
              (section == SUMMARY_OUTCOMES && !person_is_team_only(tx->config, txn_recipient(tx, row)))) &&
             config_channel(tx->config, draft->list->channel)->is_team)
@@ -234,6 +276,9 @@ static int lines_store_and_select(Txn *tx, const Delivery *list, Delivery *lines
 int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, SummaryCounts *ret_counts)
 {
         SummaryDraft draft = { .list = list };
+        draft.escalation_count = recent_escalations_load(tx, list->recipient, &draft.escalations);
+        if (draft.escalation_count < 0)
+                return draft.escalation_count;
         const int queued = entries_add_to_draft(tx, &draft);
         if (queued < 0)
                 return queued;
@@ -251,7 +296,8 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
         Delivery *computed;
         r = summary_lines_compute(tx, list->recipient, &computed);
         for (int i = 0; i < r; i++)
-                draft_add(tx, &draft, (SummaryLine){ computed[i], .is_overdue = true });
+                if (!line_repeats_escalation(&draft, &computed[i]))
+                        draft_add(tx, &draft, (SummaryLine){ computed[i], .is_overdue = true });
         Delivery *lines = *ret_lines = arena_array(tx->arena, Delivery, draft.count);
         if (r >= 0)
                 r = lines_merge(tx, &draft, lines, ret_counts);

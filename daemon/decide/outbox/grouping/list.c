@@ -98,6 +98,9 @@ int outbox_list_dispatch(Txn *tx, Delivery *list)
                 return r;
         if (is_growing || r >= 0) /* more of its entries may be on their way to it */
                 return outbox_postpone(tx, list, wall_add(tx->now, SPAN_SECOND));
+        r = daily_summary_awaits_escalation(tx, list);
+        if (r != 0)
+                return r < 0 ? r : outbox_postpone(tx, list, wall_add(tx->now, SPAN_SECOND));
         const Person *reader = txn_recipient(tx, list);
         const ListKind kind = list_kind(list, NULL);
         /* When the clock is set back, retry times move with it. A daily list still leaves in the morning. */
