@@ -288,7 +288,8 @@ static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
                            say_with(g, PHRASE("Their next score was %score% out of 10."),
                                     { "score",
                                       quantity_text(QUANTITY_COUNT, v->second_score.number, &g->notation, g->arena) }));
-        json_object(g->json, J_TEXT(v->may_quote ? "words" : "masked", v->words), J_TEXT("who", who));
+        json_object(g->json, J_TEXT(v->may_quote ? "words" : "masked", v->words), J_TEXT("who", who),
+                    J_BOOL("is_page_only", !v->may_quote && leads_with_topic(g)));
         return r;
 }
 

@@ -25,7 +25,7 @@ int digest_opened(Session *session, Text reader, const Text *addresses, size_t c
         "\n{*numbers}{name}: {text}{?before} ({before}){/}\n{/}{?aside}" begin "{aside}" end "{/}"                      \
         "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
         FUNNEL_TEXT                                                                                                    \
-        "{*voices}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}"                                        \
+        "{*voices}{?is_page_only}{;}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}{/}"                    \
         "{*notes}{?is_in_mail}{?kind!=decision}" DIGEST_NOTE(begin, end) "{/}{/}{/}"                                   \
         "{?link}\n{*links}{name}:\n{url}\n{/}\n{small_print}\n{/}"
 #define DIGEST_NOTE(begin, end) "\n{name}\n" begin "{text}" end "{?url}{url}\n{/}{*actions}{name}:\n{url}\n{/}"
