@@ -57,6 +57,8 @@ answer r-90 customer=c-90 territory=UKI name="Pia Falk" phone="+44 20 7946 0015"
 answer r-6 customer=c-5 territory=UKI name="Ivo Marks" phone="+44 20 7946 0014" nps=4 submitted="2026-11-12 09:00"
 ben contacts 2 by phone: spoke
 ben closes 2 as lost cause=delivery note="She has signed with another supplier."
+ben undoes 2
+ben closes 2 as lost cause=delivery note="She has signed with another supplier."
 ben closes 3 as not-a-complaint
 every day 30 answers territory=PT unhappy=3
 28 days pass

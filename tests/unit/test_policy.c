@@ -309,7 +309,7 @@ static void messages_are_named_as_their_templates(void **state UNUSED)
                                              "appointment", "improvement",
                                              "resolution-due", "unresolved", "outcome-questioned", "note", "handed-over",
                   "customer-received", "customer-tried", "customer-appointment", "customer-resolved",
-                  "customer-cancelled", "customer-update", "customer-message", "unanswered", "sync", "review", "lost", "outcome-check", "alert-failed" };
+                  "customer-cancelled", "customer-update", "customer-message", "unanswered", "sync", "review", "lost", "outcome-check", "alert-failed", "loss-undone" };
         assert_int_equal(COUNT_OF(names), MESSAGE_MAX);
         for (Message message = 0; message < MESSAGE_MAX; message++) {
                 Message found = MESSAGE_MAX;

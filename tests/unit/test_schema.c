@@ -483,7 +483,7 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
                   "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest",
                   "win-undone", "appointment", "improvement", "resolution-due", "unresolved", "outcome-questioned", "note", "handed-over",
                   "customer-received", "customer-tried", "customer-appointment", "customer-resolved", "customer-cancelled",
-                  "customer-update", "customer-message", "unanswered", "sync", "review", "lost", "outcome-check", "alert-failed");
+                  "customer-update", "customer-message", "unanswered", "sync", "review", "lost", "outcome-check", "alert-failed", "loss-undone");
         WORDS_ARE(improvement_state_text, ImprovementState, IMPROVEMENT_STATE_MAX, "open", "done", "dropped");
         WORDS_ARE(digest_kind_text, DigestKind, DIGEST_KIND_MAX, "week", "month", "first");
         WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful", "opened");

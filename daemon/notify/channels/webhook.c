@@ -247,7 +247,8 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
         if (about->c)
                 put_case(w, d, now, arena);
         const bool has_text = !about->c || d->message == MESSAGE_SHIFT || d->message == MESSAGE_NOTE ||
-                              d->message == MESSAGE_OUTCOME_QUESTIONED || d->message == MESSAGE_LOST || d->message == MESSAGE_OUTCOME_CHECK;
+                              d->message == MESSAGE_OUTCOME_QUESTIONED || d->message == MESSAGE_LOST || d->message == MESSAGE_OUTCOME_CHECK ||
+                              d->message == MESSAGE_LOSS_UNDONE;
         if (has_text && d->note.data && !is_shy && !about->list && d->message != MESSAGE_LINK)
                 json_field_text(w, "text", d->note);
         if (d->message == MESSAGE_REVIEW)

@@ -149,7 +149,9 @@ typedef struct MessageKind {
         X(OUTCOME_CHECK, "outcome-check", "outcome to check, in the daily summary", "case.updated", LIST_OF_SUMMARY, \
           KIND_IS_NEWS | KIND_ASKS_ANY_RECIPIENT | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT) \
         X(ALERT_FAILED, "alert-failed", "notice that the owner's alert was not delivered", "case.escalated", LIST_OF_UPDATES, \
-          KIND_ASKS_ANY_RECIPIENT | KIND_FOR_TEAMS)
+          KIND_ASKS_ANY_RECIPIENT | KIND_FOR_TEAMS) \
+        X(LOSS_UNDONE, "loss-undone", "correction of a reported loss", "case.updated", LIST_KIND_MAX, \
+          KIND_IS_NEWS | KIND_SHOWS_NOTE | KIND_OUTLASTS_CONTACT)
 
 #define MESSAGE_CONSTANT(constant, ...) MESSAGE_##constant,
 typedef enum Message {

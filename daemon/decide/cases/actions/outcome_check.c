@@ -125,66 +125,113 @@ static Text manager_note_make(Txn *tx, const Subject *s, const CaseEvent *event,
                 lost_amount_text(tx, event, language), TEXT(" "), outside_words(tx->arena, words, NOTE_CHARACTERS)));
 }
 
-static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next, Message message,
-                           const char *reason)
+static int readers_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next, StepList readers,
+                          const char *reason)
 {
-        const StepList managers = steps_without(ladder_tell_above(&s->scene, message, tx->arena), event->by);
-        int r = 0;
-        for (size_t i = 0; i < managers.count; i++) {
-                const Step *manager = &managers.items[i];
+        readers = steps_without(readers, event->by);
+        for (size_t i = 0; i < readers.count; i++) {
+                const Step *reader = &readers.items[i];
                 const Delivery row = { .case_number = next->number,
                                        .epoch = next->epoch,
                                        .key = delivery_key_of_event(next->sequence, OCCURRENCE_OWN),
                                        .sequence = next->sequence,
-                                       .recipient = manager->recipient,
-                                       .why = manager->why,
-                                       .message = message,
-                                       .due_at = manager->due_at };
+                                       .recipient = reader->recipient,
+                                       .why = reader->why,
+                                       .message = reader->message,
+                                       .due_at = reader->due_at };
                 Subject about = *s;
                 about.saying = about.doubt = NULL;
                 about.note = manager_note_make(tx, s, event, reason, txn_recipient(tx, &row));
-                tx->batch->result.figures.rungs[message]++;
-                r = outbox_enqueue(tx, &about, next, &row);
+                tx->batch->result.figures.rungs[reader->message]++;
+                const int r = outbox_enqueue(tx, &about, next, &row);
                 if (r < 0)
                         return r;
         }
+        return 0;
+}
+
+static int managers_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next, Message message,
+                           const char *reason)
+{
+        return readers_notify(tx, s, event, next, ladder_tell_above(&s->scene, message, tx->arena), reason);
+}
+
+static int case_deliveries_load(Txn *tx, const Case *c, Delivery **ret)
+{
+        return store_deliveries(tx->store, &(DeliveryFilter){ c->number, .limit = DELIVERIES_MAX }, tx->arena, ret);
+}
+
+static bool delivery_has_not_left(Txn *tx, const Delivery *row)
+{
+        return row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
+}
+
+/* Drops the unsent lines that ask the manager to check the event `sequence`. */
+static int checks_withdraw(Txn *tx, const Case *next, int32_t sequence, Text reason)
+{
+        Delivery *rows;
+        const int count = case_deliveries_load(tx, next, &rows);
+        int r = MIN_OF(count, 0);
+        for (Delivery *row = rows; row < rows + MAX_OF(count, 0) && r >= 0; row++)
+                if (row->message == MESSAGE_OUTCOME_CHECK && row->sequence == sequence &&
+                    delivery_has_not_left(tx, row))
+                        r = outbox_drop(tx, row, reason);
         return r;
 }
 
-/* Drops the unsent notices about the event `sequence`. Returns 1 if a notice of a loss is already sent or on its
- * way, 0 if not, or a negative errno. */
-static int notices_withdraw_and_check_loss_sent(Txn *tx, const Case *next, int32_t sequence, Text reason)
+/* Returns whether the message has the title "Customer lost" because of the undone event, or of a later one. */
+static bool delivery_reports_undone_loss(const Txn *tx, const Delivery *row, const CaseEvent *undo)
 {
-        Delivery *rows;
-        const int count = store_deliveries(tx->store, &(DeliveryFilter){ next->number, .limit = DELIVERIES_MAX },
-                                           tx->arena, &rows);
-        if (count < 0)
-                return count;
-        bool knows_of_loss = false;
-        for (int i = 0; i < count; i++) {
-                Delivery *row = &rows[i];
-                const bool is_affected = row->message == MESSAGE_LOST
-                                                 ? row->sequence >= sequence && !case_is_lost(next)
-                                                 : row->message == MESSAGE_OUTCOME_CHECK && row->sequence == sequence;
-                if (is_affected && row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row)) {
-                        const int r = outbox_drop(tx, row, reason);
-                        if (r < 0)
-                                return r;
-                }
-                knows_of_loss |= is_affected && row->message == MESSAGE_LOST && !delivery_has_ended_unsent(row);
-        }
-        return knows_of_loss;
+        if (row->sequence < undo->undoes || row->changes.data || !txn_recipient(tx, row))
+                return false;
+        const bool shows_outcome = row->message == MESSAGE_CLOSED || row->message == MESSAGE_OUTCOME_QUESTIONED;
+        return row->message == MESSAGE_LOST || (shows_outcome && row->sequence == undo->undoes);
 }
 
-/* Drops the notices about an undone action. If the manager has already been notified of a loss, sends them a
- * correction. */
-static int undo_withdraw_notices(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+/* Returns whether the undo's own message reaches its reader now, and not with their next summary. */
+static bool undo_message_is_immediate(const Txn *tx, const Subject *s, const Case *next, const Step *message)
 {
-        const int r = notices_withdraw_and_check_loss_sent(tx, next, event->undoes, TEXT("the action was undone"));
-        if (r <= 0 || !case_is_lost(&s->c))
-                return MIN_OF(r, 0);
-        return managers_notify(tx, s, event, next, MESSAGE_OUTCOME_CHECK,
-                               PHRASE("The customer was recorded as lost, but %who% undid this."));
+        const Delivery row = { .case_number = next->number,
+                               .key = delivery_key_of_event(next->sequence, 0),
+                               .recipient = message->recipient,
+                               .why = message->why,
+                               .message = message->message };
+        return outbox_list_kind(tx, s, next, &row) != LIST_OF_SUMMARY;
+}
+
+/* Drops the notices of an undone loss that have not left, and corrects the others at once. */
+static int loss_withdraw(Txn *tx, const Subject *s, const CaseEvent *undo, const Case *next)
+{
+        Delivery *rows;
+        const int count = case_deliveries_load(tx, next, &rows);
+        if (count < 0)
+                return count;
+        StepList readers = { 0 };
+        for (Delivery *row = rows; row < rows + count; row++) {
+                if (!delivery_reports_undone_loss(tx, row, undo) || delivery_has_ended_unsent(row))
+                        continue;
+                if (delivery_has_not_left(tx, row)) {
+                        const int r = outbox_drop(tx, row, TEXT("the action was undone"));
+                        if (r < 0)
+                                return r;
+                        continue;
+                }
+                readers = steps_without(readers, row->recipient);
+                steps_append(&readers, ladder_tell(&s->scene, row->recipient, row->why, MESSAGE_LOSS_UNDONE, tx->arena),
+                             tx->arena);
+        }
+        for (size_t i = 0; i < undo->tells.count; i++)
+                if (undo_message_is_immediate(tx, s, next, &undo->tells.items[i]))
+                        readers = steps_without(readers, undo->tells.items[i].recipient);
+        return readers_notify(tx, s, undo, next, readers,
+                              PHRASE("The customer was recorded as lost, but %who% undid this."));
+}
+
+static int undo_withdraw_notices(Txn *tx, const Subject *s, const CaseEvent *undo, const Case *next)
+{
+        const int r = checks_withdraw(tx, next, undo->undoes, TEXT("the action was undone"));
+        const bool ends_loss = case_is_lost(&s->c) && !case_is_lost(next);
+        return r < 0 || !ends_loss ? r : loss_withdraw(tx, s, undo, next);
 }
 
 /* Drops the unsent notices about unmarked replies. They need no review once the customer's yes or no is recorded. */
@@ -193,8 +240,7 @@ static int unmarked_reply_notices_withdraw(Txn *tx, const Case *next, const Even
         for (int i = 0; i < count; i++) {
                 if (!newest[i].event.leaves_unmarked)
                         continue;
-                const int r = notices_withdraw_and_check_loss_sent(tx, next, newest[i].sequence,
-                                                                   TEXT("the customer has said yes or no"));
+                const int r = checks_withdraw(tx, next, newest[i].sequence, TEXT("the customer has said yes or no"));
                 if (r < 0)
                         return r;
         }
@@ -210,11 +256,12 @@ static bool contact_just_precedes_event(const CaseEvent *previous, const CaseEve
 
 int outcome_check_notify(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
 {
-        if (!tx->config->quiet.has_daily_summary || (next->mode != MODE_LIVE && next->mode != MODE_TOO_OLD) ||
-            next->is_drill)
+        if ((next->mode != MODE_LIVE && next->mode != MODE_TOO_OLD) || next->is_drill)
                 return 0;
         if (event->kind == EVENT_UNDO)
                 return undo_withdraw_notices(tx, s, event, next);
+        if (!tx->config->quiet.has_daily_summary)
+                return 0;
         EventRow *newest = NULL;
         const bool is_verdict = event_confirms_or_rejects(event) && case_claims_resolution(&s->c);
         const bool may_reverse_loss = event_closes_as_recovered(event) && next->epoch > 1;
