@@ -282,7 +282,7 @@ static void after_the_window_the_manager_is_asked_to_decide(void **state)
         s->facts.now = wall("2026-11-20T19:40:10Z");
         s->facts.told_at = wall("2026-11-19T19:41:00Z");
         to_manager(s);
-        assert_wording(s, "Escalation: overdue call to Maria Silva, Hotel Sol (#12)",
+        assert_wording(s, "Escalation: no attempt to call Maria Silva, Hotel Sol (#12)",
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Likelihood to recommend: 2 of 10, after installation\n"
                        "+55 51 5550 0199\n"
@@ -299,7 +299,7 @@ static void an_escalation_before_the_deadline_does_not_say_overdue(void **state)
         Scene *s = *state;
         s->facts.message = MESSAGE_WINDOW_MISSED;
         to_manager(s);
-        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "Escalation: call to Maria Silva"));
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "Escalation: no attempt to call Maria Silva"));
 }
 
 static void the_director_sees_who_waits_and_who_has_it(void **state)

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "case/call_progress.h"
 #include "case/substitute.h"
 #include "query/query.h"
 #include "store/case_scan.h"
@@ -188,7 +189,7 @@ static int case_items_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
         const bool is_later = wall_before(b->staff.now, start);
         const WorkItem call = { .kind = c->mode == MODE_UNIT ? WORK_REVIEW : WORK_CALL,
                                 .section = is_later ? WORK_LATER : WORK_NOW,
-                                .due = is_later ? start : case_call_by(c),
+                                .due = is_later ? start : call_due_at(c),
                                 .is_overdue = case_is_overdue(c, b->staff.now) };
         item_add(b, c, c->state == CASE_OPEN ? call : outcome_item_make(c, b->staff.now), queue);
         return 0;

@@ -1,5 +1,6 @@
 #include "message/summary_wording.h"
 
+#include "message/call_wording.h"
 #include "message/wording_names.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
@@ -123,9 +124,11 @@ static Text state_text(const Facts *entry, const Text *values, Arena *arena)
                                    { "outcome", values[WORDING_OUTCOME] });
         if (entry->c->state == CASE_CONTACTED)
                 return phrase_with(arena, language, PHRASE("contacted %time%"), { "time", values[WORDING_REACHED_AT] });
-        if (values[WORDING_ENDED].data)
-                return phrase_with(arena, language, PHRASE("deadline was %ends%"), { "ends", values[WORDING_ENDED] });
-        return phrase_with(arena, language, PHRASE("call due by %time%"), { "time", values[WORDING_ENDS] });
+        if (values[WORDING_ENDS].data)
+                return phrase_with(arena, language, PHRASE("call due by %time%"), { "time", values[WORDING_ENDS] });
+        if (!values[WORDING_ENDED].data || values[WORDING_DEADLINE_MET].data)
+                return TEXT_NONE; /* The line says instead when the appointment is, or what became of it. */
+        return phrase_with(arena, language, PHRASE("deadline was %ends%"), { "ends", values[WORDING_ENDED] });
 }
 
 static Text details_text(const Facts *entry, SummarySection section, const Roster *roster, const Text *values,
@@ -139,11 +142,11 @@ static Text details_text(const Facts *entry, SummarySection section, const Roste
         const Text severity = section == SUMMARY_SETTLED ? TEXT_NONE : values[WORDING_SEVERE];
         const Text who = is_own || is_in_note ? TEXT_NONE : assignee_text(entry, assignee, arena);
         const Text state = state_text(entry, values, arena);
-        const Text attempt = section == SUMMARY_UNREACHED ? values[WORDING_ATTEMPT] : TEXT_NONE;
+        const Text progress = section == SUMMARY_UNREACHED ? call_wording_line(entry, arena) : TEXT_NONE;
         const bool shows_other_work = section < SUMMARY_TOO_OLD && !entry->is_restricted;
         const Text other_work = shows_other_work ? other_work_text(entry, roster, arena) : TEXT_NONE;
         const Text reach_or_value = is_own ? reach : values[WORDING_ACCOUNT_VALUE];
-        const Text parts[] = { severity,          who,         state, attempt, other_work, reach_or_value, note,
+        const Text parts[] = { severity,          who,         state, progress, other_work, reach_or_value, note,
                                entry->next_steps, entry->cover };
         return wording_join(parts, COUNT_OF(parts), arena);
 }

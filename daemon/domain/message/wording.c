@@ -1,6 +1,7 @@
 #include "message/wording.h"
 
 #include "message/details.h"
+#include "message/call_wording.h"
 #include "message/layout.h"
 #include "message/wording_names.h"
 #include "roster/person_label.h"
@@ -349,11 +350,13 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
                 return wording_join((Text[]){ values[WORDING_CUSTOMER_FIRST], wording_review_details(facts, values, arena) }, 2, arena);
         bool is_above = !values[WORDING_TO_OWNER].data && facts->c && facts->c->state == CASE_OPEN;
         bool is_changed = facts->message == MESSAGE_CHANGED; /* its title does not say whether to call */
+        const bool is_waiting = facts->message == MESSAGE_WAITING_LIST && !facts->is_shared;
         const bool is_commitment = is_of_commitment(facts->message);
         const Text parts[] = { values[is_commitment ? WORDING_PROMISED : WORDING_SCORE],
                                is_commitment ? values[WORDING_DUE] : TEXT_NONE,
                                values[WORDING_PHONE].data ? values[WORDING_PHONE] : values[WORDING_EMAIL],
                                is_above && !facts->is_shared ? values[WORDING_OWNER] : TEXT_NONE,
+                               is_waiting ? call_wording_line(facts, arena) : TEXT_NONE,
                                is_changed ? values[WORDING_NOTE] : TEXT_NONE,
                                is_changed || facts->message == MESSAGE_CLOSED ? values[WORDING_OUTCOME] : TEXT_NONE,
                                values[WORDING_KEEPER],

@@ -1,5 +1,6 @@
 #include "message/wording_names.h"
 
+#include "message/call_wording.h"
 #include "message/layout.h"
 #include "roster/people.h"
 #include "text/grapheme.h"
@@ -211,9 +212,26 @@ static Text span_rounded(const Values *v, Span span)
         return span_words(v, MAX_OF(rounded, SPAN_MINUTE.us) / SPAN_MINUTE.us);
 }
 
+static void call_progress_put(Values *v, CallProgress progress)
+{
+        const Reader reader = { v->facts->reader_zone, v->language, v->facts->dates_past };
+        v->texts[WORDING_APPOINTMENT_RESULT] = call_wording_appointment(v->c, &reader, v->facts->now, v->arena);
+        flag_put(v, WORDING_DEADLINE_MET, progress.is_deadline_met);
+        flag_put(v, WORDING_NOT_TRIED, progress.stage == CALL_NOT_TRIED);
+        flag_put(v, WORDING_NOT_REACHED, progress.stage == CALL_NOT_REACHED);
+        flag_put(v, WORDING_NO_RESULT, progress.stage == CALL_APPOINTMENT_UNRECORDED);
+        flag_put(v, WORDING_CANCELLED, progress.stage == CALL_APPOINTMENT_CANCELLED);
+}
+
 static void promise_put(Values *v)
 {
-        const WallTime due_at = case_call_by(v->c);
+        const CallProgress progress = call_progress(v->c, v->facts->now);
+        call_progress_put(v, progress);
+        if (progress.stage == CALL_APPOINTMENT_AHEAD) {
+                v->texts[WORDING_BY] = time_text(v, progress.appointment_at, DAY_NAMED_AT);
+                return;
+        }
+        const WallTime due_at = v->c->window_ends_at;
         Text end = time_text(v, due_at, DAY_NAMED);
         if (!end.data)
                 return;
@@ -234,7 +252,11 @@ static void times_put(Values *v)
         v->texts[WORDING_NEXT] = time_text(v, v->facts->next_at, DAY_TOMORROW);
         v->texts[WORDING_REACHED] = time_text(v, v->c->contacted_at, DAY_NAMED);
         v->texts[WORDING_REACHED_AT] = time_text(v, v->c->contacted_at, DAY_NAMED_AT);
-        v->texts[WORDING_RESOLVE_BY] = time_text(v, v->c->resolve_by, DAY_NAMED);
+        /* This message also names the day of the contact, which a bare time would seem to share. */
+        const Zone *zone = v->facts->reader_zone ?: &ZONE_UTC;
+        const bool says_today = v->facts->message == MESSAGE_UNRESOLVED &&
+                                zone_day(zone, v->c->resolve_by) == zone_day(zone, v->facts->now);
+        v->texts[WORDING_RESOLVE_BY] = time_text(v, v->c->resolve_by, says_today ? DAY_NEAR_LAST : DAY_NAMED);
         const FollowUp *f = v->facts->follow_up;
         const bool has_own_deadline = f && (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY);
         v->texts[WORDING_OVERDUE] = overdue_mark(v->language, v->facts->now, has_own_deadline ? f->due_at : v->c->resolve_by);

@@ -1,4 +1,5 @@
 #include "diagnosis.h"
+#include "case/call_progress.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -189,6 +190,7 @@ static int unalerted_explain(const Diagnoser *x, const CaseOutlook *o)
 static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
 {
         const Case *c = &o->c;
+        const CallProgress progress = call_progress(c, x->now);
         const FollowUp *plan = NULL;
         for (size_t i = 0; i < c->follow_ups.count; i++)
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL && wall_before(x->now, c->follow_ups.items[i].due_at))
@@ -204,17 +206,21 @@ static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
                 diagnosis_reason_set(x, "alerted", "%s was alerted %s, but %s", c->owner.data,
                                      time_format(x, c->told_at),
                                      c->owner_is_group ? "no member has claimed the case" : "has not recorded a call");
+        if (progress.stage == CALL_APPOINTMENT_CANCELLED)
+                x->d->reason = arena_textf(x->arena, "%s; the appointment was cancelled", x->d->reason.data);
+        if (progress.stage == CALL_APPOINTMENT_UNRECORDED)
+                x->d->reason = arena_textf(x->arena, "%s; the appointment has no recorded result", x->d->reason.data);
         if (wall_before(x->now, c->paused_until))
                 x->d->reason = arena_textf(x->arena, "%s; escalation is paused until %s", x->d->reason.data,
                                            time_format(x, c->paused_until));
         if (o->silence)
                 x->d->reason = arena_textf(x->arena, "%s; silence %lld holds the reminders until %s", x->d->reason.data,
                                            (long long)o->silence->number, time_format(x, o->silence->until));
-        diagnosis_advice_set(x,
-                             arena_textf(x->arena, "The deadline %s %s. To have somebody else call:",
-                                         case_is_overdue(c, x->now) ? "was" : "is", time_format(x, c->window_ends_at))
-                                     .data,
-                             "assign %lld --to PERSON", (long long)c->number);
+        const Text advice =
+                arena_textf(x->arena, "The deadline %s %s%s. To have somebody else call:",
+                            wall_before(c->window_ends_at, x->now) ? "was" : "is", time_format(x, c->window_ends_at),
+                            progress.is_deadline_met ? ", and the appointment has met it" : "");
+        diagnosis_advice_set(x, advice.data, "assign %lld --to PERSON", (long long)c->number);
 }
 
 int diagnose_case(Session *session, int64_t number, WallTime now, Arena *arena, CallDiagnosis *ret)

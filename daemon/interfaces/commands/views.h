@@ -166,7 +166,7 @@ static const char WHEN[] =
         "{*data}case {case}, deadline {window_ends_at:time}\n"
         "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
         "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
-        "{?paused_until}  paused by an attempt until {paused_until:time}\n{/}"
+        "{?paused_until}  paused by an attempt or appointment until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author:person} until {until:time}: {reason:log}{/}\n{/}"
         "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; what follows then is not shown\n{/}"
         "{?queued}  already queued\n{*queued}" STEP_LINE "{/}{/}"

@@ -1,6 +1,7 @@
 /* board.c - the team page: what needs action, each owner's workload, and the recent results. */
 #include <errno.h>
 
+#include "case/call_progress.h"
 #include "commands/sheet.h"
 #include "math/tally.h"
 #include "page_parts.h"
@@ -50,7 +51,7 @@ static int open_cases_write(const PageView *p, CaseFilter filter)
         json_field_open(w, "items", '[');
         for (int i = 0; i < count && r >= 0; i++) {
                 const Case *c = &oldest[i];
-                const WorkItem call = { c->number, WORK_CALL, .due = case_call_by(c),
+                const WorkItem call = { c->number, WORK_CALL, .due = call_due_at(c),
                                         .is_overdue = case_is_overdue(c, p->now) };
                 r = team_item_write(p, &call, c->owner);
         }

@@ -84,7 +84,6 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                      J_TEXT("score", wording_score(scratch, p->eyes.language, &p->config->rules, &row->response)),
                      J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote),
                      J_TEXT("responded", page_time(p, row->response.submitted)));
-        const bool awaits_call = c->state == CASE_OPEN && c->mode != MODE_UNIT;
         if (!row->is_masked)
                 json_members(
                         w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),
@@ -96,8 +95,9 @@ int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scra
                         J_TEXT("attempt", wording_attempt(scratch, &p->eyes, p->now, c)),
                         J_TEXT("territory", grapheme_excerpt(scratch, c->territory, NAME_CHARACTERS)),
                         J_TEXT("settled", page_time(p, c->state == CASE_CLOSED ? c->closed_at : c->contacted_at)),
-                        J_BOOL("is_late", case_is_overdue(c, p->now) || case_is_unresolved(c, p->now)),
-                        J_TEXT("ends", awaits_call ? page_deadline(p, case_call_by(c)) : TEXT_NONE));
+                        J_BOOL("is_late", case_is_overdue(c, p->now) || case_is_unresolved(c, p->now)));
+        if (!row->is_masked)
+                page_call_due_write(p, c);
         const int r = amounts_write(p, row);
         if (r < 0)
                 return r;

@@ -394,9 +394,9 @@ static int entry_write(const PageView *p, const Delivery *entry)
                              J_TEXT("attempt", s.values[WORDING_ATTEMPT]));
         }
         json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
-                     J_TEXT("ends", page_deadline(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
-                     J_TEXT("ended", page_outcome(p, c)),
+                     J_BOOL("is_late", case_is_overdue(c, p->now)), J_TEXT("ended", page_outcome(p, c)),
                      J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : page_name(p, c->owner)));
+        page_call_due_write(p, c);
         json_close(w, '}');
         return 0;
 }

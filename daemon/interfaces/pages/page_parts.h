@@ -38,6 +38,8 @@ int page_call_preference_write(const PageView *p, const Case *c, Arena *scratch)
 /* Defined in page_values.c: */
 Text page_time(const PageView *p, WallTime t);
 Text page_deadline(const PageView *p, WallTime t); /* Formats a time so that it can follow "by" or "since". */
+/* Writes an open case's response deadline, unless an appointment stands in its place, and what became of that. */
+void page_call_due_write(const PageView *p, const Case *c);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* Returns the token for the user's link to a case. */
 /* Returns a token that grants no more than access_decide() already allows the user. */
 Text page_listed_token(const PageView *p, const Case *c);

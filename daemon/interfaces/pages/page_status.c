@@ -1,5 +1,6 @@
 /* page_status.c - writes the top of the case page: the case's status, what is due, and colleagues' requests to the
  * user. */
+#include "case/call_progress.h"
 #include "case/deadline.h"
 #include "case/resolution_history.h"
 #include "case/substitute.h"
@@ -27,8 +28,9 @@ static void dates_and_deadlines_write(const CasePage *page)
                 has_entry |= source_is_manual(page->newest[i].event.source);
         json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)), J_BOOL("has_entry", has_entry),
                      J_BOOL("is_entered", source_is_manual(page_last_event(page, EVENT_FLAGGED)->source)),
-                     J_TEXT("ends", page_deadline(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
-                     J_TEXT("contacted", page_time(p, c->contacted_at)), J_TEXT("closed", page_time(p, c->closed_at)));
+                     J_BOOL("is_late", case_is_overdue(c, p->now)), J_TEXT("contacted", page_time(p, c->contacted_at)),
+                     J_TEXT("closed", page_time(p, c->closed_at)));
+        page_call_due_write(p, c);
         json_members(
                 &p->q->json, J_TEXT("resolve_by", page_deadline(p, c->resolve_by)),
                 J_TEXT("moved_from", page_time(p, is_moved ? c->resolve_by_policy : WALL_NONE)),
@@ -113,8 +115,7 @@ static void planned_calls_write(const CasePage *page)
                 const bool is_plan = page_event(page, f->number)->kind == EVENT_PLAN;
                 json_object(w, J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", page_name(p, f->who)),
                             J_BOOL("is_plan", is_plan),
-                            J_BOOL("misses_deadline", is_plan && c->state == CASE_OPEN && !case_is_overdue(c, p->now) &&
-                                                              wall_before(case_call_by(c), f->due_at)));
+                            J_BOOL("misses_deadline", is_plan && call_would_miss_deadline(c, p->now, f->due_at)));
                 is_planned = true;
                 is_agreed |= !is_plan && c->appointments > 0;
         }

@@ -1,5 +1,6 @@
 /* page_values.c - formats times and link tokens for the user of any page. */
 #include "access/link.h"
+#include "message/call_wording.h"
 #include "page_parts.h"
 
 Text page_time(const PageView *p, WallTime t)
@@ -10,6 +11,18 @@ Text page_time(const PageView *p, WallTime t)
 Text page_deadline(const PageView *p, WallTime t)
 {
         return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR_LAST);
+}
+
+void page_call_due_write(const PageView *p, const Case *c)
+{
+        const CallProgress progress = call_progress(c, p->now);
+        const bool is_ahead = progress.stage == CALL_APPOINTMENT_AHEAD;
+        const bool awaits_call = progress.stage != CALL_STAGE_MAX;
+        const bool names_deadline = awaits_call && !is_ahead && !progress.is_deadline_met;
+        json_members(&p->q->json, J_TEXT("ends", page_deadline(p, names_deadline ? c->window_ends_at : WALL_NONE)),
+                     J_BOOL("has_ended", names_deadline && wall_before(c->window_ends_at, p->now)),
+                     J_TEXT("appointment_at", page_time(p, is_ahead ? progress.appointment_at : WALL_NONE)),
+                     J_TEXT("appointment_result", call_wording_appointment(c, &p->eyes, p->now, p->q->arena)));
 }
 
 Text page_token(const PageView *p, const Case *c, int32_t sequence)

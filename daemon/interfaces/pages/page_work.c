@@ -59,14 +59,18 @@ static int unread_note_write(const PageView *p, const Case *c, Arena *scratch)
 
 void page_work_kind_and_due_write(const PageView *p, const WorkItem *item, const Case *c)
 {
-        const WallTime deadline = c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE;
+        const bool is_due_by_deadline = c->state == CASE_OPEN && !wall_is_set(c->agreed_at);
+        const WallTime deadline = is_due_by_deadline ? c->window_ends_at : WALL_NONE;
         json_members(&p->q->json, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
                      J_TEXT("due_by", page_deadline(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
                      J_BOOL("is_later", item->section == WORK_LATER), J_BOOL("is_planned", item->event > 0),
                      J_TEXT("deadline", page_deadline(p, deadline)),
-                     J_BOOL("is_deadline", item->due.us == deadline.us || item->due.us == c->window_ends_at.us),
-                     J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(deadline, item->due)),
+                     J_BOOL("is_deadline", item->due.us == c->window_ends_at.us),
+                     J_BOOL("misses_deadline", is_due_by_deadline && wall_before(deadline, item->due)),
                      J_TEXT("resolve_by", page_deadline(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)));
+        json_field_open(&p->q->json, "call", '{');
+        page_call_due_write(p, c);
+        json_close(&p->q->json, '}');
 }
 
 /* Writes one work item. The comment and the attempts are included only for the case's owner, or for a help request

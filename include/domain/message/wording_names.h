@@ -25,8 +25,8 @@
         X(SEVERE, "severe", "\"High\" or \"Critical\"; not set for lower severities")                   \
         X(RULE, "rule", "the rule that decided")                                                        \
         X(SINCE, "since", "when the customer answered")                                                 \
-        X(BY, "by", "\"by Fri 16:40\", or \"as soon as you can\" once that has passed")                 \
-        X(ENDS, "ends", "the response deadline, while it is still to come")                             \
+        X(BY, "by", "\"by Fri 16:40\", or \"as soon as you can\" once that has passed; before an appointment, \"on Fri at 11:00\"")                 \
+        X(ENDS, "ends", "the response deadline, while it is still to come; neither it nor ended is set before an appointment")                             \
         X(ENDED, "ended", "the response deadline, once that has passed")                                \
         X(LEFT, "left", "how long until the deadline: \"2 h\"")                                         \
         X(NEXT, "next", "when reminders resume: \"tomorrow 10:00\"")                                    \
@@ -104,7 +104,13 @@
         X(REACHED_AT, "reached_at", "reached, with its preposition: \"at 09:02\", \"on Fri at 09:02\"") \
         X(TOLD_AT, "told_at", "told, with its preposition") \
         X(DUE_AT, "due_at", "due, with its preposition") \
-        X(SINGLE, "single", "set if a list has only one entry")
+        X(SINGLE, "single", "set if a list has only one entry") \
+        X(APPOINTMENT_RESULT, "appointment_result", "in an open case: \"The appointment was cancelled\", or what else became of it") \
+        X(DEADLINE_MET, "deadline_met", "set if an appointment has met the deadline of an open case") \
+        X(NOT_TRIED, "not_tried", "set if no attempt or appointment is recorded in an open case") \
+        X(NOT_REACHED, "not_reached", "set instead if attempts have not reached the customer") \
+        X(NO_RESULT, "no_result", "set instead if the appointment has passed without a recorded result") \
+        X(CANCELLED, "cancelled", "set instead if the appointment was cancelled")
 
 #define WORDING_CONSTANT(constant, name, meaning) WORDING_##constant,
 enum {

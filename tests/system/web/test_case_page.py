@@ -213,10 +213,21 @@ def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
     assert "This is after the deadline." in page.submit(result="later", when=f"{day(5)}T10:00").text
     page = page.submit(result="appointment", appointment_at=f"{day(6)}T10:00")
     assert "Appointment booked for" in page.text and "Call by" not in page.text and "after the deadline" not in page.text
-    assert re.search(r"Call by 10:00 on \w+", company.page("ana", "cases").text)
+    assert re.search(r"Appointment: [\w ]+ at 10:00", company.page("ana", "cases").text)
     assert f"<h1>{name}</h1>" in page.submit(result="spoke").body
     back = company.page("ana").follow(name)
     assert f"<h1>{name}</h1>" in back.body and "Saved." not in back.text and "Undone." in back.submit(result="undo").text
+
+
+def test_after_a_cancellation_the_pages_name_the_real_deadline(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    [deadline] = re.findall(r"Call by \d\d:\d\d", company.page("ana").text)
+    company.page("ana").follow("Maria").submit(result="appointment", appointment_at=f"{day(6)}T10:00")
+    company.ctl("cancel", 1, "--by", "ana")
+    case_page = company.page("ana").follow("Maria")
+    assert "The appointment was cancelled." in case_page.text
+    for page in (case_page, company.page("ana"), company.page("ana", "cases")):
+        assert deadline in page.text, page.text
 
 
 @pytest.mark.parametrize("has_summary", [True, False])

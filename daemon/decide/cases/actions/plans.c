@@ -1,4 +1,5 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
+#include "case/call_progress.h"
 #include "case/resolution_history.h"
 #include "cases/actions.h"
 #include "outbox/customer.h"
@@ -51,7 +52,7 @@ int resolve_plan(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 WallTime until = wall_earlier(act->due, s->c.window_ends_at);
                 event_steps(event, ladder_hold_reminders(&s->scene, &s->c, until, tx->arena));
         }
-        if (s->c.state == CASE_OPEN && wall_before(tx->now, case_call_by(&s->c)) && wall_before(case_call_by(&s->c), act->due))
+        if (call_would_miss_deadline(&s->c, tx->now, act->due))
                 act->warning = PHRASE("the planned call is after the deadline");
         follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(tx, s, act)), act->due, tx->arena, event);
         return 0;
