@@ -458,6 +458,76 @@ static bool has_escalation_to_webhook(const Situation *s)
         return has_delivery(s, escalates_to_webhook);
 }
 
+static bool event_extends_resolution_deadline(const CaseEvent *e)
+{
+        const FollowUp *deadline = follow_up_find(e->follow_ups, FOLLOW_UP_OF_CASE);
+        return deadline && wall_is_set(e->resolve_by_policy) && wall_before(e->resolve_by_policy, deadline->due_at);
+}
+
+/* Returns true if work was finished early after the resolution deadline had been extended. */
+static bool has_kept_extension(const Situation *s)
+{
+        bool is_kept = false;
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if (is_kept && event_extends_resolution_deadline(e))
+                        return true;
+                const bool is_early_visit = e->kind == EVENT_CONTACT && e->keeps_appointment &&
+                                            follow_up_last(e->follow_ups, FOLLOW_UP_CALL);
+                is_kept |= e->kind == EVENT_KEPT || is_early_visit;
+        }
+        return false;
+}
+
+static bool has_appointment_since_contact(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if (e->kind == EVENT_CONTACT && !events_is_undone(s->events, i))
+                        return false;
+                if (e->kind == EVENT_APPOINTMENT && wall_is_set(e->paused_until))
+                        return true;
+        }
+        return false;
+}
+
+/* Returns true if the message takes the place of a line in its recipient's next summary. */
+static bool replaces_summary_line(const World *w, const Told *t)
+{
+        const Person *reader = roster_person_last(&w->stage.config->roster, t->recipient, w->stage.now);
+        if (!reader || !reader->gets_daily_summary)
+                return false;
+        if (t->message == MESSAGE_LOSS_UNDONE)
+                return true;
+        const bool is_escalation = t->message == MESSAGE_WINDOW_MISSED && t->why != RECIPIENT_OWNER;
+        return is_escalation && wall_since(list_morning(LIST_OF_SUMMARY, reader, t->at), t->at).us <= SPAN_HOUR.us;
+}
+
+static const Told *next_list_to_recipient(const World *w, const Told *after)
+{
+        for (const Told *t = after + 1; t < w->told + w->told_count; t++)
+                if (t->message == MESSAGE_LIST && text_equal(t->recipient, after->recipient))
+                        return t;
+        return NULL;
+}
+
+/* Returns true if the entry is in a summary that has lost a line to an earlier message, or if that summary is missing. */
+static bool is_in_shortened_summary(const Situation *s)
+{
+        for (const Told *t = s->w->told; t < s->w->told + s->w->told_count; t++) {
+                if (!replaces_summary_line(s->w, t))
+                        continue;
+                const Told *summary = next_list_to_recipient(s->w, t);
+                const bool is_awaited = !summary || !summary->is_expected;
+                if (s->recipient.data && is_awaited && told_goes_to(t, s->recipient))
+                        return true;
+                for (size_t i = 0; summary && i < summary->entry_count; i++)
+                        if (s->entry == &summary->entries[i])
+                                return true;
+        }
+        return false;
+}
+
 /* ---- changes ---------------------------------------------------------------------------------------------------- */
 
 #define ESCALATION "reminder|help-needed|help-told|window-missed|waiting-list"
@@ -465,6 +535,7 @@ static bool has_escalation_to_webhook(const Situation *s)
 #define OVERDUE_RULE "the manager hears of overdue work once its assignee has had least_notice"
 #define LINES "window-missed|waiting-list|unanswered|unresolved|commitment-due|outcome-check|contacted|closed"
 #define NOTES "note|help-needed|changed|no-second-call|commitment-settled"
+#define NO_REPEAT "a summary repeats neither an escalation of the last hour nor the withdrawal of a loss"
 #define TASKS "appointment|commitment"
 
 /* One row for each change that may fail a scenario which used to pass. Keep the situation as narrow as you can. */
@@ -531,12 +602,18 @@ static const BehaviourChange CHANGES[] = {
         { "0.6.0", ADDED, "operator", NULL, "an operator who is away, has left or cannot be reached has a substitute" },
         { "0.7.0", REWORDED, "*", is_redacted_with_customer_message, "a team channel reads a customer's message only for lack of a private channel" },
         { "0.7.0", ADDED, "note", is_private_copy_of_rejection, "the words of a customer's no go to the private channel" },
+        { "0.7.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|list|resolve_by|due", has_kept_extension, "keeping a commitment or appointment leaves the resolution deadline where it is" },
+        { "0.7.0", REWORDED, ESCALATION "|alert|alert-failed|joined|changed|claimed|reopened", has_appointment_since_contact, "messages name the appointment or the real deadline, not the end of the pause" },
+        { "0.7.0", ADDED, "loss-undone", has_earlier_loss, "an undone loss is withdrawn at once" },
+        { "0.7.0", MOVED | REWORDED, LINES "|review|too-old", is_in_shortened_summary, NO_REPEAT },
+        { "0.7.0", DROPPED, "list", is_in_shortened_summary, NO_REPEAT },
 };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_event_preserving_appointment, .text = "an upcoming appointment stays in the work queue" };
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
 static const BehaviourChange JOINING = { "0.6.0", .applies = complaint_is_joined_by_other_id, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
+static const BehaviourChange PROGRESS = { "0.7.0", .text = "a summary says whether a call was tried, and an overdue resolution names the day" };
 static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, a chat's summary and a room's times are shown differently" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
 /* clang-format on */
@@ -788,12 +865,14 @@ const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
                        : outdated_field(w, -1, TEXT("unanswered"));
 }
 
-static Text without_overdue_marks(World *w, Text said, Arena *arena)
+/* Removes each occurrence of the phrase, in the language of the last message and without its placeholders. */
+static Text without_phrase(World *w, Text said, const char *prefix, const char *english, Arena *arena)
 {
         const Text recipient = w->told_count > 0 ? w->told[w->last_expected].recipient : TEXT_NONE;
         const Person *reader = roster_person_last(&w->stage.config->roster, recipient, w->stage.now);
-        const Text mark =
-                arena_textf(arena, " %s", phrase(reader ? language_find(reader->language) : NULL, OVERDUE_MARK));
+        const Text words = phrase_with(arena, reader ? language_find(reader->language) : NULL, english,
+                                       { "attempt", TEXT("") }, { "time", TEXT("") });
+        const Text mark = arena_join(arena, text_from(prefix), words);
         for (const char *at; said.data && (at = memmem(said.data, said.len, mark.data, mark.len));) {
                 const Text before = { said.data, (size_t)(at - said.data) };
                 said = arena_join(arena, before, text_from_offset(said, before.len + mark.len));
@@ -801,12 +880,22 @@ static Text without_overdue_marks(World *w, Text said, Arena *arena)
         return said;
 }
 
+static Text without_progress_words(World *w, Text said, Arena *arena)
+{
+        said = without_phrase(w, said, " \u00b7 ", "not tried", arena);
+        said = without_phrase(w, said, "", "not reached: %attempt%", arena);
+        return without_phrase(w, said, "", "%time% today", arena);
+}
+
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         if (scenario_predates_change(w, &OVERDUE) && !contains(said, quote) &&
-            contains(without_overdue_marks(w, said, arena), quote))
+            contains(without_phrase(w, said, " ", OVERDUE_MARK, arena), quote))
                 return &OVERDUE;
+        if (scenario_predates_change(w, &PROGRESS) && !contains(said, quote) &&
+            contains(without_progress_words(w, said, arena), quote))
+                return &PROGRESS;
         for (size_t i = 0; i < w->record_count; i++)
                 /* A quote from a customer's response is not built-in wording. */
                 if (contains(w->records[i].value, quote))
