@@ -163,14 +163,14 @@ STATEMENT(SQL_ESCALATIONS, KEYED,
 STATEMENT(SQL_RECENT_ESCALATIONS, KEYED,
           "SELECT {delivery} FROM delivery WHERE recipient = ? AND due_at >= ? AND " IS_ABOUT_MISSED_DEADLINE " "
           "AND rung >= 0 AND why <> " N_RECIPIENT_OWNER " "
-          "AND ((+state = " N_DELIVERY_PENDING " AND next_at <= ?) OR (+state = " N_DELIVERY_ACCEPTED " AND ended_at >= ?)) "
+          "AND ((+state = " N_DELIVERY_PENDING " AND next_at <= ?) OR (+state = " N_DELIVERY_ACCEPTED " AND ended_at BETWEEN ? AND ?)) "
           "ORDER BY due_at DESC LIMIT ?");
 
 int store_recent_escalations(Store *store, const RecentEscalations *which, Arena *arena, Delivery **ret_rows)
 {
         return rows_find(store->db, &SQL_RECENT_ESCALATIONS,
                          VALUES(V_TEXT(which->recipient), V_TIME(which->due_since), V_TIME(which->now),
-                                V_TIME(which->accepted_since), V_INTEGER(which->limit)),
+                                V_TIME(which->accepted_since), V_TIME(which->now), V_INTEGER(which->limit)),
                          arena, ret_rows);
 }
 

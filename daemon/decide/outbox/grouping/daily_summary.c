@@ -51,7 +51,10 @@ static int recent_escalations_load(Txn *tx, Text reader, Delivery **ret)
 
 int daily_summary_awaits_escalation(Txn *tx, const Delivery *list)
 {
-        if (list_kind(list, NULL) != LIST_OF_SUMMARY || wall_since(tx->now, list->due_at).us >= SPAN_MINUTE.us)
+        /* The due time is still ahead if the clock was set back. */
+        const bool is_first_minute =
+                !wall_before(tx->now, list->due_at) && wall_before(tx->now, wall_add(list->due_at, SPAN_MINUTE));
+        if (list_kind(list, NULL) != LIST_OF_SUMMARY || !is_first_minute)
                 return 0;
         Delivery *rows;
         const int count = recent_escalations_load(tx, list->recipient, &rows);
