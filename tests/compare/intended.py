@@ -8,6 +8,7 @@ import json
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import datetime, timedelta
 
 from differences import ABSENT, members
 
@@ -175,3 +176,89 @@ def rest_after_a_partial_loss(difference):
     is_lost_same, *are_others_same = (before == after for before, after in totals)
     is_in_changed_report = is_lost_same and not all(are_others_same) and re.match(r"json\.data\.(groups|definitions)\.", difference.path)
     return is_in_changed_report or re.search(r"\b(kept|kept_confirmed|at_risk|cost|status)\b|definitions\.\d+\.figure\.(low|high|range)", difference.path)
+
+
+# ---- Deadlines and waiting times
+
+def has_action(difference, *names):
+    """Whether the input so far has one of these actions, as a scenario or the player writes it."""
+    return any(re.search(rf'^\S+ (?:{name})s\b|"act": ?"(?:{name})"|^\d+\t{name}\t', line) for name in names for line in difference.history)
+
+
+def has_appointment(difference):
+    return has_action(difference, "appoint", "appointment")
+
+
+def messages_to(difference, recipient):
+    messages = (json.loads(line) for line in difference.dump if line.startswith('{"record":"message"'))
+    return [message for message in messages if message["to"] == recipient]
+
+
+@intended()
+def call_progress_on_pages(difference):
+    """The data of a page says what became of an appointment, and has the response deadline only while a call is due by it."""
+    if difference.record["record"] != "page":
+        return False
+    is_new = difference.before == ABSENT and re.search(r"\.(has_ended|appointment_at|appointment_result|call\.ends)$", difference.path)
+    return is_new or (difference.path.endswith(".ends") and difference.after is None)
+
+
+@intended()
+def real_deadline_after_an_appointment(difference):
+    """Messages, pages and the work queue name the appointment or the real deadline, not the end of the pause that follows it."""
+    record = difference.record
+    if not (difference.path and has_appointment(difference)):
+        return False
+    if record["record"] == "message":
+        kinds = "alert|alert-failed|reminder|help-needed|help-told|window-missed|waiting-list|joined|changed|claimed|reopened|list"
+        return re.fullmatch(kinds, record["kind"]) and re.fullmatch(r"title|body|payload(\..*(text|title|body))?", difference.path)
+    return re.search(r"\.(ends|due|due_by|deadline|is_deadline|misses_deadline|warning|advice)$", difference.path)
+
+
+@intended(diverges=True)
+def kept_work_holds_the_resolution_deadline(difference):
+    """Keeping a commitment or appointment no longer brings the resolution deadline forward."""
+    is_kept = has_action(difference, "keep", "kept") or (has_appointment(difference) and has_action(difference, "contact"))
+    text = json.dumps([difference.before, difference.after] if difference.path else [difference.old, difference.new])
+    is_about_deadline = re.search("resolve_by|resolutions|resolution-due|unresolved", difference.path + text)
+    is_next_reminder = difference.path.endswith(".next_at") and re.search(r'^\S+ keeps\b|"act": ?"kept"', difference.cause)
+    return is_kept and (is_about_deadline or is_next_reminder)
+
+
+@intended(diverges=True)
+def summary_follows_an_escalation(difference):
+    """A summary waits for an escalation that is being sent to its reader, and omits the cases of those accepted within the hour."""
+    old = difference.old or {}
+    if old.get("kind") != "list":
+        return False
+    sent_at = datetime.fromisoformat(old["at"])
+    escalations = (message for message in messages_to(difference, old["to"]) if message["kind"] == "window-missed")
+    batch = f'{{"record":"batch","at":"{old["at"]}"'     # the escalation may have been grouped or forwarded
+    is_simultaneous = any(line.startswith(batch) and "steps_window-missed" in line for line in difference.dump)
+    return is_simultaneous or any(timedelta(minutes=-1) <= sent_at - datetime.fromisoformat(message["at"]) <= timedelta(hours=1)
+                                  for message in escalations)
+
+
+@intended()
+def empty_summary_ends_a_second_later(difference):
+    """A summary that has waited for an escalation, and has nothing to report, drops its entries a second later."""
+    if not difference.path.endswith(".ended_at") or {difference.before, difference.after} & {None, ABSENT}:
+        return False
+    if isinstance(difference.after, int):
+        return difference.after - difference.before == 1_000_000
+    return datetime.fromisoformat(difference.after) - datetime.fromisoformat(difference.before) == timedelta(seconds=1)
+
+
+@intended(diverges=True)
+def undone_loss_is_withdrawn_at_once(difference):
+    """Whoever was told of a loss that is undone gets a message at once, instead of a line in the next summary."""
+    is_undo = re.search(r"^\S+ undoes\b|^\d+\tundo\t", difference.cause)
+    return is_undo and re.search("loss-undone", json.dumps(difference.new))
+
+
+@intended()
+def digest_omits_anonymous_customer(difference):
+    """Below the top topic, a digest's mail omits a customer who may be neither named nor quoted."""
+    old, new = difference.old, difference.new
+    is_omitted = old and new and new.get("kind") == "digest" and old["body"].count("\n\n") > new["body"].count("\n\n")
+    return difference.path.endswith(".is_page_only") or (is_omitted and re.match(r"body|payload\b", difference.path))
