@@ -522,8 +522,19 @@ static void manager_put(Values *v)
         subject_put(v, WORDING_MANAGER, name.data ? NULL : PHRASE("your manager"), name);
 }
 
+static bool reader_keeps_work(const Values *v)
+{
+        for (size_t i = 0; i < v->c->follow_ups.count; i++) {
+                const FollowUp *f = &v->c->follow_ups.items[i];
+                if ((f->kind == FOLLOW_UP_COMMITMENT || f->is_appointment) && text_equal(f->who, v->facts->reader_id))
+                        return true;
+        }
+        return false;
+}
+
 static void who_put(Values *v)
 {
+        flag_put(v, WORDING_KEEPS_WORK, v->c && reader_keeps_work(v));
         bool has_who = v->facts->message == MESSAGE_CLAIMED || v->facts->message == MESSAGE_CONTACTED;
         Text name = has_who ? inside_text(v, v->facts->note, NAME_CHARACTERS) : TEXT_NONE;
         v->texts[WORDING_WHO] = name.data ? name : v->texts[WORDING_OWNER];
@@ -707,13 +718,15 @@ static void how_to_mark_put(Values *v)
         const Facts *facts = v->facts;
         const Text by = command_reader(v);
         const bool is_message = facts->occasion.is_from_customer && facts->occasion.kind == EVENT_NOTE;
-        const bool takes_answer = case_takes_customer_view(v->c);
+        const bool takes_answer = case_takes_customer_view(v->c) && case_claims_resolution(v->c);
         if (!(is_message || (facts->message == MESSAGE_UNANSWERED && takes_answer)) || (!facts->link.data && !by.data))
                 return;
-        const Text question = say(v, takes_answer ? PHRASE("Is the customer saying yes (resolved), no (not resolved) or stop (no more messages)?")
+        const Text question = say(v, takes_answer ? PHRASE("Is the customer saying yes (resolved), no (not resolved), stop (no more messages), or that they are leaving?")
                                                   : PHRASE("Is the customer asking us to stop sending messages?"));
-        const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("If so, record it:")), TEXT("\n"),
-                                                        command(v, "mark", by, takes_answer ? " --as ANSWER" : " --as stop"))
+        const Text commands = takes_answer ? arena_join(v->arena, command(v, "mark", by, " --as ANSWER"), TEXT("\n"),
+                                                        command(v, "amend", by, " --outcome lost"))
+                                           : command(v, "mark", by, " --as stop");
+        const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("If so, record it:")), TEXT("\n"), commands)
                                            : say(v, PHRASE("If so, open the case and record it."));
         v->texts[WORDING_HOW_TO_MARK] = arena_join(v->arena, question, TEXT(" "), how);
 }

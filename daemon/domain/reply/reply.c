@@ -24,6 +24,7 @@ const char *reply_ready(ReplyKind kind)
                 [REPLY_MARK_YES] = PHRASE("Yes, resolved"),
                 [REPLY_MARK_NO] = PHRASE("No, not resolved"),
                 [REPLY_DISMISS] = PHRASE("No reply needed"),
+                [REPLY_LEAVING] = PHRASE("They are leaving"),
         };
         _Static_assert(COUNT_OF(ready) == REPLY_KIND_MAX, "a ready reply is missing");
         return ready[kind];
@@ -49,7 +50,7 @@ static const char *const reply_kind_texts[REPLY_KIND_MAX] = {
         [REPLY_NO_ANSWER] = "no-answer", [REPLY_NOT_MINE] = "not-mine",   [REPLY_CLAIM] = "claim",
         [REPLY_UNDO] = "undo",           [REPLY_RECOVERED] = "recovered", [REPLY_PARTLY] = "partly",
         [REPLY_LOST] = "lost",           [REPLY_KEPT] = "kept",           [REPLY_MARK_YES] = "yes",
-        [REPLY_MARK_NO] = "no",          [REPLY_DISMISS] = "dismiss",
+        [REPLY_MARK_NO] = "no",          [REPLY_DISMISS] = "dismiss",     [REPLY_LEAVING] = "leaving",
 };
 DEFINE_TEXT(ReplyKind, reply_kind)
 DEFINE_PARSE(ReplyKind, reply_kind)

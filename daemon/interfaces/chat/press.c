@@ -37,8 +37,7 @@ static bool press_needs_confirmation_message(const Press *p)
         if (p->route != REPLIES_BY_EVENT)
                 return false;
         const bool is_attempt = r->kind == REPLY_VOICEMAIL || r->kind == REPLY_NO_ANSWER;
-        const bool marks_customer_message =
-                r->kind == REPLY_MARK_YES || r->kind == REPLY_MARK_NO || r->kind == REPLY_DISMISS;
+        const bool marks_customer_message = r->kind >= REPLY_MARK_YES && r->kind <= REPLY_LEAVING;
         const bool has_own_text = r->is_refused || r->asks_when || r->is_report;
         return has_own_text || is_attempt || marks_customer_message;
 }

@@ -203,6 +203,7 @@ static const struct {
         [REPLY_MARK_YES] = { COMMAND_MARK, "yes", PHRASE("marked as resolved") },
         [REPLY_MARK_NO] = { COMMAND_MARK, "no", PHRASE("marked as not resolved") },
         [REPLY_DISMISS] = { COMMAND_DISMISS, NULL, PHRASE("marked as not needing a reply") },
+        [REPLY_LEAVING] = { COMMAND_AMEND, "lost", PHRASE("the outcome is now “lost”") },
 };
 
 /* advice may be NULL. */
@@ -268,7 +269,7 @@ static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text n
                 a->at = wall_format(r->called_at, arena_array(r->arena, char, ISO8601_BYTES));
         a->key = arena_textf(r->arena, TEXT_F " #%lld%s", TEXT_ARG(r->key), (long long)r->case_number, step);
         a->note = note.len > 0 ? text_cut(note, REQUEST_TEXT_BYTES_MAX) : TEXT_NONE;
-        if (ACTS[kind].command == COMMAND_CLOSE)
+        if (ACTS[kind].command == COMMAND_CLOSE || ACTS[kind].command == COMMAND_AMEND)
                 a->outcome = text_from(value);
         else if (ACTS[kind].command == COMMAND_MARK)
                 a->as = text_from(value);
@@ -344,6 +345,8 @@ static void act_failed(MessageReply *r)
 static void say_done(MessageReply *r, const char *words)
 {
         const Language *language = language_find(r->person->language);
+        if (r->q.act.kind == EVENT_AMEND && r->awaits_answer)
+                r->q.act.customer_warning = PHRASE("the customer is still waiting for a reply");
         const Text warning = act_warnings(&r->q.act, language, r->arena);
         const char *done = phrase(language, warning.data && r->q.act.kind == EVENT_CLOSE && r->q.act.outcome != OUTCOME_LOST ? PHRASE("closed") : words);
         if (warning.data)
@@ -368,7 +371,7 @@ static void on_closed(Request *q)
         if (q->error != 0)
                 act_failed(r);
         else if (reports_later_loss(r))
-                say_done(r, PHRASE("the outcome is now “lost”"));
+                say_done(r, ACTS[REPLY_LEAVING].done);
         else if (q->act.outcome == OUTCOME_LOST)
                 say_done(r, ACTS[REPLY_LOST].done);
         else
@@ -419,7 +422,7 @@ static ReplyIntent answer_read(MessageReply *r)
 static ReplyIntent words_read(MessageReply *r)
 {
         const Language *language = language_find(r->person->language);
-        for (ReplyKind kind = REPLY_MARK_YES; kind <= REPLY_DISMISS && r->state == CASE_CLOSED; kind++)
+        for (ReplyKind kind = REPLY_MARK_YES; kind <= REPLY_LEAVING && r->state == CASE_CLOSED; kind++)
                 if (reply_begins_with(r->words, kind, r->arena))
                         return (ReplyIntent){ kind, text_is(text_trim(r->words), phrase(language, reply_ready(kind))) ? TEXT_NONE : r->words };
         ReplyIntent intent = reply_intent(r->words, r->customer, r->arena);

@@ -135,6 +135,10 @@ static void correct_arguments_fill(Visit *v, ActionArgs *a)
 /* An empty "cause" field removes the case's cause; a form without that field leaves the cause unchanged. */
 static void amend_arguments_fill(Visit *v, ActionArgs *a)
 {
+        if (text_is(web_field(v->request, "result"), "leaving")) {
+                a->outcome = TEXT("lost");
+                return;
+        }
         close_arguments_fill(v, a, form_field_read_and_validate(v, "outcome", NULL));
         if (!a->cause.data && web_field(v->request, "cause").data)
                 a->cause = TEXT("");
@@ -187,6 +191,7 @@ static const FormChoice CHOICES[] = {
         { "not-mine", "assign", COMMAND_NOT_MINE, "assign-note" },
         { OUTCOME_NAMES, "close", COMMAND_CLOSE, "close-note" },
         { "amend", "amend", COMMAND_AMEND, "amend-note" },
+        { "leaving", "", COMMAND_AMEND },
         { "undo", "", COMMAND_UNDO },
         { "reopen", "reopen", COMMAND_REOPEN, "reopen-note", PHRASE("Enter a short reason") },
 };
@@ -283,18 +288,28 @@ static void post_contact_action_add(Visit *v)
                 close_arguments_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
 
-/* Adds a call or a message, and a `mark` action that records whether the customer's reply to "Is it resolved?" meant
- * yes or no. A no is recorded first, so that the call or message counts in the reopened case. The exception is a
- * backdated call, which cannot follow the mark. */
-static void action_and_resolved_mark_add(Visit *v, const FormChoice *choice, Text meaning)
+/* Adds the action that records what the customer's reply to "Is it resolved?" meant. */
+static void meaning_action_add(Visit *v, Text meaning)
 {
-        const bool marks_first = text_is(meaning, "no") && text_trim(web_field(v->request, "at")).len == 0;
-        if (marks_first)
+        if (text_is(meaning, "leaving"))
+                ((ActionArgs *)action_add(v, COMMAND_AMEND))->outcome = TEXT("lost");
+        else if (!text_is(meaning, "neither"))
                 ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
+}
+
+/* Adds a call or a message, and the meaning of the customer's reply. A loss is recorded first, while the reply still
+ * waits and gives the right to amend. So is a no, so that the call or message counts in the reopened case. The
+ * exception is a backdated call, which cannot follow the mark. */
+static void action_and_meaning_add(Visit *v, const FormChoice *choice, Text meaning)
+{
+        const bool is_backdated = text_trim(web_field(v->request, "at")).len > 0;
+        const bool meaning_is_first = text_is(meaning, "leaving") || (text_is(meaning, "no") && !is_backdated);
+        if (meaning_is_first)
+                meaning_action_add(v, meaning);
         chosen_action_add(v, choice);
         ((ActionArgs *)v->actions[v->action_count - 1].arguments)->has_meaning = true;
-        if (!marks_first && !text_is(meaning, "neither"))
-                ((ActionArgs *)action_add(v, COMMAND_MARK))->as = meaning;
+        if (!meaning_is_first)
+                meaning_action_add(v, meaning);
 }
 
 /* Returns whether the form records a call or message and also says what the customer's reply to "Is it resolved?"
@@ -302,7 +317,7 @@ static void action_and_resolved_mark_add(Visit *v, const FormChoice *choice, Tex
 static bool form_interprets_customer_reply(const Visit *v)
 {
         return choices_have("spoke|message", web_field(v->request, "result")) &&
-               choices_have("yes|no|neither", web_field(v->request, "meaning"));
+               choices_have("yes|no|leaving|neither", web_field(v->request, "meaning"));
 }
 
 static void form_actions_build(Visit *v)
@@ -316,7 +331,7 @@ static void form_actions_build(Visit *v)
                 return;
         }
         if (form_interprets_customer_reply(v)) {
-                action_and_resolved_mark_add(v, choice, web_field(v->request, "meaning"));
+                action_and_meaning_add(v, choice, web_field(v->request, "meaning"));
                 return;
         }
         /* The page shows the commitment's fields only for the outcome "partly", so ignore them for other outcomes. */
@@ -432,7 +447,7 @@ static bool text_equal_ignoring_spaces(Text a, Text b)
 static void conversation_action_check(Visit *v, const JsonValue *page)
 {
         const Text result = web_field(v->request, "result");
-        if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|unsubscribe|unblock", result) &&
+        if (!choices_have("message|dismiss|mark-yes|mark-no|mark-stop|leaving|unsubscribe|unblock", result) &&
             !form_interprets_customer_reply(v))
                 return;
         if (!json_is_true(json_get(page, TEXT("can_converse"))))
@@ -491,6 +506,14 @@ static void team_link_undo_check_and_run(Request *q)
         visit_render(q);
 }
 
+static bool form_amends_without_right(const Visit *v, const JsonValue *page)
+{
+        const bool amends = choices_have("amend|leaving", web_field(v->request, "result")) ||
+                            text_is(web_field(v->request, "meaning"), "leaving");
+        const bool is_closed = text_is(json_text(json_get(page, TEXT("state"))), "closed");
+        return amends && is_closed && !json_is_true(json_get(page, TEXT("can_amend")));
+}
+
 /* Checks the posted form against the case's current page data, and runs its actions if they are allowed. If the case
  * has been reassigned since the form was opened, the page is shown again with the new owner. */
 static void form_check_and_run(Request *q)
@@ -508,8 +531,7 @@ static void form_check_and_run(Request *q)
                 v->refused = text_from(PHRASE("You can view this case, but you can't change it."));
         else if (json_is_true(json_get(page, TEXT("is_former_owner"))) && (hands_over || text_is(result, "mine")))
                 v->refused = text_from(PHRASE("the case is now assigned to someone else"));
-        else if (is_theirs && text_is(result, "amend") && text_is(json_text(json_get(page, TEXT("state"))), "closed") &&
-                 !json_is_true(json_get(page, TEXT("can_amend"))))
+        else if (is_theirs && form_amends_without_right(v, page))
                 v->refused = text_from(PHRASE("only the owner and their managers can correct the outcome"));
         else if (is_theirs && hands_over && !new_owner_field(v) && !json_is_true(json_get(page, TEXT("can_reroute"))))
                 visit_field_error_add(v, "to", PHRASE("Choose a colleague"));

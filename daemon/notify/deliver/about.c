@@ -90,7 +90,7 @@ static const ReplyList REACHED[] = { { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST
                                      { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST, REPLY_UNDO } };
 static const ReplyList DONE[] = { { REPLY_NOTE }, { REPLY_UNDO } };
 static const ReplyList PROMISED = { REPLY_KEPT };
-static const ReplyList MEANINGS = { REPLY_MARK_YES, REPLY_MARK_NO, REPLY_DISMISS };
+static const ReplyList MEANINGS = { REPLY_MARK_YES, REPLY_MARK_NO, REPLY_LEAVING, REPLY_DISMISS };
 
 /* A chat's buttons are what there is to say as the case stands now. */
 static const ReplyKind *buttons_of(const Delivery *d)

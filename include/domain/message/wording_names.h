@@ -110,7 +110,8 @@
         X(NOT_TRIED, "not_tried", "set if no attempt or appointment is recorded in an open case") \
         X(NOT_REACHED, "not_reached", "set instead if attempts have not reached the customer") \
         X(NO_RESULT, "no_result", "set instead if the appointment has passed without a recorded result") \
-        X(CANCELLED, "cancelled", "set instead if the appointment was cancelled")
+        X(CANCELLED, "cancelled", "set instead if the appointment was cancelled") \
+        X(KEEPS_WORK, "keeps_work", "set if the reader has an appointment or an open commitment in the case")
 
 #define WORDING_CONSTANT(constant, name, meaning) WORDING_##constant,
 enum {

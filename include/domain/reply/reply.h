@@ -22,9 +22,10 @@ typedef enum ReplyKind {
         REPLY_PARTLY,
         REPLY_LOST,
         REPLY_KEPT, /* what was promised */
-        REPLY_MARK_YES, /* these three: what the customer's message means */
+        REPLY_MARK_YES, /* these four: what the customer's message means */
         REPLY_MARK_NO,
         REPLY_DISMISS,
+        REPLY_LEAVING,
         REPLY_KIND_MAX
 } ReplyKind;
 

@@ -10,8 +10,9 @@ from harness.company import complaint, day
 from harness.core import CTL, eventually
 from harness.forms import Page
 from harness.mailserver import ADDRESS
-from harness.reply_team import reply_to
+from harness.reply_team import reply_to, tap
 from intake.test_review import restart_later
+from web.test_conversation_pages import offered
 
 ANA, BEN, JOE, MARTA = "ana@example.com", "ben@example.com", "joe@example.com", "marta@example.org"
 
@@ -27,8 +28,11 @@ class Office(Shop):
         self.alert = self.mail(ANA, "Nobody called back")
         self.customers_link = link(self.mail(MARTA, "received your feedback"))
 
+    def hand_in(self, mail):
+        subprocess.run([CTL, "-s", self.daemon.socket, "mail"], input=bytes(mail), check=True)
+
     def reply(self, mail, words):
-        subprocess.run([CTL, "-s", self.daemon.socket, "mail"], input=bytes(reply_to(mail, words)), check=True)
+        self.hand_in(reply_to(mail, words))
 
     def case(self):
         return self.ctl("case", 1)["case"]
@@ -135,3 +139,18 @@ def test_a_reply_answers_the_receipts_question_but_not_the_alert(env):
     office.reply(office.alert, "Recovered")
     office.reply(office.mail(ANA, "has been saved as a note", 2), "Recovered")
     assert [kind for kind, _ in office.acts("ana")] == ["note", "contact", "note", "close"]
+
+
+@pytest.mark.parametrize("way", ["mail", "button", "call"])
+def test_whoever_has_the_reply_can_say_that_the_customer_is_leaving(env, way):
+    office, mail = closed_while_ana_is_away(env)
+    if way == "mail":
+        office.hand_in(tap(mail, "They are leaving"))
+        receipt = office.mail(BEN, "undo")
+        assert "still waiting for a reply" in receipt["Subject"] + text(receipt)
+    else:
+        Page(link(mail)).submit(**({"result": "leaving"} if way == "button" else {"result": "spoke", "meaning": "leaving"}))
+    case = office.case()
+    assert case["outcome"] == "lost" and bool(case["follow_ups"]) == (way != "call")
+    assert office.mail(JOE, "cancel our contract")["Subject"].startswith("Customer lost: Marta")
+    assert "leaving" not in offered(Page(link(mail)))

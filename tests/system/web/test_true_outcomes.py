@@ -159,7 +159,7 @@ def test_a_chat_has_buttons_for_the_reply(env):
     Page(url, [("comment", "Still broken")])
     post = eventually(lambda: next((r["body"] for r in shop.receivers.records("http") if "Still broken" in r["body"]), None), "Ana is notified")
     buttons = {action["name"]: action["integration"] for action in json.loads(post)["attachments"][0]["actions"]}
-    assert list(buttons) == ["Yes, resolved", "No, not resolved", "No reply needed"]
+    assert list(buttons) == ["Yes, resolved", "No, not resolved", "They are leaving", "No reply needed"]
     connection = http.client.HTTPConnection(shop.url.removeprefix("http://"), timeout=30)
     connection.request("POST", "/chat/mattermost", json.dumps({"trigger_id": "t1", "context": buttons["No, not resolved"]["context"]}),
                        {"content-type": "application/json"})

@@ -237,6 +237,32 @@ static int customer_messages_describe(Txn *tx, Subject *s, const Case *c, const 
         return 0;
 }
 
+/* Quotes the message that has probably caused the loss: the customer's last one since the case was closed, or, if the
+ * loss closes it, one that was still unanswered. */
+static int loss_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
+{
+        EventRow *newest;
+        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        bool is_amendment = false;
+        for (int i = 0; i < count; i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (newest[i].sequence == row->sequence)
+                        is_amendment = e->kind == EVENT_AMEND;
+                if (newest[i].sequence >= row->sequence || events_is_undone(newest, i))
+                        continue;
+                if (is_amendment ? e->kind == EVENT_CLOSE : e->answers)
+                        break;
+                if (e->wants_answer && text_trim(e->note).len > 0) {
+                        message_quote(s, &newest[i], EXCERPT_CHARACTERS);
+                        const Text quotation =
+                                sentence_make(tx, s, reader, PHRASE("The customer wrote: %what%"), WALL_NONE);
+                        text_append(s->memory, &s->next_steps, quotation);
+                        break;
+                }
+        }
+        return MIN_OF(count, 0);
+}
+
 int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, bool with_planned_call)
 {
         s->occasion = (Occasion){ 0 };
@@ -248,6 +274,8 @@ int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const D
 
         const Reader reader = { person->zone, language_find(person->language) };
         r = situation_earlier(tx, c, &reader, s->memory, &s->occasion.earlier);
+        if (r >= 0 && row->message == MESSAGE_LOST)
+                return loss_describe(tx, s, c, row, &reader);
         if (r < 0 || !should_describe_customer(c, row))
                 return r;
         r = customer_messages_describe(tx, s, c, &reader);
