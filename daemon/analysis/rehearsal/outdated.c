@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "case/delivery_key.h"
 #include "cases/actions.h"
 #include "former_wording.h"
 #include "math/rhythm.h"
@@ -528,6 +529,90 @@ static bool is_in_shortened_summary(const Situation *s)
         return false;
 }
 
+/* Returns true for a notice to a former owner that 0.7.0 did not send. It sent one only for the reassignment of an open
+ * case, to somebody who was not away, and while nothing else had happened to the case. */
+static bool is_new_notice_to_former_owner(const Situation *s)
+{
+        const CaseEvent *cause = &s->events[0].event;
+        const EventRow *former = events_last_owner(s->events + 1, s->count - 1);
+        if (!s->entry->is_to_former_owner || !former)
+                return false;
+        const bool is_for_absence = cause->cover.why == COVER_AWAY && text_is(cause->by, "roster");
+        if (s->entry->is_overtaken || cause->kind != EVENT_ASSIGN || is_for_absence)
+                return true;
+        return absence_at(session_absences(s->w->stage.session), former->event.owner, cause->at);
+}
+
+static bool was_worked_on_in_silence(const Situation *s)
+{
+        const bool has_work = has_task(s) || events_count(s, EVENT_PLAN) > 0 || customer_wants_answer_or_rejects(s);
+        return was_silenced(s) && (has_work || events_count(s, EVENT_ATTEMPT) + events_count(s, EVENT_MESSAGE) > 0);
+}
+
+/* Returns true if the owner of an open case has begun an absence that ends before its appointment. */
+static bool has_appointment_after_absence(const Situation *s)
+{
+        const AbsenceList absences = session_absences(s->w->stage.session);
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if (e->kind != EVENT_APPOINTMENT || !wall_is_set(e->paused_until))
+                        continue;
+                const Text owner = events_last_owner(s->events + i, s->count - i)->event.owner;
+                const WallTime leaves_at = absence_begins(absences, owner, e->at);
+                const bool has_begun = !wall_before(s->w->stage.now, leaves_at);
+                if (has_begun && !wall_before(e->due_at, absence_ends(absences, owner, leaves_at)))
+                        return true;
+        }
+        return false;
+}
+
+static bool has_attempt_before_appointment(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if (event_kind_is_attempt(e->kind) && e->keeps_appointment && wall_is_set(e->paused_until))
+                        return true;
+        }
+        return false;
+}
+
+static bool is_reopened_on_day_off(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if ((e->kind == EVENT_REOPEN || e->kind == EVENT_REJECT) && e->cover.why == COVER_DAY_OFF)
+                        return true;
+        }
+        return false;
+}
+
+static bool covers_day_off(const Txn *tx, const Delivery *row)
+{
+        const Person *meant =
+                row->instead_of.data ? roster_person(&tx->config->roster, row->instead_of, tx->now) : NULL;
+        return meant && meant->covered_weekdays & 1 << zone_local(meant->zone, row->due_at).weekday;
+}
+
+static bool is_outcome_for_day_off_delegate(const Txn *tx, const Delivery *row)
+{
+        return row->message == MESSAGE_OUTCOME_QUESTIONED && covers_day_off(tx, row);
+}
+
+static bool has_outcome_for_day_off_delegate(const Situation *s)
+{
+        return has_delivery(s, is_outcome_for_day_off_delegate);
+}
+
+static bool is_request_for_substitute(const Txn *tx UNUSED, const Delivery *row)
+{
+        return delivery_is_help_request(row) && row->instead_of.data;
+}
+
+static bool has_request_for_substitute(const Situation *s)
+{
+        return has_delivery(s, is_request_for_substitute);
+}
+
 /* ---- changes ---------------------------------------------------------------------------------------------------- */
 
 #define ESCALATION "reminder|help-needed|help-told|window-missed|waiting-list"
@@ -536,6 +621,7 @@ static bool is_in_shortened_summary(const Situation *s)
 #define LINES "window-missed|waiting-list|unanswered|unresolved|commitment-due|outcome-check|contacted|closed"
 #define NOTES "note|help-needed|changed|no-second-call|commitment-settled"
 #define NO_REPEAT "a summary repeats neither an escalation of the last hour nor the withdrawal of a loss"
+#define SUBSTITUTE_ANSWERS "a substitute who is sent a request for help has it in their queue, and can answer it"
 #define TASKS "appointment|commitment"
 
 /* One row for each change that may fail a scenario which used to pass. Keep the situation as narrow as you can. */
@@ -607,7 +693,16 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", ADDED, "loss-undone", has_earlier_loss, "an undone loss is withdrawn at once" },
         { "0.7.0", MOVED | REWORDED, LINES "|review|too-old", is_in_shortened_summary, NO_REPEAT },
         { "0.7.0", DROPPED, "list", is_in_shortened_summary, NO_REPEAT },
+        { "0.7.0", ADDED, "claimed", is_new_notice_to_former_owner, "whoever loses a case is told when next at work" },
+        { "0.7.0", ADDED, "claimed|contacted|closed|changed", was_worked_on_in_silence, "an owner who has worked on a silenced case hears what becomes of it" },
+        { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|appointment|list|note|joined|did-you-meet|" ESCALATION "|owner|epoch", has_appointment_after_absence, "a case stays with an absent owner if its appointment follows their return" },
+        { "0.7.0", MOVED | FIELD, ESCALATION "|paused|due", has_attempt_before_appointment, "an attempt does not end the wait for an appointment" },
+        { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|owner", is_reopened_on_day_off, "cover_days_off also applies to reopened cases" },
+        { "0.7.0", ADDED | READDRESSED, "outcome-questioned", has_outcome_for_day_off_delegate, "a manager's delegate hears of a customer's no on a day off" },
+        { "0.7.0", ADDED, "note", has_request_for_substitute, SUBSTITUTE_ANSWERS },
+        { "0.7.0", REWORDED, "lost", customer_wants_answer_or_rejects, "the notice of a loss quotes the customer's message" },
 };
+static const BehaviourChange HELP = { "0.7.0", .applies = has_request_for_substitute, .text = SUBSTITUTE_ANSWERS };
 static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
 static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_event_preserving_appointment, .text = "an upcoming appointment stays in the work queue" };
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
@@ -848,6 +943,15 @@ static bool has_all_items_with_prefix(Text whole, Text items, Text prefix, Arena
         return true;
 }
 
+static Text queue_without_requests(Text items, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (Text item; items.len > 0 && text_split(&items, '|', &item);)
+                if (item.len > 0 && !text_starts(item, TEXT("help ")))
+                        buffer_putf(&b, TEXT_F "|", TEXT_ARG(item));
+        return b.len > 0 ? buffer_text(&b) : TEXT("");
+}
+
 /* The change explains the difference if all expected items are still there, and no call was added. */
 const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
 {
@@ -858,6 +962,11 @@ const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
             has_all_items_with_prefix(now, before, TEXT("call"), w->arena) &&
             change_applies_to_case(w, &APPOINTMENT, -1, TEXT_NONE))
                 return &APPOINTMENT;
+        const bool has_same_other_work =
+                text_equal(queue_without_requests(before, w->arena), queue_without_requests(now, w->arena));
+        if (scenario_predates_change(w, &HELP) && has_same_other_work &&
+            change_applies_to_case(w, &HELP, -1, TEXT_NONE))
+                return &HELP;
         if (scenario_predates_change(w, &QUEUE) && is_same_work)
                 return &QUEUE;
         return has_all_items_with_prefix(now, before, TEXT("reply"), w->arena)

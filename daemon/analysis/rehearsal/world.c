@@ -88,6 +88,8 @@ static ToldEntry *entries_make(World *w, const Delivery *d, size_t count)
                                           delivery_is_of_cover(e) || delivery_is_receipt(e) };
                 entries[i].is_moved_review = e->message == MESSAGE_REVIEW && (e->epoch > 0 || e->about->linked);
                 entries[i].is_redacted = e->about->is_restricted || d->about->channel->is_team;
+                entries[i].is_to_former_owner = delivery_is_to_former_owner(e);
+                entries[i].is_overtaken = e->about->c && (e->about->c->state != CASE_OPEN || e->about->c->epoch != e->epoch);
                 is_new_summary |= d->about->list && (delivery_is_computed_line(e) || d->about->list->summary.has_merged_work || e->merged_notes.data ||
                         (e->about->c && daily_summary_section(e) == SUMMARY_SETTLED && daily_summary_is_correction(e->about->c, e->due_at)));
         }

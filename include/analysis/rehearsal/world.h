@@ -27,6 +27,8 @@ typedef struct ToldEntry {
         bool is_moved_review; /* it was forwarded, or its customer has a case */
         bool is_in_new_summary; /* whose lines are not just its queued entries */
         bool is_redacted;       /* for a team channel or a reader without access */
+        bool is_to_former_owner;
+        bool is_overtaken; /* its case is no longer open, or has been reassigned or reopened since */
 } ToldEntry;
 
 /* A message that was accepted by its receiver. */

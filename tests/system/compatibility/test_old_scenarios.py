@@ -231,3 +231,31 @@ def test_a_scenario_may_expect_the_customers_words_in_the_team_channel() -> None
                for i, story in enumerate((reminded, rejected))}
     results = play(RUNNER, office() | stories)
     assert [result["passed"] for result in results.values()] == [True, True, False, False], results
+
+
+MONDAY = "at Mon 2026-11-16 10:00 Europe/London\nanswer r-1 customer=c-1 territory={} nps=2\nexpect {} gets alert\n"
+BENS, ANAS, RUIS = MONDAY.format("UKI", "ben"), MONDAY.format("BR-S", "ana"), MONDAY.format("PT", "rui")
+ILL = 'ben appoints due="{}"\nben is away until Wed 00:00 from="Tue 00:00"\nat Tue 10:00\n'
+CLOSED = "{0} contacts by phone: spoke\n{0} closes as recovered\n"
+REJECTED = "anything may happen\ncustomer rejects\nat Mon 10:00\nexpect {} gets outcome-questioned"
+PROMISED = BENS + 'ben contacts by phone: spoke\nben promises note=part due="2026-12-04 10:00"\n'
+
+
+@pytest.mark.parametrize(("outdated", "mistake"), [
+    (BENS + "ben contacts by phone: spoke\njoe assigns to eva\nexpect eva gets handed-over", BENS + "joe assigns to eva\nexpect eva gets alert"),
+    (BENS + ILL.format("Fri 10:00") + "expect ana gets alert\nexpect case 1 owner is ana",
+     BENS + ILL.format("Tue 15:00") + "expect ana gets alert\nexpect case 1 owner is ben"),
+    (ANAS + CLOSED.format("ana") + "at Thu 10:00\njoe reopens note=again\nexpect case 1 owner is ana",
+     ANAS + CLOSED.format("ana") + "at Tue 10:00\njoe reopens note=again\nexpect case 1 owner is ben"),
+    (RUIS + CLOSED.format("rui") + "at Wed 10:00\n" + REJECTED.format("mia"),
+     RUIS + CLOSED.format("rui") + "at Tue 10:00\n" + REJECTED.format("joe")),
+    (RUIS + 'rui contacts by phone: spoke\nat Wed 10:00\nrui escalates note=help\nexpect joe gets help-needed\nexpect the queue of joe is "empty"',
+     RUIS + 'rui escalates note=help\nexpect mia gets help-needed\nexpect the queue of mia is "empty"'),
+    (PROMISED + "ben keeps\nexpect case 1 resolve_by is Mon 2026-11-23 10:00",
+     PROMISED + "ben declines note=no\nanything may happen\nexpect case 1 resolve_by is Fri 2026-12-04 10:00"),
+], ids=["former owner", "appointment", "reopening", "manager's day off", "request for help", "kept commitment"])
+def test_the_changes_to_cover_and_deadlines_excuse_only_themselves(outdated: str, mistake: str) -> None:
+    stories = [f"release 0.7.0\n{outdated}", f"release 0.8.0\n{outdated}", f"release 0.7.0\n{mistake}"]
+    files = settings_of(recordings()["f61a283a"]["part-time"]) | {f"stories.d/{i}.scn": text for i, text in enumerate(stories)}
+    results = list(play(RUNNER, files).values())
+    assert [result["passed"] for result in results] == [True, False, False], results
