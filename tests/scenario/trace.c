@@ -1,5 +1,5 @@
-/* trace.c - scenario --trace prints the cases' events and the accepted messages, in order, for tests/scenario/staffing.
- * It leaves out why a recipient was chosen, because the oracle must work that out by itself. */
+/* trace.c - scenario --trace prints the cases' events and states and the accepted messages, in order, for
+ * tests/scenario/staffing. It leaves out why a recipient was chosen, because the oracle must work that out by itself. */
 #include <stdio.h>
 #include <sys/time.h>
 
@@ -22,14 +22,48 @@ void trace_begin(const char *file)
         printf("== %s\n", file);
 }
 
-static void event_print(const World *w, const Case *c, const CaseEvent *event, Arena *arena)
+static void event_print(const World *w, const Case *c, int32_t sequence, const CaseEvent *event, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         JsonWriter json = json_writer(&b);
-        const FollowUp *task = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
         json_object(&json, J_TIME("at", event->at), J_INTEGER("line", w->line), J_INTEGER("case", c->number),
-                    J_WORD("event", event_kind_text(event->kind)), J_TEXT("owner", event->owner),
-                    J_TIME("resolve_by", c->resolve_by), J_TEXT("task_assignee", task ? task->who : TEXT_NONE));
+                    J_WORD("event", event_kind_text(event->kind)), J_INTEGER("sequence", sequence),
+                    J_INTEGER("refers_to", event->kind == EVENT_UNDO ? event->undoes : event->keeps),
+                    J_TEXT("owner", event->owner));
+        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
+}
+
+static void commitments_write(JsonWriter *json, const Case *c)
+{
+        json_field_open(json, "commitments", '[');
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                const FollowUp *f = &c->follow_ups.items[i];
+                if (f->kind == FOLLOW_UP_COMMITMENT)
+                        json_object(json, J_INTEGER("sequence", f->number), J_TEXT("assignee", f->who));
+        }
+        json_close(json, ']');
+}
+
+static void resolutions_write(JsonWriter *json, const Case *c)
+{
+        json_field_open(json, "resolutions", '[');
+        for (size_t i = 0; i < c->resolutions.count; i++)
+                json_object(json, J_TIME("missed_at", c->resolutions.items[i].missed_at));
+        json_close(json, ']');
+}
+
+/* Prints the values that the oracle compares with its own. */
+static void state_print(const World *w, const Case *c, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter json = json_writer(&b);
+        json_open(&json, '{');
+        json_members(&json, J_TIME("at", w->stage.now), J_INTEGER("line", w->line), J_INTEGER("case", c->number),
+                     J_WORD("state", case_state_text(c->state)), J_TIME("call_by", c->window_ends_at),
+                     J_TIME("resolve_by", c->resolve_by));
+        commitments_write(&json, c);
+        resolutions_write(&json, c);
+        json_close(&json, '}');
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
 }
 
@@ -41,13 +75,17 @@ void trace_events(World *w)
         for (size_t i = 0; i < list.count; i++) {
                 const Case *c = &list.cases[i];
                 must(c->number < CASES_MAX);
-                for (int32_t *printed = &printed_sequences[c->number]; *printed < c->sequence; ++*printed) {
+                int32_t *printed = &printed_sequences[c->number];
+                if (*printed == c->sequence)
+                        continue;
+                for (; *printed < c->sequence; ++*printed) {
                         EventRow *row = NULL;
                         must(store_events_after(session_store(w->stage.session), c->number, *printed, 1, arena, &row) ==
                              1);
                         if (row->event.kind != EVENT_DUE || row->event.owner.data)
-                                event_print(w, c, &row->event, arena);
+                                event_print(w, c, *printed + 1, &row->event, arena);
                 }
+                state_print(w, c, arena);
         }
 }
 

@@ -1,22 +1,38 @@
-"""The work that a case holds, derived from the history's actions.
+"""The work that a case holds and its deadlines, derived from the history's actions by the rules of the manual.
 
-The trace says which actions were accepted, who has the case and its task, and the resolution deadline, which
-tests/scenario/resolutions checks."""
+The trace only says which actions were accepted, and which commitment an action ends."""
 
 from collections import Counter
-from dataclasses import dataclass, field
+from copy import copy
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from .company import DAY
+from .company import DAY, HOUR, START
+from .hours import after_working_days, after_working_time
+
+# The policy that `init` writes. LEAST_NOTICE is working time.
+WINDOW, WORKING_WINDOW, LEAST_NOTICE, PAUSE_WORKING_DAYS = DAY, 8 * HOUR, 4 * HOUR, 1
+RESOLUTION_WORKING_DAYS, RESOLUTION_AT_MOST = 5, 30 * DAY
+RESTORED_BY_UNDO = ("owner", "state", "call_by", "appointment", "appointment_with", "last_appointment", "appointments", "attempts",
+                    "is_appointment_cancelled", "resolution", "work", "unmet_call", "is_written_to", "given_away_by")
 
 
 @dataclass
 class Work:
-    due: datetime
+    kind: str  # call, resolution, answer or task
+    due: datetime  # when it becomes overdue; for a call, an appointment makes that differ from the deadline
     assignee: str = ""  # empty: the case's owner
+    referred_to: str = ""
     substitutes: set = field(default_factory=set)  # who acted for the owner when the customer wrote
     informed: set = field(default_factory=set)  # the managers who have heard that it is overdue, in person or through a substitute
     mornings: Counter = field(default_factory=Counter)  # for each reader, the working days that have begun without that news
+
+
+@dataclass(frozen=True)
+class Resolution:
+    contacted_at: datetime
+    earliest: datetime  # the policy's deadline, or a later one that a kept commitment has fixed
+    deadline: datetime
 
 
 @dataclass
@@ -24,62 +40,180 @@ class Case:
     number: int
     customer: int
     territory: str
+    has_working_window: bool
     owner: str = ""
-    is_closed: bool = False
-    work: dict = field(default_factory=dict)  # by kind: call, resolution, answer, task
-    unmet_call: Work | None = None  # a no resumes it, if the case was closed without a contact
+    state: str = "closed"
+    call_by: datetime = START  # the response deadline
+    appointment: datetime | None = None  # until it is cancelled or has a result
+    appointment_with: str = ""  # whom the customer expects
+    last_appointment: datetime | None = None  # whatever became of it
+    appointments: int = 0  # since the case was last opened, without a contact
+    attempts: int = 0  # likewise; a message to the customer is one
+    is_appointment_cancelled: bool = False  # the last one
+    resolution: Resolution | None = None
+    missed_resolutions: set = field(default_factory=set)  # the deadlines that have passed
+    work: dict = field(default_factory=dict)  # by kind; a task by the sequence of its event
+    unmet_call: Work | None = None  # a no or `reopen` resumes it, if the case was closed without a contact
     is_written_to: bool = False  # since it was opened, so the customer's next message is a contact
-    task_parties: set = field(default_factory=set)  # who has referred the task, or has had it
+    given_away_by: frozenset = frozenset()  # owners who have reassigned it themselves
+    task_parties: set = field(default_factory=set)  # who has referred a task, or has had one
     askers: set = field(default_factory=set)  # who has asked for help
     helpers: set = field(default_factory=set)  # who has got a colleague's request for help
+    escalated_at: dict = field(default_factory=dict)  # when each reader last got a single escalation of the call
+    previous: "Case | None" = None  # before the last action
+
+    def work_of(self, kind):
+        return [work for work in self.work.values() if work.kind == kind]
 
     def overdue(self, now):
-        return {kind: work for kind, work in self.work.items() if work.due <= now}
+        return [work for work in self.work.values() if work.due <= now]
 
-    def finish(self, *kinds):
-        for kind in kinds:
-            self.work.pop(kind, None)
+    def can_wait_until(self, at):
+        """An appointment from before the case reopened does not count, because the new deadline needs a call."""
+        return self.appointments > 0 and self.appointment is not None and at <= self.appointment
 
-    def assign(self, owner, task_assignee):
-        self.owner = owner or self.owner
-        if "task" in self.work and task_assignee:
-            self.work["task"].assignee = task_assignee
-            self.task_parties.add(task_assignee)
+    def has_doubtful_appointment(self):
+        """The manager hears of a third appointment, and of one that holds a reopened case beyond its resolution deadline."""
+        is_too_late = self.resolution and self.appointment and self.resolution.deadline < self.appointment
+        return self.state == "open" and (self.appointments > 2 or is_too_late)
 
-    def reach(self):
-        self.unmet_call, self.is_written_to = None, False
-        self.finish("call", "answer")
+    def tasks(self):
+        return {sequence: work for sequence, work in self.work.items() if work.kind == "task"}
 
-    def apply(self, action):
+    def hand_over(self, owner, is_return=False):
+        """The owner's commitments and appointment move too. If the case returns from a substitute, tasks referred to them stay."""
+        if self.appointment_with == self.owner:
+            self.appointment_with = owner
+        for sequence, task in self.tasks().items():
+            if task.assignee == self.owner and not (is_return and task.referred_to == self.owner):
+                self.work[sequence] = replace(task, assignee=owner)
+                self.task_parties.add(owner)
+        self.owner = owner
+
+    def pass_time(self, now):
+        if self.resolution and self.resolution.deadline <= now:
+            self.missed_resolutions.add(self.resolution.deadline)
+
+    # ---- actions
+
+    def apply(self, action, event, calendar):
+        """calendar: the row of the owner, whose working time counts."""
+        self.pass_time(action.at)
+        if action.verb == "undo":
+            self.undo(event["owner"] or self.owner)
+        else:
+            self.previous = replace(self, work=copy(self.work), previous=None)
+            self.record(action, event, calendar)
+        if self.state == "contacted":
+            self.move_resolution_deadline(action.at, calendar)
+        else:
+            self.finish("resolution")
+
+    def record(self, action, event, calendar):
         match action.verb:
-            case "complaint" | "reject":
-                resumed = self.unmet_call if action.verb == "reject" else None
-                self.unmet_call = self.work.setdefault("call", resumed or Work(action.at + DAY))
-                if self.is_closed:
-                    self.unmet_call.mornings.clear()
-                self.is_closed = False
+            case "complaint" | "reject" | "reopen":
+                self.open(action, calendar)
+            case "assign" if action.who == self.owner:
+                self.given_away_by |= {action.who}
             case "escalate":
                 self.askers.add(action.who)
+            case "attempt":
+                self.attempts += 1
+                self.end_past_appointment(action.at)
             case "contact":
-                self.reach()
+                self.reach(action.at, calendar)
             case "close":
-                self.is_closed, self.is_written_to = True, False
+                self.state, self.is_written_to, self.appointment, self.resolution = "closed", False, None, None
                 self.finish("call")
             case "write":
                 if self.is_written_to:
-                    self.reach()
-                self.work.setdefault("answer", Work(action.at + DAY))
+                    self.reach(action.at, calendar)
+                self.work.setdefault("answer", Work("answer", self.window_end(action.at, calendar)))
             case "reply" | "dismiss":
-                self.is_written_to |= action.verb == "reply" and "call" in self.work
+                if action.verb == "reply" and self.state == "open":
+                    self.attempts, self.is_written_to = self.attempts + 1, True
                 self.finish("answer")
+            case "appointment":
+                self.appointment = self.last_appointment = action.until
+                self.appointment_with, self.is_appointment_cancelled = action.who, False
+                self.appointments += self.state == "open"
+                self.postpone_call(after_working_days(calendar, action.until, PAUSE_WORKING_DAYS))
+                self.finish("answer")
+            case "cancel":
+                self.appointment, self.is_appointment_cancelled = None, True
+                if self.state == "open":
+                    self.postpone_call(min(self.work["call"].due, after_working_days(calendar, action.at, PAUSE_WORKING_DAYS)))
+            case "commit":
+                self.work[event["sequence"]] = Work("task", action.until, action.who)
+                self.task_parties.add(action.who)
             case "refer":
-                self.work["task"] = Work(action.until, action.to)
-                self.task_parties = {action.who, action.to}
+                self.work[event["sequence"]] = Work("task", action.until, action.to, referred_to=action.to)
+                self.task_parties |= {action.who, action.to}
             case "keep":
-                self.finish("task")
+                self.keep(self.work.pop(event["refers_to"]))
+            case "decline":
+                self.finish(event["refers_to"])
 
-    def resolve_by(self, due):
-        if self.is_closed or "call" in self.work:
-            self.finish("resolution")
-        elif "resolution" not in self.work or self.work["resolution"].due != due:
-            self.work["resolution"] = Work(due)
+    def window_end(self, start, calendar):
+        return after_working_time(calendar, start, WORKING_WINDOW) if self.has_working_window else start + WINDOW
+
+    def finish(self, *keys):
+        for key in keys:
+            self.work.pop(key, None)
+
+    def open(self, action, calendar):
+        """Only a new complaint, or a reopening after a contact, gets a new response deadline."""
+        if self.state == "open":
+            return
+        if action.verb == "complaint" or not self.unmet_call:
+            self.call_by = self.window_end(action.at, calendar)
+            self.unmet_call = Work("call", self.call_by)
+        if action.verb != "reopen":
+            self.resolution = None
+        self.unmet_call.mornings.clear()
+        self.state, self.work["call"], self.appointments, self.attempts = "open", self.unmet_call, 0, 0
+        self.end_past_appointment(action.at)
+
+    def postpone_call(self, until):
+        due = max(until, self.call_by)
+        if self.state == "open" and due != self.work["call"].due:
+            self.work["call"] = Work("call", due)
+
+    def end_past_appointment(self, now):
+        if self.appointment and self.appointment <= now:
+            self.appointment = None
+
+    def reach(self, now, calendar):
+        if self.state == "open":
+            self.state, self.unmet_call = "contacted", None
+            deadline = after_working_days(calendar, now, RESOLUTION_WORKING_DAYS)
+            self.resolution = self.resolution or Resolution(now, deadline, deadline)
+        self.is_written_to = False
+        self.end_past_appointment(now)
+        self.finish("call", "answer")
+
+    def undo(self, owner):
+        """An absence may have begun since the action, so the case need not return to its previous owner."""
+        for name in RESTORED_BY_UNDO:
+            setattr(self, name, getattr(self.previous, name))
+        self.hand_over(owner)
+
+    # ---- the resolution deadline
+
+    def keep(self, task):
+        """A commitment that is kept leaves the deadline where it is."""
+        if resolution := self.resolution:
+            self.resolution = replace(resolution, earliest=max(resolution.earliest, min(task.due, resolution.deadline)))
+
+    def move_resolution_deadline(self, now, calendar):
+        """Commitments and an appointment extend it. When it shrinks, the owner still has least_notice."""
+        resolution = self.resolution
+        promised = [task.due for task in self.tasks().values()]
+        if self.appointment:
+            promised.append(after_working_time(calendar, self.appointment, LEAST_NOTICE))
+        extended = min(max(promised, default=START), resolution.contacted_at + RESOLUTION_AT_MOST)
+        with_notice = min(resolution.deadline, after_working_time(calendar, now, LEAST_NOTICE))
+        deadline = max(resolution.earliest, extended, with_notice)
+        self.resolution = replace(resolution, deadline=deadline)
+        if "resolution" not in self.work or self.work["resolution"].due != deadline:
+            self.work["resolution"] = Work("resolution", deadline)

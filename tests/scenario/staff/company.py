@@ -3,7 +3,7 @@
 import json
 import subprocess
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta, timezone
 
 START = datetime(2026, 1, 5, tzinfo=UTC)  # a Monday
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
@@ -11,6 +11,8 @@ NEVER = START + 1000 * DAY
 REPS, MANAGERS, DIRECTOR, CATCH_ALL = ("ana", "ben", "eva", "rui"), ("joe", "lea"), "ines", "cat"
 GROUP, MEMBERS, ROOM = "desk", ("eva", "rui"), "team"
 WEEKDAYS = {"Mo-Fr": range(5), "Mo-We": range(3), "Mo-Tu": range(2), "We-Fr": range(2, 5), "": range(5)}
+# Neither zone changes its clocks during a history.
+ZONES = {"UTC": UTC, "America/New_York": timezone(-5 * HOUR)}
 
 
 @dataclass(frozen=True)
@@ -20,10 +22,26 @@ class Person:
     delegate: str = ""
     days: str = "Mo-Fr"  # from 09:00 to 17:00; empty: no working hours
     channels: str = "mail"
-    leaves: datetime = NEVER  # a midnight
+    leaves: datetime = NEVER  # a midnight in their zone
+    zone: str = "UTC"
+    holiday: date | None = None
+
+    def local(self, at):
+        return at.astimezone(ZONES[self.zone])
+
+    def midnight(self, at):
+        """The start of their day."""
+        return self.local(at).replace(hour=0, minute=0, second=0, microsecond=0)
 
     def works_on(self, day):
-        return day.weekday() in WEEKDAYS[self.days]
+        """A person without working hours counts as working Monday to Friday."""
+        return day.weekday() in WEEKDAYS[self.days] and day != self.holiday
+
+    def works_today(self, at):
+        return self.works_on(self.local(at).date())
+
+    def has_day_off(self, day):
+        return day.weekday() < 5 and day.weekday() not in WEEKDAYS[self.days]
 
 
 def plain_people():
@@ -36,6 +54,7 @@ class Company:
     people: dict = field(default_factory=plain_people)
     assign: str = ""  # the group's column
     covers_days_off: bool = False
+    has_working_window: bool = False  # 8 working hours instead of 24 hours
 
     def changed(self, who, **columns):
         return replace(self, people=self.people | {who: replace(self.people[who], **columns)}) if who in self.people else self
@@ -44,10 +63,12 @@ class Company:
         return replace(self, people={other: person for other, person in self.people.items() if other != who})
 
     def people_csv(self):
-        rows = ["id,name,email,channels,hours,manager,director,delegate,until"]
+        rows = ["id,name,email,channels,hours,manager,director,delegate,until,time_zone,holidays"]
         for who, p in self.people.items():
-            hours, until = p.days and f"{p.days} 09:00-17:00", f"{p.leaves - DAY:%F}" * (p.leaves < NEVER)
-            rows.append(f"{who},{who.title()},{who}@example.com,{p.channels},{hours},{p.manager},{p.director},{p.delegate},{until}")
+            hours, until = p.days and f"{p.days} 09:00-17:00", f"{p.local(p.leaves - DAY):%F}" * (p.leaves < NEVER)
+            holidays = f"{p.holiday}.ics" if p.holiday else ""
+            rows.append(",".join((who, who.title(), f"{who}@example.com", p.channels, hours, p.manager, p.director, p.delegate, until,
+                                  p.zone, holidays)))
         return "\n".join(rows) + "\n"
 
     def write(self, folder):
@@ -55,11 +76,21 @@ class Company:
         main = (folder.parent / "example/closedloopd.conf").read_text(encoding="utf-8")
         if not all(person.days for person in self.people.values()):
             main = main.replace("\nhours =", "\n# hours =")
+        if self.has_working_window:
+            main = main.replace('window = "24 hours"', 'window = "8 working hours"')
         files_write(folder, {
             "closedloopd.conf": main + "cover_days_off = true;\n" * self.covers_days_off,
             "people.csv": self.people_csv(),
             "groups.csv": f"group,member,hours,manager,assign\n{GROUP},{';'.join(MEMBERS)},Mo-Fr 09:00-17:00,{MANAGERS[0]},{self.assign}\n",
         })
+        files_write(folder, {f"{p.holiday}.ics": holiday_calendar(p.holiday) for p in self.people.values() if p.holiday})
+
+
+def holiday_calendar(day):
+    """The holiday repeats each year, so that operators get no warning about a calendar that runs out."""
+    lines = ("BEGIN:VCALENDAR", "VERSION:2.0", "BEGIN:VEVENT", "UID:holiday", f"DTSTART;VALUE=DATE:{day:%Y%m%d}", "RRULE:FREQ=YEARLY",
+             "SUMMARY:Holiday", "END:VEVENT", "END:VCALENDAR")
+    return "".join(f"{line}\r\n" for line in lines)
 
 
 def files_write(folder, files):

@@ -4,58 +4,12 @@ import random
 from dataclasses import dataclass, fields, replace
 from datetime import datetime
 
-from .company import CATCH_ALL, DAY, DIRECTOR, GROUP, HOUR, MANAGERS, MINUTE, NEVER, REPS, ROOM, START, Company, Person, plain_people
+from .actions import CHANNEL_FAULTS, OWNER, STAFF_CHANGES, STATEMENTS, TEXT_PREFIXES, Action
+from .company import CATCH_ALL, DAY, DIRECTOR, GROUP, HOUR, MANAGERS, MINUTE, NEVER, REPS, ROOM, START, ZONES, Company, Person, plain_people
 
-CUSTOMERS, ACTIVE_DAYS, DAYS = 6, 14, 24
-RESPONSE = "answer r-{text} customer=c{customer} email=address{customer}@example.org territory={to} comment={text}"
-RELOAD = "reload {config} as it is meant"
-STATEMENTS = {
-    "complaint": RESPONSE + " nps=2",
-    "review": RESPONSE,
-    "attempt": "{who} attempts {case} by phone: voicemail",
-    "contact": "{who} contacts {case} by phone: spoke",
-    "assign": "{who} assigns {case} to {to}",
-    "note": "{who} notes {case} note={text}",
-    "escalate": "{who} escalates {case} note={text}",
-    "refer": '{who} refers {case} to {to} note={text} due="{until:%F %R}"',
-    "keep": "{who} keeps {case}",
-    "close": "{who} closes {case} as {to} note={text}",
-    "write": "customer writes {case} note={text}",
-    "reject": "customer rejects {case} note={text}",
-    "reply": "{who} writes {case} note={text}",
-    "dismiss": "{who} dismisses {case}",
-    "silence": DIRECTOR + ' silences territory={to} until="{until:%F %R}" reason=Recall',
-    "away": "{who} is away until {until:%F %R}",
-    "outage": "deliveries to {to} fail temporarily",
-    "rejection": "deliveries to {to} fail permanently",
-    "gone": "deliveries to {to} are gone",
-    "repair": "deliveries to {to} are accepted again",
-    "move": RELOAD + "\n# {who} now reports to {to}",
-    "resign": RELOAD + "\n# {who} leaves at midnight",
-    "remove": RELOAD + "\n# {who} is removed",
-    "restart": "restart",
-}
-CHANNEL_FAULTS, STAFF_CHANGES = ("outage", "rejection", "gone"), ("move", "resign", "remove")
-# Each text is unique, and its prefix says what it is. The default is "note".
-TEXT_PREFIXES = {"complaint": "comment", "review": "review", "write": "message", "reject": "no", "refer": "task", "escalate": "request"}
-
-
-@dataclass(frozen=True)
-class Action:
-    at: datetime
-    verb: str
-    customer: int = 0
-    who: str = ""
-    to: str = ""  # a person, territory, channel or outcome
-    until: datetime = NEVER
-    text: str = ""
-
-    def company_after(self, company):
-        if self.verb == "move":
-            return company.changed(self.who, manager=self.to)
-        if self.verb == "resign":
-            return company.changed(self.who, leaves=self.at.replace(hour=0, minute=0) + DAY)
-        return company.without(self.who) if self.verb == "remove" else company
+CUSTOMERS, ACTIVE_DAYS, DAYS = 8, 14, 24
+PLAIN_CUSTOMERS = 6  # the others have appointments and commitments
+UNDO_LIMIT = 10 * MINUTE
 
 
 @dataclass(frozen=True)
@@ -70,10 +24,12 @@ class History:
         company.write(path.parent / "config" / config)
         plain_rows = Company().people_csv().splitlines()
         lines = [f"# people.csv: {row}" for row in company.people_csv().splitlines() if row not in plain_rows]
+        lines += ["# window = 8 working hours"] * company.has_working_window
         lines += [f"# cover_days_off = {company.covers_days_off}; {GROUP} assigns by {company.assign or 'claim'}",
                   f"config {config}", f"at {START:%a %F %R} UTC", "anything may happen"]
         repairs = (Action(a.until, "repair", to=a.to) for a in self.actions if a.verb in CHANNEL_FAULTS)
-        for action in sorted((a for a in (*self.actions, *repairs) if a.at < self.end), key=lambda a: a.at):
+        undos = (Action(a.undone_at, "undo", a.customer, a.who) for a in self.actions)
+        for action in sorted((a for a in (*self.actions, *repairs, *undos) if a.at < self.end), key=lambda a: a.at):
             if action.verb == "complaint":
                 numbers.setdefault(action.customer, len(numbers) + 1)
             if action.verb in STAFF_CHANGES:
@@ -81,7 +37,7 @@ class History:
                 company.write(path.parent / "config" / config)
             if action.customer in numbers or "{case}" not in STATEMENTS[action.verb]:
                 lines.append(f"at {action.at:%a %F %R}")
-                by_line[len(lines) + 1] = action
+                by_line[len(lines) + 1] = action if "{who}" in STATEMENTS[action.verb] else replace(action, who="")
                 lines += STATEMENTS[action.verb].format(case=numbers.get(action.customer), config=config, **vars(action)).splitlines()
         path.write_text("\n".join([*lines, f"at {self.end:%a %F %R}", ""]), encoding="utf-8")
         return by_line
@@ -100,6 +56,8 @@ class History:
             attempt(actions=tuple(a for a in best.actions if a.customer != customer))
         for action in reversed(best.actions):
             attempt(actions=tuple(a for a in best.actions if a != action))
+        for action in best.actions:
+            attempt(actions=tuple(replace(a, undone_at=NEVER) if a == action else a for a in best.actions))
         attempt(company=Company())
         for who, plain in plain_people().items():
             attempt(company=best.company.changed(who, **vars(plain)))
@@ -107,6 +65,7 @@ class History:
                 attempt(company=best.company.changed(who, **{column.name: getattr(plain, column.name)}))
         attempt(company=replace(best.company, assign=""))
         attempt(company=replace(best.company, covers_days_off=False))
+        attempt(company=replace(best.company, has_working_window=False))
         return best if best.company == self.company else best.shrunk(still_fails)
 
 
@@ -116,13 +75,19 @@ class Inventor:
 
     def history(self):
         company = self.company()
-        for customer in range(1, CUSTOMERS + 1):
+        for customer in range(1, PLAIN_CUSTOMERS + 1):
             self.customer(customer)
         self.staff_changes()
         self.channel_faults(company)
         self.add(self.some_time(), "restart")
         self.late_reassignment()
         self.silence()
+        for customer in range(PLAIN_CUSTOMERS + 1, CUSTOMERS + 1):
+            self.customer_with_promises(customer)
+        self.illnesses()
+        self.undos()
+        company = self.with_zones_and_holidays(company)
+        company = replace(company, has_working_window=self.dice.random() < 0.2)
         return History(company, tuple(sorted(self.actions, key=lambda action: action.at)))
 
     def company(self):
@@ -199,3 +164,55 @@ class Inventor:
             at, verb = self.near_an_action(), self.dice.choice(CHANNEL_FAULTS if channel.startswith("mail-") else CHANNEL_FAULTS[:2])
             spans = {"outage": (20 * MINUTE, 90 * MINUTE), "rejection": (HOUR, DAY, 5 * DAY), "gone": (DAYS * DAY,)}
             self.add(at, verb, to=channel, until=at + self.dice.choice(spans[verb]))
+
+    def customer_with_promises(self, customer):
+        """As in customer(), the state is a guess. A promise may be due before or after the resolution deadline, or beyond at_most."""
+        choice, at, state = self.dice.choice, self.some_time(7), "open"
+        territory, endings = choice((*REPS, *REPS, GROUP)), []
+        usual = {"open": ["appointment"] * 4 + ["contact"] * 4 + ["attempt", "assign", "commit", "close"],
+                 "contacted": ["commit", "commit", "refer", "appointment", "appointment", "assign", "contact", "close", "close", "reopen"],
+                 "closed": ["reject", "reject", "reopen", "complaint"]}
+        self.add(at, "complaint", customer=customer, to=territory)
+        for _ in range(self.dice.randint(2, 7)):
+            at += self.dice.randint(2, 60 * choice((1, 8, 30, 72))) * MINUTE
+            verb = choice(usual[state] + endings * 2)
+            outcome = "not-a-complaint" if state == "open" else choice(("recovered", "recovered", "lost"))
+            to = {"close": outcome, "complaint": territory}.get(verb, choice(REPS))
+            who = choice((OWNER, *MANAGERS)) if verb in ("assign", "reopen") else OWNER
+            ahead = choice((5 * HOUR, 50 * HOUR, 4 * DAY, 9 * DAY) if verb == "appointment" else (50 * HOUR, 9 * DAY, 12 * DAY, 40 * DAY))
+            self.add(at, verb, customer=customer, who=who, to=to, until=at + ahead)
+            state = {"contact": "contacted", "close": "closed", "complaint": "open", "reject": "open", "reopen": "open"}.get(verb, state)
+            endings = {"appointment": ["cancel"], "commit": ["keep", "keep", "decline"], "refer": ["keep", "keep", "decline"],
+                       "assign": endings, "contact": endings}.get(verb, [])
+
+    def illnesses(self):
+        """The likely owner is ill for a day: before an appointment, or on its day. Some come back early."""
+        dice = self.dice
+        leavers = {action.who for action in self.actions if action.verb in ("resign", "remove")}
+        for appointment in [action for action in self.actions if action.verb == "appointment"]:
+            owners = [a.to for a in self.actions
+                      if a.customer == appointment.customer and a.verb in ("complaint", "assign") and a.at < appointment.at]
+            at = dice.choice((appointment.at + 20 * MINUTE, appointment.until - 30 * HOUR, appointment.until - 2 * HOUR))
+            if dice.random() < 0.5 and owners[-1] not in (GROUP, *leavers) and at > START:
+                self.add(at, "away", who=owners[-1], until=at + DAY - MINUTE * dice.choice((0, 20)))
+                if dice.random() < 0.2:
+                    self.add(at + 3 * HOUR, "back", who=owners[-1])
+
+    def undos(self):
+        """Only an action with no other of its case nearby is undone, so that the undo restores the state before it."""
+        for i, action in enumerate(self.actions):
+            if action.customer > PLAIN_CUSTOMERS and action.verb not in ("complaint", "reject") and self.dice.random() < 0.15:
+                nearby = [a for a in self.actions if a.customer == action.customer and abs(a.at - action.at) <= UNDO_LIMIT]
+                undone_at = action.at + self.dice.randint(1, 9) * MINUTE
+                if nearby == [action] and undone_at.minute != 0:
+                    self.actions[i] = replace(action, undone_at=undone_at)
+
+    def with_zones_and_holidays(self, company):
+        """Half of the companies have people in two zones. A zone may have a holiday."""
+        dice = self.dice
+        zones = list(ZONES)[:dice.choice((1, 2))]
+        holidays = {zone: dice.choice((None, self.some_time().date())) for zone in zones}
+        for who in (*REPS, *MANAGERS):
+            zone = dice.choice(zones)
+            company = company.changed(who, zone=zone, holiday=holidays[zone])
+        return company

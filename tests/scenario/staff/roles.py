@@ -1,7 +1,13 @@
 """Who has which role at one moment of a history, according to the manual."""
 
-from .company import CATCH_ALL, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, Person
-from .history import CHANNEL_FAULTS
+from functools import cache
+
+from .actions import CHANNEL_FAULTS
+from .company import CATCH_ALL, DAY, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, Person
+from .hours import next_at_work
+
+# A rejected escalation waits for the substitute's next working day, and may arrive after the repair. That grants no quotation.
+FORWARDING = 7 * DAY
 
 
 class Roles:
@@ -9,12 +15,20 @@ class Roles:
         self.company, self.now = company, START
         self.last_rows = {GROUP: Person(MANAGERS[0])} | company.people  # of leavers too
         self.absences, self.channel_faults = {}, {}
+        self.acting_for = cache(self.find_acting_for)  # cleared whenever anything changes
+
+    def move_clock(self, to):
+        self.now = to
+        self.acting_for.cache_clear()
 
     def apply(self, action):
+        self.acting_for.cache_clear()
         self.company = action.company_after(self.company)
         self.last_rows |= self.company.people
         if action.verb == "away":
             self.absences[action.who] = action.until
+        elif action.verb == "back":
+            self.absences.pop(action.who, None)
         elif action.verb in CHANNEL_FAULTS:
             self.channel_faults[action.to] = action
 
@@ -24,12 +38,21 @@ class Roles:
     def is_absent(self, who):
         if who == GROUP:
             return all(map(self.is_absent, MEMBERS))
-        return self.has_left(who) or self.now < self.absences.get(who, START)
+        return self.has_left(who) or self.is_away(who)
+
+    def is_away(self, who):
+        return self.now < self.back_at(who)
+
+    def back_at(self, who):
+        return self.absences.get(who, START)
 
     def working_channels(self, who, since=HOUR):
         """Retries take a while to notice a repair, so a channel counts once it has worked for this long."""
         return [channel for channel in self.last_rows[who].channels.split()
                 if channel not in self.channel_faults or self.channel_faults[channel].until + since < self.now]
+
+    def has_channel_fault(self, who):
+        return self.working_channels(who) != self.last_rows[who].channels.split()
 
     def has_private_channel(self, who):
         return any(channel != ROOM for channel in self.working_channels(who))
@@ -38,35 +61,57 @@ class Roles:
         return who != GROUP and not self.working_channels(who, since) and all(
             self.channel_faults[channel].verb != "outage" for channel in self.last_rows[who].channels.split())
 
-    def day_off_delegate(self, who):
+    def delegate_on(self, who, day):
+        """Who covers for this person on that day, if it is a day off."""
         person = self.last_rows[who]
-        is_covered = (self.company.covers_days_off and not person.works_on(self.now) and person.delegate
-                      and self.last_rows[person.delegate].works_on(self.now) and not self.is_absent(person.delegate))
+        is_covered = (self.company.covers_days_off and person.has_day_off(day) and person.delegate
+                      and self.last_rows[person.delegate].works_on(day) and not self.is_absent(person.delegate))
         return person.delegate if is_covered else None
 
-    def chain(self, who, but=None):
+    def day_off_delegate(self, who):
+        return self.delegate_on(who, self.last_rows[who].local(self.now).date())
+
+    def chain(self, who, but=None, knows_removed=True):
         """The person, then their substitutes: the delegates, the manager, the director and the catch-all."""
         found, person = [], self.last_rows[who]
-        for head in (who, self.manager(who), person.director, CATCH_ALL):
+        manager = self.manager(who) if knows_removed or not self.has_removed_manager(who) else ""
+        for head in (who, manager, person.director, CATCH_ALL):
             while head and head not in (*found, but) and (head == who or not self.has_left(head)):
                 found.append(head)
                 head = self.last_rows[head].delegate
         return found
 
-    def acting_for(self, who, but=None, since=0 * HOUR):
+    def is_off_next(self, who):
+        """Whether today, or the company's next working day outside its hours, is a day off that counts."""
+        person = self.last_rows[who]
+        times = (self.now, next_at_work(Person(zone=person.zone), self.now))
+        return self.company.covers_days_off and any(person.has_day_off(person.local(at).date()) for at in times)
+
+    def substitute(self, who, but=None):
+        """Who gets the open cases of this absent person or group. None: all are away."""
+        for other in self.chain(who, but, knows_removed=False)[1:]:
+            is_delegate = other not in (self.manager(who), self.last_rows[who].director, CATCH_ALL)
+            if not self.is_absent(other) and not (is_delegate and self.is_off_next(other)):
+                return other
+        return None
+
+    def find_acting_for(self, who, but=None, since=0 * HOUR):
         """Everybody who may get a message for this person or group. `but` does not stand in: the message is about their work."""
         found = set()
         if who == GROUP:
             found = {other for member in MEMBERS for other in self.acting_for(member)}
         for other in self.chain(who, but):
             found |= {other, self.day_off_delegate(other)}
-            works = all(map(self.last_rows[other].works_on, (self.now, self.now + 7 * HOUR)))  # after 17:00, tomorrow counts too
+            works = all(map(self.last_rows[other].works_today, (self.now, self.now + 7 * HOUR)))  # after 17:00, tomorrow counts too
             is_skipped = other != who and self.company.covers_days_off and not works
             if not (is_skipped or self.is_absent(other) or self.is_rejected(other, since)):
                 break
-        # A scenario does not remember removed rows, so it cannot know a removed manager's own manager.
-        lacks_manager = self.is_absent(who) and self.last_rows[who].manager not in self.company.people
-        return found | ({CATCH_ALL} if self.has_left(who) or lacks_manager else set())
+        lacks_manager = self.is_absent(who) and self.has_removed_manager(who)
+        return frozenset(found | ({CATCH_ALL} if self.has_left(who) or lacks_manager else set()))
+
+    def has_removed_manager(self, who):
+        """A scenario does not remember removed rows, so it cannot know a removed manager's own manager."""
+        return self.last_rows[who].manager not in self.company.people
 
     def manager(self, who):
         """The post of a manager who has left is filled by the director, or else by the leaver's own manager."""
@@ -83,6 +128,8 @@ class Roles:
     def escalation_reader(self, who):
         """The one person who must get an escalation of this person's work today, if there is one."""
         manager = self.manager(who)
+        if who == CATCH_ALL and self.has_removed_manager(who):
+            return None
         for other in self.chain(manager, but=who) if manager else ():
             if not self.is_absent(other) and not self.is_rejected(other):
                 delegate = self.day_off_delegate(other)

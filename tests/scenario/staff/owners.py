@@ -1,0 +1,140 @@
+"""Works out who must own each case, and compares that with the daemon's choice.
+
+The manual leaves a choice only among the members of a group. There the model goes on with the member that the daemon has chosen."""
+
+from dataclasses import dataclass, replace
+from itertools import takewhile
+
+from .cases import LEAST_NOTICE
+from .company import CATCH_ALL, GROUP, MEMBERS
+from .hours import after_working_time, next_at_work, shifts
+
+
+@dataclass(frozen=True)
+class Tenure:
+    owner: str
+    covers_for: str = ""  # whose absence has given them the case
+
+
+class OwnerCheck:
+    def __init__(self, model):
+        self.model, self.roles = model, model.roles
+        self.expected = {}  # by case number: the possible tenures, before absences and departures
+        self.before_action = {}  # likewise, for an undo
+
+    # ---- the manual's rules
+
+    def routed(self, case):
+        """If the owner of the territory has left, the next route supplies the owner."""
+        if case.territory != GROUP:
+            return {CATCH_ALL if self.roles.has_left(case.territory) else case.territory}
+        return self.members(case) if self.roles.company.assign else {GROUP}
+
+    def members(self, case):
+        """A group prefers a member who is at work, and then one who starts work before the deadline."""
+        present = {who for who in MEMBERS if not self.roles.is_absent(who)}
+        starts = {who: next_at_work(self.roles.last_rows[who], self.model.now) for who in present}
+        at_work = {who for who in present if starts[who] == self.model.now}
+        in_time = {who for who in present if starts[who] < case.call_by}
+        return at_work or in_time or present or {GROUP}
+
+    def after_days_off(self, case, who):
+        """If the owner lacks least_notice before the deadline, the delegate gets the case.
+
+        The delegate must work on one of the owner's days off: before the deadline, or else before the owner is next at work."""
+        roles, now, person = self.roles, self.model.now, self.roles.last_rows[who]
+        if roles.is_absent(who) or not person.delegate or after_working_time(person, now, LEAST_NOTICE) <= case.call_by:
+            return who
+        end = max(case.call_by, next_at_work(person, now))
+        for start, _ in takewhile(lambda shift: shift[0] < end, shifts(roles.last_rows[person.delegate], now)):
+            if roles.delegate_on(who, person.local(start).date()):
+                return person.delegate
+        return who
+
+    def present(self, who):
+        """Who gets a new case that is meant for this person or group. If all are away, it stays with them."""
+        substitute = self.roles.substitute(who) if self.roles.is_absent(who) else None
+        return Tenure(substitute, who) if substitute else Tenure(who)
+
+    def after_opening(self, case):
+        """A case that reopens keeps its owner. As for a new one, absences are covered first, and then days off."""
+        owners = self.routed(case) if not case.owner or self.roles.has_left(case.owner) else {case.owner}
+        tenures = {self.present(who) for who in owners}
+        return {replace(tenure, owner=self.after_days_off(case, tenure.owner)) for tenure in tenures}
+
+    def after_departure(self, case):
+        """The case is routed again, but not to a territory's owner who has given it away."""
+        successors = {self.present(who) for who in self.routed(case)}
+        if case.territory == GROUP:
+            return successors
+        return {Tenure(CATCH_ALL) if tenure.owner in case.given_away_by else tenure for tenure in successors}
+
+    def after_absences(self, case, tenure):
+        """Returns the tenures that may follow this one now. If a substitute is away, the regular owner is the first choice."""
+        roles, who = self.roles, tenure.owner
+        if case.state != "closed" and roles.has_left(who):
+            return self.after_departure(case)
+        if case.state != "open" or not roles.is_absent(who) or case.can_wait_until(roles.back_at(who)):
+            return {tenure}
+        regular = tenure.covers_for if tenure.covers_for and not roles.has_left(tenure.covers_for) else who
+        if not roles.is_absent(regular):
+            return {Tenure(regular)}
+        substitute = roles.substitute(who)
+        if substitute in case.given_away_by:
+            substitute = roles.substitute(who, but=substitute) or substitute
+        return {Tenure(substitute, regular) if substitute else tenure}
+
+    def is_return(self, case, owner):
+        return any(tenure.covers_for == owner for tenure in self.expected[case.number])
+
+    def action(self, case, action):
+        """The case has just applied the action, and still has its former owner."""
+        number, expected = case.number, self.expected.get(case.number)
+        if action.verb == "undo":
+            self.expected[number] = self.before_action[number]
+            return
+        self.before_action[number] = expected
+        is_opened = case.state == "open" and case.previous.state != "open"
+        if action.verb == "assign":
+            self.expected[number] = {Tenure(action.to)}
+        elif is_opened and (action.verb, action.who) == ("reopen", case.owner):
+            self.expected[number] = {Tenure(case.owner)}
+        elif is_opened:
+            self.expected[number] = self.after_opening(case)
+        elif case.owner == GROUP and action.who in MEMBERS and action.verb in ("attempt", "contact", "appointment"):
+            self.expected[number] = {Tenure(GROUP if self.roles.is_absent(action.who) else action.who)}
+
+    # ---- the comparison
+
+    def state(self, record):
+        """The commitments of a leaver pass to the case's owner. If that is a leaver too, the routes name a successor."""
+        case = self.model.cases[record["case"]]
+        actual = {task["sequence"]: task["assignee"] for task in record["commitments"]}
+        if actual.keys() != case.tasks().keys():
+            self.model.fault("the open commitments differ from the manual's", f"#{case.number} has {actual}")
+            return
+        for sequence, task in case.tasks().items():
+            allowed = {task.assignee, self.model.assignee(case, task)}
+            if all(map(self.roles.has_left, allowed)):
+                allowed |= {tenure.owner for tenure in self.after_departure(case)}
+            if actual[sequence] not in allowed:
+                self.model.fault("owner: a commitment has the wrong assignee", f"{actual[sequence]} has one in #{case.number}")
+            task.assignee = actual[sequence]
+
+    def settle(self):
+        """Runs when the daemon has done all that it does at this time."""
+        for number, case in self.model.cases.items():
+            allowed = {other for tenure in self.expected[number] for other in self.after_absences(case, tenure)}
+            chosen = {tenure for tenure in allowed if tenure.owner == case.owner}
+            if not chosen:
+                names = " or ".join(sorted(tenure.owner for tenure in allowed))
+                self.model.fault(f"owner: {self.difference(case, allowed)}", f"#{number} belongs to {case.owner}, not {names}")
+            self.expected[number] = chosen or {Tenure(case.owner)}
+
+    def difference(self, case, allowed):
+        owners = {tenure.owner for tenure in self.expected[case.number]}
+        if case.owner in owners:
+            return "a case stays that should move"
+        if allowed == self.expected[case.number] and case.appointment and all(map(self.roles.is_absent, owners)):
+            return "an absence moves a case although its appointment follows the return"
+        return "a case goes to the wrong person"
