@@ -14,7 +14,7 @@ from .hours import after_working_days, after_working_time
 WINDOW, WORKING_WINDOW, LEAST_NOTICE, PAUSE_WORKING_DAYS = DAY, 8 * HOUR, 4 * HOUR, 1
 RESOLUTION_WORKING_DAYS, RESOLUTION_AT_MOST = 5, 30 * DAY
 RESTORED_BY_UNDO = ("owner", "state", "call_by", "appointment", "appointment_with", "last_appointment", "appointments", "attempts",
-                    "is_appointment_cancelled", "resolution", "work", "unmet_call", "is_written_to", "given_away_by")
+                    "longest_wait", "is_appointment_cancelled", "resolution", "work", "unmet_call", "is_written_to", "given_away_by")
 
 
 @dataclass
@@ -48,7 +48,8 @@ class Case:
     appointment_with: str = ""  # whom the customer expects
     last_appointment: datetime | None = None  # whatever became of it
     appointments: int = 0  # since the case was last opened, without a contact
-    attempts: int = 0  # likewise; a message to the customer is one
+    longest_wait: datetime = START  # that these appointments have given; a cancellation gives no longer one
+    attempts: int = 0  # since the case was last opened; a message to the customer is one
     is_appointment_cancelled: bool = False  # the last one
     resolution: Resolution | None = None
     missed_resolutions: set = field(default_factory=set)  # the deadlines that have passed
@@ -136,13 +137,13 @@ class Case:
             case "appointment":
                 self.appointment = self.last_appointment = action.until
                 self.appointment_with, self.is_appointment_cancelled = action.who, False
-                self.appointments += self.state == "open"
-                self.postpone_call(after_working_days(calendar, action.until, PAUSE_WORKING_DAYS))
                 self.finish("answer")
+                if self.state == "open":
+                    self.wait_for_appointment(calendar)
             case "cancel":
                 self.appointment, self.is_appointment_cancelled = None, True
                 if self.state == "open":
-                    self.postpone_call(min(self.work["call"].due, after_working_days(calendar, action.at, PAUSE_WORKING_DAYS)))
+                    self.postpone_call(min(self.longest_wait, after_working_days(calendar, action.at, PAUSE_WORKING_DAYS)))
             case "commit":
                 self.work[event["sequence"]] = Work("task", action.until, action.who)
                 self.task_parties.add(action.who)
@@ -171,12 +172,18 @@ class Case:
         if action.verb != "reopen":
             self.resolution = None
         self.unmet_call.mornings.clear()
+        self.longest_wait = START
         self.state, self.work["call"], self.appointments, self.attempts = "open", self.unmet_call, 0, 0
         self.end_past_appointment(action.at)
 
+    def wait_for_appointment(self, calendar):
+        until = after_working_days(calendar, self.appointment, PAUSE_WORKING_DAYS)
+        self.appointments, self.longest_wait = self.appointments + 1, max(self.longest_wait, until)
+        self.postpone_call(until)
+
     def postpone_call(self, until):
         due = max(until, self.call_by)
-        if self.state == "open" and due != self.work["call"].due:
+        if due != self.work["call"].due:
             self.work["call"] = Work("call", due)
 
     def end_past_appointment(self, now):

@@ -41,7 +41,7 @@ class Person:
         return self.works_on(self.local(at).date())
 
     def has_day_off(self, day):
-        return day.weekday() < 5 and day.weekday() not in WEEKDAYS[self.days]
+        return day.weekday() < 5 and day.weekday() not in WEEKDAYS[self.days] and day != self.holiday
 
 
 def plain_people():

@@ -67,4 +67,5 @@ class Model:
             found |= self.workers(case, work)
             if text_kind == "task" and work.kind == "task":
                 found |= self.managers(case, work)
-        return found | {OPERATOR} if text_kind == "task" else found
+        further_up = self.roles.manager(self.roles.manager(case.owner) or CATCH_ALL)
+        return found | {OPERATOR, further_up} if text_kind == "task" else found

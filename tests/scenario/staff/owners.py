@@ -56,11 +56,12 @@ class OwnerCheck:
         substitute = self.roles.substitute(who) if self.roles.is_absent(who) else None
         return Tenure(substitute, who) if substitute else Tenure(who)
 
-    def after_opening(self, case):
-        """A case that reopens keeps its owner. As for a new one, absences are covered first, and then days off."""
+    def after_opening(self, case, opened_by):
+        """A case that reopens keeps its owner. Absences are covered first, and then days off, except for whoever reopens it."""
         owners = self.routed(case) if not case.owner or self.roles.has_left(case.owner) else {case.owner}
         tenures = {self.present(who) for who in owners}
-        return {replace(tenure, owner=self.after_days_off(case, tenure.owner)) for tenure in tenures}
+        return {tenure if tenure.owner == opened_by else replace(tenure, owner=self.after_days_off(case, tenure.owner))
+                for tenure in tenures}
 
     def after_departure(self, case):
         """The case is routed again, but not to a territory's owner who has given it away."""
@@ -97,10 +98,8 @@ class OwnerCheck:
         is_opened = case.state == "open" and case.previous.state != "open"
         if action.verb == "assign":
             self.expected[number] = {Tenure(action.to)}
-        elif is_opened and (action.verb, action.who) == ("reopen", case.owner):
-            self.expected[number] = {Tenure(case.owner)}
         elif is_opened:
-            self.expected[number] = self.after_opening(case)
+            self.expected[number] = self.after_opening(case, action.who)
         elif case.owner == GROUP and action.who in MEMBERS and action.verb in ("attempt", "contact", "appointment"):
             self.expected[number] = {Tenure(GROUP if self.roles.is_absent(action.who) else action.who)}
 

@@ -24,7 +24,7 @@ def check_recipient(model, message):
 
 def check_request(model, message, case):
     kind, reader = message["kind"], message["to"]
-    if kind == "help-needed" and "request" in message["body"]:
+    if kind == "help-needed" and "asked for help" in message["body"]:
         case.helpers.add(reader)
     work_kind = (REQUESTS | ESCALATIONS).get(kind, "answer" if "Please answer" in message["body"] else None)
     if not work_kind:

@@ -69,7 +69,10 @@ class Roles:
         return person.delegate if is_covered else None
 
     def day_off_delegate(self, who):
-        return self.delegate_on(who, self.last_rows[who].local(self.now).date())
+        """On the person's holiday, the day after it counts."""
+        person = self.last_rows[who]
+        today = person.local(self.now).date()
+        return self.delegate_on(who, today + DAY if today == person.holiday else today)
 
     def chain(self, who, but=None, knows_removed=True):
         """The person, then their substitutes: the delegates, the manager, the director and the catch-all."""
@@ -84,7 +87,7 @@ class Roles:
     def is_off_next(self, who):
         """Whether today, or the company's next working day outside its hours, is a day off that counts."""
         person = self.last_rows[who]
-        times = (self.now, next_at_work(Person(zone=person.zone), self.now))
+        times = (self.now, next_at_work(Person(zone=person.zone, holiday=person.holiday), self.now))
         return self.company.covers_days_off and any(person.has_day_off(person.local(at).date()) for at in times)
 
     def substitute(self, who, but=None):
