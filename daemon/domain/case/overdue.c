@@ -51,9 +51,9 @@ static FollowUp reminder_schedule(const LadderScene *scene, FollowUp work, WallT
         return work;
 }
 
-/* The reminder comes no earlier than halfway to the deadline, so that with a short deadline it does not follow the
- * contact at once. */
-static WallTime resolution_reminder_time(const LadderScene *scene, WallTime due_at)
+/* Returns the time one working day before the due time. It is no earlier than halfway there, so that with a short
+ * deadline the reminder does not follow the contact at once. */
+static WallTime last_working_day_time(const LadderScene *scene, WallTime due_at)
 {
         const Hours *hours = party_hours(scene->owner);
         const Zone *zone = party_zone(scene->owner);
@@ -64,9 +64,12 @@ static WallTime resolution_reminder_time(const LadderScene *scene, WallTime due_
 
 FollowUp overdue_schedule(const LadderScene *scene, FollowUp work)
 {
-        return reminder_schedule(scene, work,
-                                 work.kind == FOLLOW_UP_RESOLUTION ? resolution_reminder_time(scene, work.due_at)
-                                                                   : wall_sub(work.due_at, SPAN_DAY));
+        const WallTime day_before = wall_sub(work.due_at, SPAN_DAY);
+        const bool is_off_until_due =
+                wall_before(scene->now, day_before) && !wall_before(sending_time(scene, day_before), work.due_at);
+        if (work.kind == FOLLOW_UP_RESOLUTION || is_off_until_due)
+                return reminder_schedule(scene, work, last_working_day_time(scene, work.due_at));
+        return reminder_schedule(scene, work, day_before);
 }
 
 /* The reminder uses the delay of the policy's first reminder step. An open case needs none, because its escalation
