@@ -325,10 +325,21 @@ TextList recipient_operators(Txn *tx)
         return all;
 }
 
+static Handling absence_handling(Txn *tx, const Subject *s, const Delivery *row)
+{
+        if (delivery_is_to_former_owner(row))
+                return HANDLING_WAIT;
+        /* An appointment that fell within the absence was the substitute's, who alone knows its result. */
+        const FollowUp *call = row->message == MESSAGE_DID_YOU_MEET ? delivery_follow_up(&s->c, row) : NULL;
+        if (call && call->is_appointment && absence_at(session_absences(tx->session), call->who, call->due_at))
+                return HANDLING_FORWARD;
+        return RULES[row->message].if_away;
+}
+
 /* Returns how to handle a message whose recipient cannot get it, for the reason `cover`. */
 static Handling cover_handling(Txn *tx, const Subject *s, const Delivery *row, CoverWhy cover, WallTime at)
 {
-        const Handling if_away = delivery_is_to_former_owner(row) ? HANDLING_WAIT : RULES[row->message].if_away;
+        const Handling if_away = absence_handling(tx, s, row);
         if (row->message == MESSAGE_OPERATOR && cover != COVER_AWAY) /* A delegate already has their own copy. */
                 return is_operator(tx, row->recipient) ? HANDLING_FORWARD : HANDLING_DROP;
         if (cover == COVER_LEFT) /* Any role of theirs has been forwarded already. */
