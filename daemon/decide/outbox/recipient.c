@@ -516,6 +516,9 @@ static Addressing addressing_for_person(Txn *tx, const Subject *s, const Deliver
         if (day_off.delegate) {
                 reader.recipient = day_off.delegate->id;
                 decision = send_or_forward_decide(tx, s, row, (StepList){ &reader, 1 }, meant, day_off.at);
+                /* The delegate may have fallen ill since the copy was made, and still be back before `meant`. */
+                if (decision.handling == HANDLING_SEND && recipient_cover_reason(tx, row->recipient, at) == COVER_AWAY)
+                        return (Addressing){ HANDLING_WAIT, cover_explanation_text(tx, row->recipient, COVER_AWAY) };
         } else if (cover != COVER_NONE) {
                 decision = addressing_for_substitute(tx, s, row, meant, cover, at);
         } else {
