@@ -195,7 +195,7 @@ int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (s->c.attempts < s->policy->attempts_max) {
                 from.now = txn_trusted_now(tx);
                 event->paused_until = ladder_pause_end(&from);
-                if (event->keeps_appointment) /* for which the escalation still waits */
+                if (s->c.appointments > 0) /* the wait for one may be longer */
                         event->paused_until = wall_later(event->paused_until, s->c.paused_until);
                 event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, tx->arena));
         } else {
