@@ -67,7 +67,7 @@ static bool is_needless(const Case *c, const Step *s)
 {
         bool is_relief = s->message == MESSAGE_CLAIMED || s->message == MESSAGE_CONTACTED ||
                          s->message == MESSAGE_CLOSED || s->message == MESSAGE_CHANGED;
-        if (c->attempts > 0 || c->follow_ups.count > 0) /* they know of the case all the same */
+        if (c->attempts > 0 || c->follow_ups.count > 0 || wall_is_set(c->first_contact_at)) /* they know of the case all the same */
                 return false;
         for (size_t i = 0; is_relief && wall_is_set(c->silenced_until) && i < c->steps.count; i++)
                 if (c->steps.items[i].message == MESSAGE_ALERT && text_equal(c->steps.items[i].recipient, s->recipient))
