@@ -68,6 +68,6 @@ bool correction_is_repeated(const Txn *tx, const Act *act, const CaseEvent *know
 int bounce_record(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* of an attempt: which number or address is dead */
 
 /* undo.c: fill the event from the circumstances, or refuse the act. */
-void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event);
+int reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event) MUST_CHECK;
 int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;

@@ -442,23 +442,28 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
         subject_say(s, PHRASE("Reopened by %who%: %what%"), act->by, text_trim(act->note));
-        reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
-        return reopening_report(tx, s, NULL, event);
+        const int r = reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+        return r < 0 ? r : reopening_report(tx, s, NULL, event);
 }
 
-void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
+int reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
 {
         Party owner = owner_then(tx, s, &s->c, event);
         event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
         event->submitted_at = asked_at;
+        const bool is_new_group = owner.group && !text_equal(owner.group->id, s->c.owner);
+        const int r = is_new_group ? owner_choose_member(tx, s, &owner, event) : 0;
+        if (r < 0)
+                return r;
         if (event->mode == MODE_LIVE)
                 owner = owner_cover_day_off(tx, s, owner, event);
         subject_scene(tx, s, owner);
         event_start_escalation(tx, s, event->mode, asked_at, event);
         if (event->mode != MODE_LIVE)
-                return;
+                return 0;
         owner_alert_leave_out(&event->steps);
         event->tells = (event->kind == EVENT_REJECT ? ladder_alert_owner : ladder_tell_owner)(&s->scene, MESSAGE_REOPENED, tx->arena);
         event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
         former_owner_notify(tx, s, event);
+        return 0;
 }

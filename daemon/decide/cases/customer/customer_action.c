@@ -77,7 +77,7 @@ static void team_alert_private_copies_add(Txn *tx, const Subject *s, CaseEvent *
 /* Prepares the event for a "not resolved". An open case treats it as a message that needs a reply; any other case
  * reopens. If the customer was never contacted, the deadline counts from their response, as when staff reopen a
  * case. */
-static void rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
+static int rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
         rejection_note_set(s, event, words);
         if (s->c.state == CASE_OPEN) { /* Its escalation may be paused or over, so the owner is notified here. */
@@ -85,11 +85,15 @@ static void rejection_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
                 reply_deadline_start(tx, s, s->c.sequence + 1, tx->now, event);
                 event->tells = owner_note_steps(tx, s);
         } else {
-                reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+                const int r =
+                        reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+                if (r < 0)
+                        return r;
                 if (words.data && !event->is_mark && event->tells.count > 0)
                         team_alert_private_copies_add(tx, s, event);
         }
         event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
+        return 0;
 }
 
 /* Applies a "not resolved" to the customer's unclosed case from the same source, which it joins as a new response
@@ -115,8 +119,9 @@ static int rejection_join_unclosed_case(Txn *tx, const Subject *s, Text words, C
         joined.answers = false;
         joined.is_joined_no = event->is_joined_no = true;
         event->mode = s->c.mode; /* the closed case does not become live */
-        rejection_prepare(tx, &other, words, &joined);
-        r = case_apply(tx, &other, &joined, &outcome);
+        r = rejection_prepare(tx, &other, words, &joined);
+        if (r >= 0)
+                r = case_apply(tx, &other, &joined, &outcome);
         subject_done(&other);
         return r < 0 ? r : 1;
 }
@@ -124,9 +129,7 @@ static int rejection_join_unclosed_case(Txn *tx, const Subject *s, Text words, C
 int not_resolved_event_prepare(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
         const int is_joined = rejection_join_unclosed_case(tx, s, words, event);
-        if (is_joined == 0)
-                rejection_prepare(tx, s, words, event);
-        return MIN_OF(is_joined, 0);
+        return is_joined == 0 ? rejection_prepare(tx, s, words, event) : MIN_OF(is_joined, 0);
 }
 
 static const char *action_note_phrase(const Act *act, Text words)

@@ -78,7 +78,7 @@ static Availability member_availability(const Subject *s, const CaseEvent *event
         if (start.us == event->at.us)
                 return AVAILABLE_NOW;
         const LadderScene theirs = { .policy = s->policy, .owner = { p } };
-        const WallTime deadline = event->kind == EVENT_FLAGGED ? ladder_deadline(&theirs, event->submitted_at) : case_call_by(&s->c);
+        const WallTime deadline = wall_is_set(event->submitted_at) ? ladder_deadline(&theirs, event->submitted_at) : case_call_by(&s->c);
         return wall_before(start, deadline) ? AVAILABLE_IN_TIME : AVAILABLE_LATE;
 }
 
