@@ -12,6 +12,7 @@
 
 #include "access/link.h"
 #include "case/delivery_key.h"
+#include "case/overdue.h"
 #include "case/substitute.h"
 #include "outbox/alert_failure.h"
 #include "outbox/customer.h"
@@ -149,9 +150,9 @@ static bool is_for_superior(RecipientKind why)
 Party responsible_party(Txn *tx, const Subject *s, const FollowUp *work)
 {
         bool is_owners = !work || work->kind == FOLLOW_UP_OUTCOME || work->kind == FOLLOW_UP_RESOLUTION;
-        if (work && work->kind == FOLLOW_UP_REPLY) { /* A reply is the owner's job again once they are back. */
+        if (work && work->kind == FOLLOW_UP_REPLY) {
                 const Staff staff = txn_staff(tx);
-                is_owners = staff_is_free(&staff, roster_party(staff.roster, s->c.owner, tx->now));
+                is_owners = reply_is_owners_work(&staff, roster_party(staff.roster, s->c.owner, tx->now), work);
         }
         const Party party = roster_owner(&tx->config->roster,
                                          is_owners || owner_is_gone(tx, work->who) ? s->c.owner : work->who, tx->now);
@@ -410,8 +411,24 @@ static Text cover_explanation_text(const Txn *tx, Text person, CoverWhy cover)
                            state);
 }
 
+/* Returns the delegate who has to answer the customer's message because the owner has a day off, or NULL. */
+static const Person *reply_delegate(Txn *tx, const Subject *s, WallTime at)
+{
+        const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        if (!reply || recipient_cover_reason(tx, s->c.owner, at) != COVER_NONE)
+                return NULL;
+        const Person *responsible = responsible_party(tx, s, reply).person;
+        if (!responsible || text_equal(responsible->id, s->c.owner))
+                return NULL;
+        return recipient_cover_reason(tx, responsible->id, at) == COVER_NONE ? responsible : NULL;
+}
+
 DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at)
 {
+        const bool is_owners_note = subject_case(s) && delivery_is_customer_note(row) && text_equal(meant, s->c.owner);
+        const Person *delegate = is_owners_note ? reply_delegate(tx, s, at) : NULL;
+        if (delegate)
+                return (DayOffCover){ delegate, at };
         if (!subject_case(s) || delivery_is_to_assignee(row))
                 return (DayOffCover){ .at = WALL_NEVER };
         Delivery original = *row;

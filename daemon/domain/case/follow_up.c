@@ -156,7 +156,7 @@ static void follow_up_ask(const LadderScene *scene, const Case *c, FollowUp f, A
 {
         LadderScene theirs = *scene;
         const Staff staff = ladder_staff(scene);
-        if (f.kind == FOLLOW_UP_REPLY && staff_is_free(&staff, roster_party(scene->roster, c->owner, scene->now)))
+        if (f.kind == FOLLOW_UP_REPLY && reply_is_owners_work(&staff, roster_party(scene->roster, c->owner, scene->now), &f))
                 f.who = c->owner; /* who is back */
         theirs.owner = keeper_of(scene, &f);
         if (overdue_applies(f.kind)) {

@@ -69,12 +69,12 @@ DayOffCover ladder_day_off_cover(const LadderScene *scene, const Delivery *d, Wa
         return cover.delegate && cover.delegate != scene->owner.person ? cover : nobody;
 }
 
-const Person *ladder_day_off_owner(const LadderScene *scene, WallTime submitted_at)
+const Person *ladder_day_off_owner(const LadderScene *scene, WallTime deadline)
 {
         const Person *p = scene->owner.person;
         if (!p || p->covered_weekdays == 0)
                 return NULL;
-        const WallTime deadline = ladder_deadline(scene, submitted_at), start = hours_next_open(&p->hours, p->zone, scene->now);
+        const WallTime start = hours_next_open(&p->hours, p->zone, scene->now);
         if (!wall_before(deadline, ladder_delay_from(scene, scene->policy->least_notice, start)))
                 return NULL;
         /* If the deadline passes at the weekend, a delegate who starts on Monday is still better than waiting for Thursday. */

@@ -86,6 +86,15 @@ FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t nu
         return reminder_schedule(scene, work, work.due_at);
 }
 
+bool reply_is_owners_work(const Staff *staff, Party owner, const FollowUp *reply)
+{
+        const Person *p = owner.person;
+        const bool is_day_off_cover = p && p->covered_weekdays != 0 && text_equal(reply->who, p->delegate);
+        if (is_day_off_cover && staff_is_free(staff, roster_party(staff->roster, reply->who, staff->now)))
+                return false;
+        return staff_is_free(staff, owner);
+}
+
 /* ---- after the due time ------------------------------------------------------------------------------------------ */
 
 /* Returns whether the assignee already has the same message on that day, less than one interval ago. An escalation

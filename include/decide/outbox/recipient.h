@@ -53,7 +53,7 @@ CoverWhy recipient_message_cover_reason(const Txn *tx, const Delivery *row, Text
 /* Returns the substitute who gets the person's messages at `at`, which may be nobody. `excluded` is never chosen,
  * and may be absent. `row` may be NULL. */
 Party recipient_substitute(Txn *tx, const Delivery *row, Text person, Text excluded, WallTime at);
-/* Returns the delegate who takes this escalation, and from when, if `meant` has a day off at `at`. */
+/* Returns the delegate who takes this escalation or customer's message, and from when, if `meant` has a day off at `at`. */
 DayOffCover recipient_day_off_cover(Txn *tx, const Subject *s, const Delivery *row, Text meant, WallTime at);
 TextList recipient_operators(Txn *tx); /* Returns the operators and their substitutes. */
 

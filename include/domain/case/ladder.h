@@ -104,8 +104,8 @@ static inline Staff ladder_staff(const LadderScene *scene)
  * the recipient is at work first, or if the delegate owns the case. Steps are planned for that time. */
 DayOffCover ladder_day_off_cover(const LadderScene *scene, const Delivery *d, WallTime t);
 
-/* The delegate who gets a new case, because a day off leaves the owner less than least_notice before the deadline; or NULL. */
-const Person *ladder_day_off_owner(const LadderScene *scene, WallTime submitted_at);
+/* Returns the delegate who gets new work because a day off leaves the owner less than least_notice before its deadline, or NULL. */
+const Person *ladder_day_off_owner(const LadderScene *scene, WallTime deadline);
 
 /* They are what waits from the event on. */
 void event_steps(CaseEvent *event, StepList steps);

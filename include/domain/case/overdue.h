@@ -29,3 +29,7 @@ FollowUp reply_follow_up_new(const LadderScene *scene, const Case *c, int32_t nu
 
 /* Returns the messages to send now, and sets work->next_at to the time of the next ones. Call it at work->next_at. */
 StepList overdue_notify(const LadderScene *scene, FollowUp *work, Arena *arena);
+
+/* Returns whether the owner has to answer the customer's message, whoever was given it. A substitute has it only until
+ * the owner is back. A part-timer's delegate keeps it, because no notice tells the owner of it after a day off. */
+bool reply_is_owners_work(const Staff *staff, Party owner, const FollowUp *reply);

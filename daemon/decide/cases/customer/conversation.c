@@ -91,8 +91,12 @@ void reply_deadline_start(Txn *tx, Subject *s, int32_t number, WallTime written_
         FollowUp f = reply_follow_up_new(&s->scene, &s->c, number, written_at);
         const Party stand_in =
                 substitute_find(&staff, s->scene.owner, COVERING_CURRENT_WORK, TEXT_NONE, tx->arena).party;
+        LadderScene covered = s->scene;
+        covered.owner = (Party){ ladder_day_off_owner(&s->scene, f.due_at) };
         if (party_is_somebody(stand_in))
                 f.who = party_id(stand_in);
+        else if (covered.owner.person) /* The reminder follows the delegate's hours. */
+                f = reply_follow_up_new(&covered, &s->c, number, written_at);
         follow_up_add(event, f, tx->arena);
 }
 

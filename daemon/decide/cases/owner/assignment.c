@@ -42,7 +42,7 @@ Party owner_cover_day_off(Txn *tx, Subject *s, Party owner, CaseEvent *event)
         if (!owner.person || owner.person->covered_weekdays == 0 || text_equal(owner.person->id, event->by))
                 return owner;
         subject_scene(tx, s, owner);
-        const Party delegate = { ladder_day_off_owner(&s->scene, event->submitted_at) };
+        const Party delegate = { ladder_day_off_owner(&s->scene, ladder_deadline(&s->scene, event->submitted_at)) };
         if (!delegate.person)
                 return owner;
         choice_add(tx, event,
