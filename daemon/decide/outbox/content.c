@@ -178,7 +178,8 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
                 d->message != MESSAGE_CLAIMED; /* A claim's webhook may need the customer's ID to close a task. */
         about->occasion = (Occasion){ .author = occasion->author,
                                       .back_at = occasion->back_at,
-                                      .substitute = occasion->substitute };
+                                      .substitute = occasion->substitute,
+                                      .attempts = occasion->attempts };
         about->next_steps = about->handover = TEXT_NONE;
         if (!about->response)
                 return;

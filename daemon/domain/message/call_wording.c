@@ -1,5 +1,7 @@
 #include "message/call_wording.h"
 
+#include "text/grapheme.h"
+
 Text call_wording_appointment(const Case *c, const Reader *reader, WallTime now, Arena *arena)
 {
         const CallProgress progress = call_progress(c, now);
@@ -29,10 +31,14 @@ Text call_wording_line(const Facts *entry, Arena *arena)
                 return TEXT_NONE;
         if (stage == CALL_NOT_TRIED)
                 return text_from(phrase(reader->language, PHRASE("not tried")));
-        Text attempt = wording_attempt(arena, reader, now, c);
+        Text attempt = wording_attempt_author(arena, entry, wording_attempt(arena, reader, now, c));
         if (attempt.data)
                 attempt =
                         phrase_with(arena, reader->language, PHRASE("not reached: %attempt%"), { "attempt", attempt });
-        const Text parts[] = { call_wording_appointment(c, reader, now, arena), attempt };
+        Text missing = TEXT_NONE;
+        if (entry->occasion.attempts.is_owner_missing && entry->owner_name.data)
+                missing = phrase_with(arena, reader->language, PHRASE("no attempt by %who%"),
+                                      { "who", grapheme_isolate(arena, entry->owner_name) });
+        const Text parts[] = { call_wording_appointment(c, reader, now, arena), attempt, missing };
         return wording_join(parts, COUNT_OF(parts), arena);
 }

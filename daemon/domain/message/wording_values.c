@@ -570,11 +570,20 @@ Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Cas
         return attempt_text(&(Values){ &facts, reader->language, c, arena });
 }
 
+Text wording_attempt_author(Arena *arena, const Facts *facts, Text attempt)
+{
+        const Text name = facts->occasion.attempts.latest;
+        if (!attempt.data || !name.data)
+                return attempt;
+        return phrase_with(arena, facts->language, PHRASE("%attempt% (by %who%)"), { "attempt", attempt },
+                           { "who", grapheme_isolate(arena, grapheme_excerpt(arena, name, NAME_CHARACTERS)) });
+}
+
 static void history_put(Values *v)
 {
         const WallTime told_at = wall_is_set(v->facts->told_at) ? v->facts->told_at : v->c->told_at;
         Text told = time_text(v, told_at, DAY_NAMED_AT);
-        Text attempt = attempt_text(v), owner = v->texts[WORDING_OWNER_FIRST];
+        Text attempt = wording_attempt_author(v->arena, v->facts, attempt_text(v)), owner = v->texts[WORDING_OWNER_FIRST];
         v->texts[WORDING_TOLD] = time_text(v, told_at, DAY_NAMED);
         v->texts[WORDING_TOLD_AT] = told;
         v->texts[WORDING_ATTEMPT] = attempt;
@@ -585,12 +594,25 @@ static void history_put(Values *v)
         }
         /* The ladder waits for the owner's alert: who was not told has not had it. */
         const bool is_request = v->facts->message == MESSAGE_HELP_NEEDED && v->facts->note.len > 0;
-        const char *words = told.data && attempt.data ? PHRASE("%owner% was notified %time% and tried to reach them: %attempt%")
-                            : told.data    ? PHRASE("%owner% was notified %time%")
-                            : attempt.data ? PHRASE("%owner% tried to reach them: %attempt%")
-                            : is_request   ? PHRASE("%owner% owns this case")
-                                           : PHRASE("%owner% may not have been notified yet");
-        v->texts[WORDING_HISTORY] = say_with(v, words, { "owner", owner }, { "time", told }, { "attempt", attempt });
+        const AttemptAuthors authors = v->facts->occasion.attempts;
+        const bool is_owners_attempt = attempt.data && !authors.has_others;
+        const char *words;
+        if (told.data && is_owners_attempt)
+                words = PHRASE("%owner% was notified %time% and tried to reach them: %attempt%");
+        else if (told.data && authors.is_owner_missing)
+                words = PHRASE("%owner% was notified %time% and has recorded no attempt");
+        else if (told.data)
+                words = PHRASE("%owner% was notified %time%");
+        else if (is_owners_attempt)
+                words = PHRASE("%owner% tried to reach them: %attempt%");
+        else if (is_request || (attempt.data && !authors.is_owner_missing))
+                words = PHRASE("%owner% owns this case");
+        else
+                words = PHRASE("%owner% may not have been notified yet");
+        Text history = say_with(v, words, { "owner", owner }, { "time", told }, { "attempt", attempt });
+        if (attempt.data && authors.has_others)
+                history = say_with(v, PHRASE("%history%. Tried so far: %attempt%"), { "history", history }, { "attempt", attempt });
+        v->texts[WORDING_HISTORY] = history;
 }
 
 Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked)

@@ -31,6 +31,13 @@ typedef struct FactTable {
         Text text; /* a line for each row, as it stands in the body */
 } FactTable;
 
+/* Who made the case's attempts. All zeros: the present owner made all of them. */
+typedef struct AttemptAuthors {
+        bool has_others;       /* somebody else made at least one */
+        bool is_owner_missing; /* the owner has recorded neither an attempt nor an appointment */
+        Text latest;           /* the name of whoever made the latest; absent unless has_others, or if it is unknown */
+} AttemptAuthors;
+
 /* What the case's history adds to a message. */
 typedef struct Occasion {
         EventKind kind; /* only if it is from the customer */
@@ -44,6 +51,7 @@ typedef struct Occasion {
         FactTable earlier; /* complaints that the newest response would otherwise hide; without a text */
         WallTime back_at;  /* a summary line: when the assignee returns; unset: they work today */
         Text substitute;   /* who has their work until then; may be absent */
+        AttemptAuthors attempts;
 } Occasion;
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
@@ -163,6 +171,7 @@ Text wording_deadline(Arena *arena, const Reader *reader, WallTime now, WallTime
 Text wording_score(Arena *arena, const Language *language, const RuleSet *rules, Response *response); /* "2 of 10"; absent: none */
 TextList wording_other_scores(const Facts *facts, Arena *arena); /* than that of {{rating}}: "Satisfaction: 4 of 5" */
 Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c); /* "voicemail at 10:05"; absent: none */
+Text wording_attempt_author(Arena *arena, const Facts *facts, Text attempt); /* adds "(by Ana Lima)" unless only the owner has tried */
 
 /* Who else is in touch: one sentence. */
 Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked);

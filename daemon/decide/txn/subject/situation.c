@@ -3,6 +3,7 @@
 #include "case/delivery_key.h"
 #include "message/layout.h"
 #include "text/outside.h"
+#include "txn/attempt_authors.h"
 #include "txn/contact_details.h"
 #include "values/contact_address.h"
 
@@ -269,6 +270,8 @@ int occasion_and_next_steps_describe(Txn *tx, Subject *s, const Case *c, const D
         s->next_steps = s->unquoted_next_steps = TEXT_NONE;
         const Person *person = c && c->sequence > 1 && !tx->batch->is_played ? txn_recipient(tx, row) : NULL;
         int r = person ? causing_event_describe(tx, s, c, row) : 0;
+        if (r >= 0 && c && !tx->batch->is_played) /* A system's message has the history, too. */
+                r = attempt_authors_find(tx, c, &s->occasion.attempts);
         if (r < 0 || !person)
                 return r;
 
