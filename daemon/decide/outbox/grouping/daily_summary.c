@@ -8,6 +8,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "store/events.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
 
@@ -114,6 +115,47 @@ static int entry_justifies_summary(Txn *tx, const SummaryLine *line, const Case 
         return count < 0 ? count : 1;
 }
 
+/* Returns the sequence of the case's latest appointment that was not undone, 0 without one, or a negative errno. */
+static int latest_appointment_find(Txn *tx, const Case *c)
+{
+        EventRow *newest;
+        const int count = store_acts(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        for (int i = 0; i < count; i++)
+                if (newest[i].event.kind == EVENT_APPOINTMENT && !events_is_undone(newest, i))
+                        return newest[i].sequence;
+        return MIN_OF(count, 0);
+}
+
+/* Checks a warning about an appointment again. Returns 1 if it is obsolete, 0 if not, or a negative errno.
+ * A warning about repeated appointments outlasts a cancellation and only loses its date. Otherwise, booking and
+ * cancelling every day would keep the case from the manager (L5). */
+static int appointment_warning_update(Txn *tx, const Subject *s, Delivery *row)
+{
+        const FollowUp *appointment = follow_up_find(s->c.follow_ups, row->sequence);
+        if (appointment && wall_before(tx->now, appointment->due_at))
+                return 0;
+        const int latest = latest_appointment_find(tx, &s->c);
+        if (latest < 0)
+                return latest;
+        if (latest != row->sequence || s->c.appointments <= s->policy->appointments_max)
+                return 1;
+        const Person *reader = txn_recipient(tx, row);
+        row->note = phrase_with(tx->arena, reader ? language_find(reader->language) : NULL,
+                                PHRASE("%count% appointments have been booked with no contact recorded."),
+                                { "count", arena_textf(tx->arena, "%d", (int)s->c.appointments) });
+        return 0;
+}
+
+/* An entry may have waited for days. Returns 1 if its reason has ended since, 0 if not, or a negative errno. */
+static int entry_recheck(Txn *tx, const Subject *s, Delivery *row)
+{
+        if (delivery_is_of_step(row)) /* All escalation waits for an appointment. */
+                return wall_before(tx->now, s->c.agreed_until);
+        if (row->message == MESSAGE_HELP_NEEDED)
+                return appointment_warning_update(tx, s, row);
+        return 0;
+}
+
 static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, Delivery *row)
 {
         const Case *c = &s->c;
@@ -121,6 +163,9 @@ static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, 
         int r = outbox_readdress(tx, s, row, tx->now);
         if (r != 0)
                 return MIN_OF(r, 0);
+        r = entry_recheck(tx, s, row);
+        if (r != 0)
+                return r < 0 ? r : outbox_drop(tx, row, TEXT("the case has changed"));
         const FollowUp *work = delivery_follow_up(c, row);
         const SummaryLine line = { *row,
                                    section < SUMMARY_TOO_OLD && work_or_first_contact_is_overdue(c, work, tx->now),
