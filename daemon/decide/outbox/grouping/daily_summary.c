@@ -146,6 +146,23 @@ static int appointment_warning_update(Txn *tx, const Subject *s, Delivery *row)
         return 0;
 }
 
+/* Returns 1 if the event that caused the entry has also sent its reader "Not lost after all", 0 if not, or a negative
+ * errno. */
+static int entry_repeats_loss_withdrawal(Txn *tx, const Delivery *entry)
+{
+        Delivery *rows;
+        const DeliveryFilter filter = { entry->case_number, .limit = ENTRIES_MAX };
+        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                if (row->message != MESSAGE_LOSS_UNDONE || delivery_has_ended_unsent(row))
+                        continue;
+                if (row->sequence == entry->sequence && text_equal(row->recipient, entry->recipient))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
 /* An entry may have waited for days. Returns 1 if its reason has ended since, 0 if not, or a negative errno. */
 static int entry_recheck(Txn *tx, const Subject *s, Delivery *row)
 {
@@ -153,6 +170,8 @@ static int entry_recheck(Txn *tx, const Subject *s, Delivery *row)
                 return wall_before(tx->now, s->c.agreed_until);
         if (row->message == MESSAGE_HELP_NEEDED)
                 return appointment_warning_update(tx, s, row);
+        if (row->message == MESSAGE_REOPENED || daily_summary_section(row) == SUMMARY_SETTLED)
+                return entry_repeats_loss_withdrawal(tx, row);
         return 0;
 }
 
