@@ -84,7 +84,10 @@ Message overdue_work_message_kind(const FollowUp *work)
 
 bool work_or_first_contact_is_overdue(const Case *c, const FollowUp *work, WallTime now)
 {
-        return work ? overdue_applies(work->kind) && !wall_before(now, work->due_at) : case_is_overdue(c, now);
+        if (work)
+                return overdue_applies(work->kind) && !wall_before(now, work->due_at);
+        /* Like other work and like the escalation steps, a call counts from the instant at which it is due. */
+        return case_is_overdue(c, (WallTime){ now.us + 1 });
 }
 
 bool daily_summary_is_correction(const Case *c, WallTime recorded_at)
