@@ -428,7 +428,11 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 event->tells = tells_of_undo(tx, s, &m, act, event, undone);
         former_owner_notify(tx, s, event);
         undo_say(s, act, undone, back);
-        return undone->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
+        r = undone->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
+        const Party owner = roster_party(&tx->config->roster, back->owner, tx->now);
+        if (back->state == CASE_CONTACTED && party_is_somebody(owner))
+                subject_scene(tx, s, owner); /* The resolution deadline counts in the hours of whoever has the case again. */
+        return r;
 }
 
 /* ---- open again ------------------------------------------------------------------------------------------------- */
