@@ -743,11 +743,18 @@ static void how_to_mark_put(Values *v)
         const bool takes_answer = case_takes_customer_view(v->c) && case_claims_resolution(v->c);
         if (!(is_message || (facts->message == MESSAGE_UNANSWERED && takes_answer)) || (!facts->link.data && !by.data))
                 return;
-        const Text question = say(v, takes_answer ? PHRASE("Is the customer saying yes (resolved), no (not resolved), stop (no more messages), or that they are leaving?")
-                                                  : PHRASE("Is the customer asking us to stop sending messages?"));
-        const Text commands = takes_answer ? arena_join(v->arena, command(v, "mark", by, " --as ANSWER"), TEXT("\n"),
-                                                        command(v, "amend", by, " --outcome lost"))
-                                           : command(v, "mark", by, " --as stop");
+        if (!takes_answer && facts->link.data) {
+                v->texts[WORDING_HOW_TO_MARK] = say(v, PHRASE("If the customer wants no more messages from us, open the case and record it."));
+                return;
+        }
+        if (!takes_answer) {
+                v->texts[WORDING_HOW_TO_MARK] = arena_join(v->arena, say(v, PHRASE("If the customer wants no more messages from us, record it:")),
+                                                           TEXT("\n"), command(v, "mark", by, " --as stop"));
+                return;
+        }
+        const Text question = say(v, PHRASE("Is the customer saying yes (resolved), no (not resolved), stop (no more messages), or that they are leaving?"));
+        const Text commands = arena_join(v->arena, command(v, "mark", by, " --as ANSWER"), TEXT("\n"),
+                                         command(v, "amend", by, " --outcome lost"));
         const Text how = !facts->link.data ? arena_join(v->arena, say(v, PHRASE("If so, record it:")), TEXT("\n"), commands)
                                            : say(v, PHRASE("If so, open the case and record it."));
         v->texts[WORDING_HOW_TO_MARK] = arena_join(v->arena, question, TEXT(" "), how);
