@@ -342,6 +342,29 @@ Text wording_review_details(const Facts *facts, const Text *values, Arena *arena
         return wording_join(parts, COUNT_OF(parts), arena);
 }
 
+/* The title of an appointment has its time, so a line keeps only the appointment's note and the other next steps. */
+static Text line_next_steps(const Facts *facts, Text title, Text due_at, Arena *arena)
+{
+        const Text steps = facts->next_steps;
+        const bool title_has_time = due_at.data && memmem(title.data, title.len, due_at.data, due_at.len);
+        if (facts->message != MESSAGE_APPOINTMENT || !steps.data || !title_has_time)
+                return steps;
+        const Text repeats[] = {
+                phrase_with(arena, facts->language, PHRASE("Appointment %when%."), { "when", due_at }),
+                phrase_with(arena, facts->language, PHRASE("Appointment %when%: %what%"), { "when", due_at }, { "what", TEXT("") }),
+        };
+        for (size_t i = 0; i < COUNT_OF(repeats); i++) {
+                const char *at = memmem(steps.data, steps.len, repeats[i].data, repeats[i].len);
+                if (!at)
+                        continue;
+                const Text before = { steps.data, (size_t)(at - steps.data) };
+                const Text after = text_trim(text_from_offset(steps, before.len + repeats[i].len));
+                const Text rest = text_trim(arena_join(arena, before, after));
+                return rest.len > 0 ? rest : TEXT_NONE;
+        }
+        return steps;
+}
+
 Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
 {
         Text values[WORDING_MAX];
@@ -352,6 +375,7 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
         bool is_changed = facts->message == MESSAGE_CHANGED; /* its title does not say whether to call */
         const bool is_waiting = facts->message == MESSAGE_WAITING_LIST && !facts->is_shared;
         const bool is_commitment = is_of_commitment(facts->message);
+        const Text title = wording_make(facts, template, arena).title;
         const Text parts[] = { values[is_commitment ? WORDING_PROMISED : WORDING_SCORE],
                                is_commitment ? values[WORDING_DUE] : TEXT_NONE,
                                values[WORDING_PHONE].data ? values[WORDING_PHONE] : values[WORDING_EMAIL],
@@ -367,10 +391,9 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
                                        ? phrase_with(arena, facts->language, PHRASE("%who% has been asked to help"), { "who", values[WORDING_MANAGER] })
                                        : TEXT_NONE,
                                values[WORDING_LINKED],
-                               facts->next_steps,
+                               line_next_steps(facts, title, values[WORDING_DUE_AT], arena),
                                facts->cover };
         Buffer b = buffer_in(arena);
-        Text title = wording_make(facts, template, arena).title;
         buffer_put(&b, title);
         for (size_t i = 0; i < COUNT_OF(parts); i++)
                 if (parts[i].data && !memmem(title.data, title.len, parts[i].data, parts[i].len))
