@@ -151,11 +151,11 @@ static const FollowUp *promise_choose(Txn *tx, const Case *c, Act *act)
                             TEXT_ARG(f->what));
         }
         if (count > 1)
-                act_refuse(tx->batch, act, "several promises are open. Say which: " TEXT_F,
+                act_refuse(tx->batch, act, "several commitments are open. Say which: " TEXT_F,
                            TEXT_ARG(buffer_text(&open)));
         else if (!found) {
                 act->problem = PHRASE("this commitment is no longer open");
-                act_refuse(tx->batch, act, "no such promise is open");
+                act_refuse(tx->batch, act, "no such commitment is open");
         }
         return count == 1 ? found : NULL;
 }
