@@ -179,7 +179,9 @@ static void quotations_remove(const Subject *s, Delivery *d, About *about, Quoti
         about->occasion = (Occasion){ .author = occasion->author,
                                       .back_at = occasion->back_at,
                                       .substitute = occasion->substitute,
-                                      .attempts = occasion->attempts };
+                                      .attempts = occasion->attempts,
+                                      .missed_call = occasion->missed_call,
+                                      .missed_work = occasion->missed_work };
         about->next_steps = about->handover = TEXT_NONE;
         if (!about->response)
                 return;

@@ -69,6 +69,24 @@ static Text work_text(const Facts *entry, const FollowUp *work, Text due, Text w
         return phrase_with(arena, entry->language, words, { "time", due }, { "what", what });
 }
 
+/* Says why the assignee had no chance to do the work; absent if they had one. A NULL work is the first contact. */
+static Text miss_text(const Facts *entry, const FollowUp *work, Arena *arena)
+{
+        static const char *const WORDS[] = {
+                [MISS_TAKEN_OVER] = PHRASE("taken over from %who%"),
+                [MISS_AWAY] = PHRASE("was away then"),
+                [MISS_DAY_OFF] = PHRASE("had a day off"),
+        };
+        const Occasion *o = &entry->occasion;
+        if (!o->missed_work)
+                return TEXT_NONE;
+        const MissContext context = work ? o->missed_work[work - entry->c->follow_ups.items] : o->missed_call;
+        if (context.reason == MISS_UNEXPLAINED)
+                return TEXT_NONE;
+        const Text former = context.former.data ? grapheme_isolate(arena, context.former) : TEXT_NONE;
+        return phrase_with(arena, entry->language, WORDS[context.reason], { "who", former });
+}
+
 /* Lists the case's other overdue work and open commitments. Each item names its assignee if that differs from the
  * entry's. */
 static Text other_work_text(const Facts *entry, const Roster *roster, Arena *arena)
@@ -88,6 +106,7 @@ static Text other_work_text(const Facts *entry, const Roster *roster, Arena *are
                         roster_party(roster, work->kind == FOLLOW_UP_RESOLUTION ? c->owner : work->who, entry->now);
                 if (party_is_somebody(who) && !text_equal(party_id(who), is_task ? entry->follow_up->who : c->owner))
                         text = arena_join(arena, text, TEXT(" ("), party_name(who), TEXT(")"));
+                text = wording_join((Text[]){ text, miss_text(entry, work, arena) }, 2, arena);
                 parts[count] = count < OTHER_WORK_MAX ? text : TEXT("…");
                 count++;
         }
@@ -146,7 +165,8 @@ static Text details_text(const Facts *entry, SummarySection section, const Roste
         const bool shows_other_work = section < SUMMARY_TOO_OLD && !entry->is_restricted;
         const Text other_work = shows_other_work ? other_work_text(entry, roster, arena) : TEXT_NONE;
         const Text reach_or_value = is_own ? reach : values[WORDING_ACCOUNT_VALUE];
-        const Text parts[] = { severity,          who,         state, progress, other_work, reach_or_value, note,
+        const Text miss = miss_text(entry, entry->follow_up, arena);
+        const Text parts[] = { severity,          who,         state, miss, progress, other_work, reach_or_value, note,
                                entry->next_steps, entry->cover };
         return wording_join(parts, COUNT_OF(parts), arena);
 }

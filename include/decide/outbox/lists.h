@@ -32,7 +32,7 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
 /* Returns 1 if the list is a summary, and an escalation to its reader is just being sent. The summary waits for the
  * result, for at most a minute, because it omits the case only if that escalation is accepted. */
 int daily_summary_awaits_escalation(Txn *tx, const Delivery *list) MUST_CHECK;
-void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line); /* adds the assignee's absence to s->occasion */
+int daily_summary_describe(Txn *tx, Subject *s, const Delivery *line) MUST_CHECK; /* adds the assignee's absence to s->occasion */
 
 /* summary_lines.c. The lines are not stored; the functions return their count. */
 int summary_lines_compute(Txn *tx, Text reader, Delivery **ret) MUST_CHECK; /* a case may have several */

@@ -38,6 +38,19 @@ typedef struct AttemptAuthors {
         Text latest;           /* the name of whoever made the latest; absent unless has_others, or if it is unknown */
 } AttemptAuthors;
 
+/* Why an assignee had no chance to do overdue work in time. */
+typedef enum MissReason {
+        MISS_UNEXPLAINED,
+        MISS_TAKEN_OVER,
+        MISS_AWAY,
+        MISS_DAY_OFF,
+} MissReason;
+
+typedef struct MissContext {
+        MissReason reason;
+        Text former; /* MISS_TAKEN_OVER: the name of whoever had the work before */
+} MissContext;
+
 /* What the case's history adds to a message. */
 typedef struct Occasion {
         EventKind kind; /* only if it is from the customer */
@@ -52,6 +65,8 @@ typedef struct Occasion {
         WallTime back_at;  /* a summary line: when the assignee returns; unset: they work today */
         Text substitute;   /* who has their work until then; may be absent */
         AttemptAuthors attempts;
+        MissContext missed_call;        /* a summary line: of the first contact */
+        const MissContext *missed_work; /* likewise, one for each of the case's follow-ups; may be NULL */
 } Occasion;
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */

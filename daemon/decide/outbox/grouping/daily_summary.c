@@ -6,6 +6,7 @@
 #include "case/delivery_key.h"
 #include "config/team_channel.h"
 #include "outbox/lists.h"
+#include "outbox/miss_context.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
 #include "store/events.h"
@@ -372,14 +373,14 @@ int daily_summary_collect(Txn *tx, const Delivery *list, Delivery **ret_lines, S
         return r < 0 ? r : lines_store_and_select(tx, list, lines, (int)ret_counts->lines, ENTRIES_MAX - queued);
 }
 
-void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
+int daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
 {
         const Person *reader = txn_recipient(tx, line);
         const FollowUp *work = delivery_follow_up(&s->c, line);
         const Person *assignee =
                 daily_summary_section(line) < SUMMARY_TOO_OLD ? responsible_party(tx, s, work).person : NULL;
         if (!assignee || !reader)
-                return;
+                return 0;
         const WallTime back_at = absence_back_at(s->scene.absences, assignee->id,
                                                  hours_next_open(&assignee->hours, assignee->zone, tx->now));
         if (zone_day(assignee->zone, back_at) > zone_day(assignee->zone, tx->now) &&
@@ -389,4 +390,5 @@ void daily_summary_describe(Txn *tx, Subject *s, const Delivery *line)
                                          ? recipient_substitute(tx, NULL, assignee->id, TEXT_NONE, tx->now)
                                          : (Party){ 0 };
         s->occasion.substitute = party_is_somebody(substitute) ? party_name(substitute) : TEXT_NONE;
+        return miss_context_describe(tx, s, reader);
 }

@@ -54,7 +54,7 @@ static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret
                 else if (r >= 0 && ret->summary.lines == 0) /* a summary's lines have been checked */
                         r = outbox_readdress(tx, s, row, tx->now);
                 else if (r >= 0)
-                        daily_summary_describe(tx, s, row);
+                        r = daily_summary_describe(tx, s, row);
                 ret->has_shrunk |= r > 0;
                 ret->there_at = wall_earlier(ret->there_at, recipient_available_at(tx, row, s->policy, tx->now));
         }
