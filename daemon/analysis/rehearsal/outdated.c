@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "case/daily_summary.h"
 #include "case/delivery_key.h"
 #include "cases/actions.h"
 #include "former_wording.h"
@@ -512,6 +513,66 @@ static const Told *next_list_to_recipient(const World *w, const Told *after)
         return NULL;
 }
 
+static bool has_attempt_by_colleague(const Situation *s)
+{
+        const EventRow *assigned = events_last_owner(s->events, s->count);
+        for (int i = 0; assigned && i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                if (event_kind_is_attempt(e->kind) && !events_is_undone(s->events, i) &&
+                    !text_equal(e->by, assigned->event.owner))
+                        return true;
+        }
+        return false;
+}
+
+/* Returns the list that has the situation's entry, or NULL. */
+static const Told *list_of_entry(const Situation *s)
+{
+        for (const Told *t = s->w->told; t < s->w->told + s->w->told_count; t++)
+                for (size_t i = 0; t->message == MESSAGE_LIST && i < t->entry_count; i++)
+                        if (s->entry == &t->entries[i])
+                                return t;
+        return NULL;
+}
+
+static bool is_listed_with_appointment(const Situation *s)
+{
+        return list_of_entry(s) && events_count(s, EVENT_APPOINTMENT) > 0;
+}
+
+static bool is_listed_at_its_deadline(const Situation *s)
+{
+        const Told *list = list_of_entry(s);
+        for (int i = 0; list && i < s->count; i++)
+                if (s->events[i].event.window_ends_at.us == list->at.us)
+                        return true;
+        return false;
+}
+
+/* Returns true if the entry's summary has lost an obsolete line, or if the reader of a missing summary has. */
+static bool summary_has_lost_obsolete_line(const Situation *s)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const Told *list = list_of_entry(s);
+        const CaseList all = cases_read(s->w, arena);
+        for (const Case *c = all.cases; c < all.cases + all.count; c++) {
+                Delivery *rows;
+                const int count = store_deliveries(session_store(s->w->stage.session), &(DeliveryFilter){ c->number },
+                                                   arena, &rows);
+                for (int i = 0; i < count; i++) {
+                        const Delivery *row = &rows[i];
+                        if (row->state != DELIVERY_DROPPED || !text_is(row->detail, SUMMARY_LINE_OBSOLETE))
+                                continue;
+                        if (list && text_equal(list->recipient, row->recipient) && list->at.us == row->ended_at.us)
+                                return true;
+                        const Told line = { .recipient = row->recipient, .why = row->why };
+                        if (s->recipient.data && told_goes_to(&line, s->recipient))
+                                return true;
+                }
+        }
+        return false;
+}
+
 /* Returns true if the entry is in a summary that has lost a line to an earlier message, or if that summary is missing. */
 static bool is_in_shortened_summary(const Situation *s)
 {
@@ -618,6 +679,7 @@ static bool has_request_for_substitute(const Situation *s)
 #define ESCALATION "reminder|help-needed|help-told|window-missed|waiting-list"
 #define SCHEDULE "state|policy|severity|window|due|paused|level|epoch|overdue"
 #define OVERDUE_RULE "the manager hears of overdue work once its assignee has had least_notice"
+#define NO_OBSOLETE_LINE "a summary omits a queued line that is no longer true or needed"
 #define LINES "window-missed|waiting-list|unanswered|unresolved|commitment-due|outcome-check|contacted|closed"
 #define NOTES "note|help-needed|changed|no-second-call|commitment-settled"
 #define NO_REPEAT "a summary repeats neither an escalation of the last hour nor the withdrawal of a loss"
@@ -693,6 +755,11 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", ADDED, "loss-undone", has_earlier_loss, "an undone loss is withdrawn at once" },
         { "0.7.0", MOVED | REWORDED, LINES "|review|too-old", is_in_shortened_summary, NO_REPEAT },
         { "0.7.0", DROPPED, "list", is_in_shortened_summary, NO_REPEAT },
+        { "0.7.0", MOVED | REWORDED, LINES "|help-needed|reopened|review|too-old", summary_has_lost_obsolete_line, NO_OBSOLETE_LINE },
+        { "0.7.0", DROPPED, "list", summary_has_lost_obsolete_line, NO_OBSOLETE_LINE },
+        { "0.7.0", REWORDED, ESCALATION, is_listed_at_its_deadline, "a summary counts a call as overdue from the instant of its deadline" },
+        { "0.7.0", REWORDED, "alert|reminder|help-needed|window-missed|waiting-list", has_attempt_by_colleague, "an attempt is credited to whoever made it" },
+        { "0.7.0", REWORDED, "alert|appointment", is_listed_with_appointment, "a list's line names an appointment once" },
         { "0.7.0", ADDED, "claimed", is_new_notice_to_former_owner, "whoever loses a case is told when next at work" },
         { "0.7.0", ADDED, "claimed|contacted|closed|changed", was_worked_on_in_silence, "an owner who has worked on a silenced case hears what becomes of it" },
         { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|appointment|list|note|joined|did-you-meet|" ESCALATION "|owner|epoch", has_appointment_after_absence, "a case stays with an absent owner if its appointment follows their return" },
@@ -708,7 +775,7 @@ static const BehaviourChange APPOINTMENT = { "0.5.0", .applies = has_event_prese
 static const BehaviourChange LAYOUT = { "0.5.0", .text = "mail and chat show the whole comment, all contact details and a contact that was made" };
 static const BehaviourChange JOINING = { "0.6.0", .applies = complaint_is_joined_by_other_id, .text = "a response joins the same person's complaint by phone, so later case numbers differ" };
 static const BehaviourChange OVERDUE = { "0.6.0", .text = "a passed deadline is marked as overdue" };
-static const BehaviourChange PROGRESS = { "0.7.0", .text = "a summary says whether a call was tried, and an overdue resolution names the day" };
+static const BehaviourChange PROGRESS = { "0.7.0", .text = "a summary says whether a call was tried and who had no chance, and an overdue resolution names the day" };
 static const BehaviourChange PRESENTATION = { "0.6.0", .text = "comments, scores, a chat's summary and a room's times are shown differently" };
 static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
 /* clang-format on */
@@ -975,12 +1042,12 @@ const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
 }
 
 /* Removes each occurrence of the phrase, in the language of the last message and without its placeholders. */
-static Text without_phrase(World *w, Text said, const char *prefix, const char *english, Arena *arena)
+static Text without_phrase(World *w, Text said, const char *prefix, const char *english, Text who, Arena *arena)
 {
         const Text recipient = w->told_count > 0 ? w->told[w->last_expected].recipient : TEXT_NONE;
         const Person *reader = roster_person_last(&w->stage.config->roster, recipient, w->stage.now);
         const Text words = phrase_with(arena, reader ? language_find(reader->language) : NULL, english,
-                                       { "attempt", TEXT("") }, { "time", TEXT("") });
+                                       { "attempt", TEXT("") }, { "time", TEXT("") }, { "who", who });
         const Text mark = arena_join(arena, text_from(prefix), words);
         for (const char *at; said.data && (at = memmem(said.data, said.len, mark.data, mark.len));) {
                 const Text before = { said.data, (size_t)(at - said.data) };
@@ -991,16 +1058,21 @@ static Text without_phrase(World *w, Text said, const char *prefix, const char *
 
 static Text without_progress_words(World *w, Text said, Arena *arena)
 {
-        said = without_phrase(w, said, " \u00b7 ", "not tried", arena);
-        said = without_phrase(w, said, "", "not reached: %attempt%", arena);
-        return without_phrase(w, said, "", "%time% today", arena);
+        const Roster *roster = &w->stage.config->roster;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                said = without_phrase(w, said, " \u00b7 ", "taken over from %who%", p->name, arena);
+        said = without_phrase(w, said, " \u00b7 ", "was away then", TEXT(""), arena);
+        said = without_phrase(w, said, " \u00b7 ", "had a day off", TEXT(""), arena);
+        said = without_phrase(w, said, " \u00b7 ", "not tried", TEXT(""), arena);
+        said = without_phrase(w, said, "", "not reached: %attempt%", TEXT(""), arena);
+        return without_phrase(w, said, "", "%time% today", TEXT(""), arena);
 }
 
 const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         if (scenario_predates_change(w, &OVERDUE) && !contains(said, quote) &&
-            contains(without_phrase(w, said, " ", OVERDUE_MARK, arena), quote))
+            contains(without_phrase(w, said, " ", OVERDUE_MARK, TEXT(""), arena), quote))
                 return &OVERDUE;
         if (scenario_predates_change(w, &PROGRESS) && !contains(said, quote) &&
             contains(without_progress_words(w, said, arena), quote))

@@ -21,6 +21,9 @@ typedef enum SummarySection {
         SUMMARY_SECTION_MAX,
 } SummarySection;
 
+/* The reason that is stored with a queued line which was no longer true when its summary left. */
+#define SUMMARY_LINE_OBSOLETE "the line is no longer true or needed"
+
 /* The counts and flags from which the summary's title is worded. */
 typedef struct SummaryCounts {
         int64_t lines, overdue, waiting, outcomes, reviews;

@@ -185,7 +185,7 @@ static int entry_add_to_draft_or_drop(Txn *tx, SummaryDraft *draft, Subject *s, 
                 return MIN_OF(r, 0);
         r = entry_recheck(tx, s, row);
         if (r != 0)
-                return r < 0 ? r : outbox_drop(tx, row, TEXT("the case has changed"));
+                return r < 0 ? r : outbox_drop(tx, row, TEXT(SUMMARY_LINE_OBSOLETE));
         const FollowUp *work = delivery_follow_up(c, row);
         const SummaryLine line = { *row,
                                    section < SUMMARY_TOO_OLD && work_or_first_contact_is_overdue(c, work, tx->now),
