@@ -60,8 +60,14 @@ static void an_outcome_answers_the_question_for_it(void **state UNUSED)
 
 static void done_answers_only_a_commitments_reminder(void **state UNUSED)
 {
-        all_mean(ASKED_COMMITMENT, "kept", "Done|done.|Erledigt|C'est fait");
-        all_mean(ASKED_COMMITMENT, "note", "Yes|Not done|Done?|Done by Friday|Done, except for the credit");
+        all_mean(ASKED_COMMITMENT, "kept",
+                 "Done|done.|Erledigt|C'est fait|Done, thanks|Yes, done|This is done"
+                 "|Done. Sent this morning.|Done, I sent it yesterday|Ja, erledigt|Hi,\n\nDone\n\nAna");
+        all_mean(ASKED_COMMITMENT, "note",
+                 "Yes|Not done|Done?|Done by Friday|Done, except for the credit"
+                 "|Done, but the part is missing|Done. The refund is still pending.|Done, I think|Done, or shall I "
+                 "call?|Done, no, sorry"
+                 "|Done, will send it tomorrow|Erledigt, bis auf die Gutschrift|Almost done");
         all_mean(ASKED_NOTHING, "note", "Yes|No|Done|Lost");
 }
 

@@ -320,6 +320,18 @@ bool reply_clauses_blame_customer(const ReplyLanguage *l, const ReplyWords *w, s
         return reason->is_theirs || reason->all & FAILED;
 }
 
+bool reply_clauses_support_done(const ReplyLanguage *l, const ReplyWords *line, size_t answer_words)
+{
+        Clauses cs;
+        clauses_split(l, line, line->count, answer_words, &cs);
+        if (cs.line & (BIT(BUT) | (OBSCURE & ~BIT(UNKNOWN))))
+                return false;
+        for (const Clause *c = cs.list; c < cs.list + cs.line_count; c++)
+                if (c->is_question)
+                        return false;
+        return true;
+}
+
 const char *reply_clauses_bare_outcome(const ReplyLanguage *l, const ReplyWords *line)
 {
         Clauses cs;

@@ -23,5 +23,8 @@ bool reply_clauses_support_yes(const ReplyLanguage *l, const ReplyWords *w, size
 /* Returns whether the customer is why they were not reached, as in "No, she was not at home", but not in "No, I forgot"
  * or "No, she comes tomorrow". */
 bool reply_clauses_blame_customer(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t answer_words);
+
+/* Returns whether nothing limits the "Done" in the first `answer_words` words, as "Done, except for the credit" does. */
+bool reply_clauses_support_done(const ReplyLanguage *l, const ReplyWords *line, size_t answer_words);
 /* Returns the outcome whose name is the line's whole first sentence, as in "Recovered.", or NULL. */
 const char *reply_clauses_bare_outcome(const ReplyLanguage *l, const ReplyWords *line);

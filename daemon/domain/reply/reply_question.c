@@ -14,11 +14,12 @@ typedef struct ShortAnswers {
 static const ShortAnswers SHORT_ANSWERS[] = {
         { "en", "yes|yep|yeah|yup|yes i did|yes we did|yes i have|i did|we did",
           "no|nope|no i didnt|no we didnt|no i did not|i didnt|i did not|unfortunately not|sadly not",
-          "done|all done|completed" },
-        { "de", "ja|jawohl|ja habe ich|ja hab ich", "nein|leider nicht|leider nein", "erledigt|ist erledigt" },
-        { "es", "sí", "no|lamentablemente no", "hecho|ya está hecho" },
-        { "pt", "sim", "não|infelizmente não", "feito|já está feito|concluído" },
-        { "fr", "oui", "non|malheureusement non", "fait|cest fait" },
+          "done|all done|completed|yes done|yes all done|this is done|thats done|its done" },
+        { "de", "ja|jawohl|ja habe ich|ja hab ich", "nein|leider nicht|leider nein",
+          "erledigt|ist erledigt|ja erledigt" },
+        { "es", "sí", "no|lamentablemente no", "hecho|ya está hecho|sí hecho" },
+        { "pt", "sim", "não|infelizmente não", "feito|já está feito|concluído|sim feito" },
+        { "fr", "oui", "non|malheureusement non", "fait|cest fait|oui cest fait" },
         { "ar", "نعم|أجل", "لا|كلا", "تم" },
 };
 
@@ -76,7 +77,8 @@ static QuestionAnswer line_answer_read(ReplyQuestion question, const AnswerLine 
                 return (QuestionAnswer){ .intent.outcome = reply_clauses_bare_outcome(&l->language, l->line) };
         if (question != ASKED_COMMITMENT)
                 return call_answer_read(question, l, arena);
-        const bool is_done = longest_answer_length(l->line, l->answers->done, arena) == l->line->count;
+        const size_t done = longest_answer_length(l->line, l->answers->done, arena);
+        const bool is_done = done > 0 && reply_clauses_support_done(&l->language, l->line, done);
         return (QuestionAnswer){ .intent.kind = is_done ? REPLY_KEPT : REPLY_NOTE };
 }
 

@@ -122,7 +122,7 @@
                            "|unsuccessful|unsuccessfully|almost|right|i wish") \
         X(WHO,       "en", "her|him|them|she|he|they|shes/hes/theyre|mr/mrs/ms/miss/dr % *?" \
                            "|the? customer/client *? *?|our/my/this customer/client") \
-        X(BUT,       "en", "but/though/however") \
+        X(BUT,       "en", "but/though/however/except|apart from") \
         X(BREAK,     "en", "and|about|regarding|so|then|re|because") \
         X(SMALL,     "en", "i|ive|have|has|just|already|now|today|this morning|this afternoon|on the phone|by phone" \
                            "|happy new year|merry/happy christmas/xmas|happy holidays/easter/thanksgiving/monday/friday" \
@@ -240,7 +240,7 @@
                            "|fast|oder") \
         X(WHO,       "de", "sie|ihn|ihr|ihm|ihnen|er|frau/herr/herrn/fr/hr dr? % *?" \
                            "|der/den/dem/die? kunde/kunden/kundin *? *?") \
-        X(BUT,       "de", "aber/allerdings/jedoch") \
+        X(BUT,       "de", "aber/allerdings/jedoch/außer|bis auf") \
         X(BREAK,     "de", "und|wegen|dann|über|bezüglich|bzgl|weil") \
         X(SMALL,     "de", "ich|wir|habe|hab|haben|konnte|eben|gerade|soeben|schon|bereits|jetzt|nun|endlich|kurz" \
                            "|ein? frohes/gutes/gesundes neues jahr?|frohe/schöne weihnachten/ostern/feiertage|guten rutsch" \
@@ -336,7 +336,7 @@
         X(NEGATION,  "es", "no|nunca|negativo|pendiente|casi|nada|verdad") \
         X(WHO,       "es", "ella|él|ellos|ellas|al cliente|el/la? señor/señora/sr/sra/don/doña/dr/dra % *?" \
                            "|el/la/los? cliente/clienta/clientes *? *?") \
-        X(BUT,       "es", "pero/aunque") \
+        X(BUT,       "es", "pero/aunque/excepto/salvo") \
         X(BREAK,     "es", "y|sobre|entonces|por|porque|acerca|respecto") \
         X(SMALL,     "es", "ya|yo|he|hoy|ayer|ahora|ahora mismo|esta mañana|esta tarde|por teléfono|por fin" \
                            "|feliz año nuevo?|feliz navidad|felices fiestas/pascuas" \
@@ -420,7 +420,7 @@
         X(NEGATION,  "pt", "não|nunca|negativo|pendente|quase|nada|né") \
         X(WHO,       "pt", "ela|ele|eles|elas|o/a? senhor/senhora/sr/sra/dona/dr/dra % *?|seu/d *" \
                            "|o/a/os? cliente/clientes *? *?") \
-        X(BUT,       "pt", "mas/porém") \
+        X(BUT,       "pt", "mas/porém/exceto") \
         X(BREAK,     "pt", "e|sobre|então|por|porque|a respeito") \
         X(SMALL,     "pt", "já|eu|hoje|ontem|agora|agora mesmo|hoje de manhã|por telefone|pelo telefone|finalmente" \
                            "|feliz/bom ano novo?|feliz/bom natal|boas festas|feliz/boa páscoa" \
@@ -514,7 +514,7 @@
         X(NEGATION,  "fr", "non|pas|ne|jamais|négatif|pas vraiment|à faire|prévu|presque") \
         X(WHO,       "fr", "elle|lui|eux|il|madame/monsieur/mme/mr/m/dr % *?" \
                            "|le/la/les? client/cliente/clients *? *?") \
-        X(BUT,       "fr", "mais") \
+        X(BUT,       "fr", "mais/sauf") \
         X(BREAK,     "fr", "et|pour|alors|concernant|à propos|au sujet|car|puis|donc") \
         X(SMALL,     "fr", "je|jai|ai|aujourdhui|maintenant|à linstant|ce matin|cet après midi|au téléphone" \
                            "|bonne année|meilleurs voeux/vœux|joyeux noël|joyeuses/bonnes fêtes/pâques" \

@@ -16,6 +16,7 @@
 
 #define ASK_FOR_CONTACT PHRASE("saved as a note; did you reach them?")
 #define ASK_FOR_OUTCOME PHRASE("saved as a note; what was the outcome?")
+#define ASK_FOR_COMMITMENT PHRASE("saved as a note; the commitment is still open")
 
 static void request_start(MessageReply *r, void (*answered)(Request *q))
 {
@@ -98,29 +99,43 @@ static ReplyQuestion question_of(const MessageReply *r, const Delivery *row)
                 return ASKED_PLANNED_CALL;
         if (is_receipt && text_is(row->note, phrase(language, ASK_FOR_CONTACT)))
                 return ASKED_CONTACT;
-        if (row->message == MESSAGE_COMMITMENT_DUE)
+        if (row->message == MESSAGE_COMMITMENT || row->message == MESSAGE_COMMITMENT_DUE)
+                return ASKED_COMMITMENT;
+        if (is_receipt && text_starts(row->note, text_from(phrase(language, ASK_FOR_COMMITMENT))))
                 return ASKED_COMMITMENT;
         if (is_receipt && text_is(row->note, phrase(language, ASK_FOR_OUTCOME)))
                 return ASKED_OUTCOME;
         return message_has(row->message, KIND_ASKS_FOR_RESULT) ? ASKED_OUTCOME : ASKED_NOTHING;
 }
 
-/* Notifications that one event has caused share their reply address. If they ask different things, a short answer
- * could be meant for either, so none is the question. */
-static void question_find(MessageReply *r, const Delivery *rows, int count, int64_t sequence)
+static void commitment_question_add(MessageReply *r, const Case *c, const Delivery *row)
 {
-        const Delivery *asking = NULL;
+        const bool is_receipt = row->message == MESSAGE_ANSWER;
+        const FollowUp *open = is_receipt ? follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) : delivery_follow_up(c, row);
+        if (!open)
+                return;
+        const bool is_one_of_several = r->asks_commitment && r->commitment != open->number;
+        r->commitment = is_receipt || is_one_of_several ? 0 : open->number;
+        r->asks_commitment = true;
+}
+
+/* Notifications that one event has caused share their reply address. If they ask different things, a short answer
+ * could be meant for either, so none is the question. Only a commitment's "Done" cannot be mistaken. */
+static void question_find(MessageReply *r, const Case *c, const Delivery *rows, int count, int64_t sequence)
+{
+        bool has_question = false;
         for (const Delivery *row = rows; row < rows + count; row++) {
                 const bool is_answered = row->sequence == sequence && text_equal(row->recipient, r->person->id);
-                const bool asks = question_of(r, row) != ASKED_NOTHING || row->message == MESSAGE_HELP_NEEDED;
-                if (!is_answered || !asks || delivery_has_ended_unsent(row))
+                const ReplyQuestion question = question_of(r, row);
+                if (!is_answered || delivery_has_ended_unsent(row))
                         continue;
-                if (asking && !delivery_is_same_notification(asking, row))
-                        return;
-                asking = row;
+                if (question == ASKED_COMMITMENT) {
+                        commitment_question_add(r, c, row);
+                } else if (question != ASKED_NOTHING || row->message == MESSAGE_HELP_NEEDED) {
+                        r->question = has_question && question != r->question ? ASKED_NOTHING : question;
+                        has_question = true;
+                }
         }
-        r->question = asking ? question_of(r, asking) : ASKED_NOTHING;
-        r->asked_about = r->question == ASKED_COMMITMENT ? delivery_follow_up_number(asking) : 0;
 }
 
 /* What were they asked, and may they take the case over? */
@@ -133,7 +148,7 @@ static int notifications_check(MessageReply *r, Store *store, const Case *c, int
                 return count;
         for (int i = 0; i < count && !can_be_claimed; i++)
                 r->may_take_over |= text_equal(rows[i].recipient, r->person->id) && is_escalation(c, &rows[i]);
-        question_find(r, rows, count, sequence);
+        question_find(r, c, rows, count, sequence);
         return 0;
 }
 
@@ -298,6 +313,9 @@ static void ask_back(MessageReply *r)
                                        PHRASE("your note was passed on to %name%"), { "name", asker }).data;
         } else if (r->awaits_answer) { /* the reply may have been meant for the customer */
                 question = PHRASE("saved as an internal note, not sent to the customer; reply to them from the case page");
+        } else if (r->asks_commitment && !r->has_said_no && !r->refusal) {
+                say(r, ASK_FOR_COMMITMENT, PHRASE("When it has been completed, reply “done”."));
+                return;
         } else if (r->has_said_no) {
                 question = ACTS[REPLY_NOTE].done;
         } else if (r->state == CASE_OPEN) {
@@ -412,10 +430,13 @@ static void on_noted(Request *q)
 
 static ReplyIntent answer_read(MessageReply *r)
 {
-        const QuestionAnswer answer = reply_answer_read(r->question, r->words, r->customer, r->arena);
+        QuestionAnswer answer = reply_answer_read(ASKED_COMMITMENT, r->words, r->customer, r->arena);
+        if (r->asks_commitment && answer.intent.kind == REPLY_KEPT) {
+                r->event = r->commitment > 0 ? arena_textf(r->arena, "%d", (int)r->commitment) : TEXT_NONE;
+                return answer.intent;
+        }
+        answer = reply_answer_read(r->question, r->words, r->customer, r->arena);
         r->has_said_no = answer.is_no;
-        if (answer.intent.kind == REPLY_KEPT)
-                r->event = arena_textf(r->arena, "%d", (int)r->asked_about);
         return answer.intent;
 }
 

@@ -45,7 +45,8 @@ struct MessageReply {
         const char *outcome; /* to close the case with; NULL: none */
         const Person *assignee; /* whom the reply names as the new owner; NULL: nobody */
         ReplyQuestion question; /* what the notification has asked */
-        int32_t asked_about;    /* ASKED_COMMITMENT: its number */
+        bool asks_commitment;   /* It also, or only, asks about an open commitment. */
+        int32_t commitment;     /* Its number; 0 if the notification does not say which. */
         bool has_said_no;       /* to the question whether the customer was reached */
         bool may_assign;
         bool may_take_over; /* the case was escalated to this person, so "I take it" assigns it to them */

@@ -154,3 +154,21 @@ def test_whoever_has_the_reply_can_say_that_the_customer_is_leaving(env, way):
     assert case["outcome"] == "lost" and bool(case["follow_ups"]) == (way != "call")
     assert office.mail(JOE, "cancel our contract")["Subject"].startswith("Customer lost: Marta")
     assert "leaving" not in offered(Page(link(mail)))
+
+
+def test_done_answers_a_commitments_reminder_and_its_receipt(env):
+    office = Office(env)
+    office.ctl("contact", 1, "--by", "ana")
+    office.ctl("commit", 1, "--by", "ana", "--what", "A refund", "--due", "2 days")
+    office.ctl("commit", 1, "--by", "ana", "--what", "A voucher", "--due", "20 days")
+    restart_later(env, office.daemon, timedelta(hours=25))
+    office.reply(office.mail(ANA, "A refund"), "Done, I sent it yesterday")
+    assert office.acts("ana")[-1][0] == "kept"
+
+    restart_later(env, office.daemon, timedelta(days=19, hours=1))
+    due = eventually(lambda: [mail for mail in office.mails(ANA) if "A voucher" in text(mail) and "ommitment" in mail["Subject"] and "A refund" not in text(mail)], "a reminder")
+    office.reply(due[0], "Done, except for the stamp")
+    receipt = office.mail(ANA, "reply “done”")
+    assert office.acts("ana")[-1][0] == "note" and "still open" in receipt["Subject"]
+    office.reply(receipt, "Done, thanks")
+    assert office.acts("ana")[-1][0] == "kept"
