@@ -65,9 +65,9 @@ static WallTime last_working_day_time(const LadderScene *scene, WallTime due_at)
 FollowUp overdue_schedule(const LadderScene *scene, FollowUp work)
 {
         const WallTime day_before = wall_sub(work.due_at, SPAN_DAY);
-        const bool is_off_until_due =
-                wall_before(scene->now, day_before) && !wall_before(sending_time(scene, day_before), work.due_at);
-        if (work.kind == FOLLOW_UP_RESOLUTION || is_off_until_due)
+        const bool would_come_too_late =
+                wall_before(scene->now, day_before) && wall_before(work.due_at, sending_time(scene, day_before));
+        if (work.kind == FOLLOW_UP_RESOLUTION || would_come_too_late)
                 return reminder_schedule(scene, work, last_working_day_time(scene, work.due_at));
         return reminder_schedule(scene, work, day_before);
 }
