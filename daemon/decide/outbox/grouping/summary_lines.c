@@ -111,9 +111,11 @@ static int overdue_task_lines_add(const void *row, void *userdata)
                 if (work->kind == FOLLOW_UP_RESOLUTION || !work_or_first_contact_is_overdue(c, work, search->tx->now))
                         continue;
                 const Subject s = { .c = *c };
-                /* A reply concerns the owner's team even while a substitute has to write it. */
+                /* A reply concerns the owner's managers even while a substitute has to write it. */
+                const bool may_concern_managers =
+                        work->kind == FOLLOW_UP_REPLY && !text_equal(search->reader, c->owner);
                 if (concerns_reader(search, responsible_party(search->tx, &s, work), &address) ||
-                    (work->kind == FOLLOW_UP_REPLY &&
+                    (may_concern_managers &&
                      concerns_reader(search, responsible_party(search->tx, &s, NULL), &address)))
                         line_add_if_overdue(search, c, work, address);
         }
