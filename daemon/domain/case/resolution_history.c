@@ -103,6 +103,9 @@ static void attempts_apply_undo(History *h)
         if (!r || r->answer == CUSTOMER_REJECTS)
                 return;
 
+        if (h->next->state == CASE_OPEN && wall_is_set(h->event->resolve_by_policy))
+                r->due_at = h->event->resolve_by_policy;
+
         const bool is_closed = h->next->state == CASE_CLOSED;
         const bool was_reopening = r->ended_at.us == h->event->undone_at.us || !wall_is_set(h->event->undone_at);
         if (is_closed && was_reopening && r->closed_at.us == h->next->closed_at.us)

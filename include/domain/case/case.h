@@ -484,7 +484,7 @@ typedef struct CaseEvent {
         bool is_corrected;    /* FLAGGED */
         bool resets_attempts; /* CORRECT, FLAGGED: of the phone number or email address */
 
-        WallTime resolve_by_policy; /* of the event that sets the resolution deadline */
+        WallTime resolve_by_policy; /* of the event that sets the resolution deadline, or of an undo that restores a reopened case's */
 
         Measure measure;
         WallTime notice_from; /* ASSIGN, UNDO: see Case */

@@ -7,6 +7,7 @@
 #include <errno.h>
 
 #include "case/delivery_key.h"
+#include "case/resolution_history.h"
 #include "case/substitute.h"
 #include "cases/actions.h"
 #include "cases/events.h"
@@ -382,6 +383,17 @@ static void standing_find(const Past *p, const Case *back, int32_t undone, Arena
                 }
 }
 
+/* A reopened case keeps its resolution deadline for the reports, and a second contact may have recalculated that.
+ * Returns the earlier deadline; unset if it is the same. */
+static WallTime resolution_due_time_to_restore(const Case *c, const Case *back)
+{
+        const Resolution *current = resolution_last(c->resolutions);
+        const Resolution *earlier = resolution_last(back->resolutions);
+        if (!current || !earlier || current->sequence != earlier->sequence)
+                return WALL_NONE;
+        return current->due_at.us == earlier->due_at.us ? WALL_NONE : earlier->due_at;
+}
+
 int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (s->c.sequence > EVENTS_MAX)
@@ -416,6 +428,8 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         follow_ups_restore(s->c.follow_ups, back->follow_ups, tx->arena, event);
         event->owner = back->owner;
         event->owner_is_group = back->owner_is_group;
+        if (back->state == CASE_OPEN)
+                event->resolve_by_policy = resolution_due_time_to_restore(&s->c, back);
         if (back->state == CASE_OPEN)
                 r = ladder_resume(tx, s, &past, &m, &before, event);
         else if (undone->is_mark)
