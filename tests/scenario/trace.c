@@ -57,10 +57,11 @@ static void state_print(const World *w, const Case *c, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         JsonWriter json = json_writer(&b);
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         json_open(&json, '{');
         json_members(&json, J_TIME("at", w->stage.now), J_INTEGER("line", w->line), J_INTEGER("case", c->number),
                      J_WORD("state", case_state_text(c->state)), J_TIME("call_by", c->window_ends_at),
-                     J_TIME("resolve_by", c->resolve_by));
+                     J_TIME("resolve_by", c->resolve_by), J_TEXT("answerer", reply ? reply->who : TEXT_NONE));
         commitments_write(&json, c);
         resolutions_write(&json, c);
         json_close(&json, '}');

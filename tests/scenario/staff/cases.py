@@ -23,6 +23,7 @@ class Work:
     due: datetime  # when it becomes overdue; for a call, an appointment makes that differ from the deadline
     assignee: str = ""  # empty: the case's owner
     referred_to: str = ""
+    answerer: str = ""  # who was last asked to answer the customer
     substitutes: set = field(default_factory=set)  # who acted for the owner when the customer wrote
     informed: set = field(default_factory=set)  # the managers who have heard that it is overdue, in person or through a substitute
     mornings: Counter = field(default_factory=Counter)  # for each reader, the working days that have begun without that news

@@ -37,6 +37,9 @@ class Model:
         return any(silence.to == case.territory and silence.at <= self.now < silence.until for silence in self.silences)
 
     def assignee(self, case, work=None):
+        """A part-timer's delegate keeps a customer's message that they have got, unless they are away."""
+        if work and work.answerer and work.answerer == self.roles.part_timers_delegate(case.owner):
+            return work.answerer
         return work.assignee if work and work.assignee and not self.roles.has_left(work.assignee) else case.owner
 
     def responsible(self, case, work=None):
@@ -52,10 +55,12 @@ class Model:
         return {other for who in holders for other in self.roles.acting_for(who)}
 
     def managers(self, case, work=None, since=0 * DAY):
-        """A customer's message to an absent owner becomes the substitute's own work."""
+        """A customer's message becomes the substitute's own work, but the owner's manager may hear of it too."""
         holders = self.responsible(case, work)
-        if work and work.kind == "answer" and self.roles.is_absent(case.owner):
-            holders |= (self.workers(case) | work.substitutes) - {None}
+        if work and work.kind == "answer":
+            holders.add(case.owner)
+            if self.roles.is_absent(case.owner):
+                holders |= (self.workers(case) | work.substitutes) - {None}
         return {other for who in holders for other in self.roles.managers_of(who, since)}
 
     def readers(self, case, text_kind):

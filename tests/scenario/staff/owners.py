@@ -38,14 +38,14 @@ class OwnerCheck:
         in_time = {who for who in present if starts[who] < case.call_by}
         return at_work or in_time or present or {GROUP}
 
-    def after_days_off(self, case, who):
-        """If the owner lacks least_notice before the deadline, the delegate gets the case.
+    def after_days_off(self, who, deadline):
+        """If the owner lacks least_notice before the deadline, the delegate gets the case or the customer's message.
 
         The delegate must work on one of the owner's days off: before the deadline, or else before the owner is next at work."""
         roles, now, person = self.roles, self.model.now, self.roles.last_rows[who]
-        if roles.is_absent(who) or not person.delegate or after_working_time(person, now, LEAST_NOTICE) <= case.call_by:
+        if roles.is_absent(who) or not person.delegate or after_working_time(person, now, LEAST_NOTICE) <= deadline:
             return who
-        end = max(case.call_by, next_at_work(person, now))
+        end = max(deadline, next_at_work(person, now))
         for start, _ in takewhile(lambda shift: shift[0] < end, shifts(roles.last_rows[person.delegate], now)):
             if roles.delegate_on(who, person.local(start).date()):
                 return person.delegate
@@ -60,7 +60,7 @@ class OwnerCheck:
         """A case that reopens keeps its owner. Absences are covered first, and then days off, except for whoever reopens it."""
         owners = self.routed(case) if not case.owner or self.roles.has_left(case.owner) else {case.owner}
         tenures = {self.present(who) for who in owners}
-        return {tenure if tenure.owner == opened_by else replace(tenure, owner=self.after_days_off(case, tenure.owner))
+        return {tenure if tenure.owner == opened_by else replace(tenure, owner=self.after_days_off(tenure.owner, case.call_by))
                 for tenure in tenures}
 
     def after_departure(self, case):
@@ -106,8 +106,22 @@ class OwnerCheck:
     # ---- the comparison
 
     def state(self, record):
-        """The commitments of a leaver pass to the case's owner. If that is a leaver too, the routes name a successor."""
         case = self.model.cases[record["case"]]
+        self.compare_commitments(case, record)
+        if "answer" in case.work:
+            self.compare_answerer(case, case.work["answer"], record["answerer"])
+
+    def compare_answerer(self, case, answer, who):
+        """A customer's message goes to the day-off delegate by the same test as a new case.
+
+        The manual does not say when a substitute hands one back, so the model then follows the daemon."""
+        is_new = not answer.answerer
+        if is_new and not self.roles.is_absent(case.owner) and who != self.after_days_off(case.owner, answer.due):
+            self.model.fault("owner: a customer's message goes to the wrong person", f"{who} must answer in #{case.number}")
+        answer.answerer = who
+
+    def compare_commitments(self, case, record):
+        """The commitments of a leaver pass to the case's owner. If that is a leaver too, the routes name a successor."""
         actual = {task["sequence"]: task["assignee"] for task in record["commitments"]}
         if actual.keys() != case.tasks().keys():
             self.model.fault("the open commitments differ from the manual's", f"#{case.number} has {actual}")

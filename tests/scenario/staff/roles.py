@@ -3,7 +3,7 @@
 from functools import cache
 
 from .actions import CHANNEL_FAULTS
-from .company import CATCH_ALL, DAY, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, Person
+from .company import CATCH_ALL, DAY, GROUP, HOUR, MANAGERS, MEMBERS, ROOM, START, WEEKDAYS, Person
 from .hours import next_at_work
 
 # A rejected escalation waits for the substitute's next working day, and may arrive after the repair. That grants no quotation.
@@ -60,6 +60,12 @@ class Roles:
     def is_rejected(self, who, since=0 * HOUR):
         return who != GROUP and not self.working_channels(who, since) and all(
             self.channel_faults[channel].verb != "outage" for channel in self.last_rows[who].channels.split())
+
+    def part_timers_delegate(self, who):
+        """Who covers this person's days off, if they have any and the delegate is not away."""
+        person = self.last_rows[who]
+        is_covered = self.company.covers_days_off and len(WEEKDAYS[person.days]) < 5 and person.delegate
+        return person.delegate if is_covered and not self.is_absent(person.delegate) else None
 
     def delegate_on(self, who, day):
         """Who covers for this person on that day, if it is a day off."""
