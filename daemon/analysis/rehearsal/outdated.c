@@ -631,7 +631,8 @@ static bool has_attempt_before_appointment(const Situation *s)
 {
         for (int i = 0; i < s->count; i++) {
                 const CaseEvent *e = &s->events[i].event;
-                if (event_kind_is_attempt(e->kind) && e->keeps_appointment && wall_is_set(e->paused_until))
+                if (event_kind_is_attempt(e->kind) && wall_is_set(e->paused_until) &&
+                    events_count(s, EVENT_APPOINTMENT) > 0)
                         return true;
         }
         return false;
@@ -672,6 +673,57 @@ static bool is_request_for_substitute(const Txn *tx UNUSED, const Delivery *row)
 static bool has_request_for_substitute(const Situation *s)
 {
         return has_delivery(s, is_request_for_substitute);
+}
+
+static bool has_commitment_due_off_duty(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const FollowUpList work = s->events[i].event.follow_ups;
+                for (const FollowUp *f = work.items; f < work.items + work.count; f++) {
+                        const Person *p = roster_person_last(&s->w->stage.config->roster, f->who, s->w->stage.now);
+                        if (f->kind != FOLLOW_UP_COMMITMENT || !wall_is_set(f->due_at) || !p)
+                                continue;
+                        if (wall_before(f->due_at, hours_next_open(&p->hours, p->zone, wall_sub(f->due_at, SPAN_DAY))))
+                                return true;
+                }
+        }
+        return false;
+}
+
+static bool has_reply_for_day_off_delegate(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const FollowUp *reply = follow_up_last(s->events[i].event.follow_ups, FOLLOW_UP_REPLY);
+                const EventRow *assigned = reply ? events_last_owner(s->events + i, s->count - i) : NULL;
+                const Person *owner = assigned ? roster_person_last(&s->w->stage.config->roster, assigned->event.owner,
+                                                                    s->w->stage.now)
+                                               : NULL;
+                if (owner && owner->covered_weekdays != 0 && text_equal(reply->who, owner->delegate))
+                        return true;
+        }
+        return false;
+}
+
+static bool is_appointment_question_for_substitute(const Txn *tx UNUSED, const Delivery *row)
+{
+        return row->message == MESSAGE_DID_YOU_MEET && row->instead_of.data;
+}
+
+static bool has_appointment_question_for_substitute(const Situation *s)
+{
+        return has_delivery(s, is_appointment_question_for_substitute);
+}
+
+static bool is_reopened_with_group_member(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++) {
+                const CaseEvent *e = &s->events[i].event;
+                const Text mark = TEXT("of those in "); /* See owner_choose_member(). */
+                const bool has_chosen = e->choice.data && memmem(e->choice.data, e->choice.len, mark.data, mark.len);
+                if ((e->kind == EVENT_REOPEN || e->kind == EVENT_REJECT) && has_chosen)
+                        return true;
+        }
+        return false;
 }
 
 /* ---- changes ---------------------------------------------------------------------------------------------------- */
@@ -766,6 +818,10 @@ static const BehaviourChange CHANGES[] = {
         { "0.7.0", MOVED | FIELD, ESCALATION "|paused|due", has_attempt_before_appointment, "an attempt does not end the wait for an appointment" },
         { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|owner", is_reopened_on_day_off, "cover_days_off also applies to reopened cases" },
         { "0.7.0", ADDED | READDRESSED, "outcome-questioned", has_outcome_for_day_off_delegate, "a manager's delegate hears of a customer's no on a day off" },
+        { "0.7.0", MOVED | FIELD, "commitment|commitment-due|list|due", has_commitment_due_off_duty, "a commitment that is due on a day off is announced on the last working day" },
+        { "0.7.0", MOVED | DROPPED | READDRESSED | FIELD, "note|unanswered|list|due", has_reply_for_day_off_delegate, "cover_days_off also applies to a customer's message" },
+        { "0.7.0", MOVED | DROPPED | READDRESSED, "did-you-meet", has_appointment_question_for_substitute, "the substitute is asked about an appointment that they had to keep" },
+        { "0.7.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|owner", is_reopened_with_group_member, "a leaver's reopened case follows their group's assign setting" },
         { "0.7.0", ADDED, "note", has_request_for_substitute, SUBSTITUTE_ANSWERS },
         { "0.7.0", REWORDED, "lost", customer_wants_answer_or_rejects, "the notice of a loss quotes the customer's message" },
 };
