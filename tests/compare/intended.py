@@ -262,3 +262,125 @@ def digest_omits_anonymous_customer(difference):
     old, new = difference.old, difference.new
     is_omitted = old and new and new.get("kind") == "digest" and old["body"].count("\n\n") > new["body"].count("\n\n")
     return difference.path.endswith(".is_page_only") or (is_omitted and re.match(r"body|payload\b", difference.path))
+
+
+# ---- Cover
+
+MESSAGE_CLAIMED = 8
+
+
+def has_absence(difference):
+    return "absences.csv" in difference.files or any(re.search(r" is away |^\d+\taway\t", line) for line in difference.history)
+
+
+def next_message_is_earlier(difference):
+    is_next_message = re.search(r"\.next_at$|\.follow_ups\.\d+\.5$", difference.path)
+    are_times = type(difference.before) is type(difference.after) and not {difference.before, difference.after} & {None, ABSENT}
+    return is_next_message and are_times and difference.after < difference.before
+
+
+def covers_days_off(difference):
+    return any(re.search(r"^ *cover_days_off = true", text, re.MULTILINE) for text in difference.files.values())
+
+
+@intended()
+def former_owner_notice_has_its_own_key(difference):
+    """The notice to a former owner is kept apart from other `claimed` messages, so it has another ID, and can be grouped."""
+    record = difference.record
+    is_claimed = record.get("kind") == "claimed" or record.get("columns", {}).get("message") in ("claimed", MESSAGE_CLAIMED)
+    planned = re.fullmatch(r"(.*\.tells\.\d+)\.1", difference.path)     # a stored step: rung, occurrence, role, message
+    if planned:
+        return (difference.before, difference.after) == (0, 1) and dict(members(record))[f"{planned[1]}.3"] == MESSAGE_CLAIMED
+    listed = re.fullmatch(r"(.*\.deliveries\.\d+)\.(id|occurrence|held)", difference.path)
+    if listed:
+        return dict(members(record))[f"{listed[1]}.message"] == "claimed"
+    return is_claimed and re.search(r"(^|\.)(id|occurrence|hold|rank)$", difference.path)
+
+
+@intended(diverges=True)
+def former_owner_is_told(difference):
+    """Whoever loses a case is told when they are next at work, also of a contacted case or after an absence."""
+    new = difference.new or {}
+    has_more_notices = difference.path == "counts.steps_claimed" or (not difference.path and "steps_claimed" in new.get("counts", {}))
+    if difference.path == "link" and new["kind"] == "list":     # which holds the number of a row that follows the notices
+        return any(line.startswith(f'{{"record":"batch","at":"{new["at"]}"') and "steps_claimed" in line for line in difference.dump)
+    return has_more_notices or (not difference.old and new.get("kind") == "claimed")
+
+
+@intended(diverges=True)
+def attempt_keeps_the_wait_for_an_appointment(difference):
+    """An attempt does not shorten the pause that an appointment has caused."""
+    is_pause = re.search(r"paused_until|\.paused$|\.clock\.lines\.", difference.path)
+    is_later_escalation = difference.path.endswith(".next_at") and re.search(r"^\S+ (assigns|undoes)\b", difference.cause)
+    return (is_pause or is_later_escalation) and has_appointment(difference) and has_action(difference, "attempt", "write")
+
+
+@intended()
+def cover_on_pages(difference):
+    """The data of a page says whether its reader may report a call as a former owner, or correct the outcome."""
+    is_new = difference.before == ABSENT and re.search(r"^data\.(call_report|can_amend|can_answer)", difference.path)
+    return difference.record["record"] == "page" and is_new
+
+
+@intended()
+def substitute_answers_on_the_page(difference):
+    """A substitute who was sent a case's work, or a request for help, has the same rights on its page as by reply."""
+    is_granted = difference.path in ("data.can_amend", "data.can_answer", "data.forms.answer.is_open") and difference.after is True
+    return is_granted and (covers_days_off(difference) or has_absence(difference))
+
+
+@intended(diverges=True)
+def case_stays_for_its_appointment(difference):
+    """An open case stays with an absent owner if its appointment follows their return."""
+    old = difference.old or {}
+    is_hand_over = old.get("kind") == "alert" and re.match(r"(.*\n)?You're covering for", old["body"])
+    return has_appointment(difference) and has_absence(difference) and not difference.new and is_hand_over
+
+
+@intended(diverges=True)
+def message_goes_to_day_off_delegate(difference):
+    """With cover_days_off, a customer's message that the owner would get too late goes to their delegate."""
+    is_message = re.match(r"customer (writes|prefers|rejects|confirms)\b", difference.cause)
+    new = difference.new or {}
+    return is_message and new.get("kind") == "note" and "who has a day off" in new["body"]
+
+
+@intended(diverges=True)
+def commitment_reminder_on_last_working_day(difference):
+    """The reminder of a commitment comes on the assignee's last working day, if it would otherwise follow the due time."""
+    return next_message_is_earlier(difference) and has_action(difference, "promise", "refer", "commit", "reschedule")
+
+
+@intended(diverges=True)
+def substitute_is_asked_about_the_appointment(difference):
+    """The question about an appointment goes to the substitute, instead of waiting, if it fell within the absence."""
+    is_forwarded = (difference.new or {}).get("kind") == "did-you-meet" and "covering for" in difference.new["body"]
+    return has_appointment(difference) and has_absence(difference) and (next_message_is_earlier(difference) or is_forwarded)
+
+
+# ---- Truthful messages
+
+@intended()
+def attempt_names_its_author(difference):
+    """If somebody other than the owner has tried, a message names them, and says if the owner has made no attempt."""
+    is_text = difference.record["record"] == "message" and re.match(r"body|payload\b", difference.path)
+    return is_text and has_action(difference, "attempt") and re.search(r" \((by|von|por|par) ", difference.new["body"])
+
+
+@intended()
+def summary_says_who_had_no_chance(difference):
+    """A summary line says if its assignee took the work over late."""
+    is_text = difference.record.get("kind") == "list" and re.match(r"body|payload\b", difference.path)
+    return is_text and re.search(" · (taken over from|übernommen von) ", difference.new["body"])
+
+
+@intended(diverges=True)
+def summary_drops_obsolete_line(difference):
+    """A summary omits a queued line that an appointment, its cancellation or an undone loss has made obsolete."""
+    old = difference.old or {}
+    if old.get("kind") != "list":
+        return False
+    sent_at = round(datetime.fromisoformat(old["at"]).timestamp() * 1_000_000)
+    dropped = (json.loads(line)["columns"] for line in difference.dump
+               if line.startswith('{"record":"row"') and '"detail":"the line is no longer true or needed"' in line)
+    return any(row["recipient"] == old["to"] and row["ended_at"] == sent_at for row in dropped)
