@@ -101,7 +101,8 @@ class OwnerCheck:
         elif is_opened:
             self.expected[number] = self.after_opening(case, action.who)
         elif case.owner == GROUP and action.who in MEMBERS and action.verb in ("attempt", "contact", "appointment"):
-            self.expected[number] = {Tenure(GROUP if self.roles.is_absent(action.who) else action.who)}
+            needs_cover = case.state == "open" and self.roles.is_absent(action.who)
+            self.expected[number] = {Tenure(GROUP if needs_cover else action.who)}
 
     # ---- the comparison
 

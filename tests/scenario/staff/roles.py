@@ -1,5 +1,6 @@
 """Who has which role at one moment of a history, according to the manual."""
 
+from dataclasses import replace
 from functools import cache
 
 from .actions import CHANNEL_FAULTS
@@ -94,7 +95,8 @@ class Roles:
         """Whether today, or the company's next working day outside its hours, is a day off that counts."""
         person = self.last_rows[who]
         times = (self.now, next_at_work(Person(zone=person.zone, holiday=person.holiday), self.now))
-        return self.company.covers_days_off and any(person.has_day_off(person.local(at).date()) for at in times)
+        without_holiday = replace(person, holiday=None)  # a holiday does not make a part-timer available
+        return self.company.covers_days_off and any(without_holiday.has_day_off(person.local(at).date()) for at in times)
 
     def substitute(self, who, but=None):
         """Who gets the open cases of this absent person or group. None: all are away."""
