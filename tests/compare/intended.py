@@ -186,7 +186,8 @@ def has_action(difference, *names):
 
 
 def has_appointment(difference):
-    return has_action(difference, "appoint", "appointment")
+    is_simulated = any(re.match(r"\S+ works for ", line) for line in difference.history)     # these reps choose their own actions
+    return has_action(difference, "appoint", "appointment") or (is_simulated and any('"action":"appointment"' in line for line in difference.dump))
 
 
 def messages_to(difference, recipient):
@@ -212,7 +213,8 @@ def real_deadline_after_an_appointment(difference):
     if record["record"] == "message":
         kinds = "alert|alert-failed|reminder|help-needed|help-told|window-missed|waiting-list|joined|changed|claimed|reopened|list"
         return re.fullmatch(kinds, record["kind"]) and re.fullmatch(r"title|body|payload(\..*(text|title|body))?", difference.path)
-    return re.search(r"\.(ends|due|due_by|deadline|is_deadline|misses_deadline|warning|advice)$", difference.path)
+    is_warning = difference.before == "the planned call is after the deadline"
+    return is_warning or re.search(r"\.(ends|due|due_by|deadline|is_deadline|misses_deadline|warning|advice)$", difference.path)
 
 
 @intended(diverges=True)
@@ -250,6 +252,13 @@ def empty_summary_ends_a_second_later(difference):
 
 
 @intended(diverges=True)
+def summary_waits_for_a_slow_escalation(difference):
+    """A summary waits at most a minute for an escalation that is being sent."""
+    are_times = difference.path == "columns.ended_at" and isinstance(difference.before, int) and isinstance(difference.after, int)
+    return are_times and difference.after - difference.before == 60_000_000
+
+
+@intended(diverges=True)
 def undone_loss_is_withdrawn_at_once(difference):
     """Whoever was told of a loss that is undone gets a message at once, instead of a line in the next summary."""
     is_undo = re.search(r"^\S+ undoes\b|^\d+\tundo\t", difference.cause)
@@ -267,111 +276,210 @@ def digest_omits_anonymous_customer(difference):
 # ---- Cover
 
 MESSAGE_CLAIMED = 8
+MESSAGE_LOST = 47
+DELIVERY_DROPPED = 3
+OBSOLETE_LINE = "the line is no longer true or needed"
 
 
 def has_absence(difference):
     return "absences.csv" in difference.files or any(re.search(r" is away |^\d+\taway\t", line) for line in difference.history)
 
 
-def next_message_is_earlier(difference):
-    is_next_message = re.search(r"\.next_at$|\.follow_ups\.\d+\.5$", difference.path)
-    are_times = type(difference.before) is type(difference.after) and not {difference.before, difference.after} & {None, ABSENT}
-    return is_next_message and are_times and difference.after < difference.before
-
-
 def covers_days_off(difference):
     return any(re.search(r"^ *cover_days_off = true", text, re.MULTILINE) for text in difference.files.values())
 
 
+def next_message_is_earlier(difference):
+    is_next_message = re.search(r"\.next_at$|\.follow_ups\.\d+\.5$|^json\.data\.\d+\.due_at$", difference.path)
+    are_times = type(difference.before) is type(difference.after) and not {difference.before, difference.after} & {None, ABSENT}
+    return is_next_message and are_times and difference.after < difference.before
+
+
+def added_message(difference):
+    """The message that only the working tree has at this point, or an empty dictionary."""
+    return difference.new if not difference.old and difference.new["record"] == "message" else {}
+
+
+def listed_delivery(difference):
+    """The new values of the delivery in a command's reply to which the difference belongs, or an empty dictionary."""
+    prefix = re.match(r".*\.deliveries\.\d+\.", difference.path)
+    return {path.removeprefix(prefix[0]): value for path, value in members(difference.new) if path.startswith(prefix[0])} if prefix else {}
+
+
+def rows_of(difference, table):
+    return [json.loads(line)["columns"] for line in difference.dump if line.startswith(f'{{"record":"row","table":"{table}"')]
+
+
 @intended()
 def former_owner_notice_has_its_own_key(difference):
-    """The notice to a former owner is kept apart from other `claimed` messages, so it has another ID, and can be grouped."""
+    """The notice to a former owner is kept apart from other `claimed` messages, so it has another ID."""
     record = difference.record
-    is_claimed = record.get("kind") == "claimed" or record.get("columns", {}).get("message") in ("claimed", MESSAGE_CLAIMED)
     planned = re.fullmatch(r"(.*\.tells\.\d+)\.1", difference.path)     # a stored step: rung, occurrence, role, message
     if planned:
         return (difference.before, difference.after) == (0, 1) and dict(members(record))[f"{planned[1]}.3"] == MESSAGE_CLAIMED
-    listed = re.fullmatch(r"(.*\.deliveries\.\d+)\.(id|occurrence|held)", difference.path)
-    if listed:
-        return dict(members(record))[f"{listed[1]}.message"] == "claimed"
-    return is_claimed and re.search(r"(^|\.)(id|occurrence|hold|rank)$", difference.path)
+    kinds = record.get("kind"), record.get("columns", {}).get("message"), listed_delivery(difference).get("message")
+    return ("claimed" in kinds or MESSAGE_CLAIMED in kinds) and re.search(r"(^|\.)(id|occurrence|held)$", difference.path)
+
+
+@intended(diverges=True)
+def former_owner_notice_is_retried_at_other_times(difference):
+    """The jitter of a retry follows from the message's ID, which has changed."""
+    return any(record.get("kind") == "claimed" and record["attempts"] > 0 for record in (difference.old, difference.new) if record)
 
 
 @intended(diverges=True)
 def former_owner_is_told(difference):
-    """Whoever loses a case is told when they are next at work, also of a contacted case or after an absence."""
+    """Whoever loses a case is told when they are next at work, whatever has become of it. The notices can be grouped, and one
+    replaces the note that a request for help was acted on."""
     new = difference.new or {}
-    has_more_notices = difference.path == "counts.steps_claimed" or (not difference.path and "steps_claimed" in new.get("counts", {}))
-    if difference.path == "link" and new["kind"] == "list":     # which holds the number of a row that follows the notices
+    if new.get("record") == "batch":
+        return "steps_claimed" in new["counts"] and difference.path in ("", "counts.steps_claimed", "counts.steps_note")
+    if difference.path == "columns.hold":
+        return new["columns"]["message"] == MESSAGE_CLAIMED
+    if difference.path == "link" and new["kind"] == "list":     # It holds the number of a row that follows the notices.
         return any(line.startswith(f'{{"record":"batch","at":"{new["at"]}"') and "steps_claimed" in line for line in difference.dump)
-    return has_more_notices or (not difference.old and new.get("kind") == "claimed")
+    if difference.path.endswith(".state"):
+        return difference.before == "dropped" and listed_delivery(difference).get("message") == "claimed"
+    added = added_message(difference)
+    return any(each.get("kind") == "claimed" for each in (added, *added.get("entries", ())))
+
+
+@intended(diverges=True)
+def owner_of_a_silenced_case_is_told(difference):
+    """An owner who has worked on a silenced case hears what becomes of it."""
+    new = difference.new or {}
+    is_new_step = re.fullmatch(r"counts\.steps_(contacted|closed)", difference.path) and difference.before == ABSENT
+    is_new_batch = not difference.old and {"steps_contacted", "steps_closed"} & set(new.get("counts", ()))
+    return has_action(difference, "silence") and (is_new_step or is_new_batch or added_message(difference).get("kind") in ("contacted", "closed"))
 
 
 @intended(diverges=True)
 def attempt_keeps_the_wait_for_an_appointment(difference):
     """An attempt does not shorten the pause that an appointment has caused."""
     is_pause = re.search(r"paused_until|\.paused$|\.clock\.lines\.", difference.path)
-    is_later_escalation = difference.path.endswith(".next_at") and re.search(r"^\S+ (assigns|undoes)\b", difference.cause)
-    return (is_pause or is_later_escalation) and has_appointment(difference) and has_action(difference, "attempt", "write")
+    is_next_escalation = difference.path.endswith(".next_at") and re.search(r"^\S+ (assigns|undoes)\b", difference.cause)
+    return (is_pause or is_next_escalation) and has_appointment(difference) and has_action(difference, "attempt", "write")
 
 
 @intended()
 def cover_on_pages(difference):
-    """The data of a page says whether its reader may report a call as a former owner, or correct the outcome."""
-    is_new = difference.before == ABSENT and re.search(r"^data\.(call_report|can_amend|can_answer)", difference.path)
-    return difference.record["record"] == "page" and is_new
+    """The data of a page says whether its reader may report a call as a former owner."""
+    return difference.record["record"] == "page" and difference.before == ABSENT and difference.path.startswith("data.call_report")
 
 
 @intended()
-def substitute_answers_on_the_page(difference):
-    """A substitute who was sent a case's work, or a request for help, has the same rights on its page as by reply."""
-    is_granted = difference.path in ("data.can_amend", "data.can_answer", "data.forms.answer.is_open") and difference.after is True
-    return is_granted and (covers_days_off(difference) or has_absence(difference))
+def substitute_amends_on_the_page(difference):
+    """A substitute who was sent a case's work can correct its outcome on the page, as by reply."""
+    return difference.path == "data.can_amend" and difference.after is True and (covers_days_off(difference) or has_absence(difference))
+
+
+@intended(diverges=True)
+def request_for_help_is_for_those_who_can_answer(difference):
+    """Pages and queues offer a request for help to exactly those whose note answers it, such as a day-off delegate."""
+    is_offer = re.fullmatch(r"data\.(can_answer|forms\.answer\.is_open)", difference.path)
+    return is_offer and has_action(difference, "escalate")
+
+
+@intended(diverges=True)
+def delegate_has_the_request_in_their_queue(difference):
+    """A day-off delegate's queue has the requests for help that they were sent."""
+    is_count = difference.path in ("data.due_count", "json.data.counts.now") and difference.after > difference.before
+    return is_count and has_action(difference, "escalate") and covers_days_off(difference)
+
+
+@intended(diverges=True)
+def access_follows_the_substitute(difference):
+    """Access and notifications choose a substitute by the same rule, also if days off are involved."""
+    is_added = not difference.old and difference.new["record"] == "access"
+    return is_added and " is away " in difference.cause and covers_days_off(difference)
 
 
 @intended(diverges=True)
 def case_stays_for_its_appointment(difference):
     """An open case stays with an absent owner if its appointment follows their return."""
-    old = difference.old or {}
-    is_hand_over = old.get("kind") == "alert" and re.match(r"(.*\n)?You're covering for", old["body"])
-    return has_appointment(difference) and has_absence(difference) and not difference.new and is_hand_over
+    absence = re.search(r" is away until (\d{4}-.*)", difference.cause)
+    appointments = (re.search(r' appoints .*due="(\d{4}-[^"]*)"', line) for line in difference.history)
+    follows_return = absence and any(found and found[1][:10] >= absence[1][:10] for found in appointments)
+    return follows_return and difference.old and difference.old["record"] in ("access", "message")
+
+
+@intended(diverges=True)
+def reopening_follows_the_rules_of_a_new_case(difference):
+    """A reopened case goes to the day-off delegate, or to a member of a leaver's group, like a new one."""
+    added = added_message(difference)
+    if added.get("kind") != "reopened":
+        return False
+    details = (row["detail"] for row in rows_of(difference, "case_event") if row["case_number"] == added["case"] and row["sequence"] > 1)
+    return any(re.search("has a day off and less than least_notice|of those in ", detail) for detail in details)
 
 
 @intended(diverges=True)
 def message_goes_to_day_off_delegate(difference):
-    """With cover_days_off, a customer's message that the owner would get too late goes to their delegate."""
-    is_message = re.match(r"customer (writes|prefers|rejects|confirms)\b", difference.cause)
-    new = difference.new or {}
-    return is_message and new.get("kind") == "note" and "who has a day off" in new["body"]
+    """With cover_days_off, the delegate gets a customer's message that the owner would get too late, and a manager's notice of a no."""
+    added = added_message(difference)
+    is_message = added.get("kind") == "note" and re.match(r"customer (writes|prefers|rejects|confirms)\b", difference.cause)
+    return (is_message or added.get("kind") == "outcome-questioned") and "who has a day off" in added["body"]
 
 
 @intended(diverges=True)
 def commitment_reminder_on_last_working_day(difference):
     """The reminder of a commitment comes on the assignee's last working day, if it would otherwise follow the due time."""
-    return next_message_is_earlier(difference) and has_action(difference, "promise", "refer", "commit", "reschedule")
+    is_reminder = added_message(difference).get("kind") == "commitment" and re.match(r"at |after ", difference.cause)
+    return (is_reminder or next_message_is_earlier(difference)) and has_action(difference, "promise", "refer", "commit", "reschedule")
 
 
 @intended(diverges=True)
 def substitute_is_asked_about_the_appointment(difference):
     """The question about an appointment goes to the substitute, instead of waiting, if it fell within the absence."""
-    is_forwarded = (difference.new or {}).get("kind") == "did-you-meet" and "covering for" in difference.new["body"]
-    return has_appointment(difference) and has_absence(difference) and (next_message_is_earlier(difference) or is_forwarded)
+    added = added_message(difference)
+    is_forwarded = added.get("kind") == "did-you-meet" and "covering for" in added["body"]
+    return has_appointment(difference) and has_absence(difference) and (is_forwarded or next_message_is_earlier(difference))
 
 
 # ---- Truthful messages
 
+def is_text_of(difference, *kinds):
+    return difference.record.get("kind") in kinds and re.match(r"body|payload\b", difference.path)
+
+
 @intended()
 def attempt_names_its_author(difference):
     """If somebody other than the owner has tried, a message names them, and says if the owner has made no attempt."""
-    is_text = difference.record["record"] == "message" and re.match(r"body|payload\b", difference.path)
-    return is_text and has_action(difference, "attempt") and re.search(r" \((by|von|por|par) ", difference.new["body"])
+    is_text = is_text_of(difference, "alert", "reminder", "help-needed", "window-missed", "waiting-list", "list")
+    return is_text and has_action(difference, "attempt", "write") and re.search(r" \((by|von|por|par) ", difference.new["body"])
 
 
 @intended()
 def summary_says_who_had_no_chance(difference):
     """A summary line says if its assignee took the work over late."""
-    is_text = difference.record.get("kind") == "list" and re.match(r"body|payload\b", difference.path)
-    return is_text and re.search(" · (taken over from|übernommen von) ", difference.new["body"])
+    return is_text_of(difference, "list") and re.search(" · (taken over from|übernommen von|antes a cargo de) ", difference.new["body"])
+
+
+@intended()
+def loss_quotes_the_customer(difference):
+    """The notice of a loss quotes the customer's message that is waiting for a reply."""
+    return is_text_of(difference, "lost") and difference.new["body"].count("> ") > difference.old["body"].count("> ")
+
+
+@intended(diverges=True)
+def withdrawn_loss_is_not_retried(difference):
+    """The notice of a loss is not sent again after a failure if the case is no longer lost."""
+    old = difference.old or {}
+    if old.get("kind") != "lost" or old["attempts"] == 0 or difference.new:
+        return False
+    rows = (row for row in rows_of(difference, "delivery") if (row["case_number"], row["recipient"]) == (old["case"], old["to"]))
+    return any(row["message"] == MESSAGE_LOST and row["state"] == DELIVERY_DROPPED for row in rows)
+
+
+@intended(diverges=True)
+def call_is_overdue_when_due(difference):
+    """A summary lists a call from the instant of its deadline, like other work."""
+    old = difference.old or {}
+    if old.get("kind") not in ("window-missed", "list"):
+        return False
+    reader, sent_at = old["to"], old["at"]
+    summaries = (message for message in messages_to(difference, reader) if message["kind"] == "list" and message["at"][:16] == sent_at[:16])
+    return any(re.search(rf"deadline was {sent_at[11:16]}\b", message["body"]) for message in summaries)
 
 
 @intended(diverges=True)
@@ -379,8 +487,7 @@ def summary_drops_obsolete_line(difference):
     """A summary omits a queued line that an appointment, its cancellation or an undone loss has made obsolete."""
     old = difference.old or {}
     if old.get("kind") != "list":
-        return False
+        return listed_delivery(difference).get("detail") == OBSOLETE_LINE
     sent_at = round(datetime.fromisoformat(old["at"]).timestamp() * 1_000_000)
-    dropped = (json.loads(line)["columns"] for line in difference.dump
-               if line.startswith('{"record":"row"') and '"detail":"the line is no longer true or needed"' in line)
-    return any(row["recipient"] == old["to"] and row["ended_at"] == sent_at for row in dropped)
+    return any((row.get("detail"), row["recipient"], row.get("ended_at")) == (OBSOLETE_LINE, old["to"], sent_at)
+               for row in rows_of(difference, "delivery"))
