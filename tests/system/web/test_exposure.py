@@ -36,7 +36,9 @@ ALERT = {"name", "account", "phone", "email", "value", "field", "comment"}      
 ACTING = ("Full", "Partial")
 
 # The manual's roles, and who has them in cases 1 (contacted) and 2 (recovered). Ben had the second before Ana.
-ROLES = {"Rep": "ana", "The owner's manager or director": "joe ines", "A manager's delegate, during the absence": "eva",
+# Ana is at work here; replies/test_cover.py tests her substitute.
+ROLES = {"Rep": "ana", "The owner's substitute, while covering": "", "The owner's manager or director": "joe ines",
+         "A manager's delegate, during the absence": "eva",
          "Managers further up": "vera", "The catch-all owner": "cara", "Whoever has a referred task": "finn",
          "The manager of that person": "mia", "People in a route's `inform`": "ivo", "`operators`": "otto", "`reports.case_readers`": "carl",
          "`reports.feedback_readers`": "pam", "`reports.readers`": "rita", "`digest.readers`": "fay", "An improvement's owner": "ian",

@@ -212,7 +212,9 @@ def test_who_had_the_case_before_neither_acts_on_it_nor_sees_more_of_it(env: Env
     daemon, receivers, ana = opened(env, ben={"delegate": "joe"})
     form = dict(re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)"', ana.ask().text))
     daemon.ctl("assign", 1, "--by", "joe", "--to", "ben")
-    for said in ({"result": "spoke"}, {"result": "not-mine", "to": "ines"}, {"result": "help", "help-note": "why"}):
+    assert ana.ask("POST", form | {"result": "spoke"}).status == 303
+    assert [event["kind"] for event in daemon.ctl("case", 1)["events"] if event["by"] == "ana"] == ["note"]
+    for said in ({"result": "not-mine", "to": "ines"}, {"result": "help", "help-note": "why"}):
         assert "This case is now assigned to Ben Okoye" in ana.ask("POST", form | said).text
     case = daemon.ctl("case", 1)["case"]
     assert (case["state"], case["owner"]) == ("open", "ben")

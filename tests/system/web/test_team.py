@@ -56,7 +56,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     browser("open", company.page("joe").url)
     team = browser("follow", "Team")
     assert "Overdue commitments · 1" in team and "Check the meter" in team and "voicemail" in team
-    assert "Will be reassigned · 4" in browser("follow", "Record an absence: Ana Lima")
+    assert "Will be reassigned · 3" in browser("follow", "Record an absence: Ana Lima"), "a day's absence ends before the appointment"
     browser("fill", "Last day", day(4))
     browser("select", "Delegate", "Ben Okoye")
     assert "Delegate: Ben Okoye" in browser("press", "Save")
