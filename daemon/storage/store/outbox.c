@@ -201,7 +201,7 @@ int store_deliveries_wake(Store *store, Text channel, WallTime now, size_t max, 
 }
 
 STATEMENT(SQL_DELIVERY_RESCHEDULE, KEYED,
-          "UPDATE delivery SET due_at = ?1, next_at = ?1 WHERE number = ?2 AND " IS_PENDING);
+          "UPDATE delivery SET due_at = ?1, next_at = ?1 WHERE number = ?2 AND +state = " N_DELIVERY_PENDING);
 
 int store_delivery_reschedule(Store *store, int64_t row, WallTime due_at)
 {
@@ -220,7 +220,7 @@ int store_delivery_load(Store *store, int64_t number, Arena *arena, Delivery *re
 
 STATEMENT(SQL_FORMER_OWNER_NOTICES, KEYED,
           "SELECT {delivery} FROM delivery WHERE " IS_PENDING " AND message = " N_MESSAGE_CLAIMED
-          " AND occurrence = ?1 AND due_at > ?2 AND next_at IS NOT NULL");
+          " AND " NOT_BY("occurrence") " = ?1 AND due_at > ?2 AND next_at IS NOT NULL");
 
 int store_former_owner_notices_waiting(Store *store, WallTime now, Arena *arena, Delivery **ret_rows)
 {
