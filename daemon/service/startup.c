@@ -88,6 +88,8 @@ static int engine_open(Attempt *a)
                 return r;
         }
 
+        if (!a->config->postgresql.conninfo.data && in_force_detect_copy(a->config->sqlite_path))
+                engine_note_move(engine);
         a->engine = steal(engine);
         return 0;
 }

@@ -175,10 +175,11 @@ static const Start STARTS[] = {
         { "a clock in local time", FIRST, OTHER, HOUR + 60, 20, false, DOUBT_BEGAN, DOUBT_AHEAD, HOUR + 40, 0 },
         { "years ahead", FIRST, OTHER, YEARS, 1, false, DOUBT_BEGAN, DOUBT_AHEAD, YEARS - 1, 0 },
         { "a dead battery", FIRST, OTHER, -50 * (int64_t)YEARS / 10, 20, false, DOUBT_BEGAN, DOUBT_BEHIND,
-          -50 * (int64_t)YEARS / 10 - 20, -50 * (int64_t)YEARS / 10 - 20 },
-        { "behind by what has passed since this boot", FIRST, OTHER, 10, 1000, false, DOUBT_BEGAN, DOUBT_BEHIND, -990,
-          -990 },
-        { "behind, synchronised: it was ahead before", FIRST, OTHER, -HOUR, 20, true, DOUBT_SAME, 0, 0, -HOUR - 20 },
+          -50 * (int64_t)YEARS / 10, -50 * (int64_t)YEARS / 10 },
+        { "another machine, which has been up for longer", FIRST, OTHER, 10, 39 * MINUTE, false, DOUBT_SAME, 0, 0, 0 },
+        { "the same, after a slow move", FIRST, OTHER, 3 * HOUR, 8 * DAY, false, DOUBT_SAME, 0, 0, 0 },
+        { "the same, behind", FIRST, OTHER, -HOUR, 8 * DAY, false, DOUBT_BEGAN, DOUBT_BEHIND, -HOUR, -HOUR },
+        { "behind, synchronised: it was ahead before", FIRST, OTHER, -HOUR, 20, true, DOUBT_SAME, 0, 0, -HOUR },
         { "nameless, the clocks fit", 0, 0, 2 * DAY, HOUR + 2 * DAY, false, DOUBT_SAME, 0, 0, 0 },
         { "nameless, another boot by its clock", 0, 0, 90, 30, false, DOUBT_SAME, 0, 0, 0 },
         { "nameless, an uptime of days", 0, 0, 20, 8 * DAY, false, DOUBT_SAME, 0, 0, 0 },
@@ -200,12 +201,12 @@ static ClockReading reading(int64_t wall, int64_t boot, int64_t boot_id, bool is
         };
 }
 
-static void a_backup_may_start_on_a_machine_that_has_long_been_up(void **state UNUSED)
+static void a_move_may_take_any_time_but_the_clock_may_not_be_behind(void **state UNUSED)
 {
         ClockPast past = past_of(FIRST);
-        past.is_from_backup = true;
+        past.is_moved = true;
         Doubt d = doubt_new(past);
-        assert_int_equal(doubt_look(&d, reading(180, 15 * HOUR, OTHER, false), LIMITS), DOUBT_SAME);
+        assert_int_equal(doubt_look(&d, reading(2 * DAY, 30, OTHER, false), LIMITS), DOUBT_SAME);
         assert_int_equal(d.stepped.us, 0);
         d = doubt_new(past);
         assert_int_equal(doubt_look(&d, reading(-HOUR, 15 * HOUR, OTHER, false), LIMITS), DOUBT_BEGAN);
@@ -331,7 +332,7 @@ int main(void)
                 cmocka_unit_test(an_operator_ends_a_doubt),
                 cmocka_unit_test(small_steps_in_one_minute_add_up),
                 cmocka_unit_test(a_clock_that_runs_fast_or_a_machine_that_slept_is_not_doubted),
-                cmocka_unit_test(a_backup_may_start_on_a_machine_that_has_long_been_up),
+                cmocka_unit_test(a_move_may_take_any_time_but_the_clock_may_not_be_behind),
                 cmocka_unit_test(a_start_believes_what_the_last_service_leaves_to_expect),
                 cmocka_unit_test(a_start_whose_store_knows_no_time_believes),
                 cmocka_unit_test(a_doubt_of_a_start_ends_in_time),

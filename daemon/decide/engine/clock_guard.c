@@ -7,7 +7,6 @@
 #include "cases/stranded.h"
 #include "cluster/cluster.h"
 #include "outbox/problem_log.h"
-#include "store/file.h"
 #include "store/meta.h"
 #include "store/outbox.h"
 #include "store/responses.h"
@@ -88,14 +87,15 @@ int clock_guard_new(Session *session, Arena *memory, ClockGuard **ret)
         ClockGuard *guard = *ret = arena_new_of(memory, ClockGuard);
         guard->session = session;
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
-        Text text = TEXT_NONE, backup = TEXT_NONE;
-        int r = store_meta_get(session_store(guard->session), META_KEY, arena, &text);
-        if (r >= 0)
-                r = store_meta_get(session_store(guard->session), STORE_BACKUP_KEY, arena, &backup);
-        ClockPast past = past_read(r >= 0 ? text : TEXT_NONE);
-        past.is_from_backup = backup.data != NULL;
-        guard->doubt = doubt_new(past);
+        Text text = TEXT_NONE;
+        const int r = store_meta_get(session_store(guard->session), META_KEY, arena, &text);
+        guard->doubt = doubt_new(past_read(r >= 0 ? text : TEXT_NONE));
         return r;
+}
+
+void clock_guard_note_move(ClockGuard *guard)
+{
+        guard->doubt.past.is_moved = true;
 }
 
 const Doubt *clock_guard_doubt(const ClockGuard *guard)

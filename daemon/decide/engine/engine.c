@@ -104,6 +104,11 @@ Engine *engine_of(const Session *writer)
         return session_writer(writer)->engine;
 }
 
+void engine_note_move(Engine *engine)
+{
+        clock_guard_note_move(engine->clock);
+}
+
 bool engine_trust_clock(Engine *engine)
 {
         scheduler_invalidate(engine->modules.scheduler, STALE_DISTRUST);

@@ -70,12 +70,16 @@ static bool is_same_boot(const ClockPast *past, ClockReading now, DoubtLimits li
         return (past->boot_id && now.boot_id) || (off < 0 ? -off : off) <= limits.step.us;
 }
 
-/* What has gone by since then for certain: all of it in the same boot, in another one what that has lasted. */
-static Span passed_at_least(const ClockPast *past, ClockReading now, bool is_same)
+/* Returns the time since the past: exact in the same boot, and otherwise as much of what the wall clock claims as the
+ * uptime or a move can explain. */
+static Span passed_since(const ClockPast *past, ClockReading now, bool is_same)
 {
         if (is_same)
                 return mono_since(now.boot, past->boot);
-        return is_other_boot(past, now) && !past->is_from_backup ? (Span){ now.boot.us } : SPAN_ZERO;
+        const int64_t claimed_us = MAX_OF(wall_since(now.wall, past->believed).us, INT64_C(0));
+        if (past->is_moved)
+                return (Span){ claimed_us };
+        return is_other_boot(past, now) ? (Span){ MIN_OF(claimed_us, now.boot.us) } : SPAN_ZERO;
 }
 
 /* Restarts make no doubt longer, and the clock that is doubted has no say in it. */
@@ -109,7 +113,7 @@ static DoubtNews look_first(Doubt *d, ClockReading now, DoubtLimits limits)
         if (!wall_is_set(past->believed))
                 return DOUBT_SAME;
         bool is_same = is_same_boot(past, now, limits);
-        Span passed = passed_at_least(past, now, is_same);
+        Span passed = passed_since(past, now, is_same);
         d->base.wall = wall_add(past->believed, passed);
         Span off = drift(d->base, now), stepped = wall_since(now.wall, wall_add(past->shown, passed));
         if (size_of(stepped) > STEP_SEEN_MIN.us && (is_same || stepped.us < 0))

@@ -7,6 +7,8 @@
 typedef struct ClockGuard ClockGuard;
 
 int clock_guard_new(Session *session, Arena *memory, ClockGuard **ret) MUST_CHECK;
+/* Records, before the first batch, that the database was copied since its last use. */
+void clock_guard_note_move(ClockGuard *guard);
 const Doubt *clock_guard_doubt(const ClockGuard *guard);
 /* Makes clock_wall() return the database server's time from now on. */
 int clock_guard_follow_database(ClockGuard *guard) MUST_CHECK;

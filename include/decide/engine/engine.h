@@ -33,3 +33,5 @@ void engine_join(Engine *engine, Text name, int64_t seat, Span lease);
 int engine_offer(Engine *engine, const Config *own, Arena *arena, Text *ret_awaited) MUST_CHECK;
 /* Reads the other instances' changes from the change log, as engine_run() does. */
 int engine_listen(Engine *engine, WallTime now) MUST_CHECK;
+/* Records, before the first batch, that the database was copied since its last use, as in a move to another machine. */
+void engine_note_move(Engine *engine);

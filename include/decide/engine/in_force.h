@@ -27,3 +27,5 @@ void policies_restore(Config *config, Store *store);
  * loading at startup failed with the message `why`, since the roster may be the only fault. Returns -ENOENT if there
  * are no such files, or -EINVAL if loading still fails. */
 int config_load_in_force(const char *path, WallTime now, Text why, Config **ret) MUST_CHECK;
+/* Records which file the SQLite database is. Returns true if the last start used another, so that this one is a copy. */
+bool in_force_detect_copy(Text store);

@@ -4,9 +4,10 @@
  *     believed --(stepped; at the start: not what the last service leaves to expect)--> in doubt
  *     in doubt --(synchronised; trusted by an operator; back again; held long enough)--> believed
  *
- * At the start, in the same boot, the clock since boot says exactly what time it should be. In another boot only the
- * least is known: the last time that was believed and the time since this boot. A clock before that is behind. One that
- * is later by more than the limit may be right, if the machine was off for so long, and may be ahead: nobody can know.
+ * At the start, in the same boot, the clock since boot says exactly what time it should be. Another boot may be that of
+ * another machine, so its uptime does not prove that any time has passed: only a clock before the last time that was
+ * believed is behind. A later one is believed if the uptime or a move explains the gap. Otherwise it may be right, if
+ * the machine was off for so long, and may be ahead: nobody can know.
  *
  * A suspended machine is no step: the clock since boot counts on in its sleep (CLOCK_BOOTTIME).
  * Owns:    nothing; no clock: readings come in, a verdict goes out.
@@ -59,7 +60,7 @@ typedef struct ClockPast {
         int64_t boot_id;
         MonoTime ends_at; /* the doubt; 0: there is none */
         bool is_quiet;
-        bool is_from_backup; /* so the machine may be another, which was already running then */
+        bool is_moved; /* The database was copied since, which may have taken any time. */
 } ClockPast;
 
 typedef struct Doubt {

@@ -1,6 +1,7 @@
 """Time, and who waits for whom: clocks that step, threads that hang, days of outage, and what a slow receiver holds up."""
 
 import json
+import shutil
 import signal
 import socket
 import subprocess
@@ -8,6 +9,7 @@ import threading
 import time
 from datetime import datetime, timedelta, timezone
 
+import pytest
 from harness.core import CTL, PEOPLE, Env, answers, eventually
 from mocks.fault_time import Faults
 
@@ -147,10 +149,10 @@ class Scene:
                  for record in self.receivers.records("http", "/hook/ines")}.values()
         return [message["data"].get("text", json.dumps(message)) for message in found if message["type"] == "operator"]
 
-    def boots(self, number):
-        """The machine has booted a minute ago."""
+    def boots(self, number, uptime=60):
+        """The machine has booted so many seconds ago."""
         self.daemon.environment["CLOSEDLOOP_BOOT_ID"] = f"{number:08x}-0000-4000-8000-000000000000"
-        self.faults.set(boot_us=(60 - int(time.clock_gettime(time.CLOCK_BOOTTIME))) * 1_000_000)
+        self.faults.set(boot_us=(uptime - int(time.clock_gettime(time.CLOCK_BOOTTIME))) * 1_000_000)
 
     def clock(self):
         return self.daemon.ctl("status")["clock"]
@@ -345,6 +347,31 @@ def test_an_ordinary_reboot_holds_nothing(env: Env):
     scene.daemon.start()
     scene.await_kinds("case.opened", "case.reminded")
     assert not scene.clock()["in_doubt"] and scene.daemon.metric("closedloop_clock_jump_total") == 0
+
+
+@pytest.mark.parametrize(("uptime", "move_takes"), [(39 * 60, 0), (60, 50 * 60)])
+def test_a_move_to_another_machine_raises_no_alarm_and_holds_nothing(env: Env, uptime, move_takes):
+    def move(boot):
+        assert scene.daemon.stop() == 0
+        for file in env.folder.glob("**/*.db"):
+            shutil.move(shutil.copy2(file, file.with_suffix(".copy")), file)
+        scene.boots(boot, uptime)
+
+    scene = Scene(env)
+    scene.daemon.start()
+    scene.answer(due_in=move_takes or 6)
+    scene.await_kinds("case.opened")
+    move(2)
+    scene.faults.clock(move_takes)
+    scene.daemon.start()
+    scene.await_kinds("case.opened", "case.reminded")
+    assert scene.daemon.ctl("status")["well"] and not scene.operators(), scene.operators()
+    assert "clock is in doubt" not in env.logs()
+
+    move(3)
+    scene.faults.clock(-HOUR)
+    scene.daemon.start()
+    assert "before the newest time in the database" in scene.await_doubt()["words"]
 
 
 def test_clock_that_the_kernel_calls_synchronised_is_not_doubted(env: Env):

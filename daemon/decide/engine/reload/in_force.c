@@ -141,6 +141,23 @@ int in_force_mark_replaced(Session *session, const Config *config)
         return store_end(store, r < 0 ? r : store_meta_set(store, STORE_BACKUP_KEY, TEXT("0")));
 }
 
+bool in_force_detect_copy(Text store)
+{
+        static const char FILE_NAME[] = "database-inode.txt";
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        struct statx info = { 0 };
+        if (statx(AT_FDCWD, arena_text(arena, store).data, 0, STATX_INO | STATX_BTIME, &info) < 0)
+                return false;
+
+        /* Another file system may give the copy the same inode number, but not the same time of creation. */
+        const Text identity = arena_textf(arena, "%llu %lld.%09u\n", (unsigned long long)info.stx_ino,
+                                          (long long)info.stx_btime.tv_sec, info.stx_btime.tv_nsec);
+        const Text recorded = in_force_get(store, FILE_NAME, arena);
+        if (text_equal(recorded, identity))
+                return false;
+        return in_force_put(store, FILE_NAME, identity) >= 0 && recorded.data;
+}
+
 int in_force_recall_people(Store *store, const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
