@@ -10,9 +10,9 @@
 #include "commands/digest.h"
 #include "deliver/link.h"
 #include "deliver/sample.h"
+#include "direct_notice.h"
 #include "outbox/channel_problem.h"
 #include "outbox/commands.h"
-#include "roster/person_label.h"
 #include "store/id.h"
 #include "values/contact_address.h"
 
@@ -244,53 +244,9 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
 
 /* ---- without the database --------------------------------------------------------------------------------------- */
 
-/* Over the first of the reader's channels, from this index on, that takes it. Its `attempts` is that index. */
-static void direct_send(const Sender *s, Delivery *d)
-{
-        About *about = (About *)(uintptr_t)d->about;
-        for (; (size_t)d->attempts < about->reader->channel_count; d->attempts++) {
-                about->channel = config_channel(about->config, about->reader->channels[d->attempts]);
-                if (!about->channel || about->channel->is_shared)
-                        continue;
-                d->channel = about->channel->name;
-                if (notifier_send(s->notifier, d, clock_wall()))
-                        return;
-        }
-        (void)delivery_free(d);
-}
-
-static void direct_sent(const Sender *s, Delivery *d)
-{
-        if (d->fate.kind == FATE_ACCEPTED) {
-                (void)delivery_free(d);
-                return;
-        }
-        failure_log(d);
-        d->attempts++;
-        direct_send(s, d);
-}
-
 void sender_notify_operators(Sender *s, const Config *config, TextList operators, Text text)
 {
-        const WallTime now = clock_wall();
-        for (size_t i = 0; i < operators.count; i++) {
-                const Person *reader = roster_person(&config->roster, operators.texts[i], now);
-                if (!reader)
-                        continue;
-                Arena *memory = arena_new(4096);
-                About *about = arena_new_of(memory, About);
-                Delivery *d = arena_new_of(memory, Delivery);
-                *about = (About){ .config = config_ref(config), .reader = reader };
-                *d = (Delivery){ .memory = memory,
-                                 .about = about,
-                                 .id = id_of_case(now, TEXT("operator"), reader->id),
-                                 .recipient = reader->id,
-                                 .why = RECIPIENT_PERSON,
-                                 .message = MESSAGE_OPERATOR,
-                                 .note = person_labels_insert(&config->roster, arena_text(memory, text), memory),
-                                 .due_at = now };
-                direct_send(s, d);
-        }
+        direct_notice_send(s->notifier, config, operators, text);
 }
 
 /* ---- back from the receivers ------------------------------------------------------------------------------------ */
@@ -303,7 +259,9 @@ static void on_sent(void *userdata, Delivery *d)
                 return;
         }
         if (d->message == MESSAGE_OPERATOR && d->row == 0) {
-                direct_sent(s, d);
+                if (d->fate.kind != FATE_ACCEPTED)
+                        failure_log(d);
+                direct_notice_continue(s->notifier, d);
                 return;
         }
         metrics_add(s->metrics, METRIC_DELIVERIES, d->channel, text_from(fate_kind_text(d->fate.kind)), 1);
