@@ -50,6 +50,11 @@ int exit_code_of_error(int error)
         return failure_find(error).exit_code;
 }
 
+NoticeId start_failure_notice(int error)
+{
+        return failure_find(error).notice;
+}
+
 int start_failure_log_and_exit_code(int error, Text message)
 {
         const StartFailure failure = failure_find(error);

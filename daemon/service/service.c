@@ -15,6 +15,7 @@
 #include "deliver/oauth.h"
 #include "engine/engine.h"
 #include "engine/in_force.h"
+#include "failure_notice.h"
 #include "outbox/commands.h"
 #include "parts.h"
 #include "service/volume_watch.h"
@@ -824,6 +825,17 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
         return 0;
 }
 
+/* After PostgreSQL has lost commits, the restart succeeds and reports the loss itself. */
+static void fatal_error_report(const Service *s)
+{
+        FatalFailure failure = { .started_with = s->started_with, .config = s->config, .operators = s->overview.operators };
+        const char *error = committer_fatal_error(s->committer, &failure.notice);
+        if (!error || failure.notice == NOTICE_DATABASE_CHANGED)
+                return;
+        failure.detail = text_from(error);
+        failure_notice_send(&failure);
+}
+
 int service_run(Service *s, uint64_t loaded_version)
 {
         s->volume_version = loaded_version;
@@ -847,6 +859,7 @@ int service_run(Service *s, uint64_t loaded_version)
                 notice_log(NOTICE_LOOP_FAILED, ABOUT_NOTHING, "%s", strerror(-r));
                 r = EX_SOFTWARE;
         }
+        fatal_error_report(s);
         return s->exit_code = r;
 }
 

@@ -7,10 +7,12 @@
 
 #include "base/clock.h"
 #include "base/notice.h"
+#include "control/peer.h"
 #include "engine/change.h"
 #include "engine/engine.h"
 #include "engine/erasure_journal.h"
 #include "engine/in_force.h"
+#include "failure_notice.h"
 #include "service/exit_code.h"
 #include "service/service.h"
 
@@ -27,6 +29,7 @@ typedef struct Attempt {
         Engine *engine; /* The engine, set on success. */
         int error;      /* -ENOTCONN: the database is unreachable. -ERESTART: the configuration must be loaded again. */
         Text message;   /* The error's explanation. */
+        bool is_open;   /* The database could be opened and read, so the error may be the configuration's. */
 } Attempt;
 
 static int database_open(Attempt *a, Store **ret)
@@ -60,6 +63,7 @@ static int engine_open(Attempt *a)
         CLEANUP(engine_freep) Engine *engine = NULL;
 
         a->message = TEXT("could not open the database");
+        a->is_open = false;
         int r = database_open(a, &store);
         if (r < 0)
                 return r;
@@ -67,6 +71,7 @@ static int engine_open(Attempt *a)
         if (r < 0)
                 return r;
         store = NULL; /* The engine owns it now. */
+        a->is_open = true;
 
         r = known_people_load_from_database(engine, a->config);
         if (r < 0)
@@ -125,6 +130,28 @@ static void database_await(Service *service, Attempt *a)
                 notice_log_plain(NOTICE_STORE_AGAIN, ABOUT_NOTHING);
 }
 
+static bool is_storage_error(int error)
+{
+        return error == -EUCLEAN || error == -EIO || error == -ENOSPC;
+}
+
+static bool another_daemon_runs(const Config *config, int error)
+{
+        const int fd = peer_connect(config->control_socket.data);
+        if (fd >= 0)
+                (void)close(fd);
+        return fd >= 0 || error == -EBUSY;
+}
+
+/* Notifies the operators, unless this is a second daemon that was started by mistake: then alerts are still sent. */
+static void database_failure_report(const Config *config, int error, Text message)
+{
+        if (another_daemon_runs(config, error))
+                return;
+        failure_notice_send(&(FatalFailure){
+                .notice = start_failure_notice(error), .detail = message, .started_with = config, .config = config });
+}
+
 static void on_early_stop(int number UNUSED)
 {
         _exit(0);
@@ -152,14 +179,21 @@ static int service_start_and_run(const Invocation *invocation)
                 return LOAD_AGAIN;
         const int code = attempt.error < 0 ? start_failure_log_and_exit_code(attempt.error, attempt.message) : 0;
         notice_warnings(invocation->withheld_warnings);
-        if (code != 0)
+        if (code != 0) {
+                if (!attempt.is_open || is_storage_error(attempt.error))
+                        database_failure_report(invocation->config, attempt.error, attempt.message);
                 return code;
+        }
 
         Text message;
         r = service_start(service, engine_session(attempt.engine), arena, &message);
-        if (r < 0)
-                return start_failure_log_and_exit_code(r, message);
-        return service_run(service, invocation->volume_version);
+        if (r >= 0)
+                return service_run(service, invocation->volume_version);
+
+        const int failure_code = start_failure_log_and_exit_code(r, message);
+        if (is_storage_error(r))
+                database_failure_report(invocation->config, r, message);
+        return failure_code;
 }
 
 int startup_run_service(Invocation *invocation)

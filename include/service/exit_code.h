@@ -1,10 +1,13 @@
 /* exit_code.h - the exit codes of closedloopd, which are those of sysexits.h. */
 #pragma once
 
-#include "base/text.h"
+#include "base/notice.h"
 
 /* Returns the exit code for a negative errno from the start-up or from a restore. */
 int exit_code_of_error(int error);
+
+/* Returns the log message for a negative errno from the start-up. */
+NoticeId start_failure_notice(int error);
 
 /* Logs why the service could not start, and returns the exit code. */
 int start_failure_log_and_exit_code(int error, Text message);

@@ -38,6 +38,8 @@ struct Committer {
         bool is_low, is_hanging; /* the store's disk; the turn thread waits for it, and has for some time */
         MonoTime lent_at;        /* when the thread got its batch */
         char trouble[384];
+        NoticeId failure;       /* why the process must exit ... */
+        char failure_text[384]; /* ... and the database's error; "": it need not */
         bool is_shared;     /* the store */
         bool is_behind;     /* as the last batch said */
         size_t answers_max; /* of a batch for which others wait; follows how long they take */
@@ -440,9 +442,11 @@ static void urgent_answer(Batch *batch)
 static void store_leave(Committer *c, Batch *batch)
 {
         bool is_disk = batch->result.store_failure == -EIO;
+        c->failure = !is_disk ? NOTICE_STORE_DAMAGED : c->is_shared ? NOTICE_DATABASE_CHANGED : NOTICE_STORE_FAILED;
+        (void)snprintf(c->failure_text, sizeof(c->failure_text), TEXT_F,
+                       TEXT_ARG(batch->result.error_text.len > 0 ? batch->result.error_text : TEXT("unknown")));
         if (is_disk)
-                notice_log(c->is_shared ? NOTICE_DATABASE_CHANGED : NOTICE_STORE_FAILED, ABOUT_NOTHING, TEXT_F,
-                           TEXT_ARG(batch->result.error_text));
+                notice_log(c->failure, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.error_text));
         else
                 notice_log(NOTICE_STORE_DAMAGED, ABOUT_NOTHING, TEXT_F ". " STORE_WAY_OUT,
                            TEXT_ARG(batch->result.error_text));
@@ -540,6 +544,12 @@ const char *committer_trouble(const Committer *c, NoticeId *ret_notice)
         if (ret_notice)
                 *ret_notice = c->is_hanging ? NOTICE_STORE_HANGS : c->is_low ? NOTICE_STORE_LOW : NOTICE_STORE_WAITING;
         return c->trouble;
+}
+
+const char *committer_fatal_error(const Committer *c, NoticeId *ret_notice)
+{
+        *ret_notice = c->failure;
+        return c->failure_text[0] ? c->failure_text : NULL;
 }
 
 bool committer_is_changing(const Committer *c)

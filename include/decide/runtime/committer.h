@@ -106,5 +106,7 @@ bool committer_is_low(const Committer *committer); /* Returns whether the databa
 /* Returns why nothing can be stored or why consumption is paused, or "" if all is well. *ret_notice is the log
  * message with the details; ret_notice may be NULL. */
 const char *committer_trouble(const Committer *committer, NoticeId *ret_notice);
+/* Returns the database error that has ended the event loop, or NULL. */
+const char *committer_fatal_error(const Committer *committer, NoticeId *ret_notice);
 /* Detects and logs that the writer has been blocked for several seconds, as by a hanging disk. Call it every second. */
 void committer_watch(Committer *committer);

@@ -163,6 +163,11 @@
           "or conflicts with the configuration. The log line says which.", \
           "Reinstall the newer version, restore a backup from before the upgrade, fix the owner and mode, or give " \
           "the changed policy a new version.") \
+        X(FAILURE_UNREPORTED, WARNING, "7084c652f78e493ba2236cf0a1efef28", \
+          "could not notify the operators that the daemon stops", \
+          "The channel failed, or the stamp file that limits this notice to one a day could not be kept.", \
+          "Fix the database error that the log shows before this line. Monitor the daemon from outside too: see " \
+          "docs/operations/monitoring.md.") \
         X(STORE_WAITING, ERR, "6a5137d6be964af19871e97bbdcc5aa1", \
           "the database cannot be written to", \
           "Consuming is paused; responses wait in Kafka.", \

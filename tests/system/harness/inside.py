@@ -46,6 +46,9 @@ OUTSIDE = {
     "test_build": "they try out the Makefile on a copy of the sources, and start no daemon",
     "test_resume": "it tries out the test runner, and starts no daemon",
     "test_bare": "they install, build and try out the sources as on a new machine, and start no daemon",
+    "test_fatal_notice:test_with_a_read_only_state_folder_the_stamp_is_in_the_runtime_folder": "it mounts folders read-only",
+    "test_fatal_notice:test_a_container_relies_on_its_runtime_folder_only_if_that_survives_a_restart": "it mounts a folder read-only",
+    "test_fatal_notice:test_a_second_daemon_that_is_started_by_mistake_reports_nothing": "it starts a second daemon by hand",
     "test_table_memory": "they start the daemon through prlimit",
     "test_check": "closedloopd -t is run by hand, by whoever edits the configuration",
     "test_pressure:test_without_file_descriptors_the_loop_rests_and_status_still_answers":
