@@ -2,6 +2,7 @@
  * at somebody, for all owners that are known when the configuration is loaded. */
 #include "config/loader.h"
 
+#include "config/condition_check.h"
 #include "config/known_people.h"
 #include "config/roster_load.h"
 
@@ -216,7 +217,7 @@ static void collect_signals(CrossCheck *c)
                       *accounts = setting_get(signals, "key_accounts");
         plan->readers = readers_collect(c, signals, "tell", "they are notified of signals", &plan->reader_count);
         if (accounts && loader_fields_are_mapped(l, accounts, UINT64_C(1) << FIELD_ACCOUNT))
-                plan->key_accounts = loader_expression(l, accounts);
+                plan->key_accounts = loader_expression(l, accounts, NULL);
         for (const Setting *unit = NULL; (unit = setting_item(setting_get(l->tree->main, "units"), unit));) {
                 const Setting *leader = setting_get(unit, "leader");
                 Text id = leader ? roster_canonical_id(&l->config->roster, leader->text) : TEXT_NONE;
@@ -611,6 +612,7 @@ void config_write_unused(const Config *config, const Config *running, Buffer *b)
                                    "owners without working hours, such as \"" TEXT_F "\". Set a default: hours = "
                                    "\"Mo-Fr 09:00-17:00\"; or, if that is intended, hours = \"24/7\";\n",
                             TEXT_ARG(config->tree->main->file), TEXT_ARG(owner));
+        unread_scores_write(config, b);
         if (config->roster.territory_count > 0 && !routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY))
                 territories_warn(config, b);
         if (config->roster.group_count > 0 && !uses_groups(config))

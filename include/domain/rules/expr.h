@@ -60,6 +60,13 @@ typedef struct FieldRange {
 } FieldRange;
 bool expr_can_match(const Expr *expr, const FieldRange ranges[static FIELDS_MAX]);
 
+/* The same for a response of this source, in which the fields that it does not map are missing. */
+bool expr_can_match_source(const Expr *expr, const FieldRange ranges[static FIELDS_MAX], const Source *source, Arena *scratch);
+
+/* Is it never false, such as "nps <= 10", or a group of alternatives in it? It may still be unknown. *ret_part is the first
+ * clause of that group, or absent for the whole expression. */
+bool expr_is_always_true(const Expr *expr, const FieldRange ranges[static FIELDS_MAX], Text *ret_part);
+
 /* The first number that a field is compared with and that its scale does not have: nps <= 11. */
 typedef struct OffScale {
         Text clause; /* as written */

@@ -184,6 +184,8 @@ bool roster_knows_person(const Loader *l, Text id); /* in force at any time */
 
 /* "; the mapped fields are id, customer, nps" */
 const char *loader_mapped_text(const Loader *l);
+/* "; nps is 0..10, csat is 1..5" for the fields in `reads` that have a scale, or "". */
+const char *loader_scales_text(const Loader *l, const FieldRange ranges[static FIELDS_MAX], uint64_t reads);
 
 /* Reports fields that no source gives; where is the setting, what is "when" or "owner". */
 bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads);
@@ -191,8 +193,9 @@ bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads);
 /* Through the groups of a section that can be read, NULL gives the first. One that cannot leaves the section incomplete. */
 Setting *loader_next(Loader *l, Section section, const Setting *before);
 
-/* An expression in the rule language, whose fields some source gives; NULL after reporting. */
-Expr *loader_expression(Loader *l, const Setting *setting);
+/* An expression in the rule language, whose fields some source gives; NULL after reporting. `only` is the source to
+ * which it applies, or NULL for all. */
+Expr *loader_expression(Loader *l, const Setting *setting, const Source *only);
 /* "when" of a rule or a route, which can match. NULL: there is none, or after reporting. */
 Expr *loader_condition(Loader *l, const Setting *group, unsigned flags);
 /* The ExprFlag bits of a condition that notifies when it is true: a call or review rule, or a live route. */

@@ -1,6 +1,7 @@
 /* Rules: conditions over fields, and what follows. */
 #include "config/loader.h"
 
+#include "config/condition_check.h"
 #include "text/fold.h"
 
 const char *loader_mapped_text(const Loader *l)
@@ -76,9 +77,12 @@ static Expr *expression_compile(Loader *l, const Setting *setting, unsigned flag
         return loader_fields_are_mapped(l, setting, expr_reads(expr)) ? expr : NULL;
 }
 
-Expr *loader_expression(Loader *l, const Setting *setting)
+Expr *loader_expression(Loader *l, const Setting *setting, const Source *only)
 {
-        return expression_compile(l, setting, 0);
+        Expr *expr = expression_compile(l, setting, 0);
+        if (expr)
+                condition_warn_if_always_true(l, setting, expr, only);
+        return expr;
 }
 
 unsigned loader_alerting_flags(const Loader *l)
@@ -88,13 +92,13 @@ unsigned loader_alerting_flags(const Loader *l)
 
 /* ---- what the scales allow -------------------------------------------------------------------------------------- */
 
-static const char *scales_text(const Loader *l, uint64_t reads)
+const char *loader_scales_text(const Loader *l, const FieldRange ranges[static FIELDS_MAX], uint64_t reads)
 {
         Buffer b = buffer_in(l->scratch);
         for (size_t i = 0; i < l->config->fields.count; i++)
-                if ((reads & UINT64_C(1) << i) && l->ranges[i].is_known)
+                if ((reads & UINT64_C(1) << i) && ranges[i].is_known)
                         buffer_putf(&b, "%s" TEXT_F " is %g..%g", b.len > 0 ? ", " : "; ",
-                                    TEXT_ARG(l->config->fields.fields[i].name), l->ranges[i].min, l->ranges[i].max);
+                                    TEXT_ARG(l->config->fields.fields[i].name), ranges[i].min, ranges[i].max);
         return buffer_text(&b).data;
 }
 
@@ -110,8 +114,10 @@ static void check_scales(Loader *l, const Setting *when, const Expr *expr)
                               l->ranges[off.field].max,
                               report_caret(l->scratch, when->text, found ? (size_t)(found - when->text.data) : 0));
         } else if (!expr_can_match(expr, l->ranges)) {
-                setting_error(l, when, "when can never match%s%s", scales_text(l, expr_reads(expr)),
+                setting_error(l, when, "when can never match%s%s", loader_scales_text(l, l->ranges, expr_reads(expr)),
                               report_caret(l->scratch, when->text, 0));
+        } else {
+                condition_warn_if_always_true(l, when, expr, NULL);
         }
 }
 

@@ -439,7 +439,7 @@ static void links_read(Loader *l)
 static const Expr *condition_read(Loader *l, const Setting *group, const char *name)
 {
         const Setting *condition = group->is_bad ? NULL : setting_get(group, name);
-        return condition ? loader_expression(l, condition) : NULL;
+        return condition ? loader_expression(l, condition, config_source(l->config, setting_text(group, "name"))) : NULL;
 }
 
 void load_sources(Loader *l)
