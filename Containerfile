@@ -16,7 +16,7 @@ FROM ${BASE_IMAGE}
 # A copy, because Docker cannot mount a stage without the buildx plugin.
 COPY --from=package /package /tmp/package
 
-# The standalone tools keep systemd out of the image. The holiday calendars move, because a mount will hide /etc/closedloop.
+# The standalone tools keep systemd out of the image. A mount will hide /etc/closedloop, so only the calendars in /usr/share stay.
 RUN set -e; \
     groupadd --gid 10001 closedloop-admin; \
     useradd --uid 10001 --gid 10001 --home-dir /var/lib/closedloop --shell /usr/sbin/nologin closedloop; \
@@ -26,7 +26,7 @@ RUN set -e; \
     apt-get clean; rm -rf /var/lib/apt/lists/* /tmp/package; \
     install -d -o 10001 -g 10001 -m 0700 /var/lib/closedloop /run/closedloop; \
     rm -rf /etc/closedloop/credentials; chown 10001:10001 /etc/closedloop; \
-    install -d /usr/share/closedloop; mv /etc/closedloop/holidays /usr/share/closedloop/
+    mv /etc/closedloop/holidays/make /usr/share/closedloop/holidays/; rm -r /etc/closedloop/holidays
 
 ENV CREDENTIALS_DIRECTORY=/run/secrets CLOSEDLOOP_CONTAINER=1
 USER 10001:10001

@@ -24,11 +24,22 @@ typedef struct Mode {
         LoadPurpose purpose;
         int (*run)(Invocation *invocation); /* It returns the exit code. */
         const char *usage;                  /* NULL: --help does not list the mode. */
+        const struct Mode *offline;         /* What --offline turns it into; NULL: the option is not allowed. */
 } Mode;
+
+enum {
+        OPTION_OFFLINE = 255, /* What getopt_long() returns for --offline. */
+};
 
 static int service_mode(Invocation *invocation);
 static int version_mode(Invocation *invocation);
 static int help_mode(Invocation *invocation);
+
+static const Mode CHECK_OFFLINE = {
+        .purpose = LOAD_TO_CHECK_OFFLINE,
+        .run = offline_check_checkout,
+        .usage = "-t --offline [-c DIR]         the same for a checkout, as in CI: needs no secrets, database or network",
+};
 
 /* The first mode is the default. The options, the usage and the dispatch all come from this table. */
 static const Mode MODES[] = {
@@ -36,7 +47,8 @@ static const Mode MODES[] = {
         { .letter = 't',
           .purpose = LOAD_TO_CHECK,
           .run = offline_check_config,
-          .usage = "-t [-c FILE]   check the configuration and run its scenario tests; problems go to standard error" },
+          .usage = "-t [-c FILE]   check the configuration and run its scenario tests; problems go to standard error",
+          .offline = &CHECK_OFFLINE },
         { .letter = 'T',
           .purpose = LOAD_TO_PRINT,
           .run = offline_print_config,
@@ -64,9 +76,12 @@ static const Mode MODES[] = {
 
 static void usage_print(FILE *to)
 {
-        for (size_t i = 0; i < COUNT_OF(MODES); i++)
+        for (size_t i = 0; i < COUNT_OF(MODES); i++) {
                 if (MODES[i].usage)
                         fprintf(to, "%s closedloopd %s\n", i == 0 ? "usage:" : "      ", MODES[i].usage);
+                if (MODES[i].offline)
+                        fprintf(to, "       closedloopd %s\n", MODES[i].offline->usage);
+        }
 }
 
 /* Returns what getopt_long() returns for the mode: its letter, or else a number that is no character. */
@@ -87,8 +102,8 @@ static const Mode *mode_find(int option)
 static const Mode *arguments_parse(int argc, char **argv, Arena *arena, Invocation *invocation)
 {
         char letters[2 * COUNT_OF(MODES) + sizeof("c:")] = "c:";
-        struct option names[COUNT_OF(MODES) + 1] = { 0 };
-        size_t letter_count = sizeof("c:") - 1, name_count = 0;
+        struct option names[COUNT_OF(MODES) + 2] = { { "offline", no_argument, NULL, OPTION_OFFLINE } };
+        size_t letter_count = sizeof("c:") - 1, name_count = 1;
         for (const Mode *mode = MODES; mode < MODES + COUNT_OF(MODES); mode++) {
                 const int argument = mode->takes_file ? required_argument : no_argument;
                 if (mode->letter)
@@ -101,16 +116,23 @@ static const Mode *arguments_parse(int argc, char **argv, Arena *arena, Invocati
 
         const Mode *chosen = &MODES[0];
         int option, mode_count = 0;
+        bool is_offline = false;
         while ((option = getopt_long(argc, argv, letters, names, NULL)) != -1) {
                 if (option == 'c') {
                         invocation->config_path = config_main_path(optarg, arena).data;
+                        continue;
+                }
+                if (option == OPTION_OFFLINE) {
+                        is_offline = true;
                         continue;
                 }
                 chosen = mode_find(option);
                 invocation->file = optarg;
                 mode_count++;
         }
-        return mode_count > 1 || optind < argc ? NULL : chosen;
+        if (!chosen || mode_count > 1 || optind < argc)
+                return NULL;
+        return is_offline ? chosen->offline : chosen;
 }
 
 /* ---- modes ------------------------------------------------------------------------------------------------------ */

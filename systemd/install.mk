@@ -17,6 +17,7 @@ TMPFILES := $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/closedloop.conf
 CATALOG := $(DESTDIR)$(SYSTEMDDIR)/catalog/closedloopd.catalog
 COMPLETION := $(DESTDIR)$(PREFIX)/share/bash-completion/completions/closedloopctl
 DOCS := $(DESTDIR)$(DOCDIR)
+SHIPPED := $(DESTDIR)$(PREFIX)/share/closedloop
 CONF := $(DESTDIR)/etc/closedloop
 PLACED := sed 's|/usr/sbin/|$(SBINDIR)/|; s|/usr/bin/closedloopctl|$(BINDIR)/closedloopctl|; s|/usr/share/doc/closedloop|$(DOCDIR)|g'
 IS_LIVE = [ -z "$(DESTDIR)" ] && [ -d /run/systemd/system ] && [ "$$(id -u)" = 0 ]
@@ -41,12 +42,14 @@ install: all ## install programs, units, manual and a sample configuration (DEST
 	install -D -m 0644 systemd/closedloop.sysusers $(SYSUSERS)
 	install -D -m 0644 systemd/closedloop.tmpfiles $(TMPFILES)
 	install -D -m 0644 $(B)/man/closedloopctl.bash $(COMPLETION)
+	ln -sf closedloopctl $(dir $(COMPLETION))closedloopd
 	@set -e; for page in $(MAN_PAGES); do \
 	        $(PLACED) $(B)/man/$$page | install -D -m 0644 /dev/stdin $(DESTDIR)$(MANDIR)/man$${page##*.}/$$page; done
 	@# Pages of an earlier version would otherwise stay.
 	@rm -f $(DOCS)/docs/*.md $(DOCS)/docs/*/*.md $(DOCS)/docs/*.png $(DOCS)/docs/*.svg
 	install -D -m 0644 -t $(DOCS) README.md
 	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets conf/recipes)) $(SAMPLE),,$(DOCS))
+	install -D -m 0644 -t $(SHIPPED)/holidays conf/holidays/*.ics
 	install -d -m 0750 $(CONF)
 	install -d -m 0700 $(CONF)/credentials
 	@# An installed calendar may hold the company's own days, so it is never replaced.
@@ -67,8 +70,8 @@ uninstall: ## stop the service and remove the installed files; configuration and
 	@# A running daemon would otherwise keep sending notifications until the next boot.
 	@for unit in $(UNITS); do if $(IS_LIVE) && [ -e $(UNITDIR)/$$unit ]; then systemctl disable --now $$unit; fi; done
 	rm -f $(DESTDIR)$(SBINDIR)/closedloopd $(DESTDIR)$(BINDIR)/closedloopctl $(UNITS:%=$(DESTDIR)$(UNITDIR)/%) $(SYSUSERS) $(TMPFILES) $(CATALOG)
-	rm -f $(COMPLETION) $(addprefix $(DESTDIR)$(MANDIR)/man?/,$(MAN_PAGES))
-	rm -rf $(DOCS)
+	rm -f $(COMPLETION) $(dir $(COMPLETION))closedloopd $(addprefix $(DESTDIR)$(MANDIR)/man?/,$(MAN_PAGES))
+	rm -rf $(DOCS) $(SHIPPED)
 	@if $(IS_LIVE); then systemctl daemon-reload; fi
 
 # dpkg-buildpackage cleans its source tree and writes to the parent directory, so it gets a copy. The copy leaves out what an

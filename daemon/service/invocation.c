@@ -19,6 +19,7 @@ typedef struct LoadRules {
         bool checks_memory;      /* The configuration must leave the service enough memory. */
         bool opens_database;     /* The database may know changed IDs that make a warning obsolete. */
         bool may_be_provisional; /* The catch-all may have a former ID that only the database knows. */
+        bool is_offline;         /* Secrets and the files beside the database are not read. */
 } LoadRules;
 
 static const LoadRules LOAD_RULES[LOAD_PURPOSE_MAX] = {
@@ -28,6 +29,7 @@ static const LoadRules LOAD_RULES[LOAD_PURPOSE_MAX] = {
                             .may_be_provisional = true },
         [LOAD_TO_START_AGAIN] = { .is_service = true, .checks_memory = true, .opens_database = true },
         [LOAD_TO_CHECK] = { .checks_memory = true },
+        [LOAD_TO_CHECK_OFFLINE] = { .checks_memory = true, .is_offline = true },
         [LOAD_TO_PRINT] = { 0 },
         [LOAD_TO_RECOVER] = { .opens_database = true, .may_be_provisional = true },
 };
@@ -53,7 +55,8 @@ static int config_files_load(const char *path, const LoadRules *rules, Buffer *p
 {
         CLEANUP(report_freep) Report *report = report_new();
         CLEANUP(config_unrefp) Config *config = NULL;
-        int r = config_load(path, clock_wall(), report, &config);
+        int r = rules->is_offline ? config_load_offline(path, clock_wall(), report, &config)
+                                  : config_load(path, clock_wall(), report, &config);
         if (r >= 0 && rules->checks_memory && !config_leaves_room(config, NULL, report))
                 r = -ENOMEM;
         report_write(report, problems);

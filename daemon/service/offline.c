@@ -59,11 +59,10 @@ static bool reload_check(const Config *config)
         return !is_refused;
 }
 
-/* Returns whether the results of the scenario tests allow a reload. */
-static bool scenarios_check(const Config *config, Arena *arena)
+/* Returns whether the results of the scenario tests allow a reload. `tolerated` lists those that failed before. */
+static bool scenarios_check(const Config *config, Text tolerated, Arena *arena)
 {
         const StoryResults results = stories_play(config->path.data, arena);
-        const Text tolerated = in_force_get(config->sqlite_path, STORIES_TOLERATED, arena);
         const StoryVerdict verdict = stories_judge(&results, tolerated, arena);
         const Text report = sink_terminal(arena, arena_join(arena, verdict.warning, verdict.refusal));
         fprintf(stderr, TEXT_F, TEXT_ARG(report));
@@ -75,8 +74,26 @@ int offline_check_config(Invocation *invocation)
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         warnings_print(invocation->config, arena);
         const bool can_reload = reload_check(invocation->config);
-        const bool passes_scenarios = scenarios_check(invocation->config, arena);
+        const Text tolerated = in_force_get(invocation->config->sqlite_path, STORIES_TOLERATED, arena);
+        const bool passes_scenarios = scenarios_check(invocation->config, tolerated, arena);
         return can_reload && passes_scenarios ? 0 : EX_CONFIG;
+}
+
+static void unchecked_print(const Config *config)
+{
+        fputs("notice: not checked offline; closedloopd -t on the server checks these:\n", stderr);
+        for (size_t i = 0; i < config->unchecked_count; i++)
+                fprintf(stderr, "    " TEXT_F "\n", TEXT_ARG(config->unchecked[i]));
+        fputs("    the differences from the running configuration, such as a changed policy without a new version\n",
+              stderr);
+}
+
+int offline_check_checkout(Invocation *invocation)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        warnings_print(invocation->config, arena);
+        unchecked_print(invocation->config);
+        return scenarios_check(invocation->config, TEXT_NONE, arena) ? 0 : EX_CONFIG;
 }
 
 int offline_print_config(Invocation *invocation)

@@ -21,6 +21,7 @@ typedef enum LoadPurpose {
         LOAD_TO_START,
         LOAD_TO_START_AGAIN, /* The database has supplied the record of people that the first load lacked. */
         LOAD_TO_CHECK,
+        LOAD_TO_CHECK_OFFLINE,
         LOAD_TO_PRINT,
         LOAD_TO_RECOVER,
         LOAD_PURPOSE_MAX,

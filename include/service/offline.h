@@ -6,6 +6,9 @@
 /* Prints the configuration's warnings, compares it with the active one, and runs its scenario tests. */
 int offline_check_config(Invocation *invocation);
 
+/* The same for a checkout, without the comparison. It also lists the secrets that were not checked. */
+int offline_check_checkout(Invocation *invocation);
+
 /* Prints the effective configuration, with its secrets masked. */
 int offline_print_config(Invocation *invocation);
 

@@ -8,6 +8,7 @@
 
 #include "base/base64.h"
 #include "config/loader.h"
+#include "config/shipped.h"
 #include "files/encoding.h"
 
 struct SeenFile {
@@ -61,9 +62,8 @@ int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text
         Text kept_as = text_equal(name, l->main_file) ? TEXT("") : name; /* each may call it what it likes */
         int r = l->purpose.own ? edition_file(l->purpose.edition.files, kept_as, arena, ret)
                                : file_read(arena, loader_path(l, name).data, bytes_max, ret);
-        /* The container image keeps the shipped calendars there, because a mount hides those in /etc/closedloop. */
         if (r == -ENOENT && !l->purpose.own && text_starts(name, TEXT("holidays/")))
-                r = file_read(arena, arena_join(l->scratch, TEXT("/usr/share/closedloop/"), name).data, bytes_max, ret);
+                r = shipped_file_read(arena, name, bytes_max, l->purpose.is_trial, ret);
         if (r >= 0 && !l->purpose.own)
                 loader_note(l, kept_as, *ret);
         if (r >= 0)

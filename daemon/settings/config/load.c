@@ -312,6 +312,12 @@ int config_load_trial(const char *path, WallTime now, Report *report, Config **r
         return config_make(path, now, NULL, (Purpose){ .is_trial = true }, report, ret);
 }
 
+int config_load_offline(const char *path, WallTime now, Report *report, Config **ret)
+{
+        const Purpose purpose = { .is_trial = true, .is_offline = true, .known_people = TEXT("[]") };
+        return config_make(path, now, NULL, purpose, report, ret);
+}
+
 int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret)
 {
         return config_make(path, now, NULL, (Purpose){ true, reads_kafka, .since = since }, report, ret);

@@ -65,14 +65,19 @@ bool credential_copy_is_stale(const CredentialCopy *copy)
         return stat(folder.data, &file) == 0 && wall_before(copy->copied_at, file_time(file.st_ctim));
 }
 
+static bool credential_name_check(Loader *l, const Setting *where, Text name, const char *what)
+{
+        if (memchr(name.data, '/', name.len) || text_starts(name, TEXT(".")))
+                return fail(l, where, "%s has a name that is not a valid file name", what);
+        return true;
+}
+
 /* Where the credential is read, or NULL after reporting. systemd never refreshes its copies, so a readable original comes first. */
 static const char *credential_path(Loader *l, const Setting *where, Text name, const char *what)
 {
         const char *folder = getenv("CREDENTIALS_DIRECTORY");
-        if (memchr(name.data, '/', name.len) || text_starts(name, TEXT("."))) {
-                setting_error(l, where, "%s has a name that is not a valid file name", what);
+        if (!credential_name_check(l, where, name, what))
                 return NULL;
-        }
         if (!folder) {
                 setting_error(l, where,
                               "%s could not be read: $CREDENTIALS_DIRECTORY is not set; systemd sets it for a unit "
@@ -114,11 +119,40 @@ static const char *read_hint(const Loader *l, const char *path, const Secret *se
                            loader_path(l, TEXT("credentials")).data).data;
 }
 
+/* Returns, for example: password: credential "smtp" */
+static const char *reference_text(const Loader *l, const char *key, Text form, Text name)
+{
+        return arena_textf(l->scratch, "%s: " TEXT_F " %s", key, TEXT_ARG(form), quoted(l, name)).data;
+}
+
+void loader_note_unchecked(Loader *l, const Setting *where, Text form, Text name)
+{
+        Config *c = l->config;
+        const char *key = arena_text(l->scratch, setting_key(l, where)).data;
+        c->unchecked = arena_grow(l->arena, c->unchecked, c->unchecked_count, &c->unchecked_capacity, sizeof(Text));
+        c->unchecked[c->unchecked_count++] = arena_textf(l->arena, TEXT_F ":%u: %s%s", TEXT_ARG(where->file), where->line,
+                                                         setting_context(l, where), reference_text(l, key, form, name));
+}
+
+/* Checks only the reference to a secret. Returns a stand-in, which is the same for the same reference, so that the checks
+ * that ask whether a secret is set or shared still work. */
+static Secret offline_stand_in(Loader *l, const Setting *where, const char *key)
+{
+        const Setting *form = where->first;
+        const SecretKind kind = text_is(form->name, "env")    ? SECRET_ENV
+                                : text_is(form->name, "file") ? SECRET_FILE
+                                                              : SECRET_CREDENTIAL;
+        if (kind == SECRET_CREDENTIAL)
+                (void)credential_name_check(l, where, form->text, reference_text(l, key, form->name, form->text));
+        loader_note_unchecked(l, where, form->name, form->text);
+        const unsigned long long hash = text_hash(form->text);
+        return (Secret){ kind, form->text, arena_textf(l->arena, "unchecked-%d-%016llx", (int)kind, hash) };
+}
+
 static bool value_read(Loader *l, const Setting *where, const char *key, Secret *secret)
 {
         const Setting *form = where->first;
-        const char *what =
-                arena_textf(l->scratch, "%s: " TEXT_F " %s", key, TEXT_ARG(form->name), quoted(l, form->text)).data;
+        const char *what = reference_text(l, key, form->name, form->text);
         secret->name = form->text;
         if (text_is(form->name, "env")) {
                 secret->kind = SECRET_ENV;
@@ -166,6 +200,10 @@ bool secret_key_read(Loader *l, const Setting *group, const char *name, Text *re
         Secret secret = { 0 };
         if (where.type == SETTING_TEXT)
                 where.first = &file;
+        if (l->purpose.is_offline) {
+                (void)offline_stand_in(l, &where, name);
+                return false;
+        }
         if (!(l->purpose.is_trial ? trial_read(l, &where, &secret) : value_read(l, &where, name, &secret)))
                 return false;
         setting_note_hidden(written, secret.value);
@@ -194,6 +232,10 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
         Secret secret = { .kind = SECRET_NONE };
         if (where && where->type == SETTING_GROUP) {
                 const char *key = arena_text(l->scratch, setting_key(l, where)).data;
+                if (l->purpose.is_offline) {
+                        *ret = offline_stand_in(l, where, key);
+                        return false;
+                }
                 bool is_needed = !l->purpose.is_trial || (l->purpose.reads_kafka && ret == &l->config->kafka.password);
                 if (!(is_needed ? value_read(l, where, key, &secret)
                                 : trial_read(l, where, &secret) && text_trim(secret.value).len > 0))

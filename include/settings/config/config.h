@@ -340,6 +340,8 @@ typedef struct Config {
         size_t secret_count, secret_capacity;
         CredentialCopy *copies;
         size_t copy_count, copy_capacity;
+        Text *unchecked; /* the secrets and key files that an offline load has not read, each with its place */
+        size_t unchecked_count, unchecked_capacity;
         KafkaConfig kafka;
         Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
         PostgresAccess postgresql;
@@ -427,6 +429,8 @@ int config_reload(const Config *running, Text known_people, WallTime now, Report
 int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret) MUST_CHECK;
 /* For a trial of sources, rules and routes, also by somebody who may not read the secrets: no message goes out by it. */
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
+/* Only to check the files: reads no secret, no key file and nothing beside the database. See Config.unchecked. */
+int config_load_offline(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* The same for a rehearsal: with the holidays and absences since then, and Kafka's password if that is read. */
 int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret) MUST_CHECK;
 /* From another instance's files, with this machine's secrets, and with what own says of all that needs a restart. */

@@ -47,6 +47,7 @@ typedef struct Purpose {
         bool is_trial;    /* secrets are not read ... */
         bool reads_kafka; /* ... but for its password */
         bool is_provisional; /* see config_load_provisional() */
+        bool is_offline;     /* see config_load_offline(); it is a trial too */
         WallTime since;   /* it is used for the past, too */
         const Config *own; /* of this machine; NULL: the files are read, else ... */
         Edition edition;   /* ... those of this */
@@ -123,10 +124,14 @@ void setting_report(const Loader *l, bool is_warning, const Setting *setting, co
 #define setting_error(l, ...) setting_report((l), false, __VA_ARGS__)
 #define setting_warning(l, ...) setting_report((l), true, __VA_ARGS__)
 
-/* Reads the secret of that name in the group; SECRET_NONE if it is not given. False after reporting. */
+/* Reads the secret of that name in the group; SECRET_NONE if it is not given. False after reporting, or if the load
+ * leaves it unread; an offline load then sets *ret to a stand-in. */
 bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret);
 /* The same for a key of several lines, which may also be given by its path. False if absent, or after reporting. */
 bool secret_key_read(Loader *l, const Setting *group, const char *name, Text *ret);
+
+/* Records that an offline load has not read a secret or key file. `form` is "credential", "file" or "env". */
+void loader_note_unchecked(Loader *l, const Setting *where, Text form, Text name);
 
 /* Gives hours their closures and their mark; holidays and closed as in a Unit. NULL, or what is wrong, the first time. */
 const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holidays, Text closed);

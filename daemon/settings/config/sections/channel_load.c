@@ -98,8 +98,8 @@ void channel_headers_read(Loader *l, const Setting *group, Channel *channel)
         if (channel->is_bearer && channel->user.data)
                 setting_error(l, setting_child(group, "token"), "token and user exclude each other; remove one");
         for (Setting *s = headers ? headers->first : NULL; s; s = s->next) {
-                Secret secret;
-                if (s->is_bad || !secret_read(l, headers, s->name.data, &secret))
+                Secret secret = { 0 }; /* offline it gets a stand-in, so that the header's name is still checked */
+                if (s->is_bad || (!secret_read(l, headers, s->name.data, &secret) && !secret.value.data))
                         continue;
                 Text value = secret.kind == SECRET_NONE ? s->text : secret.value;
                 if (header_is_ours(s->name))

@@ -71,15 +71,16 @@ static void properties_check(Loader *l, const Setting *kafka)
         }
 }
 
+static const char *const TLS_FILE_PROPERTIES[] = { "ssl.ca.location", "ssl.certificate.location", "ssl.key.location",
+                                                   "ssl.keystore.location", "ssl.crl.location" };
+
 uint64_t kafka_tls_files_hash(const KafkaConfig *kafka)
 {
-        static const char *const NAMES[] = { "ssl.ca.location", "ssl.certificate.location", "ssl.key.location",
-                                             "ssl.keystore.location", "ssl.crl.location" };
         CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
         uint64_t hash = 0;
         for (size_t i = 0; i < kafka->property_count; i++) {
                 Text path = kafka->properties[i], name, content;
-                if (!text_split(&path, '=', &name) || !text_is_one_of(text_trim(name), NAMES))
+                if (!text_split(&path, '=', &name) || !text_is_one_of(text_trim(name), TLS_FILE_PROPERTIES))
                         continue;
                 if (file_read(scratch, arena_text(scratch, text_trim(path)).data, TLS_FILE_BYTES_MAX, &content) >= 0)
                         hash = hash * 31 + text_hash(content);
@@ -115,6 +116,25 @@ static void acts_read(Loader *l, const Setting *kafka)
         l->config->acts = acts;
 }
 
+/* librdkafka validates the properties by creating a client, which would open the key files and run kinit. */
+static void properties_make_offline(Loader *l, const Setting *kafka, KafkaConfig *config)
+{
+        Text *kept = arena_array(l->arena, Text, config->property_count + 1);
+        size_t count = 0;
+        for (size_t i = 0; i < config->property_count; i++) {
+                Text value = config->properties[i], name = TEXT_NONE;
+                (void)text_split(&value, '=', &name);
+                name = text_trim(name);
+                if (text_is_one_of(name, TLS_FILE_PROPERTIES))
+                        loader_note_unchecked(l, setting_get(kafka, "properties"), name, text_trim(value));
+                else
+                        kept[count++] = config->properties[i];
+        }
+        kept[count++] = TEXT("sasl.kerberos.min.time.before.relogin=0");
+        config->properties = kept;
+        config->property_count = count;
+}
+
 static void kafka_read(Loader *l)
 {
         const Setting *kafka = setting_get(l->tree->main, "kafka"), *brokers = setting_get(kafka, "brokers");
@@ -126,6 +146,8 @@ static void kafka_read(Loader *l)
         config->group = setting_text(kafka, "group");
         config->properties = setting_texts(l->arena, kafka, "properties", &config->property_count);
         properties_check(l, kafka);
+        if (l->purpose.is_offline)
+                properties_make_offline(l, kafka, config);
         config->tls_files_hash = kafka_tls_files_hash(config);
         if (config->tls_files_hash != 0) /* so that a reload lists the change */
                 setting_note_hidden(setting_get(kafka, "properties"),
@@ -327,12 +349,18 @@ static void certificate_read(Loader *l, const Setting *web)
 {
         const Setting *chain = setting_get(web, "certificate"), *key = setting_get(web, "private_key");
         Certificate found;
-        if (l->purpose.is_trial || (!chain && !key))
+        if (!chain && !key)
                 return;
         if (!chain || !key) {
                 setting_error(l, web, "web.certificate and web.private_key must be set together");
                 return;
         }
+        if (l->purpose.is_offline) {
+                loader_note_unchecked(l, chain, TEXT("file"), chain->text);
+                loader_note_unchecked(l, key, TEXT("file"), key->text);
+        }
+        if (l->purpose.is_trial)
+                return;
         if (!pem_read(l, chain, &found.chain) || !pem_read(l, key, &found.key))
                 return;
         const char *fault = certificate_fault(&found);
