@@ -230,12 +230,14 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
                 r = -ENOMEM;
         if (r >= 0 && service_is_shared(s) != (reload->config->postgresql.conninfo.data != NULL)) {
                 report_error(report, text_from(s->config_path), 0, "changing the database type needs a restart");
+                report->restart_keys = TEXT("store.postgresql");
                 r = -EINVAL;
         }
         if (r >= 0)
                 r = tls_files_check(s, reload->config, report);
         Buffer words = buffer_in(reload->arena);
         report_write(report, &words);
+        reload->restart_keys = arena_text(arena, report->restart_keys);
         report = report_free(report); /* it holds the load's scratch memory, and the comparison needs that room */
         if (r >= 0)
                 reload_warn(s, reload, &words);

@@ -72,6 +72,17 @@ static bool credential_name_check(Loader *l, const Setting *where, Text name, co
         return true;
 }
 
+/* systemd would pass this root-only file to the service at its next start. */
+static void restart_key_note(Loader *l, Text name)
+{
+        Report *report = l->report;
+        const Text key = arena_join(l->scratch, TEXT("credentials/"), name);
+        for (Text rest = report->restart_keys, noted; rest.len > 0 && text_split(&rest, ',', &noted);)
+                if (text_equal(text_trim(noted), key))
+                        return;
+        report->restart_keys = report->restart_keys.data ? arena_join(l->scratch, report->restart_keys, TEXT(", "), key) : key;
+}
+
 /* Where the credential is read, or NULL after reporting. systemd never refreshes its copies, so a readable original comes first. */
 static const char *credential_path(Loader *l, const Setting *where, Text name, const char *what)
 {
@@ -98,6 +109,8 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
                 copy_note(l, name, &copy);
                 return prefixed;
         }
+        if (!is_in_container() && access(original, F_OK) == 0)
+                restart_key_note(l, name);
         return is_in_container() && !is_absent(original) ? original : path;
 }
 

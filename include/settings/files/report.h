@@ -23,6 +23,7 @@ typedef struct Report {
         size_t count, capacity;
         size_t errors;
         size_t dropped; /* beyond PROBLEMS_MAX */
+        Text restart_keys; /* what caused errors that a restart would not have, separated by ", " */
 } Report;
 
 Report *report_new(void);
