@@ -33,6 +33,8 @@ from harness.machine import Machine, Unavailable
 # Tests by file, or one by one, that are not run inside the unit, and why.
 OUTSIDE = {
     "test_unit": "they look at the installed unit itself, in a machine of their own",
+    "test_common_tasks": "they boot machines of their own",
+    "test_offline": "closedloopd -t --offline runs in CI, and starts no daemon",
     "test_credentials": "they use the machine of test_unit",
     "test_admin": "they suspend and restore by hand, or use the machine of test_unit",
     "test_poll_presets": "init writes credentials that only root reads; the tests' unit has no LoadCredential= for them",

@@ -158,9 +158,9 @@ class Bare:
         shutil.rmtree(self.folder, ignore_errors=True)
 
 
-def libraries_copy(root: Path) -> None:
+def libraries_copy(root: Path, *programs: str) -> None:
     """What the programs need and the small system does not have: this machine's own, which they were built with."""
-    for program in ("usr/sbin/closedloopd", "usr/bin/closedloopctl"):
+    for program in programs or ("usr/sbin/closedloopd", "usr/bin/closedloopctl"):
         for line in checked(["ldd", root / program]).splitlines():
             path = line.partition("=> ")[2].split(" ")[0]
             if path and not (root / path.lstrip("/")).exists():
@@ -217,10 +217,10 @@ class Machine:
         if programs:
             self.install(programs)
 
-    def install(self, programs: Path) -> None:
+    def install(self, programs: Path, *variables: str) -> None:
         with open(CACHE / "lock", "w", encoding="ascii") as lock:       # it may build what it installs
             fcntl.flock(lock, fcntl.LOCK_EX)
-            checked(["make", "-s", "QUICK=1", "install", f"DESTDIR={self.root}", f"B={programs}"], cwd=ROOT)
+            checked(["make", "-s", "QUICK=1", "install", f"DESTDIR={self.root}", f"B={programs}", *variables], cwd=ROOT)
         libraries_copy(self.root)
         checked(["systemd-sysusers", f"--root={self.root}"])
         checked(["journalctl", "--update-catalog", f"--root={self.root}"])
