@@ -106,6 +106,7 @@ struct Service {
         SlackSocket *slack;
         Control *control;
         Backend backend;
+        char installation[32];
 
         bool is_stopping;
         MonoTime stop_at;

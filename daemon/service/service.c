@@ -670,6 +670,7 @@ static int listeners_add(Service *s, Arena *arena, Text *reterr_message)
         s->backend = (Backend){
                 .service = s,
                 .config = &s->config,
+                .installation = text_from(s->installation),
                 .feed = s->feed,
                 .auditor = s->audit.auditor,
                 .committer = s->committer,
@@ -802,6 +803,7 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
         notice_set_level(s->own->log_level);
         s->started_at = s->reloaded_at = clock_wall();
         s->channels = channels_ref(session_channels(session));
+        (void)snprintf(s->installation, sizeof(s->installation), TEXT_F, TEXT_ARG(session_installation(session)));
         others_join(session, s->own, arena);
         /* A URL that was gone may have been replaced, and the first transaction already queues messages. If the database cannot
          * be written, the addresses stay disabled, and status says so. */

@@ -474,6 +474,7 @@ bool service_status(Service *s, bool is_for_programs, JsonWriter *w, Arena *aren
         json_members(w, J_BOOL("starting", kafka_health(s) == KAFKA_CONNECTING),
                      J_BOOL("all_shadow", all_is_shadow(&s->config->routes)));
         times_status(s, w);
+        json_field_text(w, "installation", s->backend.installation);
         restart_needed_write(w, restart_keys(s, s->own, arena));
         company_status(s, w);
         kafka_status(s, w);

@@ -1,5 +1,6 @@
 #include "pages/pages.h"
 
+#include "deliver/pages_probe.h"
 #include "api/api.h"
 #include "chat/buttons.h"
 #include "commands/digest.h"
@@ -116,6 +117,13 @@ static void on_ready(void *userdata, WebRequest *r)
         web_answer(r, is_ready ? 200 : 503, WEB_PLAIN, is_ready ? TEXT("ok\n") : TEXT("not now\n"), NULL);
 }
 
+/* For `closedloopctl doctor`. The ID is no secret: it is in the source of every event. */
+static void on_installation(void *userdata, WebRequest *r)
+{
+        const Backend *backend = userdata;
+        web_answer(r, 200, WEB_PLAIN, arena_join(r->arena, backend->installation, TEXT("\n")), NULL);
+}
+
 /* A staff page: its path, whether it takes forms, and the members of its PageKind. */
 /* clang-format off */
 #define PAGE(at, takes_posts, ...) { at, takes_posts, on_page, .data = &(const PageKind){ __VA_ARGS__, .path = at } }
@@ -152,6 +160,7 @@ static const WebRoute ROUTES[] = {
         { "/page.css", false, on_style, .is_public = true },
         { "/logo", false, on_logo, .is_public = true },
         { "/readyz", false, on_ready, .is_public = true },
+        { INSTALLATION_PATH, false, on_installation },
         { "/chat/slack", true, slack_pressed },
         { "/chat/mattermost", true, mattermost_pressed, true },
         { "/v1/", true, api_answer, true },

@@ -21,6 +21,7 @@
 #include "commands/command.h"
 #include "config/config.h"
 #include "deliver/oauth.h"
+#include "deliver/pages_probe.h"
 #include "deliver/probe.h"
 #include "files/file.h"
 #include "platforms/poll_page.h"
@@ -64,6 +65,7 @@ typedef struct Doctor {
         sd_bus *bus; /* to systemd; NULL: it does not run here */
         const char *socket;
         bool lacks_secrets; /* only root may read them */
+        Text installation;  /* of the running daemon; absent: none has answered */
 } Doctor;
 
 /* advice: NULL: there is nothing to do. */
@@ -276,6 +278,9 @@ static void store_file_look(Doctor *d, const char *path)
         struct stat st;
         uid_t user = d->user ? d->user->pw_uid : stat(path, &st) == 0 ? st.st_uid : geteuid();
         int r = store_look(path, user, d->arena, &words);
+        const int verified = r > 0 ? store_verify_stopped(path, d->arena, &words) : 0;
+        if (verified < 0)
+                r = verified;
         if (r < 0)
                 find(d, LEVEL_FAULT, "store",
                      r == -EUCLEAN ? "systemctl stop closedloopd; closedloopd --restore BACKUP; systemctl start "
@@ -284,7 +289,9 @@ static void store_file_look(Doctor *d, const char *path)
                      TEXT_F, TEXT_ARG(words));
         else
                 find(d, LEVEL_OK, "store", NULL, "\"%s\" %s", path,
-                     r > 0 ? "exists and is writable" : "will be created at the first start");
+                     verified > 0 ? "is writable, and passed the integrity check"
+                     : r > 0      ? "exists and is writable"
+                                  : "will be created at the first start");
 }
 
 static void postgresql_look(Doctor *d)
@@ -650,6 +657,7 @@ static void daemon_look(Doctor *d)
         }
         const JsonValue *status = json_get(root, TEXT("data"));
         int64_t code = 0;
+        d->installation = json_text(json_get(status, TEXT("installation")));
         if (json_integer(json_get(root, TEXT("exit")), &code) && code == EX_NOPERM)
                 find(d, LEVEL_NOTE, "daemon", NULL, "running, but not checked: " TEXT_F,
                      TEXT_ARG(json_text(json_get(root, TEXT("reason")))));
@@ -667,6 +675,15 @@ static void daemon_look(Doctor *d)
                 find(d, LEVEL_FAULT, "daemon", "closedloopctl status shows the cause and what to do.", TEXT_F,
                      TEXT_ARG(detail.len > 0 ? arena_join(d->arena, what, TEXT(": "), detail) : what));
         }
+}
+
+static void pages_look(Doctor *d)
+{
+        const Text url = d->config->web.url;
+        if (url.data && d->installation.len == 0)
+                find(d, LEVEL_NOTE, "pages", NULL, "not checked without the daemon's status: whether web.url answers");
+        else if (url.data)
+                diagnosis_say(d, "pages", pages_probe(url, d->installation, d->config->proxy, d->arena));
 }
 
 /* ---- all of it -------------------------------------------------------------------------------------------------- */
@@ -710,6 +727,8 @@ static void all_look(Doctor *d, const char *path)
                 login_look(d);
         }
         daemon_look(d);
+        if (is_good && !d->lacks_secrets)
+                pages_look(d);
 }
 
 void command_doctor(Request *q, const DoctorArgs *a, const ClientOptions *options)

@@ -49,6 +49,7 @@ struct Stage;
 typedef struct Backend {
         struct Service *service;
         Config *const *config; /* the one in force */
+        Text installation;     /* the database's random ID */
         Feed *feed;
         Auditor *auditor;
         Committer *committer;

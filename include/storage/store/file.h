@@ -43,6 +43,9 @@ DEFINE_CLEANUP(StoreCopy, store_copy_free)
 /* Checks a whole backup, without a Store. Returns 0 if it is undamaged and has a known schema version; otherwise
  * *ret_message says what is wrong. */
 int store_verify(const char *file, Arena *arena, Text *ret_message) MUST_CHECK;
+/* Runs that integrity check on the store itself, including its write-ahead log, unless a daemon has it open. It takes
+ * no lock, and changes and creates no file. Returns 1 if the store is undamaged, or 0 if it was not checked. */
+int store_verify_stopped(const char *path, Arena *arena, Text *reterr_message) MUST_CHECK;
 /* Replaces the store at `path` with a copy of a verified backup. The old store is kept beside it, with the time in
  * its name. The copy inherits its erasure journal; `journal` is the content of the journal file, if there is one.
  * Returns -EBUSY while a daemon has the store open. *ret_message says what was done, or why nothing was. */

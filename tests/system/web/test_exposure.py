@@ -55,7 +55,7 @@ PAGES = {"/c/": "1 2 1?all", "/me/": "?", "/list/": "1 2", "/digest/": "1 2 3", 
          "/cases/": "? ?export ?sort=value ?owner=ana ?figure=cases", "/accounts/": "?", "/account/": "?name=quarry",
          "/feedback/": "? ?export ?figure=cases", "/improvements/": "? ?number=1 ?cause=billing", "/report/": "? ?by=rep&csv"}
 # These show no mark to anybody who lacks the route's own credential.
-OTHER_ROUTES = {"/", "/customer/", "/page.css", "/logo", "/readyz", "/healthz", "/metrics", "/chat/slack", "/chat/mattermost", "/v1/",
+OTHER_ROUTES = {"/", "/customer/", "/page.css", "/logo", "/readyz", "/installation", "/healthz", "/metrics", "/chat/slack", "/chat/mattermost", "/v1/",
                 "/intake/", "/sign-out", "/t/"}
 # Commands that staff or tokens can read, with the arguments to try. An operand's name is in capitals.
 CASES = [{"NUMBER": 1}, {"NUMBER": 2}]

@@ -3,6 +3,7 @@
 #include "store/erasure_journal.h"
 #include "store/file.h"
 #include "store/schema.h"
+#include "text/sink.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -31,9 +32,24 @@ static int restore_refuse(const Restore *o, int error, const char *what, const c
 
 /* ---- is it whole ------------------------------------------------------------------------------------------------ */
 
+static int damage_describe(int code, const char *file, const char *why, Arena *arena, Text *ret_message)
+{
+        *ret_message = arena_textf(arena, "\"%s\" is damaged: %s", file, why);
+        return (code & 0xff) == SQLITE_IOERR ? -EIO : (code & 0xff) == SQLITE_CANTOPEN ? -ENOENT : -EUCLEAN;
+}
+
+static int integrity_check(sqlite3 *db, const char *file, Arena *arena, Text *ret_message)
+{
+        Text verdict = TEXT_NONE;
+        const int code = sql_ask(db, "PRAGMA integrity_check(1)", arena, &verdict);
+        if (code == SQLITE_OK && text_is(verdict, "ok"))
+                return 0;
+        return damage_describe(code, file, code == SQLITE_OK ? verdict.data : sqlite3_errmsg(db), arena, ret_message);
+}
+
 static int copy_check(sqlite3 *db, const char *file, Arena *arena, Text *ret_message)
 {
-        Text id = TEXT_NONE, version = TEXT_NONE, verdict = TEXT_NONE;
+        Text id = TEXT_NONE, version = TEXT_NONE;
         int64_t number = 0;
         int code = sql_ask(db, "PRAGMA application_id", arena, &id);
         if (code == SQLITE_OK)
@@ -49,13 +65,9 @@ static int copy_check(sqlite3 *db, const char *file, Arena *arena, Text *ret_mes
                                            file, (long long)number, schema_version);
                 return -EPROTO;
         }
-        if (code == SQLITE_OK)
-                code = sql_ask(db, "PRAGMA integrity_check(1)", arena, &verdict);
-        if (code == SQLITE_OK && text_is(verdict, "ok"))
-                return 0;
-        *ret_message = arena_textf(arena, "\"%s\" is damaged: %s", file,
-                                   code == SQLITE_OK ? verdict.data : sqlite3_errmsg(db));
-        return (code & 0xff) == SQLITE_IOERR ? -EIO : (code & 0xff) == SQLITE_CANTOPEN ? -ENOENT : -EUCLEAN;
+        if (code != SQLITE_OK)
+                return damage_describe(code, file, sqlite3_errmsg(db), arena, ret_message);
+        return integrity_check(db, file, arena, ret_message);
 }
 
 /* name: what it is called to people */
@@ -87,12 +99,54 @@ int store_verify(const char *file, Arena *arena, Text *ret_message)
 static bool is_held(const char *path)
 {
         struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET, .l_start = 0x40000000, .l_len = 512 };
-        int fd = open(path, O_RDWR | O_CLOEXEC);
+        int fd = open(path, O_RDONLY | O_CLOEXEC);
         if (fd < 0)
                 return false;
         bool held = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
         (void)close(fd);
         return held;
+}
+
+/* SQLite would create a missing log even for a reader, unless it is told that the file is immutable. An existing log is
+ * read without locks and shared memory, and is neither checkpointed nor deleted. */
+static int untouched_open(const char *path, Arena *arena, sqlite3 **ret)
+{
+        const bool has_log = access(arena_textf(arena, "%s-wal", path).data, F_OK) == 0;
+        const Text uri = arena_join(arena, TEXT("file:"), sink_url(arena, text_from(path)),
+                                    has_log ? TEXT("") : TEXT("?immutable=1"));
+        int code = sqlite3_open_v2(uri.data, ret, SQLITE_OPEN_READONLY | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_URI,
+                                   "unix-none");
+        if (code == SQLITE_OK)
+                code = sqlite3_db_config(*ret, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+        return code == SQLITE_OK ? sqlite3_exec(*ret, "PRAGMA locking_mode = EXCLUSIVE", NULL, NULL, NULL) : code;
+}
+
+static bool was_modified_since(const char *path, const struct stat *before)
+{
+        struct stat now;
+        if (stat(path, &now) < 0)
+                return true;
+        return now.st_mtim.tv_sec != before->st_mtim.tv_sec || now.st_mtim.tv_nsec != before->st_mtim.tv_nsec;
+}
+
+int store_verify_stopped(const char *path, Arena *arena, Text *reterr_message)
+{
+        struct stat before;
+        const bool needs_rollback = access(arena_textf(arena, "%s-journal", path).data, F_OK) == 0;
+        if (stat(path, &before) < 0 || needs_rollback || is_held(path))
+                return 0;
+
+        sqlite3 *db = NULL;
+        sqlite_library_configure();
+        const int code = untouched_open(path, arena, &db);
+        const int r = code == SQLITE_OK ? integrity_check(db, path, arena, reterr_message)
+                                        : damage_describe(code, path, sqlite3_errmsg(db), arena, reterr_message);
+        (void)sqlite3_close(db);
+        if (r >= 0)
+                return 1;
+        /* A lock would have kept a daemon from starting meanwhile. Without one, its writes can look like damage. */
+        const bool is_unreliable = r == -ENOENT || is_held(path) || was_modified_since(path, &before);
+        return is_unreliable ? 0 : r;
 }
 
 static int bytes_copy(int from, int to)

@@ -1,0 +1,78 @@
+#include "deliver/pages_probe.h"
+
+#include <strings.h>
+
+#include "config/syntax.h"
+#include "deliver/fetch.h"
+
+enum {
+        TIMEOUT_SECONDS = 5,
+        RESPONSE_BYTES_MAX = 1 << 20,
+};
+
+#define TEST_FROM_A_DEVICE \
+        "Send a test with closedloopctl notify test CHANNEL PERSON, and open its link on a rep's device."
+
+/* RFC 2606 reserves these domains for examples, so they can only have been copied from the manual. */
+static bool is_example_url(Text url, Arena *arena)
+{
+        static const char *const DOMAINS[] = { ".example.com", ".example.net", ".example.org", ".example", ".invalid" };
+        Text authority = url_origin(url), scheme, host, port;
+        bool is_ipv6;
+        (void)text_split(&authority, '/', &scheme);
+        if (authority.len == 0 || !host_split(text_from_offset(authority, 1), &host, &port, &is_ipv6))
+                return false;
+
+        const Text dotted = arena_join(arena, TEXT("."), host);
+        for (size_t i = 0; i < COUNT_OF(DOMAINS); i++) {
+                const size_t length = strlen(DOMAINS[i]);
+                if (dotted.len >= length && strncasecmp(dotted.data + dotted.len - length, DOMAINS[i], length) == 0)
+                        return true;
+        }
+        return false;
+}
+
+static bool asks_for_login(int status)
+{
+        const bool is_redirect = status >= 300 && status < 400;
+        return is_redirect || status == 401 || status == 403;
+}
+
+static Diagnosis diagnosis_of(Text url, Text finding, const char *advice, Arena *arena)
+{
+        return (Diagnosis){ .finding = arena_join(arena, TEXT("web.url "), url, TEXT(" "), finding), .advice = advice };
+}
+
+Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *arena)
+{
+        if (is_example_url(url, arena))
+                return diagnosis_of(url, TEXT("is an example, so the links in alerts lead nowhere"),
+                                    "Set web.url to the address at which reps reach the pages, and restart.", arena);
+
+        const HttpRequest request = { .url = arena_join(arena, url, TEXT(INSTALLATION_PATH)),
+                                      .proxy = proxy,
+                                      .allows_private_network = true,
+                                      .allows_plain_http = true,
+                                      .timeout = span_times(SPAN_SECOND, TIMEOUT_SECONDS),
+                                      .response_bytes_max = RESPONSE_BYTES_MAX };
+        HttpResponse response;
+        if (http_fetch(&request, arena, &response) < 0)
+                return diagnosis_of(url, arena_join(arena, TEXT("does not answer from this machine: "), response.error),
+                                    "Check DNS, the firewall, the reverse proxy and web.listen. It may work from "
+                                    "elsewhere. " TEST_FROM_A_DEVICE,
+                                    arena);
+        if (response.status == 200 && text_equal(text_trim(response.body), installation))
+                return diagnosis_of(url, TEXT("reaches this installation"), NULL, arena);
+        if (asks_for_login(response.status))
+                return diagnosis_of(url,
+                                    arena_textf(arena,
+                                                "answers with a login or a redirect (HTTP %d), so what is behind it "
+                                                "was not checked",
+                                                response.status),
+                                    "If that is intended, let the proxy pass " INSTALLATION_PATH
+                                    " without a login. " TEST_FROM_A_DEVICE,
+                                    arena);
+        return diagnosis_of(url,
+                            arena_textf(arena, "answers (HTTP %d), but not from this installation", response.status),
+                            "Check that DNS and the reverse proxy lead to web.listen. " TEST_FROM_A_DEVICE, arena);
+}
