@@ -10,21 +10,11 @@
 #include "store/meta.h"
 #include "store/outbox.h"
 #include "store/responses.h"
+#include "txn/last_run.h"
 #include "txn/scheduler.h"
-
-/* The last time that was believed; since boot, at that moment; which boot. While in doubt also: since boot, when it
- * ends; what the clock showed; whether operators were spared. Earlier versions wrote the first, in doubt also when it
- * ends. */
-static const char META_KEY[] = "clock", DATABASE_KEY[] = "clock of the database";
 
 /* The sum of the clock's steps since it was last known to be right, in microseconds. */
 static const char LEAD_KEY[] = "clock lead";
-
-enum {
-        PAST_NUMBERS_MAX = 6
-};
-
-static const int64_t TIME_MAX_US = INT64_C(253402300800000000); /* year 10000 */
 
 typedef struct DatabaseClock {
         bool is_followed; /* else, among instances, time is virtual ... */
@@ -45,51 +35,14 @@ struct ClockGuard {
         WallTime saved_at;
 };
 
-static int64_t time_bounded(int64_t us)
-{
-        return MAX_OF(INT64_C(0), MIN_OF(us, TIME_MAX_US));
-}
-
-static ClockPast past_read(Text text)
-{
-        int64_t numbers[PAST_NUMBERS_MAX] = { 0 };
-        size_t count = 0;
-        Text word;
-        while (count < PAST_NUMBERS_MAX && text_split(&text, ' ', &word) && text_integer(word, &numbers[count]))
-                count++;
-        if (count == 0)
-                return (ClockPast){ 0 };
-        WallTime believed = { time_bounded(numbers[0]) };
-        if (count < 3)
-                return (ClockPast){ .believed = believed,
-                                    .shown = believed,
-                                    .ends_at = { count == 2 ? TIME_MAX_US : 0 } };
-        return (ClockPast){ .believed = believed,
-                            .shown = { count == PAST_NUMBERS_MAX ? time_bounded(numbers[4]) : believed.us },
-                            .boot = { time_bounded(numbers[1]) },
-                            .boot_id = numbers[2],
-                            .ends_at = { count == PAST_NUMBERS_MAX ? time_bounded(numbers[3]) : 0 },
-                            .is_quiet = numbers[5] != 0 };
-}
-
-static Text past_text(const ClockPast *past, Arena *arena)
-{
-        Text known = arena_textf(arena, "%lld %lld %lld", (long long)past->believed.us, (long long)past->boot.us,
-                                 (long long)past->boot_id);
-        if (past->ends_at.us == 0)
-                return known;
-        return arena_textf(arena, TEXT_F " %lld %lld %d", TEXT_ARG(known), (long long)past->ends_at.us,
-                           (long long)past->shown.us, past->is_quiet);
-}
-
 int clock_guard_new(Session *session, Arena *memory, ClockGuard **ret)
 {
         ClockGuard *guard = *ret = arena_new_of(memory, ClockGuard);
         guard->session = session;
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
         Text text = TEXT_NONE;
-        const int r = store_meta_get(session_store(guard->session), META_KEY, arena, &text);
-        guard->doubt = doubt_new(past_read(r >= 0 ? text : TEXT_NONE));
+        const int r = store_meta_get(session_store(guard->session), LAST_RUN_KEY, arena, &text);
+        guard->doubt = doubt_new(last_run_parse(r >= 0 ? text : TEXT_NONE));
         return r;
 }
 
@@ -208,10 +161,10 @@ static int database_look(Txn *tx, ClockGuard *guard)
 {
         const DatabaseClock *c = &guard->database;
         Text text;
-        int r = store_meta_get(tx->store, DATABASE_KEY, tx->arena, &text);
+        int r = store_meta_get(tx->store, LAST_RUN_SHARED_KEY, tx->arena, &text);
         if (r < 0)
                 return r;
-        const ClockPast past = past_read(text);
+        const ClockPast past = last_run_parse(text);
         const WallTime now = tx->now;
         const bool was_open = guard->doubt.is_open;
         Span steps = steps_of((ClockReading){ past.shown, past.boot });
@@ -336,5 +289,5 @@ int clock_guard_save(ClockGuard *guard, Txn *tx)
         guard->saved_at = tx->now;
         ClockPast past = doubt_past(&guard->doubt);
         r = lead_update(tx, guard);
-        return r < 0 ? r : store_meta_set(tx->store, is_shared ? DATABASE_KEY : META_KEY, past_text(&past, tx->arena));
+        return r < 0 ? r : store_meta_set(tx->store, is_shared ? LAST_RUN_SHARED_KEY : LAST_RUN_KEY, last_run_format(&past, tx->arena));
 }
