@@ -16,6 +16,7 @@
 #include "engine/engine.h"
 #include "engine/in_force.h"
 #include "failure_notice.h"
+#include "jobs/downtime.h"
 #include "outbox/commands.h"
 #include "parts.h"
 #include "service/volume_watch.h"
@@ -492,6 +493,8 @@ static void on_committed(void *userdata, Batch *batch)
         case_log_write(&s->case_log, batch);
         feed_letters_write(s->feed, batch->result.letters, batch->result.letter_count);
         feed_drill(s->feed, &batch->result.figures);
+        if (batch->result.is_backlog_read)
+                feed_await_backlog(s->feed, false);
         service_figures_add(s, batch);
 }
 
@@ -795,6 +798,13 @@ void service_await(Service *s, void (*open_database)(void *userdata), void *user
                 must(sd_event_run(s->event, UINT64_MAX) >= 0);
 }
 
+/* If the database cannot be written, the downtime goes unreported, but the first transaction reports that error. */
+static void downtime_look(Service *s, Session *session)
+{
+        const ClockReading now = { .wall = clock_wall(), .boot = clock_boot(), .boot_id = clock_boot_id() };
+        feed_await_backlog(s->feed, downtime_detect(session, now) > 0);
+}
+
 int service_start(Service *s, Session *session, Arena *arena, Text *reterr_message)
 {
         *reterr_message = TEXT("could not start");
@@ -811,6 +821,8 @@ int service_start(Service *s, Session *session, Arena *arena, Text *reterr_messa
         int r = signals_add(s);
         if (r >= 0)
                 r = feed_new(s->config, session, &FEED_OPS, s, &s->feed);
+        if (r >= 0)
+                downtime_look(s, session);
         if (r >= 0)
                 maintenance_load(&s->maintenance, session_store(session));
         if (r >= 0)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "deliver/link.h"
+#include "jobs/downtime.h"
 #include "query/query.h"
 #include "report/digest.h"
 #include "report/summary.h"
@@ -729,7 +730,7 @@ static Text scores_text(const Digesting *g)
         return both(g, arena_join(g->arena, own->current, TEXT(" (n = "), details, TEXT(")")), " \u00b7 ", company);
 }
 
-static void head_write(const Digesting *g)
+static void head_write(const Digesting *g, bool is_incomplete)
 {
         static const char *const TITLES[DIGEST_KIND_MAX] = { PHRASE("Dissatisfied customers: week ending %day%"),
                                                              PHRASE("Dissatisfied customers: month ending %day%"),
@@ -745,13 +746,15 @@ static void head_write(const Digesting *g)
                                    : say(g, g->query.under.count ? PHRASE("Your teams") : PHRASE("Whole company"));
         const Text cases = is_first ? say_count(g, PHRASES("%n% case in the last 12 months", "%n% cases in the last 12 months"), all->cases)
                                     : say_count(g, PHRASES("%n% new case", "%n% new cases"), all->cases);
-        json_members(g->json, J_WORD("language", language_tag(g->notation.language)),
+        const Text caveat = is_incomplete ? say(g, PHRASE("Incomplete: after an outage, some responses may not be included yet"))
+                                          : TEXT_NONE;
+        json_members(g->json, J_BOOL("incomplete", is_incomplete), J_WORD("language", language_tag(g->notation.language)),
                      J_WORD("kind", digest_kind_text(g->digest.kind)),
                      J_TEXT("from", tally_day_text(g->arena, g->days[1])),
                      J_TEXT("until", tally_day_text(g->arena, g->days[0] - 1)),
                      J_TEXT("title", say_with(g, TITLES[g->digest.kind],
                                               { "day", day_text(g, wall_sub(g->query.until, SPAN_SECOND)) })),
-                     J_TEXT("scope", both(g, whose, " \u00b7 ", cases)),
+                     J_TEXT("scope", both(g, both(g, whose, " \u00b7 ", cases), " \u00b7 ", caveat)),
                      J_TEXT("welcome", is_first ? both(g, say(g, WELCOME[0]), " ", say(g, WELCOME[1])) : TEXT_NONE),
                      J_TEXT("scores", scores_text(g)), J_TEXT("aside", aside_text(g, all)));
 }
@@ -777,8 +780,11 @@ static void links_write(const Digesting *g)
 
 int digest_write(Digesting *g, JsonWriter *w)
 {
+        const int is_incomplete = downtime_leaves_unread(session_store(g->session), g->query.until, g->arena);
+        if (is_incomplete < 0)
+                return is_incomplete;
         g->json = w;
-        head_write(g);
+        head_write(g, is_incomplete);
         numbers_write(g);
         bars_write(g);
         links_write(g);

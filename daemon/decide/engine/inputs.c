@@ -7,6 +7,7 @@
 #include "cases/review.h"
 #include "cases/survey.h"
 #include "dead_letters.h"
+#include "jobs/downtime.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
 #include "outbox/problem_log.h"
@@ -43,6 +44,9 @@ int offsets_store(Txn *tx)
                         return r;
         }
         r = store_scores_add(tx->store, &tx->batch->scores);
+        if (r < 0)
+                return r;
+        r = downtime_count_responses(tx);
         if (r < 0)
                 return r;
         r = score_versions_store(tx);

@@ -303,6 +303,7 @@ static void records_forget(Batch *batch)
         }
         batch_cut(batch, kept);
         batch->move_count = 0;
+        batch->backlog_responses = 0;
         batch->tallies = (TallySet){ 0 };
         batch->scores = (ScoreList){ 0 };
 }

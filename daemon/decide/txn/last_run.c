@@ -1,5 +1,7 @@
 #include "txn/last_run.h"
 
+#include "store/meta.h"
+
 enum {
         PAST_NUMBERS_MAX = 6
 };
@@ -41,4 +43,19 @@ Text last_run_format(const ClockPast *past, Arena *arena)
                 return known;
         return arena_textf(arena, TEXT_F " %lld %lld %d", TEXT_ARG(known), (long long)past->ends_at.us,
                            (long long)past->shown.us, past->is_quiet);
+}
+
+int last_run_load(Store *store, Arena *arena, ClockPast *ret)
+{
+        Text own_text = TEXT_NONE, shared_text = TEXT_NONE;
+        int r = store_meta_get(store, LAST_RUN_KEY, arena, &own_text);
+        if (r < 0)
+                return r;
+        r = store_meta_get(store, LAST_RUN_SHARED_KEY, arena, &shared_text);
+        if (r < 0)
+                return r;
+
+        const ClockPast own = last_run_parse(own_text), shared = last_run_parse(shared_text);
+        *ret = wall_before(own.believed, shared.believed) ? shared : own;
+        return 0;
 }

@@ -116,6 +116,7 @@ void feed_forget(Feed *f)
         f->footing = (Footing){ .arena = arena_new(4096) };
         committer_forget_records(f->committer);
         observer_discard_counts(f->classifier->observer);
+        f->answers_batched = f->answers;
         bookmarks_forget(f);
         f->is_continued = false; /* has_room() says no until the offsets are back */
         committer_call(f->committer, (Call){ .run = footing_run, .done = footing_done, .userdata = f });

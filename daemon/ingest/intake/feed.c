@@ -400,6 +400,9 @@ void feed_offsets_add(Feed *f, Batch *batch)
         }
         observer_move_counts(f->classifier->observer, batch);
         batch->is_behind = !f->has_caught_up;
+        if (f->awaits_backlog)
+                batch->backlog_responses += f->answers - f->answers_batched;
+        f->answers_batched = f->answers;
         if (f->events.arrived > f->events.told)
                 batch->published = f->events.told = f->events.arrived;
 }
@@ -503,19 +506,26 @@ void feed_continue(Feed *f)
         reread_continue(f);
 }
 
-/* Each of its partitions is read to its end, or into today. Other instances speak for theirs; for one that has no reader, nobody would. */
+void feed_await_backlog(Feed *f, bool awaits)
+{
+        f->awaits_backlog = awaits;
+}
+
+/* Each of its partitions is read to its end, or, unless a downtime's backlog is awaited, into today. Other instances speak for theirs; for one that has no reader, nobody would. */
 static bool has_caught_up(Feed *f)
 {
         Text words;
         const WallTime today = zone_day_begins(f->config->zone, zone_day(f->config->zone, clock_wall()));
         if (!f->is_continued || intake_health(f->intake, &words) != KAFKA_OK)
                 return false;
+        if (f->awaits_backlog && !restore_is_checked(f)) /* After a restore, no downtime is reported. */
+                return false;
         if (f->is_shared && !(f->is_all_read && intake_share(f->intake).is_dealt))
                 return false;
         for (PartitionView view = { 0 }; intake_partition_next(f->intake, &view);) {
                 const Bookmark *b = bookmark_find(f, view.topic, view.partition);
                 bool is_at_end = view.end_offset >= 0 && view.next_offset >= view.end_offset;
-                if (!b || (!is_at_end && wall_before(b->at.anchor_time, today)))
+                if (!b || (!is_at_end && (f->awaits_backlog || wall_before(b->at.anchor_time, today))))
                         return false;
         }
         return true;
@@ -556,7 +566,8 @@ void feed_tick(Feed *f)
                 feed_forget(f);
         if (f->is_shared)
                 census_ask(f);
-        f->has_caught_up = f->config->signals.reader_count > 0 && has_caught_up(f);
+        const bool is_asked = f->awaits_backlog || f->is_shared || f->config->signals.reader_count > 0;
+        f->has_caught_up = is_asked && has_caught_up(f);
 }
 
 Feed *feed_free(Feed *f, bool is_good_end)

@@ -187,7 +187,9 @@ struct Feed {
 
         bool is_stopping;
         bool is_continued; /* the bookmarks are those of the store */
-        bool has_caught_up; /* as of the last tick; only where signals ask for it */
+        bool has_caught_up; /* as of the last tick; only where signals, a downtime or other instances may ask for it */
+        bool awaits_backlog; /* of a downtime */
+        int64_t answers_batched; /* of `answers`: those that have left with a batch, or were discarded */
         WallTime now;      /* sampled once for each run of records */
         int64_t answers, replays;
         size_t acts_gathered; /* in the batch that has not left yet */

@@ -62,7 +62,7 @@ static bool is_other_boot(const ClockPast *past, ClockReading now)
 }
 
 /* Where nobody names the boots, it is the same one if the clocks fit. */
-static bool is_same_boot(const ClockPast *past, ClockReading now, DoubtLimits limits)
+bool doubt_is_same_boot(const ClockPast *past, ClockReading now, DoubtLimits limits)
 {
         if (past->boot.us == 0 || is_other_boot(past, now))
                 return false;
@@ -112,7 +112,7 @@ static DoubtNews look_first(Doubt *d, ClockReading now, DoubtLimits limits)
         d->base = d->last = now;
         if (!wall_is_set(past->believed))
                 return DOUBT_SAME;
-        bool is_same = is_same_boot(past, now, limits);
+        bool is_same = doubt_is_same_boot(past, now, limits);
         Span passed = passed_since(past, now, is_same);
         d->base.wall = wall_add(past->believed, passed);
         Span off = drift(d->base, now), stepped = wall_since(now.wall, wall_add(past->shown, passed));

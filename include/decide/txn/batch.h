@@ -248,6 +248,7 @@ typedef struct BatchResult {
         bool has_forgotten;     /* A customer was erased. Queued lists and thank-you requests may name them, and must be rebuilt. */
         DeadLetterRow *letters; /* dead letters to write to the dead-letter topic */
         size_t letter_count;
+        bool is_backlog_read; /* The backlog of a downtime is no longer awaited. */
         DoubtNews clock_news;
         Doubt clock;        /* the clock guard's current state */
         int64_t cases_held; /* the number of cases whose escalation waits until the clock is trusted; -1: not counted */
@@ -270,7 +271,8 @@ struct Batch {
         size_t move_count, move_capacity;
         TallySet tallies; /* the tallies of the records that `moves` covers and that are not among the inputs */
         ScoreList scores; /* the scores of all responses that `moves` covers */
-        bool is_behind;   /* Kafka may still have unread records from yesterday. */
+        bool is_behind;   /* Kafka may still have unread records from yesterday or, after a downtime, any at all. */
+        int64_t backlog_responses; /* after a downtime: the number of responses that `moves` covers */
         int64_t published; /* the last event that was published to Kafka; 0: no progress */
         Input *inputs;
         size_t input_count, input_capacity;

@@ -15,6 +15,7 @@
         X(JOB_SILENCES, SILENCES_JOB)           \
         X(JOB_UNMATCHED_MAIL, UNMATCHED_MAIL_JOB) \
         X(JOB_DRILL, DRILL_JOB)                 \
+        X(JOB_DOWNTIME, DOWNTIME_JOB)           \
         X(JOB_DIGESTS, DIGESTS_JOB)             \
         X(JOB_IMPROVEMENTS, IMPROVEMENTS_JOB)   \
         X(JOB_SIGNALS, SIGNALS_JOB)             \

@@ -13,3 +13,5 @@
 
 ClockPast last_run_parse(Text text);
 Text last_run_format(const ClockPast *past, Arena *arena);
+/* Loads the later of the two, because migrate-store carries both over. *ret is all zeros if nothing ever ran. */
+int last_run_load(Store *store, Arena *arena, ClockPast *ret) MUST_CHECK;

@@ -36,6 +36,8 @@ Feed *feed_free(Feed *feed, bool is_good_end);
 /* Another configuration counts from now on. */
 void feed_reconfigure(Feed *feed, const Config *config);
 void feed_stop(Feed *feed); /* nothing more is read */
+/* While the backlog of a downtime is awaited, batches count their responses, and are behind until all is read. */
+void feed_await_backlog(Feed *feed, bool awaits);
 /* There is room again, perhaps. */
 void feed_continue(Feed *feed);
 void feed_tick(Feed *feed); /* each second */

@@ -80,6 +80,8 @@ typedef struct Doubt {
 
 Doubt doubt_new(ClockPast past);
 DoubtNews doubt_look(Doubt *doubt, ClockReading now, DoubtLimits limits);
+/* Returns whether the uptime tells how much time has gone by since the past. */
+bool doubt_is_same_boot(const ClockPast *past, ClockReading now, DoubtLimits limits);
 /* An operator says that the clock is right. DOUBT_SAME: nobody doubted it. */
 DoubtNews doubt_trust(Doubt *doubt);
 /* As of the last reading. */

@@ -5,6 +5,7 @@
 #include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "jobs/commands.h"
+#include "jobs/downtime.h"
 #include "jobs/jobs.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -112,6 +113,12 @@ int digest_dispatch(Txn *tx, Delivery *row)
         const WallTime there = hours_next_open(&reader->hours, reader->zone, tx->now);
         if (!digest.is_asked_for && wall_before(tx->now, there))
                 return outbox_postpone(tx, row, there);
+        WallTime complete_at;
+        r = downtime_digest_time(tx, zone_day_begins(reader->zone, digest.end), &complete_at);
+        if (r < 0)
+                return r;
+        if (!digest.is_asked_for && wall_before(tx->now, complete_at))
+                return outbox_postpone(tx, row, complete_at);
         if (!place_take(tx, row->row))
                 return outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_SECOND, WAIT_SECONDS)));
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
