@@ -36,6 +36,7 @@ struct Committer {
         bool is_setting_back; /* a batch that has failed: nothing may overtake it, and fail in its place */
         bool is_finishing;
         bool is_low, is_hanging; /* the store's disk; the turn thread waits for it, and has for some time */
+        bool is_used_up;         /* a write has failed although the reserve was released */
         MonoTime lent_at;        /* when the thread got its batch */
         char trouble[384];
         NoticeId failure;       /* why the process must exit ... */
@@ -352,11 +353,14 @@ static void trouble_set(Committer *c, Text words)
 /* The turn has given up what was kept for a full disk, or could keep it again. */
 static void low_follow(Committer *c, const Batch *batch)
 {
+        c->is_used_up &= batch->result.is_low;
         if (batch->result.is_low == c->is_low)
                 return;
         c->is_low = batch->result.is_low;
         if (c->is_low) {
-                trouble_set(c, TEXT("the disk is full: no responses are consumed; actions are still recorded"));
+                trouble_set(c, c->is_used_up ? TEXT("the disk is full and the reserve is used up: no responses are consumed, "
+                                                    "and actions may be refused")
+                                             : TEXT("the disk is full: no responses are consumed; actions are still recorded"));
                 notice_log_plain(NOTICE_STORE_LOW, ABOUT_NOTHING);
         }
 }
@@ -465,6 +469,7 @@ static void batch_failed(Committer *c, Batch *batch, bool was_hanging)
 {
         if (!c->trouble[0] || c->is_low || was_hanging)
                 notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.error_text));
+        c->is_used_up |= batch->result.error == -ENOSPC;
         c->is_low = false; /* worse than that */
         trouble_set(c, batch->result.error_text.len > 0 ? batch->result.error_text : TEXT("a write has failed"));
         urgent_answer(batch);

@@ -139,6 +139,19 @@ def test_on_a_full_disk_reading_pauses_and_what_people_do_is_still_recorded(env:
               "to the operators say so; reading pauses and goes on by itself; what people do is recorded, messages go out")
 
 
+def test_status_promises_no_recording_once_the_reserve_is_used_up(env: Env):
+    disk = Disk(env, "8m", "1 MiB")
+    daemon = disk.daemon
+    eventually((disk.folder / "closedloop.db.ballast").exists, "room is kept")
+    disk.exhaust()
+    assert until_refused(disk, lambda number: timed_ctl(daemon, "assign", 1, "--to", ("ben", "joe")[number % 2]))[0] == 75
+    for _ in range(2):
+        disk.manager.await_next("WATCHDOG=1")
+        assert "still recorded" not in daemon.ctl("status")["store"]
+    disk.make_room()
+    eventually(lambda: daemon.ctl("status")["store"] == "ok", "it goes on by itself")
+
+
 def test_on_a_disk_without_any_room_everybody_is_answered_with_words(env: Env):
     disk = Disk(env, "6m", 0)
     daemon = disk.daemon
