@@ -217,7 +217,8 @@
         X(BACKUP_FAILED, ERR, "1ba4f619e4d240e6a02a158099ed5bec", \
           "a backup of the database failed", \
           "The target exists, is not writable (the unit allows only /var/lib/closedloop) or is full, or the copy is" \
-          " corrupt. The daemon keeps running.", \
+          " corrupt. The daemon keeps running. Only a backup to backup.directory makes status unhealthy; after " \
+          "closedloopctl backup FILE, the command and the log report the failure.", \
           "Fix the cause and run closedloopctl backup. A corrupt copy means a corrupt database: check " \
           "journalctl -k and restore the last good backup.") \
         /* ---- Kafka */ \
