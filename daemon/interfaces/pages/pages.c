@@ -1,6 +1,5 @@
 #include "pages/pages.h"
 
-#include "deliver/pages_probe.h"
 #include "api/api.h"
 #include "chat/buttons.h"
 #include "commands/digest.h"
@@ -160,7 +159,7 @@ static const WebRoute ROUTES[] = {
         { "/page.css", false, on_style, .is_public = true },
         { "/logo", false, on_logo, .is_public = true },
         { "/readyz", false, on_ready, .is_public = true },
-        { INSTALLATION_PATH, false, on_installation },
+        { "/installation", false, on_installation },
         { "/chat/slack", true, slack_pressed },
         { "/chat/mattermost", true, mattermost_pressed, true },
         { "/v1/", true, api_answer, true },

@@ -10,6 +10,9 @@ enum {
         RESPONSE_BYTES_MAX = 1 << 20,
 };
 
+/* The pages answer this path with the installation's ID, which `status` has too. */
+#define INSTALLATION_PATH "/installation"
+
 #define TEST_FROM_A_DEVICE \
         "Send a test with closedloopctl notify test CHANNEL PERSON, and open its link on a rep's device."
 

@@ -4,8 +4,5 @@
 
 #include "deliver/probe.h"
 
-/* The pages answer this path with the installation's ID, which `status` has too. */
-#define INSTALLATION_PATH "/installation"
-
 /* The result is never a fault: split DNS or a firewall may hide from the server a URL that works for the reps. */
 Diagnosis pages_probe(Text url, Text installation, const Proxy *proxy, Arena *arena);

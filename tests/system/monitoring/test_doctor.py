@@ -2,8 +2,9 @@
 
 from harness.chats import page
 from harness.core import Env, answers, eventually
-from monitoring.test_night import doctor, levels
 from storage.test_store_faults import damage
+
+from monitoring.test_night import doctor, levels
 
 
 def test_doctor_verifies_a_stopped_database_and_leaves_its_files_alone(env: Env):

@@ -5,7 +5,7 @@ import shutil
 import sqlite3
 import subprocess
 from contextlib import closing
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from engine.test_clock import HOUR, Scene, unhappy_answers
 from harness.core import DAEMON, PEOPLE, Env, eventually, raw_line
@@ -179,10 +179,11 @@ def test_instances_report_a_downtime_once_and_only_if_none_of_them_ran(env: Env)
 
 # --- digests
 
+WEEKLY_DIGEST = {"time_zone": "UTC", "digest": {"readers": ({"to": "joe", "every": "week", "role": "director"},)}}
+
+
 class DigestSite(Site):
     """The daemon opens a case on a Thursday and stops. Twelve complaints follow, and then it is Monday, 09:30."""
-
-    MAIN = {"time_zone": "UTC", "digest": {"readers": ({"to": "joe", "every": "week", "role": "director"},)}}
 
     def __init__(self, env):
         super().__init__(env)
@@ -192,8 +193,8 @@ class DigestSite(Site):
         self.changes = {"channels.d/mail.conf": {"channels": (smtp,)},
                         "people.csv": [row | {"channels": f"hook-{row['id']} mail", "time_zone": "UTC"} for row in PEOPLE]}
         self.topic = env.topic(self.kafka, suffix="future", message_timestamp_after_max_ms=30 * DAY * 1000)
-        self.configure(self.MAIN)
-        now = datetime.now(timezone.utc)
+        self.configure(WEEKLY_DIGEST)
+        now = datetime.now(UTC)
         thursday = (now + timedelta(days=10 - now.weekday())).replace(hour=17, minute=0)
         self.time_passes((thursday - now).total_seconds())
         self.complain(range(1), thursday - timedelta(minutes=5))
@@ -220,7 +221,7 @@ def test_a_digest_waits_for_the_backlog(env: Env):
 
 def test_a_digest_waits_at_most_an_hour_and_then_says_that_it_is_incomplete(env: Env):
     site = DigestSite(env)
-    site.start_without_kafka(site.MAIN)
+    site.start_without_kafka(WEEKLY_DIGEST)
     site.turns_pass()
     site.time_passes(55 * 60)
     site.await_notice()
@@ -231,7 +232,7 @@ def test_a_digest_waits_at_most_an_hour_and_then_says_that_it_is_incomplete(env:
     assert "1 new case" in digest and "Incomplete: after an outage" in digest, digest
 
     assert site.daemon.stop() == 0
-    site.configure(site.MAIN)
+    site.configure(WEEKLY_DIGEST)
     site.daemon.start()
     eventually(lambda: not site.daemon.ctl("digest", "joe")["incomplete"], "the backlog is read")
     assert "13 new cases" in site.daemon.ctl("digest", "joe")["scope"]

@@ -4,6 +4,7 @@ import json
 
 from harness.core import Env, answers
 from mocks.fault_time import Faults
+
 from storage.test_store_faults import damage, ended, failing_disk, refused
 
 HOUR = 3600
