@@ -110,23 +110,31 @@ bool field_find(const FieldTable *table, Text name, FieldId *ret)
         return false;
 }
 
+/* Returns the offset of the quote that ends the text which begins at `start`, or text.len. */
+static size_t closing_quote_find(Text text, size_t start, char quote)
+{
+        for (size_t i = start; i < text.len; i++) {
+                if (text.data[i] != quote)
+                        continue;
+                if (i + 1 == text.len || text.data[i + 1] != quote)
+                        return i;
+                i++;
+        }
+        return text.len;
+}
+
 bool quoted_read(Arena *arena, Text text, size_t *at, Text *ret)
 {
         char quote = text.data[*at];
-        size_t i = *at + 1, len = 0;
-        char *copy = arena_alloc(arena, text.len - i + 1);
-        for (; i < text.len; i++) {
-                if (text.data[i] == quote) {
-                        if (i + 1 == text.len || text.data[i + 1] != quote)
-                                break;
-                        i++;
-                }
-                copy[len++] = text.data[i];
-        }
-        if (i == text.len)
+        const size_t start = *at + 1, end = closing_quote_find(text, start, quote);
+        if (end == text.len)
                 return false;
+        char *copy = arena_alloc(arena, end - start + 1);
+        size_t len = 0;
+        for (size_t i = start; i < end; i += text.data[i] == quote ? 2 : 1)
+                copy[len++] = text.data[i];
         *ret = (Text){ copy, len };
-        *at = i + 1;
+        *at = end + 1;
         return true;
 }
 
