@@ -112,13 +112,22 @@ int resolve_cancel(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 /* ---- promises ---------------------------------------------------------------------------------------------------- */
 
+static size_t commitments_count(const Case *c)
+{
+        size_t count = 0;
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                count += c->follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT;
+        return count;
+}
+
 static int promise(Txn *tx, Subject *s, Act *act, Party keeper, CaseEvent *event)
 {
         bool is_new_to_them = !text_equal(party_id(keeper), act->by);
         if (text_trim(act->note).len == 0)
                 return act_refuse(tx->batch, act, "it takes the words: what was promised");
-        if (s->c.follow_ups.count >= COMMITMENTS_MAX)
-                return act_refuse(tx->batch, act, "%d promises of this case are open already", (int)COMMITMENTS_MAX);
+        const size_t open = commitments_count(&s->c);
+        if (open >= COMMITMENTS_MAX || s->c.follow_ups.count >= FOLLOW_UPS_MAX)
+                return act_refuse(tx->batch, act, "%zu promises of this case are open already", open);
         event->keeper = party_id(keeper);
         if (due_is_ahead(tx, act, event) && is_told_of(s))
                 follow_up_commitment(&s->scene, &s->c, keeper, is_new_to_them, tx->arena, event);
