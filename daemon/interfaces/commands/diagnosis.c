@@ -11,6 +11,7 @@
 #include "store/grouping.h"
 #include "store/outbox.h"
 #include "store/reviews.h"
+#include "text/grapheme.h"
 #include "text/outside.h"
 #include "text/sink.h"
 #include "txn/case_view.h"
@@ -43,6 +44,12 @@ static const char *shell_quote(const Diagnoser *x, Text word)
         Buffer b = buffer_in(x->arena);
         buffer_put_shell_word(&b, word);
         return buffer_text(&b).data;
+}
+
+/* For free text inside a sentence: one line that cannot steer a terminal. Quotes stay as they are. */
+static const char *free_text(const Diagnoser *x, Text text)
+{
+        return text.len > 0 ? arena_text(x->arena, grapheme_excerpt(x->arena, text, SINK_LOG_BYTES_MAX)).data : "";
 }
 
 static Text customer_label(Response *r, Arena *arena)
@@ -113,7 +120,7 @@ static void non_live_mode_explain(const Diagnoser *x, const Case *c)
  * alert itself. */
 static void undelivered_alert_explain(const Diagnoser *x, const Case *c, const Delivery *alert, const Delivery *carrier)
 {
-        const char *to = alert->recipient.data, *detail = sink_log(x->arena, carrier->detail).data;
+        const char *to = alert->recipient.data, *detail = free_text(x, carrier->detail);
         if (carrier->state == DELIVERY_FAILED && carrier->channel.len == 0) {
                 diagnosis_reason_set(x, "undelivered", "the alert could not be sent, because %s has no usable channel",
                                      to);
@@ -171,7 +178,7 @@ static int unalerted_explain(const Diagnoser *x, const CaseOutlook *o)
         if (o->silence) {
                 diagnosis_reason_set(x, "silenced", "the alert is held by silence %lld of %s until %s: %s",
                                      (long long)o->silence->number, o->silence->author.data,
-                                     time_format(x, o->silence->until), sink_log(x->arena, o->silence->reason).data);
+                                     time_format(x, o->silence->until), free_text(x, o->silence->reason));
                 diagnosis_advice_set(x, "To release all that it holds:", "silence end %lld --by %s",
                                      (long long)o->silence->number, shell_quote(x, o->silence->author));
         } else if (o->said.count > 0) {

@@ -89,6 +89,38 @@ static bool bytes_have(Text bytes, Text wanted)
         return false;
 }
 
+static bool bytes_have_each_word(Text bytes, Text words)
+{
+        size_t found = 0;
+        for (Text word; text_split(&words, ' ', &word);) {
+                word.len -= text_ends(word, TEXT(","));
+                if (word.len > 0 && !bytes_have(bytes, word))
+                        return false;
+                found += word.len > 0;
+        }
+        return found > 0;
+}
+
+/* Appends the texts that are short enough to be a part of what is wanted. That leaves out comments. */
+static void short_texts_put(const Trace *t, const JsonValue *value, Buffer *b)
+{
+        const Text text = json_text(value);
+        if (text.len > 0 && text.len < t->wanted.len + VALUE_SLACK_BYTES)
+                buffer_putf(b, TEXT_F "\n", TEXT_ARG(text));
+        for (JsonWalk walk = json_walk(value); json_next(&walk);)
+                short_texts_put(t, walk.value, b);
+}
+
+/* A name may be spread over several fields, such as a first and a last name. */
+static bool json_has_each_word(const Trace *t, const JsonValue *root)
+{
+        Buffer texts = buffer_in(t->scratch);
+        if (!memchr(t->wanted.data, ' ', t->wanted.len))
+                return false;
+        short_texts_put(t, root, &texts);
+        return bytes_have_each_word(search_normalize(buffer_text(&texts), t->scratch), search_normalize(t->wanted, t->scratch));
+}
+
 /* A record that cannot be read, or has no customer, is searched as a whole: its mapping may be the fault. */
 static Likeness record_likeness(Trace *t, const Record *record, Text *ret_id)
 {
@@ -96,9 +128,9 @@ static Likeness record_likeness(Trace *t, const Record *record, Text *ret_id)
         const JsonValue *root;
         Response r;
         if (!record->value.data || json_read(t->scratch, json_unframed(record->value), record->source->limits, &root) != JSON_FAULT_NONE)
-                return bytes_have(record->value, t->wanted) ? LIKENESS_EXACT : LIKENESS_NONE;
+                return bytes_have_each_word(record->value, t->wanted) ? LIKENESS_EXACT : LIKENESS_NONE;
         if (response_read(record->source, fields, root, &record->place, t->scratch, &r))
-                return json_has_wanted(t, root) ? LIKENESS_EXACT : LIKENESS_NONE;
+                return json_has_wanted(t, root) || json_has_each_word(t, root) ? LIKENESS_EXACT : LIKENESS_NONE;
         *ret_id = r.id;
         if (!t->args->customer.data && text_equal(r.id, t->wanted))
                 return LIKENESS_EXACT;

@@ -123,3 +123,28 @@ def test_the_rule_that_prevents_a_call_is_named(env: Env):
     kafka.produce(topic, [response("Zoë Silent", 0)])
     eventually(lambda: daemon.ctl("status")["answers_read"] == 1 and daemon.is_settled(), "it is read")
     assert first_line(daemon, "Zoë Silent") == 'Zoë Silent: rule "leave-alone" overrides the others, and asks for no call (nps = 0)'
+
+
+def test_a_dead_letter_is_found_by_a_name_that_is_joined_from_two_fields(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    topic = env.topic(kafka)
+    name = {"source.fields.name": {"at": ["customer.first", "customer.last"], "join": " "}}
+    daemon = env.daemon(env.config(kafka, topic, receivers, {SOURCE: name})).start()
+    kafka.produce(topic, [{"answers": {"nps": 1, "comment": "Odile Martin promised to call, and never did"},
+                           "customer": {"first": first, "last": last}} for first, last in (("Odile", "Ferrand"), ("Marie Zoë", "Roy"))])
+    eventually(lambda: daemon.ctl("status")["answers_read"] == 2 and daemon.is_settled(), "both are read")
+
+    for who in "Ferrand", "Odile Ferrand", "ferrand, odile", "Marie Zoe Roy":
+        assert [found["code"] for found in daemon.ctl("why", who)["reasons"]] == ["unreadable"], who
+    for who in "Odile Martin", "Odile Roy", "Odile Ferra":
+        assert "No such response has arrived" in first_line(daemon, who, code=66), who
+
+
+def test_a_channels_error_is_shown_without_escapes(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    topic = env.topic(kafka)
+    daemon = env.daemon(env.config(kafka, topic, receivers)).start()
+    receivers.http("/hook/ana", *[{"status": 401}] * 20)
+    kafka.produce(topic, [response("Fay Failed")])
+    eventually(lambda: daemon.ctl("cases") and "401" in first_line(daemon, 1), "the alert has failed")
+    assert 'of channel "hook-ana"' in first_line(daemon, 1) and "\\" not in first_line(daemon, 1)
