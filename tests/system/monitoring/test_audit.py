@@ -316,6 +316,19 @@ def test_every_record_is_accounted_for_on_the_mock_broker(env: Env):
         assert site.run("audit", *options)[0] == code, options
 
 
+def test_a_new_partition_without_records_is_called_empty(env: Env):
+    site = Site(env).start()
+    site.produce([response("first")])
+    site.await_outcomes(notified=1)
+    assert site.daemon.stop() == 0
+    recreate(site.kafka, site.topic, [])
+    site.daemon.start(is_ready=False)
+    eventually(lambda: health(site.daemon) == "topic-replaced", "the partition stops")
+    site.daemon.ctl("partition", site.topic, 0, "--from", "beginning")
+    said = " ".join(site.run("audit")[1].split())
+    assert "partition 0 is empty" in said and "deleted" not in said, said
+
+
 def test_history_transactions_and_expired_records(env: Env):
     site = Site(env, {SOURCE: {"source": {"start": "latest"}}})
     history = site.produce(responses("h", 40))
