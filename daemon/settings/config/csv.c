@@ -55,6 +55,16 @@ static const char *column_names(const CsvReader *c)
         return buffer_text(&b).data;
 }
 
+/* "territory or owner" */
+static const char *required_column_names(const CsvReader *c)
+{
+        Buffer b = buffer_in(c->report->arena);
+        for (size_t i = 0; i < c->layout->column_count; i++)
+                if (c->layout->columns[i].is_required)
+                        buffer_putf(&b, "%s%s", b.len > 0 ? " or " : "", c->layout->columns[i].name);
+        return b.len > 0 ? buffer_text(&b).data : c->layout->columns[0].name;
+}
+
 static void mapping_check(const CsvReader *c)
 {
         for (const Setting *s = c->mapping ? c->mapping->first : NULL; s; s = s->next) {
@@ -158,8 +168,9 @@ static void header_read(CsvReader *c)
                 found += c->places[i].count;
         }
         if (found == 0) {
-                csv_error(c, "no header in the first %d rows; name the columns (%s) or set columns.%s",
-                          CSV_TITLE_ROWS_MAX, column_names(c), layout->name);
+                csv_error(c, "no column is named %s; put the headings (%s) in one of the first %d rows, or map your own "
+                             "in columns.%s",
+                          required_column_names(c), column_names(c), CSV_TITLE_ROWS_MAX, layout->name);
                 return;
         }
         unused_headings_report(c);
