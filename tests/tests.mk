@@ -28,7 +28,7 @@ $(B)/player: $(B)/tests/year/player.o $(DUMP) $(ARCHIVES)
 $(B)/tests/mockbroker: $(B)/tests/system/mocks/mockbroker.o
 	$(LINK)
 
-$(B)/unit/test_conf_bad: override LDFLAGS += -Wl,--wrap=memory_available,--wrap=memory_limit
+$(B)/unit/test_conf_bad: override LDFLAGS += -Wl,--wrap=memory_available_with_threads,--wrap=memory_limit
 
 # SQL statements register themselves, so the query plan tests link every object of the store.
 $(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/storage/store/%,$(SOURCES)))

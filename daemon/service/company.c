@@ -31,6 +31,11 @@ bool service_files_differ(const Service *s)
         return !text_equal(s->own->edition.mark, s->config->edition.mark);
 }
 
+Text service_skipped_absences(const Service *s)
+{
+        return s->config->skipped_absences.data ? s->config->skipped_absences : s->own->skipped_absences;
+}
+
 /* "answers 0 1 2, acts 0" */
 static void partitions_write(const Service *s, JsonWriter *w, Arena *arena)
 {

@@ -54,16 +54,15 @@ static bool has_known_people_file(const Config *config, Arena *arena)
 static int config_files_load(const char *path, const LoadRules *rules, Buffer *problems, Config **ret)
 {
         CLEANUP(report_freep) Report *report = report_new();
-        CLEANUP(config_unrefp) Config *config = NULL;
-        int r = rules->is_offline ? config_load_offline(path, clock_wall(), report, &config)
-                                  : config_load(path, clock_wall(), report, &config);
-        if (r >= 0 && rules->checks_memory && !config_leaves_room(config, NULL, report))
-                r = -ENOMEM;
+        int r;
+        if (rules->is_offline)
+                r = config_load_offline(path, clock_wall(), report, ret);
+        else if (rules->checks_memory)
+                r = config_load_to_run(path, clock_wall(), rules->is_service, report, ret);
+        else
+                r = config_load(path, clock_wall(), report, ret);
         report_write(report, problems);
-        if (r < 0)
-                return r;
-        *ret = steal(config);
-        return 0;
+        return r;
 }
 
 /* Loads a provisional configuration, whose catch-all may have a former ID. This is allowed only on a machine that

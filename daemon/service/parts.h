@@ -152,6 +152,7 @@ static inline bool service_is_shared(const Service *s)
 
 /* company.c */
 bool service_files_differ(const Service *s); /* from what is in force */
+Text service_skipped_absences(const Service *s); /* of the cluster's files, or else of its own */
 void company_tick(Service *s);
 Company company_find(Store *store, WallTime now, Arena *arena);
 bool company_is_self(const Service *s, const InstanceRow *row);

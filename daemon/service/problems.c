@@ -305,6 +305,9 @@ static void maintenance_problems_add(const Service *s, Problems *list)
         else if (no_backup && (service_is_shared(s) || wall_before(clock_wall(), no_backup->since) ||
                                wall_before(wall_sub(no_backup->since, SPAN_MINUTE), s->maintenance.last_backup.at)))
                 problems_add_recovery(list, NOTICE_BACKUP_FAILED, TEXT(""));
+        if (service_skipped_absences(s).data)
+                problems_add(list, NOTICE_ABSENCES_SKIPPED, "the absence file, or the memory limit",
+                             service_skipped_absences(s), WALL_NONE);
         if (s->own->rescued.data)
                 problems_add(list, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
         else if (s->reload_failed)

@@ -227,8 +227,6 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
         if (wish != RELOAD_PLAN)
                 (void)sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%lld", (long long)clock_mono().us);
         int r = config_reload(s->own, s->config->known_people, clock_wall(), report, &reload->config);
-        if (r >= 0 && !config_leaves_room(reload->config, s->config, report))
-                r = -ENOMEM;
         if (r >= 0 && service_is_shared(s) != (reload->config->postgresql.conninfo.data != NULL)) {
                 report_error(report, text_from(s->config_path), 0, "changing the database type needs a restart");
                 report->restart_keys = TEXT("store.postgresql");
@@ -861,6 +859,8 @@ int service_run(Service *s, uint64_t loaded_version)
         notice_log_plain(NOTICE_READY, ABOUT_NOTHING);
         if (memory_limit() < MEMORY_ENOUGH)
                 notice_log(NOTICE_MEMORY_LITTLE, ABOUT_NOTHING, "%lld MiB", (long long)(memory_limit() >> 20));
+        if (service_skipped_absences(s).data)
+                notice_log(NOTICE_ABSENCES_SKIPPED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(service_skipped_absences(s)));
         if (s->own->rescued.data) {
                 s->reload_failed = true; /* what is in the files is not what is in force */
                 notice_log(NOTICE_PART_KEPT, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(s->own->rescued));

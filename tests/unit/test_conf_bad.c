@@ -30,12 +30,13 @@ static const WallTime NOW = { INT64_C(1795161600000000) };
 static bool is_memory_exhausted;
 
 /* tests.mk links this test with --wrap for both functions. */
-size_t __real_memory_available(void), __wrap_memory_available(void);
+size_t __real_memory_available_with_threads(int threads, size_t freed_bytes);
+size_t __wrap_memory_available_with_threads(int threads, size_t freed_bytes);
 int64_t __real_memory_limit(void), __wrap_memory_limit(void);
 
-size_t __wrap_memory_available(void)
+size_t __wrap_memory_available_with_threads(int threads, size_t freed_bytes)
 {
-        return is_memory_exhausted ? 0 : __real_memory_available();
+        return is_memory_exhausted ? 0 : __real_memory_available_with_threads(threads, freed_bytes);
 }
 
 int64_t __wrap_memory_limit(void)
@@ -86,7 +87,8 @@ static Text report_of(const char *folder, const Config *running, Arena *arena)
         CLEANUP(report_freep) Report *report = report_new();
         int r = running ? config_reload(running, running->known_people, NOW, report, &config)
                         : folder_load(folder, report, &config);
-        assert_int_equal(r, report->errors > 0 ? -EINVAL : 0);
+        const int refusal = is_memory_exhausted ? -ENOMEM : -EINVAL;
+        assert_int_equal(r, report->errors > 0 ? refusal : 0);
         assert_true((config == NULL) == (report->errors > 0));
         Buffer b = buffer_in(arena);
         report_write(report, &b);

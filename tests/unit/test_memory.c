@@ -88,6 +88,16 @@ static void a_container_that_sees_the_path_outside_has_the_limit_of_its_tree(voi
         assert_int_equal(limit_of(tree), 67108864);
 }
 
+static void the_room_in_a_unit_is_shared_by_its_processes(void **state)
+{
+        const Tree *tree = *state;
+        tree_write(tree, "groups", "0::/system.slice/closedloopd.service\n");
+        assert_int_equal(memory_room_of(tree->groups, tree->folder), INT64_MAX);
+        tree_write(tree, "system.slice/closedloopd.service/memory.max", "64000000\n");
+        tree_write(tree, "system.slice/closedloopd.service/memory.stat", "anon 24000000\nfile 39000000\nanon_thp 0\n");
+        assert_int_equal(memory_room_of(tree->groups, tree->folder), 40000000);
+}
+
 static void no_limit_is_none(void **state)
 {
         const Tree *tree = *state;
@@ -111,6 +121,7 @@ int main(void)
                 IN_TREE(the_smallest_limit_of_a_unit_and_its_slices_counts),
                 IN_TREE(an_old_tree_has_its_limit_below_memory),
                 IN_TREE(a_container_that_sees_the_path_outside_has_the_limit_of_its_tree),
+                IN_TREE(the_room_in_a_unit_is_shared_by_its_processes),
                 IN_TREE(no_limit_is_none),
                 cmocka_unit_test(a_share_keeps_within_its_bounds),
         };

@@ -16,6 +16,7 @@ enum {
 typedef struct Subscription {
         int failures;               /* one after the other */
         size_t strangers, warnings; /* as it was logged last */
+        size_t absences;            /* that were stored last */
 } Subscription;
 
 struct Subscriber {
@@ -42,7 +43,8 @@ static void fetch_run(void *userdata)
         Text calendar = TEXT_NONE;
         s->fault = download(feed->url, s->config->proxy, ICS_BYTES_MAX, &s->is_ended, s->arena, &calendar);
         if (!s->fault)
-                s->fault = leave_calendar_read(s->config, feed->name, calendar, clock_wall(), s->arena, &s->leave);
+                s->fault = leave_feed_read(s->config, feed->name, calendar, s->all[s->index].absences, clock_wall(),
+                                           s->arena, &s->leave);
 }
 
 static void store_run(void *userdata, Session *session, WallTime now)
@@ -71,7 +73,7 @@ static void store_done(void *userdata)
         for (size_t i = 0; !s->fault && known->warnings != leave->warning_count && i < leave->warning_count; i++)
                 notice_log(NOTICE_CALENDAR_EVENT_SKIPPED, ABOUT_NOTHING, "%s: %s", name, leave->warnings[i].data);
         if (!s->fault)
-                *known = (Subscription){ 0, leave->strangers, leave->warning_count };
+                *known = (Subscription){ 0, leave->strangers, leave->warning_count, leave->absences.count };
         s->arena = arena_free(s->arena);
         s->index++;
         fetch_start(s);

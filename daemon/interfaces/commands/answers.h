@@ -11,6 +11,7 @@
 void traces_find(Request *q, const WhyArgs *a, Session *session, WallTime now);
 /* reload_effect.c: adds "effect" to the open object, closes it and ends the request */
 void reload_effect_find(Request *q, const Change *change);
+bool reload_effect_fits(const Config *running, const Change *change); /* into the memory limit */
 /* reassign.c: assign --from-owner and --territory */
 bool reassign_owner(Request *q, const ActionArgs *a);
 

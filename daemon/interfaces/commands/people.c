@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "answers.h"
+#include "base/memory_bound.h"
 #include "case/substitute.h"
 #include "commands/absences.h"
 #include "commands/page_view.h"
@@ -142,6 +143,7 @@ static bool is_midnight(const Zone *zone, WallTime t)
 /* Who stands in is said of its first moment that is still to come. */
 void absences_write(Request *q, Session *session, Text person, const Language *language, WallTime now)
 {
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Staff staff = query_staff(session, now);
         json_open(&q->json, '[');
         for (size_t i = 0; i < staff.absences.count; i++) {
@@ -152,14 +154,15 @@ void absences_write(Request *q, Session *session, Text person, const Language *l
                                           : NULL;
                 if (!p || !wall_before(now, a->until))
                         continue;
+                arena_reset(scratch);
                 const Reader eyes = { p->zone, language };
-                const Substitute found = substitute_find(&staff, (Party){ p }, COVERING_CURRENT_WORK, TEXT_NONE, q->arena);
+                const Substitute found = substitute_find(&staff, (Party){ p }, COVERING_CURRENT_WORK, TEXT_NONE, scratch);
                 WallTime back = absence_back_at(staff.absences, p->id, a->from);
                 bool is_found = party_is_somebody(found.party);
                 json_object(&q->json, J_TEXT("person", a->person), J_TIME("from", a->from), J_TIME("until", a->until),
-                            J_TIME("back_at", back), J_TEXT("first_day", wording_day(q->arena, &eyes, a->from)),
-                            J_TEXT("last_day", wording_day(q->arena, &eyes, wall_sub(a->until, SPAN_SECOND))),
-                            J_TEXT("back", wording_time(q->arena, &eyes, now, back, DAY_NEAR)),
+                            J_TIME("back_at", back), J_TEXT("first_day", wording_day(scratch, &eyes, a->from)),
+                            J_TEXT("last_day", wording_day(scratch, &eyes, wall_sub(a->until, SPAN_SECOND))),
+                            J_TEXT("back", wording_time(scratch, &eyes, now, back, DAY_NEAR)),
                             J_TEXT("stand_in", is_found ? party_id(found.party) : TEXT_NONE),
                             J_TEXT("stand_in_name", is_found ? party_name(found.party) : TEXT_NONE),
                             J_TEXT("why", found.trail), J_TEXT("origin", a->origin),
@@ -212,6 +215,19 @@ const char *absence_parse(Request *q, const AwayArgs *args, const Roster *roster
         return NULL;
 }
 
+/* Calendars may hold more absences than one reply can. */
+static bool absence_list_fits(AbsenceList all, Text person)
+{
+        enum {
+                ROW_BYTES = 2 << 10, /* with its copies in the reply */
+                ROWS_ALWAYS_LISTED = 500,
+        };
+        size_t count = 0;
+        for (size_t i = 0; i < all.count; i++)
+                count += !person.data || text_equal(person, all.items[i].person);
+        return count <= ROWS_ALWAYS_LISTED || memory_fits(count * ROW_BYTES);
+}
+
 static void away_run(Request *q, Session *session, WallTime now)
 {
         const Roster *roster = &session_config(session)->roster;
@@ -228,6 +244,9 @@ static void away_run(Request *q, Session *session, WallTime now)
                 return;
         if (is_change && absences_replace(session, &a, (AbsenceList){ &a, !args->back }, now) < 0)
                 (void)request_fail(q, ERROR_IO, "%s", store_error(session_store(session)));
+        else if (!is_change && !absence_list_fits(session_absences(session), a.person))
+                (void)request_fail(q, ERROR_REFUSED,
+                                   "there are too many absences to list under the memory limit; name a person, or raise the limit");
         else
                 absences_write(q, session, a.person, NULL, now);
 }

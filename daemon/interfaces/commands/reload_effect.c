@@ -2,6 +2,8 @@
  * the next one, and simulates both. */
 #include "answers.h"
 #include "base/clock.h"
+#include "base/memory_bound.h"
+#include "config/leave_calendar.h"
 #include "recent.h"
 #include "rehearsal/findings.h"
 
@@ -232,6 +234,16 @@ static bool change_affects_decoding(const Change *change)
                 if (text_is_one_of(text_from(change->diff.edits[i].option), OPTIONS))
                         return true;
         return false;
+}
+
+bool reload_effect_fits(const Config *running, const Change *change)
+{
+        enum {
+                PREVIEW_BYTES = 8 << 20, /* The two simulations, and the records that are fetched. */
+                PREVIEW_THREADS = 4,     /* Those of a further Kafka client. */
+        };
+        const size_t absences = running->absences.count + change->next->absences.count;
+        return memory_fits_with_threads(PREVIEW_BYTES + absences * ABSENCE_SERVICE_BYTES, PREVIEW_THREADS, 0);
 }
 
 void reload_effect_find(Request *q, const Change *change)

@@ -51,8 +51,12 @@ static void reload_answer(void *userdata, ReloadEnd end, Text words, Text restar
                 buffer_put(&changes, changes.len > 0 ? TEXT("\n") : TEXT(""));
                 change_put(change, &changes);
         }
+        const bool wants_effect = change && changes.len > 0 && ((const ReloadArgs *)q->arguments)->plan && end != RELOAD_LATER;
+        const bool has_effect = wants_effect && reload_effect_fits(*q->backend->config, change);
+        if (wants_effect && !has_effect)
+                buffer_put_literal(&changes, "The effect on recent responses is not shown, because of the memory limit.\n");
         json_field_text(&q->json, "changes", text_trim(buffer_text(&changes)));
-        if (change && changes.len > 0 && ((const ReloadArgs *)q->arguments)->plan && end != RELOAD_LATER) {
+        if (has_effect) {
                 reload_effect_find(q, change);
                 return;
         }

@@ -93,6 +93,9 @@ bool command_line_read(Request *q, const Text *words, size_t count)
 
 Text command_line_reply(Request *q, const Config *config)
 {
+        enum {
+                REPLY_FRAME_BYTES = 1024
+        };
         Buffer b = buffer_in(q->arena);
         JsonWriter w = json_writer(&b);
         const bool has_page = config && q->command && q->command->html;
@@ -104,6 +107,8 @@ Text command_line_reply(Request *q, const Config *config)
                 request_names_add(q, &config->roster);
         buffer_put(&q->names, q->names.len > 0 && own.len > 0 ? TEXT(",") : TEXT(""));
         buffer_put(&q->names, own);
+        /* A long reply is allocated once, and not doubled for its last bytes. */
+        (void)buffer_room(&b, q->data.len + q->about.len + q->names.len + REPLY_FRAME_BYTES);
         json_object(&w, J_INTEGER("exit", q->error), J_TEXT("reason", q->reason), J_TEXT("warning", q->warning),
                     J_TEXT("usage", q->is_misused ? command_usage(q->command, true, q->arena) : TEXT_NONE),
                     J_TEXT("zone", config ? config->zone->name : TEXT_NONE),

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory_bound.h"
+
 /* What was given back and what was never given is nobody's: under the address sanitizer a look at it ends the program. */
 #ifdef __SANITIZE_ADDRESS__
 #include <sanitizer/asan_interface.h>
@@ -29,6 +31,7 @@ struct Arena {
         Block *current;
         int others; /* users but one */
         size_t weighed;
+        MemoryHold hold;
 };
 
 static atomic_size_t weighed; /* of all */
@@ -44,6 +47,11 @@ static Block *block_new(size_t capacity)
         return b;
 }
 
+static void arena_destroy(void *arena)
+{
+        (void)arena_free(arena);
+}
+
 Arena *arena_new(size_t first_block_bytes)
 {
         Block *b = block_new(MAX_OF(first_block_bytes, (size_t)256));
@@ -51,7 +59,8 @@ Arena *arena_new(size_t first_block_bytes)
         Arena *arena = (Arena *)(void *)b->data;
         b->used = (sizeof(Arena) + 15) & ~(size_t)15;
         SHOW(b->data, b->used);
-        *arena = (Arena){ .first = b, .current = b };
+        *arena = (Arena){ .first = b, .current = b, .hold = { arena_destroy, arena } };
+        memory_bound_hold(&arena->hold);
         return arena;
 }
 
@@ -67,6 +76,7 @@ static void blocks_free(Block *b)
 Arena *arena_free(Arena *arena)
 {
         if (arena && arena->others-- == 0) {
+                memory_bound_release(&arena->hold);
                 (void)atomic_fetch_sub_explicit(&weighed, arena->weighed, memory_order_relaxed);
                 blocks_free(arena->first);
         }
@@ -130,13 +140,6 @@ enum {
         FULL_BLOCK_BYTES = 1 << 20
 };
 
-static _Thread_local ArenaWatcher *watcher;
-
-void arena_watch(ArenaWatcher *of_this_thread)
-{
-        watcher = of_this_thread;
-}
-
 static size_t next_capacity(const Arena *arena, size_t rounded)
 {
         return MAX_OF(rounded, MIN_OF(arena->current->capacity * 2, (size_t)FULL_BLOCK_BYTES));
@@ -145,8 +148,8 @@ static size_t next_capacity(const Arena *arena, size_t rounded)
 void arena_announce(const Arena *arena, size_t bytes)
 {
         const size_t rounded = rounded_up(bytes), capacity = next_capacity(arena, rounded);
-        if (watcher && capacity >= FULL_BLOCK_BYTES && arena->current->capacity - arena->current->used < rounded)
-                watcher(arena, capacity);
+        if (capacity >= FULL_BLOCK_BYTES && arena->current->capacity - arena->current->used < rounded)
+                memory_bound_request(capacity);
 }
 
 static void *block_take(Arena *arena, size_t bytes)

@@ -26,11 +26,41 @@ static int64_t file_number(const char *folder, const char *name)
         return number;
 }
 
+static int64_t group_limit(const char *folder)
+{
+        static const char *const names[] = { "memory.max", "memory.high", "memory.limit_in_bytes" };
+        int64_t least = INT64_MAX;
+        for (size_t i = 0; i < COUNT_OF(names); i++) {
+                int64_t limit = file_number(folder, names[i]);
+                least = MIN_OF(least, limit);
+        }
+        return least;
+}
+
+/* Returns what the group's limit leaves of the memory that the kernel cannot reclaim, counting all its processes. */
+static int64_t group_room(const char *tree, const char *group)
+{
+        char path[PATH_MAX], name[64];
+        long long bytes, anonymous = 0;
+        int len = snprintf(path, sizeof(path), "%s%s", tree, group);
+        if (len < 0 || (size_t)len + sizeof("/memory.stat") > sizeof(path))
+                return INT64_MAX;
+        const int64_t limit = group_limit(path);
+        memcpy(path + len, "/memory.stat", sizeof("/memory.stat"));
+        FILE *file = limit < INT64_MAX ? fopen(path, "re") : NULL;
+        if (!file)
+                return limit;
+        while (fscanf(file, "%63s %lld", name, &bytes) == 2)
+                if (strcmp(name, "anon") == 0 || strcmp(name, "total_rss") == 0)
+                        anonymous = bytes;
+        (void)fclose(file);
+        return limit - anonymous;
+}
+
 /* Of this group and all above it. In a container the path may be one of the machine outside: then its last folder that
  * can be seen here, the tree itself, has the container's limit. */
 static int64_t groups_limit(const char *tree, const char *group)
 {
-        static const char *const names[] = { "memory.max", "memory.high", "memory.limit_in_bytes" };
         char path[PATH_MAX];
         int64_t least = INT64_MAX;
         int len = snprintf(path, sizeof(path), "%s%s", tree, group);
@@ -38,37 +68,47 @@ static int64_t groups_limit(const char *tree, const char *group)
                 return least;
         for (char *slash = path + len; slash && slash >= path + strlen(tree); slash = strrchr(path, '/')) {
                 *slash = '\0';
-                for (size_t i = 0; i < COUNT_OF(names); i++) {
-                        int64_t limit = file_number(path, names[i]);
-                        least = MIN_OF(least, limit);
-                }
+                int64_t limit = group_limit(path);
+                least = MIN_OF(least, limit);
         }
         return least;
 }
 
+typedef int64_t GroupMeasure(const char *tree, const char *group);
+
 /* "0::/a/b" of the unified tree, or "4:memory:/a/b" of an old one. */
-static int64_t line_limit(const char *line, const char *trees)
+static int64_t line_measure(const char *line, const char *trees, GroupMeasure *measure)
 {
         char group[PATH_MAX], tree[PATH_MAX], kinds[256] = "";
         if (sscanf(line, "0::%4095[^\n]", group) != 1 &&
             (sscanf(line, "%*d:%255[^:]:%4095[^\n]", kinds, group) != 2 || !strstr(kinds, "memory")))
                 return INT64_MAX;
         (void)snprintf(tree, sizeof(tree), "%s%s", trees, *kinds ? "/memory" : "");
-        return groups_limit(tree, group);
+        return measure(tree, group);
 }
 
-int64_t memory_limit_of(const char *groups_file, const char *trees)
+static int64_t groups_least(const char *groups_file, const char *trees, GroupMeasure *measure)
 {
         char line[PATH_MAX];
         int64_t least = INT64_MAX;
         FILE *file = fopen(groups_file, "re");
         while (file && fgets(line, sizeof(line), file)) {
-                int64_t limit = line_limit(line, trees);
+                int64_t limit = line_measure(line, trees, measure);
                 least = MIN_OF(least, limit);
         }
         if (file)
                 (void)fclose(file);
         return least;
+}
+
+int64_t memory_limit_of(const char *groups_file, const char *trees)
+{
+        return groups_least(groups_file, trees, groups_limit);
+}
+
+int64_t memory_room_of(const char *groups_file, const char *trees)
+{
+        return groups_least(groups_file, trees, group_room);
 }
 
 static int64_t resource_limit(__rlimit_resource_t resource)
@@ -117,7 +157,9 @@ size_t memory_available_with_threads(int threads, size_t freed_bytes)
         const int64_t stack_bytes = stack_limit < INT64_MAX ? stack_limit : 2 << 20; /* see pthread_create(3) */
         const MemoryUse use = memory_use();
         const int64_t of_process = MIN_OF(resource_limit(RLIMIT_DATA) - use.data, resource_limit(RLIMIT_AS) - use.mapped);
-        const int64_t left = MIN_OF(of_process - threads * stack_bytes, memory_limit() - use.anonymous) + (int64_t)freed_bytes;
+        const int64_t of_group = memory_room_of("/proc/self/cgroup", "/sys/fs/cgroup");
+        const int64_t resident = MIN_OF(of_group, memory_limit() - use.anonymous);
+        const int64_t left = MIN_OF(of_process - threads * stack_bytes, resident) + (int64_t)freed_bytes;
         return left > 0 ? (size_t)MIN_OF(left, (int64_t)SSIZE_MAX) : 0;
 }
 

@@ -1,27 +1,55 @@
 #include "deliver/download.h"
 
 #include <curl/curl.h>
+#include <stdlib.h>
+#include <string.h>
 
-#include "base/buffer.h"
+#include "base/memory.h"
+#include "base/memory_bound.h"
 #include "deliver/proxy.h"
 #include "multi.h"
 
+/* The body grows by realloc(), because an arena would keep each smaller copy. */
 typedef struct Download {
-        Buffer body;
-        size_t bytes_max;
+        char *body;
+        size_t len, capacity, bytes_max;
+        bool is_out_of_memory;
 } Download;
+
+static void download_clear(Download *d)
+{
+        free(d->body);
+}
+
+static bool body_grow(Download *d, size_t needed)
+{
+        const size_t capacity = needed + needed / 4;
+        char *body = memory_fits(capacity - d->capacity) ? realloc(d->body, capacity) : NULL;
+        d->is_out_of_memory = !body;
+        if (!body)
+                return false;
+        d->body = body;
+        d->capacity = capacity;
+        return true;
+}
 
 static size_t on_bytes(char *bytes, size_t one UNUSED, size_t count, void *userdata)
 {
         Download *d = userdata;
-        buffer_put(&d->body, (Text){ bytes, count });
-        return d->body.len <= d->bytes_max ? count : 0;
+        const size_t needed = d->len + count;
+        if (count == 0 || needed > d->bytes_max)
+                return 0;
+        if (needed > d->capacity && !body_grow(d, needed))
+                return 0;
+        memcpy(d->body + d->len, bytes, count);
+        d->len = needed;
+        return count;
 }
 
 const char *download(Text url, const Proxy *proxy, size_t bytes_max, const atomic_bool *is_ended, Arena *arena,
                      Text *ret)
 {
-        Download d = { buffer_in(arena), bytes_max };
+        CLEANUP(download_clear) Download d = { .bytes_max = bytes_max };
         CURL *easy = curl_easy_init();
         long status = 0;
         must(easy != NULL);
@@ -42,12 +70,15 @@ const char *download(Text url, const Proxy *proxy, size_t bytes_max, const atomi
         curl_easy_cleanup(easy);
         if (at_proxy.data)
                 return at_proxy.data;
+        if (d.is_out_of_memory || (code == CURLE_OK && !memory_fits(d.len)))
+                return arena_textf(arena, "it is too large for the memory limit of %lld MiB; raise the limit, or publish less",
+                                   (long long)(memory_limit() >> 20)).data;
         if (code != CURLE_OK)
                 return code == CURLE_WRITE_ERROR
                                ? arena_textf(arena, "it is too large (over %zu bytes)", bytes_max).data
                                : curl_easy_strerror(code);
         if (status != 200)
                 return arena_textf(arena, "HTTP %ld", status).data;
-        *ret = buffer_text(&d.body);
+        *ret = arena_text(arena, (Text){ d.body ? d.body : "", d.len });
         return NULL;
 }

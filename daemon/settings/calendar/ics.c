@@ -2,9 +2,11 @@
 
 #include <libical/ical.h>
 #include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 
 #include "base/clock.h"
+#include "base/memory_bound.h"
 #include "calendar/event_title.h"
 #include "calendar/zones.h"
 #include "ics_text.h"
@@ -17,7 +19,13 @@ enum {
         WARNINGS_MAX = 10,
         TITLE_BYTES_MAX = 256,
         RULES_OF_ZONE_MAX = 16,
+        /* What the library allocates outside the arenas. */
+        PIECE_BYTES = 512,        /* for a property with its value, or for a parameter */
+        ZONE_CHANGE_BYTES = 128,  /* for each change of a zone's clocks, while it sorts them */
+        ORDINARY_EVENT_BYTES = 256 << 10,
 };
+
+static const char TOO_MANY_DATES[] = "it gives more than 100000 dates or takes more than 5 seconds to expand";
 
 /* A date that is taken out of the series with this UID. */
 typedef struct IcsException {
@@ -25,20 +33,28 @@ typedef struct IcsException {
         IcsTime at;
 } IcsException;
 
-/* A VEVENT as one version of an event, or of one occurrence of it. */
+/* A VEVENT as one version of an event, or of one occurrence of it. The library needs ten times the size of its text,
+ * so only one event is held in parsed form at a time. */
 typedef struct IcsVersion {
-        icalcomponent *event;
+        const IcsComponent *source;
+        Text uid, title;
         Text identity; /* UID and RECURRENCE-ID */
         int sequence;
         icaltimetype changed_at;
         bool is_cancelled;
+        bool has_exceptions; /* EXDATE or RECURRENCE-ID */
         bool is_dropped; /* superseded or unreadable */
 } IcsVersion;
 
 typedef struct IcsReader {
-        Arena *arena;
+        Arena *arena;   /* for the result */
+        Arena *scratch; /* until the calendar is read */
         ZoneCache *zones;
-        icalcomponent *calendar;
+        icalcomponent *calendar; /* holds only the time zones */
+        icalcomponent *parsed;   /* the current event; NULL: none */
+        icalrecur_iterator *walk; /* through its rule; NULL: none */
+        const icaltimezone *last_zone; /* the memory bound was last asked for this one, */
+        size_t last_zone_bytes;        /* and for so much */
         WallTime from, until;
         IcsEvents events;
         IcsException *exceptions;
@@ -83,7 +99,7 @@ static bool goes_on(IcsReader *r)
         r->is_exhausted =
                 r->events.count > DATES_MAX || clock_worked().us - r->worked_before.us > SECONDS_MAX * SPAN_SECOND.us;
         if (r->is_exhausted)
-                r->fault = "it gives more than 100000 dates or takes more than 5 seconds to expand";
+                r->fault = TOO_MANY_DATES;
         else if (r->events.count - r->dates_before > DATES_OF_EVENT_MAX)
                 r->fault = "it gives more than 20000 dates";
         return !r->fault;
@@ -120,6 +136,26 @@ static bool is_plain_zone(icalcomponent *zone)
         return icalcomponent_count_components(zone, ICAL_ANY_COMPONENT) > 0;
 }
 
+/* The library computes every change of a zone's clocks from the first year of each rule until some years after `year`. */
+static size_t zone_changes_estimate(const IcsReader *r, icalcomponent *zone, int year)
+{
+        const int last_year = MAX_OF(year, civil_from_us(r->until.us).year) + 5;
+        size_t changes = 0;
+        for (icalcomponent *part = icalcomponent_get_first_component(zone, ICAL_ANY_COMPONENT); part;
+             part = icalcomponent_get_next_component(zone, ICAL_ANY_COMPONENT)) {
+                icalproperty *start = icalcomponent_get_first_property(part, ICAL_DTSTART_PROPERTY);
+                const int first_year = start ? icalproperty_get_dtstart(start).year : 0;
+                const size_t years = (size_t)MAX_OF(last_year - first_year, 1);
+                EACH_PROPERTY (p, part, ICAL_RRULE_PROPERTY) {
+                        const struct icalrecurrencetype rule = icalproperty_get_rrule(p);
+                        const bool names_month = !has_at_most(rule.by_month, 0);
+                        const bool names_one_day = !has_at_most(rule.by_day, 0) && icalrecurrencetype_day_position(rule.by_day[0]) != 0;
+                        changes += years * (names_month ? 1 : 12) * (names_one_day ? 1 : 7);
+                }
+        }
+        return changes;
+}
+
 /* A Windows name, or an IANA name behind a vendor's prefix: "/example.org/2024/Europe/Berlin". */
 static bool zone_guess(IcsReader *r, Text name, const Zone **ret)
 {
@@ -147,6 +183,12 @@ static IcsTime time_of(IcsReader *r, icalproperty *p, icaltimetype t)
                 r->fault = "its time zone is not known";
                 return (IcsTime){ 0 };
         }
+        const size_t zone_bytes = ZONE_CHANGE_BYTES * zone_changes_estimate(r, icaltimezone_get_component(own), t.year);
+        if (own != r->last_zone || zone_bytes > r->last_zone_bytes) {
+                memory_bound_request(zone_bytes);
+                r->last_zone = own;
+                r->last_zone_bytes = zone_bytes;
+        }
         return (IcsTime){ civil_to_us(&local) - icaltimezone_get_utc_offset(own, &t, NULL) * SPAN_SECOND.us, false };
 }
 
@@ -161,35 +203,59 @@ static int exception_order(const void *left, const void *right)
         return a->at.us != b->at.us ? (a->at.us < b->at.us ? -1 : 1) : text_compare(a->uid, b->uid);
 }
 
-static Text uid_of(IcsReader *r, icalcomponent *event)
-{
-        const char *uid = icalcomponent_get_uid(event);
-        return uid ? text_from(uid) : arena_textf(r->arena, "%p", (void *)event);
-}
-
 static void exception_add(IcsReader *r, Text uid, IcsTime at)
 {
         r->exceptions =
-                arena_grow(r->arena, r->exceptions, r->exception_count, &r->exception_capacity, sizeof(IcsException));
+                arena_grow(r->scratch, r->exceptions, r->exception_count, &r->exception_capacity, sizeof(IcsException));
         r->exceptions[r->exception_count++] = (IcsException){ uid, at };
+}
+
+static void parsed_free(IcsReader *r)
+{
+        if (r->parsed)
+                icalcomponent_free(r->parsed);
+        r->parsed = NULL;
+}
+
+/* Returns the number of recurrence rules. The library has a large structure for each. */
+static size_t rules_count(Text text)
+{
+        size_t count = 0;
+        for (Text line; text_split(&text, '\n', &line);)
+                count += text_is_in_any_case(text_cut(line, strlen("RRULE")), "RRULE");
+        return count;
+}
+
+/* Replaces r->parsed. Parsing takes as long as the text is, whatever its dates are, so it is not limited in time. */
+static icalcomponent *component_parse(IcsReader *r, const IcsComponent *source)
+{
+        const Span began = clock_worked();
+        const size_t bytes = PIECE_BYTES * source->pieces + 2 * source->text.len +
+                             sizeof(struct icalrecurrencetype) * rules_count(source->text);
+        parsed_free(r);
+        /* Zones are kept, and add up. An ordinary event takes the memory that the one before has freed. */
+        if (source->is_zone || bytes > ORDINARY_EVENT_BYTES)
+                memory_bound_request(bytes);
+        r->parsed = icalparser_parse_string(source->text.data);
+        r->worked_before.us += clock_worked().us - began.us;
+        return r->parsed;
 }
 
 /* Also as it is written: some name the day of a series of whole days as its midnight in a zone. */
 static void exceptions_read(IcsReader *r, const IcsVersion *version)
 {
-        icalcomponent *event = version->event;
+        if (!version->has_exceptions)
+                return;
+        icalcomponent *event = component_parse(r, version->source);
         EACH_PROPERTY (p, event, ICAL_ANY_PROPERTY) {
                 if (icalproperty_isa(p) != ICAL_EXDATE_PROPERTY && icalproperty_isa(p) != ICAL_RECURRENCEID_PROPERTY)
                         continue;
                 Civil written = civil_of(r, icalvalue_get_datetimedate(icalproperty_get_value(p)));
-                exception_add(r, TEXT_NONE, value_of(r, p));
+                exception_add(r, version->uid, value_of(r, p));
                 if (written.hour == 0 && written.minute == 0 &&
                     !icaltime_is_utc(icalvalue_get_datetimedate(icalproperty_get_value(p))))
-                        exception_add(r, TEXT_NONE, (IcsTime){ civil_to_us(&written), true });
+                        exception_add(r, version->uid, (IcsTime){ civil_to_us(&written), true });
         }
-        /* Only now: to look for it would have moved the walk above. */
-        for (size_t i = r->exception_count; i > 0 && !r->exceptions[i - 1].uid.data; i--)
-                r->exceptions[i - 1].uid = uid_of(r, event);
 }
 
 static bool is_excepted(const IcsReader *r, Text uid, int64_t us)
@@ -222,17 +288,17 @@ static void rule_follow(IcsReader *r, const IcsSeries *s, struct icalrecurrencet
         rule.until = icaltime_from_timet_with_zone(end_us / SPAN_SECOND.us + 86400, first.is_date, NULL);
         int left = rule.count > 0 ? rule.count : INT32_MAX;
         rule.count = 0;
-        icalrecur_iterator *walk = is_of_days(&rule) ? icalrecur_iterator_new(rule, first) : NULL;
-        if (!walk) {
+        r->walk = is_of_days(&rule) ? icalrecur_iterator_new(rule, first) : NULL;
+        if (!r->walk) {
                 r->fault = "its rule gives no day, or is one of hours";
                 return;
         }
-        for (icaltimetype t; left-- > 0 && !r->fault && !icaltime_is_null_time(t = icalrecur_iterator_next(walk));) {
+        for (icaltimetype t; left-- > 0 && !r->fault && !icaltime_is_null_time(t = icalrecur_iterator_next(r->walk));) {
                 IcsTime from = time_of(r, s->start, t);
                 if (from.us <= end_us && icaltime_compare(t, first) != 0)
                         occurrence_add(r, s, from, s->lasts_us);
         }
-        icalrecur_iterator_free(walk);
+        icalrecur_iterator_free(steal(r->walk));
 }
 
 static void date_follow(IcsReader *r, const IcsSeries *s, icalproperty *p)
@@ -314,7 +380,7 @@ static IcsEvent event_describe(IcsReader *r, icalcomponent *event)
 
 static void event_read(IcsReader *r, const IcsVersion *version)
 {
-        icalcomponent *event = version->event;
+        icalcomponent *event = component_parse(r, version->source);
         IcsSeries s = { .start = icalcomponent_get_first_property(event, ICAL_DTSTART_PROPERTY) };
         r->fault = extension_of(event, ICS_OVERSIZED);
         if (r->fault || version->is_cancelled)
@@ -324,7 +390,7 @@ static void event_read(IcsReader *r, const IcsVersion *version)
                 return;
         }
         s.event = event_describe(r, event);
-        s.uid = icalcomponent_get_first_property(event, ICAL_RECURRENCEID_PROPERTY) ? TEXT_NONE : uid_of(r, event);
+        s.uid = icalcomponent_get_first_property(event, ICAL_RECURRENCEID_PROPERTY) ? TEXT_NONE : version->uid;
         s.lasts_us = length_of(r, event, s.start);
         occurrence_add(r, &s, value_of(r, s.start), s.lasts_us);
         EACH_PROPERTY (p, event, ICAL_RRULE_PROPERTY)
@@ -335,16 +401,19 @@ static void event_read(IcsReader *r, const IcsVersion *version)
 }
 
 /* Outlook marks a cancelled event by its title only. */
-static IcsVersion version_of(IcsReader *r, icalcomponent *event, Arena *scratch)
+static IcsVersion version_of(IcsReader *r, const IcsComponent *source, icalcomponent *event, Arena *scratch)
 {
         icalproperty *occurrence = icalcomponent_get_first_property(event, ICAL_RECURRENCEID_PROPERTY);
         icalproperty *modified = icalcomponent_get_first_property(event, ICAL_LASTMODIFIED_PROPERTY);
         const TitleWords title =
                 title_words(text_cut(text_from(icalcomponent_get_summary(event)), TITLE_BYTES_MAX), scratch);
-        Text uid = uid_of(r, event);
-        IcsVersion v = { .event = event, .sequence = icalcomponent_get_sequence(event) };
-        v.identity = arena_textf(r->arena, "%lld " TEXT_F, occurrence ? (long long)value_of(r, occurrence).us : 0,
-                                 TEXT_ARG(uid));
+        const char *uid = icalcomponent_get_uid(event);
+        IcsVersion v = { .source = source, .sequence = icalcomponent_get_sequence(event) };
+        v.uid = uid ? arena_text(r->scratch, text_from(uid)) : arena_textf(r->scratch, "%p", (const void *)source);
+        v.title = arena_text(r->scratch, text_from(icalcomponent_get_summary(event)));
+        v.identity = arena_textf(r->scratch, "%lld " TEXT_F, occurrence ? (long long)value_of(r, occurrence).us : 0,
+                                 TEXT_ARG(v.uid));
+        v.has_exceptions = occurrence || icalcomponent_get_first_property(event, ICAL_EXDATE_PROPERTY);
         v.changed_at = modified ? icalproperty_get_lastmodified(modified) : icalcomponent_get_dtstamp(event);
         v.changed_at.zone = NULL;
         v.is_cancelled = icalcomponent_get_status(event) == ICAL_STATUS_CANCELLED || title_says_cancelled(&title);
@@ -364,27 +433,37 @@ static int version_order(const void *left, const void *right)
 /* Some feeds give unrelated events one UID, so without a higher SEQUENCE a later time stamp alone is not enough. */
 static bool supersedes(const IcsVersion *latest, const IcsVersion *v)
 {
-        Text title = text_from(icalcomponent_get_summary(latest->event));
         return latest->sequence > v->sequence ||
                (icaltime_compare(latest->changed_at, v->changed_at) > 0 &&
-                (latest->is_cancelled || text_is(title, icalcomponent_get_summary(v->event))));
+                (latest->is_cancelled || text_is(latest->title, v->title.data)));
 }
 
-static void versions_read(IcsReader *r)
+static void zones_read(IcsReader *r, const IcsComponents *all)
+{
+        for (size_t i = 0; i < all->count; i++)
+                if (all->items[i].is_zone && component_parse(r, &all->items[i]))
+                        icalcomponent_add_component(r->calendar, steal(r->parsed));
+}
+
+static void versions_read(IcsReader *r, const IcsComponents *all)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        size_t count = (size_t)icalcomponent_count_components(r->calendar, ICAL_VEVENT_COMPONENT);
-        IcsVersion **sorted = arena_array(r->arena, IcsVersion *, count + 1);
-        icalcompiter walk = icalcomponent_begin_component(r->calendar, ICAL_VEVENT_COMPONENT);
-        r->versions = arena_array(r->arena, IcsVersion, count + 1);
-        r->version_count = count;
-        for (size_t i = 0; i < count; i++, (void)icalcompiter_next(&walk)) {
+        IcsVersion **sorted = arena_array(r->scratch, IcsVersion *, all->count + 1);
+        size_t count = 0;
+        r->versions = arena_array(r->scratch, IcsVersion, all->count + 1);
+        for (size_t i = 0; i < all->count; i++) {
+                const IcsComponent *source = &all->items[i];
+                icalcomponent *event = source->is_zone ? NULL : component_parse(r, source);
+                if (!event || icalcomponent_isa(event) != ICAL_VEVENT_COMPONENT)
+                        continue;
                 arena_reset(scratch);
-                r->versions[i] = version_of(r, icalcompiter_deref(&walk), scratch);
-                sorted[i] = &r->versions[i];
+                r->versions[count] = version_of(r, source, event, scratch);
+                sorted[count] = &r->versions[count];
+                count++;
                 if (!r->is_exhausted)
                         r->fault = NULL; /* exceptions_read() meets it again */
         }
+        r->version_count = count;
         qsort(sorted, count, sizeof(*sorted), version_order);
         for (size_t i = 1, latest = 0; i < count; i++)
                 if (text_equal(sorted[i]->identity, sorted[latest]->identity))
@@ -413,23 +492,42 @@ static void events_walk(IcsReader *r, void (*read)(IcsReader *r, const IcsVersio
         }
 }
 
+static void library_objects_free(void *reader)
+{
+        IcsReader *r = reader;
+        if (r->walk)
+                icalrecur_iterator_free(r->walk);
+        parsed_free(r);
+        icalcomponent_free(r->calendar);
+}
+
+bool ics_fault_is_size(const char *fault)
+{
+        return fault && (strcmp(fault, TOO_MANY_DATES) == 0 || strcmp(fault, ICS_TOO_MANY_VALUES) == 0);
+}
+
 const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, IcsEvents *ret)
 {
-        IcsReader r = { .arena = arena, .zones = zone_cache_new(arena, NULL), .from = from, .until = until };
-        r.fault = ics_text_prepare(content, arena, &content);
+        CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
+        IcsReader r = { .arena = arena, .scratch = scratch, .zones = zone_cache_new(scratch, NULL), .from = from, .until = until };
+        IcsComponents components;
+        r.fault = ics_text_prepare(content, scratch, &components);
         if (r.fault)
                 return r.fault;
-        r.calendar = icalparser_parse_string(content.data);
-        if (!r.calendar)
-                return ICS_NOT_WHOLE;
-        r.worked_before = clock_worked(); /* so far it took as long as the text is, whatever its dates are */
+        r.calendar = icalcomponent_new(ICAL_VCALENDAR_COMPONENT);
+        must(r.calendar != NULL);
+        MemoryHold hold = { library_objects_free, &r };
+        memory_bound_hold(&hold);
+        r.worked_before = clock_worked();
         r.events.warnings = arena_array(arena, Text, WARNINGS_MAX + 1);
-        versions_read(&r);
+        zones_read(&r, &components);
+        versions_read(&r, &components);
         events_walk(&r, exceptions_read);
         if (r.exception_count > 1)
                 qsort(r.exceptions, r.exception_count, sizeof(IcsException), exception_order);
         events_walk(&r, event_read);
-        icalcomponent_free(r.calendar);
+        memory_bound_release(&hold);
+        library_objects_free(&r);
         if (r.skipped > WARNINGS_MAX)
                 r.events.warnings[r.events.warning_count++] =
                         arena_textf(arena, "%zu more events are skipped", r.skipped - WARNINGS_MAX);

@@ -12,16 +12,17 @@ enum {
         ZONES_MAX = 500,
 };
 
-static const char TOO_LARGE[] = "it has more than 500000 values or 500 time zones; export a shorter period";
 static const char EVENT_TOO_LARGE[] = "it has over 2000 values or a line of over 500 values or 10000 bytes";
 
 typedef struct IcsFilter {
-        Buffer kept;
+        Arena *arena;
+        IcsComponents components;
         int depth, pieces, zones;
         /* These members describe the current event or time zone. */
+        Buffer kept;
         size_t body_offset;
-        int values;
-        bool is_oversized;
+        int values, pieces_before;
+        bool is_zone, is_oversized;
 } IcsFilter;
 
 /* Runs before Windows-1252 is detected, because some programs fold in the middle of a character. */
@@ -29,6 +30,7 @@ static Text lines_unfold(Text content, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         char line_end = content.len > 0 && memchr(content.data, '\n', content.len) ? '\n' : '\r';
+        (void)buffer_room(&b, content.len + 2);
         for (Text line; text_split(&content, line_end, &line);) {
                 while (text_ends(line, TEXT("\r")))
                         line.len--;
@@ -74,14 +76,26 @@ static bool component_begin(IcsFilter *f, Text line)
 {
         if (++f->depth == 1)
                 return text_is_in_any_case(line, "BEGIN:VCALENDAR");
-        f->zones += text_is_in_any_case(text_cut(line, strlen("BEGIN:VTIMEZONE")), "BEGIN:VTIMEZONE");
+        const bool is_zone = text_is_in_any_case(text_cut(line, strlen("BEGIN:VTIMEZONE")), "BEGIN:VTIMEZONE");
+        f->zones += is_zone;
         line_keep(f, line);
         if (f->depth == 2) {
                 f->body_offset = f->kept.len;
                 f->values = 0;
+                f->pieces_before = f->pieces;
+                f->is_zone = is_zone;
                 f->is_oversized = false;
         }
         return f->depth <= DEPTH_MAX && line.len <= LINE_BYTES_MAX;
+}
+
+static void component_keep(IcsFilter *f)
+{
+        IcsComponents *all = &f->components;
+        const size_t pieces = f->is_oversized ? 1 : (size_t)(f->pieces - f->pieces_before);
+        all->items = arena_grow(f->arena, all->items, all->count, &all->capacity, sizeof(IcsComponent));
+        all->items[all->count++] = (IcsComponent){ arena_text(f->arena, buffer_text(&f->kept)), pieces, f->is_zone };
+        f->kept.len = 0;
 }
 
 static bool component_end(IcsFilter *f, Text line)
@@ -92,15 +106,17 @@ static bool component_end(IcsFilter *f, Text line)
         }
         if (--f->depth > 0)
                 line_keep(f, line);
+        if (f->depth == 1)
+                component_keep(f);
         return f->depth >= 0 && line.len <= LINE_BYTES_MAX;
 }
 
-const char *ics_text_prepare(Text content, Arena *arena, Text *ret)
+const char *ics_text_prepare(Text content, Arena *arena, IcsComponents *ret)
 {
-        IcsFilter f = { .kept = buffer_in(arena) };
-        Text lines = text_decode(arena, lines_unfold(text_decode_unicode(arena, content), arena));
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        IcsFilter f = { .arena = arena, .kept = buffer_in(scratch) };
+        Text lines = text_decode(scratch, lines_unfold(text_decode_unicode(scratch, content), scratch));
         bool is_sound = text_is_utf8(lines), has_begun = false;
-        buffer_put_literal(&f.kept, "BEGIN:VCALENDAR\n");
         for (Text line; is_sound && text_split(&lines, '\n', &line);) {
                 line = text_trim(text_without_bom(line));
                 if (line.len == 0)
@@ -115,13 +131,12 @@ const char *ics_text_prepare(Text content, Arena *arena, Text *ret)
                 else if (f.depth >= 2 && !is_empty && property_is_needed(name))
                         line_keep(&f, line);
                 if (f.pieces > PIECES_MAX || f.zones > ZONES_MAX)
-                        return TOO_LARGE;
+                        return ICS_TOO_MANY_VALUES;
         }
         if (f.depth > DEPTH_MAX)
                 return "its components are nested more than 8 levels deep";
         if (!is_sound || !has_begun || f.depth != 0)
                 return ICS_NOT_WHOLE;
-        buffer_put_literal(&f.kept, "END:VCALENDAR\n");
-        *ret = buffer_text(&f.kept);
+        *ret = f.components;
         return NULL;
 }

@@ -1,6 +1,6 @@
 /* ics_text.h - prepares a calendar for libical, which has no bounds of its own: decodes and unfolds it, keeps only the
- * properties that ics.c reads, and merges concatenated calendars.
- * Pure.    The result is in the arena and NUL-terminated. */
+ * properties that ics.c reads, and splits it into its components. Concatenated calendars are merged.
+ * Pure.    The results are in the arena and NUL-terminated. */
 #pragma once
 
 #include "base/arena.h"
@@ -9,6 +9,19 @@
 #define ICS_OVERSIZED "X-CLOSEDLOOP-OVERSIZED"
 #define ICS_BUSY_STATUS "X-MICROSOFT-CDO-BUSYSTATUS"
 #define ICS_NOT_WHOLE "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR"
+#define ICS_TOO_MANY_VALUES "it has more than 500000 values or 500 time zones; export a shorter period"
 
-/* Stores the prepared text in *ret and returns NULL, or returns why the calendar cannot be read. */
-const char *ics_text_prepare(Text content, Arena *arena, Text *ret) MUST_CHECK;
+/* A component directly inside VCALENDAR, from its BEGIN line to its END line. */
+typedef struct IcsComponent {
+        Text text;
+        size_t pieces; /* The number of its lines, values and parameters. */
+        bool is_zone;
+} IcsComponent;
+
+typedef struct IcsComponents {
+        IcsComponent *items;
+        size_t count, capacity;
+} IcsComponents;
+
+/* Stores the components in *ret and returns NULL, or returns why the calendar cannot be read. */
+const char *ics_text_prepare(Text content, Arena *arena, IcsComponents *ret) MUST_CHECK;

@@ -484,9 +484,9 @@ static bool has_fallback(const Loader *l)
         return false;
 }
 
-static void cross_check(void *userdata)
+void check_people(Loader *l)
 {
-        Loader *l = userdata;
+        (void)loader_charge_to(l, setting_text(l->tree->main, "people"));
         size_t persons = l->config->roster.person_count, groups = l->config->roster.group_count;
         CrossCheck c = {
                 .l = l,
@@ -515,11 +515,6 @@ static void cross_check(void *userdata)
         collect_ladders(&c);
         for (size_t i = 0; i < persons; i++)
                 person_check(&c, i);
-}
-
-void check_people(Loader *l)
-{
-        (void)loader_run_bounded(l, cross_check, l);
 }
 
 /* ---- Tables and channels that are valid, but have no effect ---- */

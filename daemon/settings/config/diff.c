@@ -3,16 +3,43 @@
 #include "base/memory.h"
 #include "config/loader.h"
 
+enum {
+        /* The memory budget per edit: the edit with its copies in the reply. */
+        EDIT_MEMORY_BYTES = 4 << 10,
+        EDIT_TEXT_COPIES = 24, /* The same for each byte of its values. */
+        EDITS_ALWAYS_LISTED = 100,
+};
+
+static const char NOT_LISTED[] = "not listed, because of the memory limit";
+
 typedef struct Differ {
         Arena *arena;
+        size_t budget_bytes; /* What further edits may cost. */
+        size_t unlisted;     /* The edits that the budget did not allow. */
         ConfigDiff diff;
 } Differ;
 
-static void edit_add(Differ *d, ConfigEdit edit)
+static void edit_append(Differ *d, ConfigEdit edit)
 {
         ConfigDiff *diff = &d->diff;
         diff->edits = arena_grow(d->arena, diff->edits, diff->count, &diff->capacity, sizeof(edit));
         diff->edits[diff->count++] = edit;
+}
+
+static void edit_add(Differ *d, ConfigEdit edit)
+{
+        const size_t bytes = MAX_OF((size_t)EDIT_MEMORY_BYTES, EDIT_TEXT_COPIES * (edit.old.len + edit.new.len));
+        if (bytes > d->budget_bytes) {
+                d->unlisted++;
+                return;
+        }
+        d->budget_bytes -= bytes;
+        edit_append(d, edit);
+}
+
+static size_t edits_found(const Differ *d)
+{
+        return d->diff.count + d->unlisted;
 }
 
 static Text path_join(const Differ *d, Text path, Text name)
@@ -63,7 +90,8 @@ static bool member_is_skipped(const Setting *s, bool skips_defaults, bool skips_
 static void groups_compare(Differ *d, Text path, const Setting *was, const Setting *is)
 {
         must(was || is);
-        const size_t count = d->diff.count;
+        const size_t found = edits_found(d), listed = d->diff.count;
+        const ArenaMark mark = arena_mark(d->arena);
         /* Skip the member `name` if the path already shows it. Skip the defaults of a new or removed group, because
          * they would bury what the user wrote. */
         const bool has_name = text_ends(path, TEXT("]")), skips_defaults = !was || !is;
@@ -73,7 +101,9 @@ static void groups_compare(Differ *d, Text path, const Setting *was, const Setti
         for (const Setting *s = was ? was->first : NULL; s; s = s->next)
                 if (!member_is_skipped(s, skips_defaults, has_name) && !setting_child(is, s->name.data))
                         settings_compare(d, path_join(d, path, s->name), s, NULL);
-        if (skips_defaults && d->diff.count == count)
+        if (d->diff.count == listed) /* Nothing refers to the texts that were compared. */
+                arena_rewind(d->arena, mark);
+        if (skips_defaults && edits_found(d) == found)
                 edit_add(d, (ConfigEdit){ (is ? is : was)->option->path, path, was ? TEXT("{ }") : TEXT_NONE,
                                           is ? TEXT("{ }") : TEXT_NONE });
 }
@@ -140,7 +170,7 @@ static void elements_compare_by_position(Differ *d, Text path, Elements was, Ele
         for (; was.count > 0 && is.count > 0; was.count--, is.count--) {
                 Differ trial = { d->arena };
                 groups_compare(&trial, path, was.items[was.count - 1], is.items[is.count - 1]);
-                if (trial.diff.count > 0)
+                if (edits_found(&trial) > 0)
                         break;
         }
         for (size_t i = 0; i < MAX_OF(was.count, is.count); i++)
@@ -231,25 +261,18 @@ static ListTable rows_only_in(const Differ *d, const ListTable *table, const Lis
 
 static void tables_compare(Differ *d, ListId list, const ListTable *before, const ListTable *next)
 {
-        enum {
-                /* The memory budget per edit: the edit with its copies in the reply, and as much again for
-                 * everything else. */
-                EDIT_MEMORY_BYTES = 8 << 10
-        };
         const ListTable was = rows_only_in(d, before, next), is = rows_only_in(d, next, before);
-        const size_t edits_max = d->diff.count + MAX_OF(memory_available() / EDIT_MEMORY_BYTES, (size_t)100);
         size_t i = 0, j = 0;
-        while ((i < was.count || j < is.count) && d->diff.count < edits_max) {
+        while ((i < was.count || j < is.count) && d->budget_bytes >= EDIT_MEMORY_BYTES) {
                 const int order = i == was.count ? 1 : j == is.count ? -1 : text_compare(was.rows[i][0], is.rows[j][0]);
                 rows_compare(d, list, next, order <= 0 ? was.rows[i] : NULL, order >= 0 ? is.rows[j] : NULL);
                 i += order <= 0;
                 j += order >= 0;
         }
         if (i < was.count || j < is.count)
-                edit_add(d, (ConfigEdit){ list_name(list), text_from(list_name(list)),
-                                          arena_textf(d->arena, "%zu further old rows", was.count - i),
-                                          arena_textf(d->arena, "%zu further new rows", is.count - j),
-                                          "not listed, because of the memory limit" });
+                edit_append(d, (ConfigEdit){ list_name(list), text_from(list_name(list)),
+                                             arena_textf(d->arena, "%zu further old rows", was.count - i),
+                                             arena_textf(d->arena, "%zu further new rows", is.count - j), NOT_LISTED });
 }
 
 /* ---- Other files ---- */
@@ -275,13 +298,17 @@ static void files_compare(Differ *d, const ConfigFile *before, const ConfigFile 
 
 ConfigDiff config_diff(const Config *before, const Config *next, Arena *arena)
 {
-        Differ d = { arena };
+        const size_t available = memory_available() / 2; /* The rest is for the plan's details and its preview. */
+        Differ d = { arena, MAX_OF(available, (size_t)EDITS_ALWAYS_LISTED * EDIT_MEMORY_BYTES) };
         groups_compare(&d, TEXT(""), before->tree->main, next->tree->main);
         for (Section i = 0; i < SECTION_MAX; i++)
                 lists_compare(&d, text_from(SECTIONS[i].one), before->tree->sections[i], next->tree->sections[i]);
         for (ListId i = 0; i < LIST_MAX; i++)
                 tables_compare(&d, i, &before->roster.tables[i], &next->roster.tables[i]);
         files_compare(&d, before->tree->files, next->tree->files);
+        if (d.unlisted > 0)
+                edit_append(&d, (ConfigEdit){ "file", TEXT("further changes"), TEXT_NONE,
+                                              arena_textf(arena, "%zu", d.unlisted), NOT_LISTED });
         return d.diff;
 }
 

@@ -60,6 +60,7 @@ static void file_remember(Loader *l, Text name, Text content)
 int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
 {
         Text kept_as = text_equal(name, l->main_file) ? TEXT("") : name; /* each may call it what it likes */
+        (void)loader_charge_to(l, name);
         int r = l->purpose.own ? edition_file(l->purpose.edition.files, kept_as, arena, ret)
                                : file_read(arena, loader_path(l, name).data, bytes_max, ret);
         if (r == -ENOENT && !l->purpose.own && text_starts(name, TEXT("holidays/")))
@@ -192,11 +193,20 @@ void edition_begin(Loader *l)
         l->tree->files = NULL;
 }
 
-static void edition_make(void *userdata)
+static size_t edition_bytes(const Loader *l)
 {
-        Loader *l = userdata;
-        Buffer b = buffer_in(l->scratch);
+        size_t bytes = 1;
+        for (const SeenFile *file = l->seen; file; file = file->next)
+                bytes += (file->name.len + 2) / 3 * 4 + (file->content.len + 2) / 3 * 4 + strlen(" \n");
+        return bytes;
+}
+
+static void edition_make(Loader *l)
+{
+        Buffer b = buffer_in(l->arena);
         bool is_of_tree = false;
+        (void)loader_charge_to(l, TEXT_NONE); /* all files have their share in it */
+        (void)buffer_room(&b, edition_bytes(l));
         for (const SeenFile *file = l->seen; file; file = file->next) {
                 const size_t start = b.len;
                 base64_put(&b, file->name);
@@ -209,7 +219,7 @@ static void edition_make(void *userdata)
         }
         l->config->edition =
                 (Edition){ arena_textf(l->arena, "%012llx", (unsigned long long)((l->mark ^ l->mark << 48) >> 16)),
-                           arena_text(l->arena, buffer_text(&b)) };
+                           buffer_text(&b) };
 }
 
 void edition_end(Loader *l)
@@ -217,5 +227,5 @@ void edition_end(Loader *l)
         if (l->purpose.own)
                 l->config->edition.mark = arena_text(l->arena, l->purpose.edition.mark);
         else if (l->config->postgresql.conninfo.data)
-                (void)loader_run_bounded(l, edition_make, l);
+                edition_make(l);
 }

@@ -429,3 +429,15 @@ bool grammar_check(Text file, char *text, size_t len, Report *report)
         }
         return report->errors == errors_before;
 }
+
+GrammarCounts grammar_count(char *text, size_t len)
+{
+        Grammar g = { .text = text, .len = len };
+        GrammarCounts counts = { 0 };
+        for (take_piece(&g); g.piece.kind != PIECE_END; take_piece(&g)) {
+                counts.words += g.piece.kind == PIECE_WORD;
+                counts.strings += g.piece.kind == PIECE_TEXT;
+                counts.aggregates += is_sign(&g, "([{");
+        }
+        return counts;
+}

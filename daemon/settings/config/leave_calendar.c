@@ -1,7 +1,9 @@
 #include "config/leave_calendar.h"
 
+#include "base/memory_bound.h"
 #include "calendar/event_person.h"
 #include "calendar/event_title.h"
+#include "config/loader.h"
 
 enum {
         DAYS_BACK = 7,
@@ -46,4 +48,38 @@ const char *leave_calendar_read(const Config *config, Text origin, Text content,
                 absences_add(&ret->absences, &away, arena);
         }
         return fault;
+}
+
+typedef struct FeedReading {
+        const Config *config;
+        Text origin, content;
+        size_t stored_count;
+        WallTime now;
+        Arena *arena;
+        LeaveCalendar leave;
+        const char *fault;
+} FeedReading;
+
+static void feed_parse(void *userdata)
+{
+        FeedReading *f = userdata;
+        f->fault = leave_calendar_read(f->config, f->origin, f->content, f->now, f->arena, &f->leave);
+
+        /* The writer holds the rows while it replaces them, and then each session reads them back. */
+        const size_t count = f->leave.absences.count, added = count - MIN_OF(count, f->stored_count);
+        memory_bound_request((count + added) * ABSENCE_SERVICE_BYTES);
+}
+
+const char *leave_feed_read(const Config *config, Text origin, Text content, size_t stored_count, WallTime now,
+                            Arena *arena, LeaveCalendar *ret)
+{
+        FeedReading f = { config, origin, content, stored_count, now, arena };
+        const ArenaMark mark = arena_mark(arena);
+        if (!memory_bound_run(feed_parse, &f)) {
+                arena_rewind(arena, mark);
+                *ret = (LeaveCalendar){ 0 };
+                return memory_shortage_text(TEXT(".ics"), arena);
+        }
+        *ret = f.leave;
+        return f.fault;
 }

@@ -9,12 +9,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/memory_bound.h"
 #include "config/team_channel.h"
 #include "files/file.h"
 
 enum {
         CONFIG_BYTES_MAX = 4 << 20,
-        FIRST_BLOCK_BYTES = 64 << 10
+        FIRST_BLOCK_BYTES = 64 << 10,
+        SEARCH_NODE_BYTES = 32 /* what tsearch() allocates */
 };
 
 /* ---- files ------------------------------------------------------------------------------------------------------ */
@@ -150,14 +152,22 @@ static void forget(void *group UNUSED)
 {
 }
 
+static void names_destroy(void *names)
+{
+        tdestroy(*(void **)names, forget);
+}
+
 /* Each can be called by its name; and there is one at least, but of channels, which perhaps nobody needs. */
 static void section_check(Loader *l, Section section)
 {
         bool is_channel = section == SECTION_CHANNEL; /* whose names stand in lists of people.csv */
         void *names = NULL;
+        MemoryHold hold = { names_destroy, &names };
+        memory_bound_hold(&hold);
         for (const Setting *s = NULL; (s = loader_next(l, section, s));) {
                 if (!setting_get(s, "name")) /* a route needs none */
                         continue;
+                memory_bound_request(SEARCH_NODE_BYTES);
                 const Setting **first = tsearch(s, &names, name_order);
                 must(first != NULL);
                 if (*first != s)
@@ -168,7 +178,8 @@ static void section_check(Loader *l, Section section)
                         setting_error(l, s, "a %s's name has %sat most %d bytes", SECTIONS[section].one,
                                       is_channel ? "no white space, ':' or ',' and " : "", NAME_BYTES_MAX);
         }
-        tdestroy(names, forget);
+        memory_bound_release(&hold);
+        names_destroy(&names);
         if (is_channel || l->is_incomplete[section] || l->tree->sections[section]->first)
                 return;
         if (section == SECTION_ROUTE)
@@ -200,14 +211,17 @@ static void tree_read(Loader *l)
                 if (SECTIONS[i].folder)
                         folder_collect(l, i);
         }
+        (void)loader_charge_to(l, l->main_file);
         edition_begin(l);
         policy_default(l);
         if (is_main_read)
                 option_check(l, l->tree->main, "");
         for (Section i = 0; i < SECTION_MAX; i++) {
-                for (Setting *s = l->tree->sections[i]->first; s; s = s->next)
+                for (Setting *s = l->tree->sections[i]->first; s; s = s->next) {
+                        (void)loader_charge_to(l, s->file);
                         if (!s->is_bad)
                                 option_check(l, s, SECTIONS[i].one);
+                }
                 section_check(l, i);
         }
 }
@@ -238,8 +252,50 @@ static Loader loader_in(Arena *arena, WallTime now, Config *config, Report *repo
         };
 }
 
-/* As much of it as there is. */
-static Config *config_read(const char *path, WallTime now, const Text *lists, Purpose purpose, Report *report)
+static void days_off_mark(Loader *l)
+{
+        config_days_off_mark(l->config);
+}
+
+static void parts_load(void *userdata)
+{
+        static void (*const STEPS[])(Loader *l) = {
+                tree_read,
+                load_compatibility,
+                load_outbound,
+                load_main,
+                load_brand,
+                load_inbox,
+                load_sources,
+                load_models,
+                load_channels,
+                load_units,
+                load_roster,
+                load_absences,
+                load_api,
+                load_policies,
+                load_quiet,
+                days_off_mark,
+                load_rules,
+                load_routes,
+                load_reports,
+                load_drill,
+                load_customer_messages,
+                load_templates,
+                load_team_channels,
+                check_people,
+                load_channel_usage,
+                edition_end,
+        };
+        Loader *l = userdata;
+        for (size_t i = 0; i < COUNT_OF(STEPS); i++) {
+                (void)loader_charge_to(l, l->main_file);
+                STEPS[i](l);
+        }
+}
+
+/* Prepares the load of an empty configuration, which the caller owns. */
+static Loader loader_begin(const char *path, WallTime now, const Text *lists, Purpose purpose, Report *report)
 {
         Arena *arena = arena_new(FIRST_BLOCK_BYTES);
         Config *config = arena_new_of(arena, Config);
@@ -259,52 +315,57 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         if (wall_is_set(purpose.since))
                 config->reaches_back = wall_since(now, wall_earlier(purpose.since, now));
         l.main_file = arena_text(arena, text_from(slash ? slash + 1 : path));
-        if (!purpose.own && is_forbidden(&l, path))
-                return config;
-        tree_read(&l);
-        load_compatibility(&l);
-        load_outbound(&l);
-        load_main(&l);
-        load_brand(&l);
-        load_inbox(&l);
-        load_sources(&l);
-        load_models(&l);
-        load_channels(&l);
-        load_units(&l);
-        load_roster(&l);
-        load_absences(&l);
-        load_api(&l);
-        load_policies(&l);
-        load_quiet(&l);
-        config_days_off_mark(l.config);
-        load_rules(&l);
-        load_routes(&l);
-        load_reports(&l);
-        load_drill(&l);
-        load_customer_messages(&l);
-        load_templates(&l);
-        load_team_channels(&l);
-        check_people(&l);
-        load_channel_usage(&l);
-        edition_end(&l);
-        return config;
+        return l;
 }
 
+/* Loads as much as there is. Returns false if the memory did not suffice; nothing is reported about that yet. */
+static bool loader_run(Loader *l)
+{
+        const size_t errors_before = l->report->errors;
+        if (!l->purpose.own && is_forbidden(l, l->config->path.data))
+                return true;
+        const bool is_complete = memory_bound_run(parts_load, l);
+        (void)loader_charge_to(l, TEXT_NONE);
+        if (!is_complete)
+                return false;
+        return !l->purpose.needs_room || l->report->errors > errors_before || loader_leaves_room(l);
+}
+
+/* At a start, a load that runs out of memory is repeated without the absence file that cost the most. */
 static int config_make(const char *path, WallTime now, const Text *lists, Purpose purpose, Report *report, Config **ret)
 {
-        size_t errors_before = report->errors;
-        Config *config = config_read(path, now, lists, purpose, report);
-        if (report->errors > errors_before) {
-                (void)config_unref(config);
-                return -EINVAL;
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        const Report report_before = *report;
+        const ArenaMark mark = arena_mark(report->arena);
+        for (;;) {
+                Loader l = loader_begin(path, now, lists, purpose, report);
+                CLEANUP(config_unrefp) Config *config = l.config;
+                if (loader_run(&l)) {
+                        if (report->errors > report_before.errors)
+                                return -EINVAL;
+                        *ret = steal(config);
+                        return 0;
+                }
+
+                const Text file = purpose.is_start ? loader_costliest_absence_file(&l) : TEXT_NONE;
+                if (!file.data) {
+                        loader_report_shortage(&l);
+                        return -ENOMEM;
+                }
+                purpose.unaffordable = arena_join(arena, purpose.unaffordable, TEXT("\n"), file);
+                arena_rewind(report->arena, mark);
+                *report = report_before;
         }
-        *ret = config;
-        return 0;
+}
+
+int config_load_to_run(const char *path, WallTime now, bool is_start, Report *report, Config **ret)
+{
+        return config_make(path, now, NULL, (Purpose){ .needs_room = true, .is_start = is_start }, report, ret);
 }
 
 int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret)
 {
-        return config_make(path, now, lists, (Purpose){ 0 }, report, ret);
+        return config_make(path, now, lists, (Purpose){ .needs_room = true, .is_start = true }, report, ret);
 }
 
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret)
@@ -314,7 +375,7 @@ int config_load_trial(const char *path, WallTime now, Report *report, Config **r
 
 int config_load_offline(const char *path, WallTime now, Report *report, Config **ret)
 {
-        const Purpose purpose = { .is_trial = true, .is_offline = true, .known_people = TEXT("[]") };
+        const Purpose purpose = { .is_trial = true, .is_offline = true, .known_people = TEXT("[]"), .needs_room = true };
         return config_make(path, now, NULL, purpose, report, ret);
 }
 
@@ -331,7 +392,7 @@ int config_load(const char *path, WallTime now, Report *report, Config **ret)
 int config_load_provisional(const char *path, WallTime now, Config **ret)
 {
         CLEANUP(report_freep) Report *report = report_new();
-        const int r = config_make(path, now, NULL, (Purpose){ .is_provisional = true }, report, ret);
+        const int r = config_make(path, now, NULL, (Purpose){ .is_provisional = true, .is_start = true }, report, ret);
         if (r >= 0)
                 (*ret)->is_provisional = true;
         return r;
@@ -339,19 +400,24 @@ int config_load_provisional(const char *path, WallTime now, Config **ret)
 
 int config_reload(const Config *running, Text known_people, WallTime now, Report *report, Config **ret)
 {
-        return config_make(running->path.data, now, NULL, (Purpose){ .running = running, .known_people = known_people }, report, ret);
+        return config_make(running->path.data, now, NULL, (Purpose){ .running = running, .known_people = known_people, .needs_room = true },
+                           report, ret);
 }
 
-int config_load_edition(const Config *own, Edition edition, Text known_people, WallTime now, Report *report, Config **ret)
+int config_load_edition(const Config *own, Edition edition, Text known_people, bool is_start, WallTime now,
+                        Report *report, Config **ret)
 {
-        return config_make(own->path.data, now, NULL, (Purpose){ .own = own, .edition = edition, .running = own, .known_people = known_people }, report,
-                           ret);
+        const Purpose purpose = { .own = own, .edition = edition, .running = own, .known_people = known_people,
+                                  .needs_room = true, .is_start = is_start };
+        return config_make(own->path.data, now, NULL, purpose, report, ret);
 }
 
 Config *config_load_partial(const char *path, WallTime now)
 {
         CLEANUP(report_freep) Report *ignored = report_new();
-        return config_read(path, now, NULL, (Purpose){ .is_trial = true }, ignored);
+        Loader l = loader_begin(path, now, NULL, (Purpose){ .is_trial = true }, ignored);
+        (void)loader_run(&l);
+        return l.config;
 }
 
 Text config_store_path(const char *path, WallTime now, Arena *arena)
@@ -423,6 +489,11 @@ void config_operators_resolve(Config *config)
         config->operator_count = count;
 }
 
+static void roster_part_load(void *l)
+{
+        load_roster(l);
+}
+
 Roster config_roster_read(const Config *config, const Text *lists, Text known_people, WallTime now, Arena *arena)
 {
         CLEANUP(report_freep) Report *ignored = report_new();
@@ -433,6 +504,9 @@ Roster config_roster_read(const Config *config, const Text *lists, Text known_pe
         l.purpose.known_people = known_people;
         l.people_are_incomplete = l.is_incomplete[SECTION_CHANNEL] = true;
         l.zone = config->zone;
-        load_roster(&l);
-        return earlier.roster;
+        const ArenaMark mark = arena_mark(arena);
+        if (memory_bound_run(roster_part_load, &l))
+                return earlier.roster;
+        arena_rewind(arena, mark);
+        return (Roster){ .tables = arena_array(arena, ListTable, LIST_MAX) };
 }

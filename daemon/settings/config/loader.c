@@ -38,6 +38,8 @@ Setting *loader_next(Loader *l, Section section, const Setting *before)
         Setting *s = before ? before->next : l->tree->sections[section]->first;
         for (; s && (s->is_bad || (section != SECTION_ROUTE && !setting_get(s, "name"))); s = s->next)
                 l->is_incomplete[section] = true;
+        if (s)
+                (void)loader_charge_to(l, s->file);
         return s;
 }
 

@@ -4,6 +4,7 @@
 #include <libconfig.h>
 #include <math.h>
 
+#include "base/memory_bound.h"
 #include "config/grammar.h"
 #include "files/file.h"
 
@@ -90,6 +91,19 @@ static void syntax_report(Text file, Text content, const config_t *parsed, Repor
         report_error(report, file, line, TEXT_F "%s" TEXT_F, TEXT_ARG(reason), hint, TEXT_ARG(shown));
 }
 
+/* libconfig allocates outside the arenas, and crashes if that fails. It takes a node for each value, a vector for each
+ * group or list, and copies of the text: for its scanner, for the string that it reads, and in the tree. */
+static size_t libconfig_bytes_estimate(char *text, size_t len)
+{
+        const GrammarCounts counts = grammar_count(text, len);
+        return 96 * counts.words + 120 * counts.strings + 272 * counts.aggregates + 3 * len;
+}
+
+static void parsed_destroy(void *parsed)
+{
+        config_destroy(parsed);
+}
+
 int setting_read(Arena *arena, Text file, Text content, Report *report, Setting **ret)
 {
         size_t errors_before = report->errors;
@@ -105,11 +119,15 @@ int setting_read(Arena *arena, Text file, Text content, Report *report, Setting 
         root->type = SETTING_GROUP;
         root->file = arena_text(arena, file);
         config_t parsed;
+        MemoryHold hold = { parsed_destroy, &parsed };
+        memory_bound_request(libconfig_bytes_estimate(copy, text.len));
         config_init(&parsed);
+        memory_bound_hold(&hold);
         if (config_read_string(&parsed, copy) == CONFIG_TRUE)
                 children_copy(arena, report, config_root_setting(&parsed), root, 0);
         else
                 syntax_report(file, (Text){ copy, text.len }, &parsed, report);
+        memory_bound_release(&hold);
         config_destroy(&parsed);
         if (report->errors > errors_before)
                 return -EINVAL;

@@ -3,6 +3,7 @@
 #include <iconv.h>
 
 #include "base/buffer.h"
+#include "base/memory_bound.h"
 
 enum {
         SNIFF_BYTES = 256,
@@ -41,15 +42,23 @@ static const char *wide_encoding_detect(Text bytes)
         return zeros[1] > zeros[0] ? "UTF-16LE" : "UTF-16BE";
 }
 
+static void converter_close(void *converter)
+{
+        (void)iconv_close(converter);
+}
+
 Text text_decode_unicode(Arena *arena, Text bytes)
 {
         const char *encoding = wide_encoding_detect(bytes);
         iconv_t converter = encoding ? iconv_open("UTF-8", encoding) : (iconv_t)-1;
         if (converter == (iconv_t)-1)
                 return text_without_bom(bytes);
+        MemoryHold hold = { converter_close, converter };
+        memory_bound_hold(&hold);
         Buffer b = buffer_in(arena);
         utf8_convert_append(converter, strcmp(encoding, "UTF-32") == 0 ? 4 : 2, bytes, &b);
-        (void)iconv_close(converter);
+        memory_bound_release(&hold);
+        converter_close(converter);
         return text_without_bom(buffer_text(&b));
 }
 
@@ -72,6 +81,8 @@ Text text_decode(Arena *arena, Text bytes)
         iconv_t converter = is_non_utf8_text(rest) ? iconv_open("UTF-8", "WINDOWS-1252") : (iconv_t)-1;
         if (converter == (iconv_t)-1)
                 return rest;
+        MemoryHold hold = { converter_close, converter };
+        memory_bound_hold(&hold);
         Buffer b = buffer_in(arena);
         while (text_split(&rest, '\n', &line)) {
                 if (text_is_utf8(line))
@@ -81,7 +92,8 @@ Text text_decode(Arena *arena, Text bytes)
                 if (rest.data)
                         buffer_put_char(&b, '\n');
         }
-        (void)iconv_close(converter);
+        memory_bound_release(&hold);
+        converter_close(converter);
         return buffer_text(&b);
 }
 

@@ -13,6 +13,13 @@ int store_meta_get(Store *store, const char *key, Arena *arena, Text *ret)
         return r == -ENOENT ? 0 : r;
 }
 
+STATEMENT(SQL_META_LENGTH, KEYED, "SELECT length(value) FROM meta WHERE key = ?");
+
+int store_meta_length(Store *store, const char *key, int64_t *ret)
+{
+        return number_find(store->db, &SQL_META_LENGTH, VALUES(V_TEXT(text_from(key))), 0, ret);
+}
+
 int store_meta_integer(Store *store, const char *key, Arena *arena, int64_t *ret)
 {
         Text stored = TEXT_NONE;

@@ -38,6 +38,8 @@ typedef struct Change {
         ConfigDiff diff;
         ChangeDetail *details;
         size_t detail_count, detail_capacity;
+        size_t unlisted_count; /* further details, for which the memory limit leaves no room */
+        ChangeDetail unlisted; /* the last of those */
         ChangeCount counts[CHANGE_KIND_MAX];
         int64_t cases;   /* the number of open cases that would be reassigned because their owner is gone */
         Text owners;     /* those cases by owner, such as "5 of ana, 2 of ben" */

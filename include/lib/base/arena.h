@@ -36,10 +36,8 @@ typedef struct ArenaMark {
 ArenaMark arena_mark(const Arena *arena);
 void arena_rewind(Arena *arena, ArenaMark mark);
 
-/* Is called before an arena of this thread takes a block of a MiB or more, and may leave by longjmp(). NULL: none. */
-typedef void ArenaWatcher(const Arena *arena, size_t block_bytes);
-void arena_watch(ArenaWatcher *of_this_thread);
-/* Calls the watcher now if taking so many bytes would. */
+/* An arena asks the thread's memory bound (memory_bound.h) before it takes a block of a MiB or more. This asks now, if
+ * taking so many bytes would. */
 void arena_announce(const Arena *arena, size_t bytes);
 
 /* Zeroed, aligned for any type. */

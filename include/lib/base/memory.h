@@ -31,6 +31,9 @@ MemoryUse memory_use(void);
 /* memory_limit() of what stands in a file like /proc/self/cgroup, with the trees below a folder like /sys/fs/cgroup; INT64_MAX:
  * there is none. */
 int64_t memory_limit_of(const char *groups_file, const char *trees);
+/* What the limit of the process's own control group leaves; INT64_MAX: it has none. The daemon shares that group with
+ * the child that plays the scenario tests. */
+int64_t memory_room_of(const char *groups_file, const char *trees);
 
 /* How much freed memory malloc keeps: much while a backlog is read, which is faster, and otherwise little. */
 void memory_tune(bool has_backlog);

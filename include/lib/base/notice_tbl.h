@@ -675,6 +675,11 @@
           "The topic accepts events again. All queued events are published in order.", \
           "No action is needed.") \
         /* ---- replies by mail */ \
+        X(ABSENCES_SKIPPED, ERR, "0ee00d857cd44208a3bad2d66407a131", \
+          "an absence file is too large and was skipped", \
+          "The daemon started without this calendar or table. People who are absent according to it get their alerts " \
+          "as if they were at work.", \
+          "Export a shorter period and run closedloopctl reload, or raise the memory limit (MemoryMax=) and restart.") \
         X(CALENDAR_FAILED, WARNING, "fef050cb838a4912bd0053f2449940f6", \
           "a calendar of absences cannot be read", \
           "The server is unreachable, rejects the request or returns an incomplete calendar. The last good copy " \

@@ -18,6 +18,7 @@
         X(DATABASE_CLOCK,       "database_clock_suspect",   PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(RELOAD_REFUSED,       "reload_failed",            PROBLEM, SHORT, ABSENT,    CONFIG,   INSTANCE) \
         X(PART_KEPT,            "config_partly_rejected",   PROBLEM, NONE,  ABSENT,    CONFIG,   INSTANCE) \
+        X(ABSENCES_SKIPPED,     "absences_skipped",         PROBLEM, NONE,  ABSENT,    OTHER,    INSTANCE) \
         X(RESTART_NEEDED,       "restart_needed",           PROBLEM, SHORT, ABSENT,    OTHER,    INSTANCE) \
         X(CATCH_ALL_LEFT,       "catch_all_left",           PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \
         X(OPERATORS_LEFT,       "operators_left",           PROBLEM, SHORT, ABSENT,    OTHER,    SHARED) \

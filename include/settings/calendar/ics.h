@@ -2,7 +2,7 @@
  * Owns:    nothing; events live in the arena.
  * Errors:  words for whoever keeps the calendar. One that was cut off or exceeds a limit is refused as a whole. An
  *          event that cannot be read is skipped with a warning, which callers must show.
- * Called:  by any thread; reads the files of the zones that are named.
+ * Called:  by any thread; reads the files of the zones that are named. It may run inside a memory bound.
  * Source:  RFC 5545: VEVENT with DTSTART, DTEND or DURATION, RRULE, RDATE, EXDATE, RECURRENCE-ID, SEQUENCE and STATUS. */
 #pragma once
 
@@ -34,3 +34,5 @@ typedef struct IcsEvents {
 
 /* Those between two instants, give or take a day; in no order. NULL, or what is wrong. */
 const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, IcsEvents *ret) MUST_CHECK;
+/* Returns whether a result of ics_read() says that the calendar exceeds a limit on its size. */
+bool ics_fault_is_size(const char *fault);

@@ -399,6 +399,7 @@ typedef struct Config {
         Hours days_off; /* only its closures: the whole company's holidays and closing days */
         const HolidayFile *holiday_files;
         AbsenceList absences; /* of files, in no order; the store has more */
+        Text skipped_absences; /* which absence files were too large at the start, and why; absent: none */
         const AbsenceFeed *absence_feeds;
         size_t absence_feed_count;
         Span absences_every;
@@ -420,12 +421,15 @@ typedef struct Config {
         int references;                            /* atomic */
 } Config;
 
-/* 0, or -EINVAL after reporting; -errno for what kept a file from being read is reported as a problem too.
+/* 0, or -EINVAL or -ENOMEM after reporting; -errno for what kept a file from being read is reported as a problem too.
  * Warnings alone do not fail. now: for effective dates ("owners known at load"). */
 int config_load(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
+/* Also refuses a configuration that leaves too little memory to run the service. At a start, an absence file that is
+ * too large is skipped instead: see Config.skipped_absences. */
+int config_load_to_run(const char *path, WallTime now, bool is_start, Report *report, Config **ret) MUST_CHECK;
 /* For a reload: links keep leading to the listener that the process has. known_people: of the configuration in force. */
 int config_reload(const Config *running, Text known_people, WallTime now, Report *report, Config **ret) MUST_CHECK;
-/* With these lists of people in place of the files; absent ones are none. */
+/* For a start, with these lists of people in place of the files; absent ones are none. */
 int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret) MUST_CHECK;
 /* For a trial of sources, rules and routes, also by somebody who may not read the secrets: no message goes out by it. */
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
@@ -434,16 +438,13 @@ int config_load_offline(const char *path, WallTime now, Report *report, Config *
 /* The same for a rehearsal: with the holidays and absences since then, and Kafka's password if that is read. */
 int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret) MUST_CHECK;
 /* From another instance's files, with this machine's secrets, and with what own says of all that needs a restart. */
-int config_load_edition(const Config *own, Edition edition, Text known_people, WallTime now, Report *report, Config **ret) MUST_CHECK;
+int config_load_edition(const Config *own, Edition edition, Text known_people, bool is_start, WallTime now,
+                        Report *report, Config **ret) MUST_CHECK;
 /* As much as can be read, without secrets and whatever is wrong with it. */
 Config *config_load_partial(const char *path, WallTime now);
 /* Of a configuration that may be wrong elsewhere: where its store is; absent: it does not say. */
 Text config_store_path(const char *path, WallTime now, Arena *arena);
 bool config_logs_json(const char *path, WallTime now); /* likewise */
-
-/* False after reporting that the tables leave too little memory to run the service. running: NULL before a start.
- * report: that of their load. */
-bool config_leaves_room(const Config *config, const Config *running, Report *report);
 
 Config *config_ref(const Config *config);
 Config *config_unref(Config *config);

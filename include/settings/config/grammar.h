@@ -9,3 +9,12 @@
 /* text: UTF-8 without a byte 0, and one behind it. Outside of quotes, characters that only look like a space, as web pages have them, become
  * spaces. False after reporting. */
 bool grammar_check(Text file, char *text, size_t len, Report *report);
+
+typedef struct GrammarCounts {
+        size_t words;      /* names, numbers and booleans */
+        size_t strings;
+        size_t aggregates; /* groups and lists */
+} GrammarCounts;
+
+/* Counts the parts of a text that has passed grammar_check(). */
+GrammarCounts grammar_count(char *text, size_t len);

@@ -53,7 +53,16 @@ typedef struct Purpose {
         Edition edition;   /* ... those of this */
         const Config *running; /* that it replaces in this process; NULL: none */
         Text known_people;     /* of the previous load; absent: the copy beside the database is read */
+        bool needs_room;       /* it is refused if it leaves too little memory to run the service */
+        bool is_start;         /* an absence file that is too large is skipped */
+        Text unaffordable;     /* the absence files that did not fit in earlier attempts, one per line */
 } Purpose;
+
+/* The memory that was requested while a file was loaded. */
+typedef struct FileCost {
+        Text file;
+        size_t bytes;
+} FileCost;
 
 struct Loader {
         Arena *arena;   /* of the configuration */
@@ -70,7 +79,7 @@ struct Loader {
         const Zone *zone; /* of those who name none */
         Text main_file;   /* without its folder */
         /* A file could not be read: what is missing may be in it. */
-        bool people_are_incomplete, has_unusable_model, is_out_of_memory;
+        bool people_are_incomplete, has_unusable_model;
         bool is_incomplete[SECTION_MAX];
         uint64_t mapped_fields, unsure_fields; /* bit n: a source gives field n; it does with an error */
         FieldRange ranges[FIELDS_MAX];         /* of each field over all sources */
@@ -81,6 +90,8 @@ struct Loader {
         struct KnownPeople *known;
         SeenFile *seen, *seen_for_tree; /* the last one first */
         uint64_t mark;
+        Text charged_file;
+        FileCost costs[64]; /* of the files that cost the most */
 };
 
 #define quoted(l, text) report_quote((l)->scratch, (text))
@@ -101,10 +112,15 @@ void loader_note(Loader *l, Text name, Text content); /* as if it had been read 
 void edition_begin(Loader *l);                        /* when the tree is there, and not checked yet */
 void edition_end(Loader *l);
 
-/* table_memory.c: runs a part of the load that reads tables. False after reporting that they do not fit; what the part
- * has built is then unusable. It is left by longjmp(), so it may hold no lock or descriptor while it allocates from the
- * loader's arenas, and a temporary arena that it holds is lost. Calls do not nest. */
-bool loader_run_bounded(Loader *l, void (*work)(void *userdata), void *userdata);
+/* load_memory.c: the whole load runs inside one memory bound, and must follow the rules of memory_bound.h. */
+/* Charges the memory that is requested from now on to this file, and returns the previous one. loader_read() and
+ * loader_next() call it. */
+Text loader_charge_to(Loader *l, Text file);
+bool loader_leaves_room(Loader *l);                  /* to run the service */
+void loader_report_shortage(Loader *l);              /* against the file that cost the most */
+Text loader_costliest_absence_file(const Loader *l); /* absent: none has a notable cost */
+bool loader_is_unaffordable(const Loader *l, Text file);   /* see Purpose */
+const char *memory_shortage_text(Text file, Arena *arena); /* what is too large, and what to do */
 
 /* The zone of a name; absent: the configuration's own. NULL and *reterr_message if there is none. */
 const Zone *loader_zone(Loader *l, Text name, const char **reterr_message);

@@ -411,6 +411,8 @@ void change_put(const Change *change, Buffer *b)
                 if (change->details[i].command.data)
                         buffer_putf(b, "%*s%s\n", LABEL_COLUMNS, "", change->details[i].command.data);
         }
+        if (change->unlisted_count > 0)
+                buffer_putf(b, "%zu further details are not listed, because of the memory limit\n", change->unlisted_count);
         Buffer words = buffer_in(b->arena);
         const char *least = change->open_cases.is_more ? "at least " : "";
         if (change->cases > 0 && change->open_cases.handed > change->cases)

@@ -1,14 +1,33 @@
 #include "change_details.h"
+#include "base/memory_bound.h"
 #include "math/tally.h"
 #include "store/case_scan.h"
 #include "store/retention.h"
 
 enum {
-        NAMED_MAX = 5, /* the most people or cases that one line names */
+        NAMED_MAX = 5,                 /* the most people or cases that one line names */
+        DETAIL_MEMORY_BYTES = 8 << 10, /* a detail with its copies in the reply, and as much again for the edits */
+        DETAILS_PER_CHECK = 100,
+        LABEL_BYTES_MAX = 200,
 };
+
+static bool has_room_for_detail(const Change *change)
+{
+        if (change->unlisted_count > 0)
+                return false;
+        if (change->detail_count == 0 || change->detail_count % DETAILS_PER_CHECK != 0)
+                return true;
+        return memory_fits((change->detail_count + DETAILS_PER_CHECK) * DETAIL_MEMORY_BYTES);
+}
 
 static Buffer *detail_add(Change *change, const char *kind, Arena *arena)
 {
+        if (!has_room_for_detail(change)) {
+                change->unlisted_count++;
+                change->unlisted.text.arena = arena;
+                change->unlisted.text.len = 0;
+                return &change->unlisted.text;
+        }
         change->details = arena_grow(arena, change->details, change->detail_count, &change->detail_capacity,
                                      sizeof(ChangeDetail));
         ChangeDetail *detail = &change->details[change->detail_count++];
@@ -36,7 +55,8 @@ static Buffer *route_detail_add(const Route *route, Arena *arena, Change *change
         Text label = route->name.data ? route->name : route->when_text;
         if (!label.data)
                 label = TEXT("catch-all");
-        buffer_putf(b, TEXT_F ": ", TEXT_ARG(label));
+        const Text shown = text_cut(label, LABEL_BYTES_MAX);
+        buffer_putf(b, TEXT_F "%s: ", TEXT_ARG(shown), shown.len < label.len ? "..." : "");
         return b;
 }
 
@@ -323,7 +343,8 @@ static void handover_report(const Handovers *all, const Handover *h, Change *cha
         buffer_put_shell_word(&command, h->territory->pattern);
         buffer_put_literal(&command, " --to ");
         buffer_put_shell_word(&command, h->territory->owner);
-        change->details[change->detail_count - 1].command = buffer_text(&command);
+        if (change->unlisted_count == 0)
+                change->details[change->detail_count - 1].command = buffer_text(&command);
 }
 
 static int territories_compare(Session *session, const Config *next, WallTime now, Arena *arena, Change *change)

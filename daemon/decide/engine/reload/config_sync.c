@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/memory_bound.h"
 #include "cluster/cluster.h"
 #include "engine/change.h"
 #include "engine/in_force.h"
@@ -185,8 +186,26 @@ int config_sync_offer(ConfigSync *sync, Txn *tx, const Config *own, Text *ret_aw
 
 /* ---- following -------------------------------------------------------------------------------------------------- */
 
+/* Returns -ENOKEY if the files do not fit, as they may not if another instance has a higher memory limit. */
+static int files_get(Txn *tx, Arena *arena, Text *ret, Text *reterr_message)
+{
+        enum {
+                COPIES = 4, /* Ours, libpq's result, and its buffer, which grows by doubling. */
+                SMALL_BYTES = 256 << 10,
+        };
+        int64_t bytes = 0;
+        const int r = store_meta_length(tx->store, FILES, &bytes);
+        if (r < 0)
+                return r;
+        if (bytes > SMALL_BYTES && !memory_fits(COPIES * (size_t)bytes)) {
+                *reterr_message = TEXT("the cluster's configuration is too large for this instance's memory limit; raise the limit");
+                return -ENOKEY;
+        }
+        return store_meta_get(tx->store, FILES, arena, ret);
+}
+
 /* The files are read after the transaction: the others do not wait for that. */
-int config_sync_load(Txn *tx, const Config *own, Config **ret, Text *reterr_message)
+static int edition_load(Txn *tx, const Config *own, bool is_start, Config **ret, Text *reterr_message)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Entry in_force = { 0 };
@@ -195,19 +214,24 @@ int config_sync_load(Txn *tx, const Config *own, Config **ret, Text *reterr_mess
         if (r >= 0)
                 r = entry_get(tx, IN_FORCE, &in_force);
         if (r >= 0 && !text_equal(in_force.mark, own->edition.mark))
-                r = store_meta_get(tx->store, FILES, report->arena, &files);
+                r = files_get(tx, report->arena, &files, reterr_message);
         if (r >= 0 && files.data)
                 r = renumbering_record(tx->store, report->arena, &known_people);
         r = store_end(tx->store, r);
         if (r >= 0 && !files.data)
                 *ret = config_ref(own);
         if (r < 0 || !files.data ||
-            config_load_edition(own, (Edition){ in_force.mark, files }, known_people, tx->now, report, ret) >= 0)
+            config_load_edition(own, (Edition){ in_force.mark, files }, known_people, is_start, tx->now, report, ret) >= 0)
                 return r;
         Buffer words = buffer_in(tx->arena);
         report_write(report, &words);
         *reterr_message = text_trim(buffer_text(&words));
         return -ENOKEY;
+}
+
+int config_sync_load(Txn *tx, const Config *own, Config **ret, Text *reterr_message)
+{
+        return edition_load(tx, own, false, ret, reterr_message);
 }
 
 /* Whoever was against it may have gone since. But after an outage of the database all seem to have, for a moment. */
@@ -306,7 +330,7 @@ int config_sync_start(ConfigSync *sync, Txn *tx, Config *own, Config **ret, Text
         CLEANUP(config_unrefp) Config *loaded = NULL;
         Text why = TEXT_NONE;
         sync->name = arena_text(sync->memory, own->postgresql.instance);
-        int r = config_sync_load(tx, own, &loaded, &why);
+        int r = edition_load(tx, own, true, &loaded, &why);
         if (r >= 0 || r == -ENOKEY) {
                 r = store_begin(tx->store);
                 if (r >= 0)

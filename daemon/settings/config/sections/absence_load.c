@@ -1,4 +1,5 @@
 /* Who is away, from tables and calendars; and how much one person is given. */
+#include <errno.h>
 #include <string.h>
 
 #include "calendar/ics.h"
@@ -10,15 +11,38 @@
 
 /* ---- calendars -------------------------------------------------------------------------------------------------- */
 
+/* The service starts without the file, because a missing absence does less harm than missing alerts. */
+static void file_skip(Loader *l, Text file, const char *why)
+{
+        const Text earlier = l->config->skipped_absences;
+        l->config->skipped_absences = arena_textf(l->arena, TEXT_F "%s" TEXT_F ": %s", TEXT_ARG(earlier),
+                                                  earlier.data ? "\n" : "", TEXT_ARG(file), why);
+}
+
+static bool is_calendar(const Loader *l, Text file)
+{
+        return text_ends(arena_lower(l->scratch, file), TEXT(".ics"));
+}
+
+/* Other instances must find a file of this name in the shared configuration. */
+static void file_skip_unread(Loader *l, Text file, const char *why)
+{
+        file_skip(l, file, why);
+        loader_note(l, file, is_calendar(l, file) ? TEXT("BEGIN:VCALENDAR\nEND:VCALENDAR\n") : TEXT("person,from,until\n"));
+}
+
 static void calendar_read(Loader *l, Text file, Text content)
 {
+        CLEANUP(arena_freep) Arena *arena = arena_new(64 * 1024);
         LeaveCalendar leave;
-        const char *fault = leave_calendar_read(l->config, file, content, l->now, l->scratch, &leave);
+        const char *fault = leave_calendar_read(l->config, file, content, l->now, arena, &leave);
         for (size_t i = 0; i < leave.absences.count; i++)
                 absences_add(&l->config->absences, &leave.absences.items[i], l->arena);
         for (size_t i = 0; i < leave.warning_count; i++)
                 report_warning(l->report, file, 0, "%s", leave.warnings[i].data);
-        if (fault)
+        if (l->purpose.is_start && ics_fault_is_size(fault))
+                file_skip(l, file, fault);
+        else if (fault)
                 report_error(l->report, file, 0, "%s", fault);
         else if (leave.strangers > 0 && !l->people_are_incomplete)
                 report_warning(l->report, file, 0, "events that match no name or email address in people.csv: %zu",
@@ -27,12 +51,18 @@ static void calendar_read(Loader *l, Text file, Text content)
 
 static void file_take(Loader *l, const Setting *item)
 {
+        if (loader_is_unaffordable(l, item->text)) {
+                file_skip_unread(l, item->text, memory_shortage_text(item->text, l->scratch));
+                return;
+        }
         Text content;
         int r = loader_read(l, l->scratch, item->text, ICS_BYTES_MAX, &content);
-        if (r < 0)
+        if (r == -EFBIG && l->purpose.is_start)
+                file_skip_unread(l, item->text, file_error_text(l->scratch, r, ICS_BYTES_MAX));
+        else if (r < 0)
                 setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text),
                               file_error_text(l->scratch, r, ICS_BYTES_MAX));
-        else if (text_ends(arena_lower(l->scratch, item->text), TEXT(".ics")))
+        else if (is_calendar(l, item->text))
                 calendar_read(l, item->text, content);
         else
                 absence_table_read(l, item->text, content, leave_horizon(l->config, l->now));

@@ -146,6 +146,7 @@ static const char *days_off_make(Loader *l, DaysOff *all, Text holidays, Text cl
                         closure_add(l, all, zone_day_begins(zone, first), zone_day_begins(zone, last + 1), TEXT_NONE);
         for (Text name; text_split(&holidays, '\n', &name);) {
                 DaysOff *file;
+                const Text charged = loader_charge_to(l, name.len > 0 ? name : l->charged_file);
                 const char *unread =
                         days_off_find(l, name, NULL, &file) && name.len > 0 ? holidays_read(l, file) : NULL;
                 fault = fault ? fault : unread;
@@ -156,6 +157,7 @@ static const char *days_off_make(Loader *l, DaysOff *all, Text holidays, Text cl
                         const IcsEvent *e = &file->events.items[i];
                         closure_add(l, all, ics_instant(e->from, zone), ics_instant(e->until, zone), e->summary);
                 }
+                (void)loader_charge_to(l, charged);
         }
         if (latest)
                 latest->is_last = true;
@@ -181,10 +183,14 @@ const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holiday
 
 static Text lines_add(Loader *l, Text lines, const Setting *list)
 {
+        if (!setting_item(list, NULL))
+                return lines;
+        Buffer b = buffer_in(l->arena);
+        buffer_put(&b, lines);
         for (const Setting *item = NULL; (item = setting_item(list, item));)
                 if (!item->is_bad)
-                        lines = arena_join(l->arena, lines, TEXT("\n"), item->text);
-        return lines;
+                        buffer_putf(&b, "\n" TEXT_F, TEXT_ARG(item->text));
+        return buffer_text(&b);
 }
 
 /* Over those that it has from the company. */

@@ -125,35 +125,21 @@ static void row_read(const AbsenceRow *row, WallTime since)
         absences_add(&l->config->absences, &a, l->arena);
 }
 
-typedef struct AbsenceFile {
-        Loader *l;
-        Text name, content;
-        WallTime since;
-} AbsenceFile;
-
-static void absence_file_parse(void *userdata)
+void absence_table_read(Loader *l, Text file, Text content, WallTime since)
 {
-        const AbsenceFile *file = userdata;
-        Loader *l = file->l;
         static const CsvLayout layout = { "absences", AWAY_CSV, AWAY_COLUMNS, 1u << AWAY_FROM | 1u << AWAY_UNTIL,
                                           .keeps_misfits = true };
         static const char not_taken[] = "cancelled|canceled|rejected|denied|declined|withdrawn|abgelehnt|storniert|"
                                         "annule|refuse|cancelado|rechazado|rejeitado";
         NameIndex *statuses = name_index_new(l->scratch);
         CsvTable table;
-        if (csv_read(l->scratch, file->name, file->content, &layout, l->tree->main, l->report, &table) < 0)
+        if (csv_read(l->scratch, file, content, &layout, l->tree->main, l->report, &table) < 0)
                 return;
         for (size_t i = 0; i < table.count; i++) {
-                const AbsenceRow row = { l,       file->name, table.rows[i].line, table.rows[i].cells, table.date_order,
-                                         statuses };
+                const AbsenceRow row = { l, file, table.rows[i].line, table.rows[i].cells, table.date_order, statuses };
                 if (table.rows[i].fault)
                         skipped_row_report(&row, table.rows[i].fault);
                 else if (!spelling_is_one_of(row.cells[AWAY_STATUS], not_taken))
-                        row_read(&row, file->since);
+                        row_read(&row, since);
         }
-}
-
-void absence_table_read(Loader *l, Text file, Text content, WallTime since)
-{
-        (void)loader_run_bounded(l, absence_file_parse, &(AbsenceFile){ l, file, content, since });
 }

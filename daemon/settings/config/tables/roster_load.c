@@ -984,21 +984,22 @@ static void mapped_tables_check(const Loader *l)
                                 quoted(l, s->name));
 }
 
-static void staff_load(void *userdata)
+static void staff_load(Loader *l)
 {
-        Loader *l = userdata;
         ZoneCheck check = { .countries.arena = l->scratch };
+        const Text people_file = setting_text(l->config->tree->main, "people");
+        (void)loader_charge_to(l, people_file);
         known_people_load(l, PERSON_CSV);
         Person *persons = persons_load(l, &check);
         groups_load(l, &check);
+        (void)loader_charge_to(l, people_file);
         persons_link(l, persons);
         known_people_save(l);
         roster_check_managers(l);
 }
 
-static void territories_load_checked(void *userdata)
+static void territories_load_checked(Loader *l)
 {
-        Loader *l = userdata;
         territories_load(l);
         territories_check_case(l);
         roster_index_territories(&l->config->roster, l->arena);
@@ -1010,14 +1011,7 @@ void load_roster(Loader *l)
         Roster *roster = &l->config->roster;
         mapped_tables_check(l);
         roster->tables = l->tables = arena_array(l->arena, ListTable, LIST_MAX);
-        if (!loader_run_bounded(l, staff_load, l)) {
-                *roster = (Roster){ .tables = l->tables };
-                l->known = NULL;
-                l->people_are_incomplete = true;
-        }
-        if (!loader_run_bounded(l, territories_load_checked, l)) {
-                roster->territory_count = 0;
-                roster->territory_index = NULL;
-        }
+        staff_load(l);
+        territories_load_checked(l);
         l->config->fields.roster = roster;
 }

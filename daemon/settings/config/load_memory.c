@@ -1,0 +1,164 @@
+/* load_memory.c - finds the file that is to blame when a configuration does not fit into the memory limit, and checks
+ * that one which does fit leaves room to run it. What a file costs depends on its content and its faults, so the memory
+ * is measured during the load, and not estimated from the file's size. */
+#include "base/memory.h"
+#include "base/memory_bound.h"
+#include "config/leave_calendar.h"
+#include "config/loader.h"
+
+enum {
+        SERVICE_THREADS = 9,             /* The threads of an idle daemon, including librdkafka's. */
+        SERVICE_START_BYTES = 12 << 20,  /* What such a daemon allocates after the load. */
+        SMALL_CONFIG_BYTES = 3 << 20,    /* A smaller configuration is never the cause of a memory shortage. */
+        KNOWN_PEOPLE_COPIES = 6,         /* Copies of Config.known_people while the database stores or compares it. */
+        EDITION_COPIES = 3,              /* Copies of the shared files on their way to PostgreSQL. */
+        SOURCE_SERVICE_BYTES = 96 << 10, /* The statistics of its mapping, and librdkafka's state of its topic. */
+};
+
+/* At a start, `running` is only this machine's own configuration, beside that of the cluster. */
+static bool is_reload(const Loader *l)
+{
+        return l->purpose.running && !l->purpose.is_start;
+}
+
+/* ---- what each file costs ---------------------------------------------------------------------------------------- */
+
+/* If the table is full, the cheapest file makes room. */
+static void cost_add(Loader *l, Text file, size_t bytes)
+{
+        FileCost *cheapest = l->costs;
+        for (FileCost *cost = l->costs; cost < l->costs + COUNT_OF(l->costs); cost++) {
+                if (text_equal(cost->file, file)) {
+                        cost->bytes += bytes;
+                        return;
+                }
+                if (cost->bytes < cheapest->bytes)
+                        cheapest = cost;
+        }
+        if (bytes > cheapest->bytes)
+                *cheapest = (FileCost){ file, bytes };
+}
+
+Text loader_charge_to(Loader *l, Text file)
+{
+        const Text previous = l->charged_file;
+        const size_t bytes = memory_bound_take_requested();
+        if (bytes > 0 && previous.len > 0)
+                cost_add(l, previous, bytes);
+        l->charged_file = file;
+        return previous;
+}
+
+static FileCost folder_cost(const Loader *l, const char *folder)
+{
+        FileCost sum = { text_from(folder) };
+        for (const FileCost *cost = l->costs; cost < l->costs + COUNT_OF(l->costs); cost++)
+                if (text_starts(cost->file, sum.file))
+                        sum.bytes += cost->bytes;
+        return sum;
+}
+
+/* Returns the file that needed the most memory; the one that was being read may be a small one. Returns a folder such
+ * as rules.d if its files needed far more together. */
+static Text costliest_file(const Loader *l)
+{
+        FileCost most = { l->main_file };
+        for (const FileCost *cost = l->costs; cost < l->costs + COUNT_OF(l->costs); cost++)
+                if (cost->bytes > most.bytes)
+                        most = *cost;
+
+        for (Section i = 0; i < SECTION_MAX; i++) {
+                if (!SECTIONS[i].folder)
+                        continue;
+                const FileCost folder = folder_cost(l, SECTIONS[i].folder);
+                if (folder.bytes > 2 * most.bytes)
+                        most = folder;
+        }
+        return most.file;
+}
+
+bool loader_is_unaffordable(const Loader *l, Text file)
+{
+        for (Text rest = l->purpose.unaffordable, line; text_split(&rest, '\n', &line);)
+                if (line.len > 0 && text_equal(line, file))
+                        return true;
+        return false;
+}
+
+/* A file that is skipped already may still have a cost, as a holiday calendar. */
+static bool is_absence_file_read(const Loader *l, const Setting *item, Text file)
+{
+        if (item->type != SETTING_TEXT || !text_equal(item->text, file))
+                return false;
+        return !memchr(file.data, '\n', file.len) && !loader_is_unaffordable(l, file);
+}
+
+Text loader_costliest_absence_file(const Loader *l)
+{
+        const Setting *list = l->tree ? setting_get(l->tree->main, "absences") : NULL;
+        FileCost most = { 0 };
+        for (const Setting *item = NULL; (item = setting_item(list, item));)
+                for (const FileCost *cost = l->costs; cost < l->costs + COUNT_OF(l->costs); cost++)
+                        if (cost->bytes > most.bytes && is_absence_file_read(l, item, cost->file))
+                                most = *cost;
+        return most.file;
+}
+
+/* ---- the refusal ------------------------------------------------------------------------------------------------- */
+
+const char *memory_shortage_text(Text file, Arena *arena)
+{
+        static const struct {
+                const char *suffix, *subject, *remedy;
+        } KINDS[] = {
+                { ".ics", "the calendar", "export a shorter period" },
+                { ".csv", "the table", "remove rows" },
+                { ".conf", "the configuration", "remove settings from this file" },
+                { ".d", "the configuration", "remove settings from this folder" },
+                { "", "the file", "use a smaller one" },
+        };
+        const Text name = arena_lower(arena, file);
+        size_t kind = 0;
+        while (kind + 1 < COUNT_OF(KINDS) && !text_ends(name, text_from(KINDS[kind].suffix)))
+                kind++;
+        return arena_textf(arena, "%s is too large for the memory limit of %lld MiB; raise the limit, or %s",
+                           KINDS[kind].subject, (long long)(memory_limit() >> 20), KINDS[kind].remedy)
+                .data;
+}
+
+void loader_report_shortage(Loader *l)
+{
+        const Text file = costliest_file(l);
+        const char *advice =
+                is_reload(l) ? ". A reload holds the old and the new configuration; a restart needs less" : "";
+        report_error(l->report, file, 0, "%s%s", memory_shortage_text(file, l->scratch), advice);
+}
+
+/* ---- room to run ------------------------------------------------------------------------------------------------- */
+
+static size_t growth(size_t before, size_t after)
+{
+        return after > before ? after - before : 0;
+}
+
+/* Returns what the service will allocate for this configuration, beyond what it holds for the running one. */
+static size_t service_bytes(const Loader *l)
+{
+        static const Config NONE;
+        const Config *config = l->config, *running = is_reload(l) ? l->purpose.running : &NONE;
+        return KNOWN_PEOPLE_COPIES * config->known_people.len + EDITION_COPIES * config->edition.files.len +
+               SOURCE_SERVICE_BYTES * config->source_count +
+               ABSENCE_SERVICE_BYTES * growth(running->absences.count, config->absences.count);
+}
+
+bool loader_leaves_room(Loader *l)
+{
+        for (const Setting *source = l->tree->sections[SECTION_SOURCE]->first; source; source = source->next)
+                cost_add(l, source->file, SOURCE_SERVICE_BYTES);
+        const size_t needed = service_bytes(l);
+        if (arena_bytes(l->arena) + needed < SMALL_CONFIG_BYTES)
+                return true;
+        if (is_reload(l))
+                return memory_fits_with_threads(needed, 0, arena_bytes(l->scratch));
+        return memory_fits_with_threads(needed + SERVICE_START_BYTES, SERVICE_THREADS, arena_bytes(l->scratch));
+}
