@@ -2,8 +2,10 @@
 #include <stdio.h>
 
 #include "base/clock.h"
+#include "case/quiet.h"
 #include "outbox/outbox.h"
 #include "outbox/problem_log.h"
+#include "outbox/resend.h"
 #include "outbox/sync.h"
 #include "query/query.h"
 #include "store/cases.h"
@@ -142,6 +144,13 @@ static int failed_syncs_add(Txn *tx, GivenUp *found)
         return MIN_OF(count, 0);
 }
 
+/* An entry follows its list, and a summary's lines go into the next one. */
+static bool is_followed_up(const Delivery *row)
+{
+        const bool is_summary = row->message == MESSAGE_LIST && list_kind(row, NULL) == LIST_OF_SUMMARY;
+        return row->list > 0 || is_summary || delivery_awaits_resend(row);
+}
+
 GivenUp query_given_up(Session *session, WallTime now, GivenUp last)
 {
         const MonoTime began = clock_mono();
@@ -154,7 +163,7 @@ GivenUp query_given_up(Session *session, WallTime now, GivenUp last)
         int count = store_deliveries_given_up(tx.store, given_up_since(&tx), LOOKED_AT_MAX, arena, &rows);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
-                bool has_ended = rows[i].list > 0 || !recipient_exists(&tx, &rows[i]); /* an entry follows its list */
+                bool has_ended = is_followed_up(&rows[i]) || !recipient_exists(&tx, &rows[i]);
                 rows[i].state = DELIVERY_PENDING;
                 if (!has_ended)
                         r = delivery_has_ended(&tx, &rows[i], &has_ended);

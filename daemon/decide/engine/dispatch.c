@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "jobs/jobs.h"
+#include "outbox/alert_wait.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -52,6 +53,9 @@ static int fetched_of_subject(Txn *tx, Delivery *row, Subject *s)
                 return MIN_OF(r, 0);
         if (!is_line && wall_before(tx->now, there))
                 return outbox_postpone(tx, row, there);
+        r = c && !list_is_of_morning(outbox_list_kind(tx, s, c, row)) ? alert_wait_apply(tx, &s->scene, &s->c, row) : 0;
+        if (r != 0)
+                return MIN_OF(r, 0);
         row->next_at = there;
         r = outbox_rate_limit(tx, s, c, row);
         if (r < 0 || row->list > 0)

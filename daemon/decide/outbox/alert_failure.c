@@ -1,6 +1,8 @@
 #include "outbox/alert_failure.h"
 
+#include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/resend.h"
 #include "store/outbox.h"
 
 enum {
@@ -37,12 +39,6 @@ static bool notice_is_failing_on_last_channel(const Txn *tx, const Delivery *not
         return wall_is_set(carrier.first_tried_at) && !outbox_next_channel(tx, &carrier);
 }
 
-static bool is_same_host(const Txn *tx, const Delivery *a, const Delivery *b)
-{
-        const Channel *first = config_channel(tx->config, a->channel), *second = config_channel(tx->config, b->channel);
-        return first && second && text_equal(first->target, second->target);
-}
-
 bool alert_failure_notice_is_redundant(const Txn *tx, const Delivery *notice)
 {
         Delivery *rows;
@@ -51,7 +47,8 @@ bool alert_failure_notice_is_redundant(const Txn *tx, const Delivery *notice)
                 const Delivery *alert = &rows[i];
                 if (!is_owner_alert(alert->message, alert->why) || alert->epoch != notice->epoch)
                         continue;
-                const bool shares_host = alert->state == DELIVERY_PENDING && is_same_host(tx, alert, notice);
+                const bool will_be_tried = alert->state == DELIVERY_PENDING || delivery_awaits_resend(alert);
+                const bool shares_host = will_be_tried && outbox_is_same_host(tx, alert, notice);
                 if (alert->state == DELIVERY_ACCEPTED || (shares_host && notice_is_failing_on_last_channel(tx, notice)))
                         return true;
         }

@@ -48,6 +48,12 @@ WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy
         return hours_next_open(&reader->hours, reader->zone, t);
 }
 
+bool outbox_is_same_host(const Txn *tx, const Delivery *a, const Delivery *b)
+{
+        const Channel *first = config_channel(tx->config, a->channel), *second = config_channel(tx->config, b->channel);
+        return first && second && text_equal(first->target, second->target);
+}
+
 int outbox_list_load(Txn *tx, int64_t number, ListSight *ret)
 {
         static const int says[DELIVERY_STATE_MAX] = {

@@ -3,6 +3,7 @@
 #include "case/delivery_key.h"
 #include "cluster/cluster.h"
 #include "config/team_channel.h"
+#include "outbox/alert_wait.h"
 #include "outbox/channel_problem.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
@@ -23,7 +24,7 @@ typedef struct Queueing {
         Delivery row;
         const Channel *channel;
         ListKind list_kind; /* The kind of grouped notification that the message would join. */
-        /* It will not go to the recipient that it names. dispatch_row() forwards or drops it later. */
+        /* It will not go now to the recipient that it names. dispatch_row() sends, forwards or drops it later. */
         bool is_diverted;
 } Queueing;
 
@@ -203,12 +204,26 @@ static bool will_be_diverted(Txn *tx, const Queueing *q)
         return recipient_address(tx, &after, row, at).handling != HANDLING_SEND;
 }
 
+/* Returns 1 if the message is a step that an outage would let overtake the owner's alert, and has been postponed. */
+static int queue_wait_for_alert(Txn *tx, Queueing *q)
+{
+        if (!q->c || wall_is_set(q->c->told_at) || list_is_of_morning(q->list_kind))
+                return 0;
+        Case c = *q->c;
+        return alert_wait_apply(tx, &q->subject->scene, &c, &q->row);
+}
+
 /* Applies the rate limits and the daily lists. Afterwards, row.list says whether the message has joined a list. */
 static int queue_group(Txn *tx, Queueing *q)
 {
         q->is_diverted = will_be_diverted(tx, q);
         if (q->is_diverted)
                 return 0;
+
+        const int r = queue_wait_for_alert(tx, q);
+        q->is_diverted = r > 0;
+        if (r != 0)
+                return MIN_OF(r, 0);
 
         /* An entry of a morning's list joins it now, because the list might leave before the entry is looked at again. */
         const bool is_due = !wall_before(tx->now, q->row.due_at);

@@ -59,7 +59,8 @@ static const char *case_drop_reason(const Txn *tx, const Case *c, const Delivery
         if (kind == MESSAGE_WIN_UNDONE ? text_is(c->outcome, outcome_text(OUTCOME_RECOVERED))
                                        : delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))
                 return "the outcome has changed";
-        if (case_is_lost(c) ? kind == MESSAGE_LOSS_UNDONE : kind == MESSAGE_LOST && row->attempts > 0)
+        const bool is_retry = row->attempts > 0 || delivery_is_held_up_by_outage(row);
+        if (case_is_lost(c) ? kind == MESSAGE_LOSS_UNDONE : kind == MESSAGE_LOST && is_retry)
                 return "the outcome has changed"; /* A retry must not follow its own correction. */
         if (kind == MESSAGE_ALERT_FAILED && alert_failure_notice_is_redundant(tx, row))
                 return "the alert has been accepted, or will arrive as soon as this";

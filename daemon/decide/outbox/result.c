@@ -13,6 +13,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
+#include "outbox/resend.h"
 #include "outbox/state.h"
 #include "outbox/sync.h"
 #include "store/cases.h"
@@ -96,6 +97,7 @@ static int fallback_enqueue(Txn *tx, Delivery *row)
         other.attempts = other.fate.code = 0;
         other.detail = TEXT_NONE;
         other.fell_over = false;
+        other.obstacle = OBSTACLE_NONE;
         if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* The next channel has its own rate limit. */
                 other.hold = HOLD_UNASKED;
         channels_expect(tx->channels, other.channel, tx->now);
@@ -247,7 +249,7 @@ static int fallback_start_and_report(Txn *tx, Delivery *row, bool is_of_target, 
                 return r;
         if (channel_is_blocked_by_auth_or_quota(tx, row))
                 r = delivery_problem_report(
-                        tx, row, true, arena_join(tx->arena, TEXT("it is blocked, its messages stay queued: "), words));
+                        tx, row, true, arena_join(tx->arena, TEXT("it is blocked: "), words));
         else if (tried.us < SPAN_MINUTE.us && row->fate.is_rejection)
                 r = failure_report(tx, row, is_of_target);
         else
@@ -291,6 +293,12 @@ static Span retry_time_left(const Txn *tx, Delivery *row, const Channel *channel
                                                          : wall_since(wall_add(row->first_tried_at, limit), tx->now);
 }
 
+static int delivery_give_up(Txn *tx, Delivery *row, const Channel *channel, bool is_of_target)
+{
+        const int r = resend_plan(tx, row, channel);
+        return r < 0 ? r : outbox_fail(tx, row, is_of_target, false);
+}
+
 static int temporary_failure_record(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         const Fate *fate = &row->fate;
@@ -299,7 +307,7 @@ static int temporary_failure_record(Txn *tx, Delivery *row, const Channel *chann
                 return store_delivery_save(tx->store, row);
         }
         if (retry_time_left(tx, row, channel).us <= 0)
-                return outbox_fail(tx, row, fate->is_of_target, false);
+                return delivery_give_up(tx, row, channel, fate->is_of_target);
         Span tried = wall_since(tx->now, row->first_tried_at);
         Span delay = fate->is_rejection ? retry_delay_after_rejection(row->attempts, tried, delivery_chance(row))
                                         : retry_delay(row->attempts, fate->retry_after, delivery_chance(row));
@@ -318,7 +326,7 @@ static int delivery_defer_or_fail(Txn *tx, Delivery *row, bool is_of_target, Spa
                                            : TEXT("not tried yet: earlier messages to this recipient are waiting");
         Span left = retry_time_left(tx, row, channel);
         if (left.us <= 0)
-                return outbox_fail(tx, row, is_of_target, false);
+                return delivery_give_up(tx, row, channel, is_of_target);
         return retry_schedule(tx, row, channel, is_of_target, (Span){ MIN_OF(left.us, delay.us) });
 }
 

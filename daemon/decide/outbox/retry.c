@@ -24,8 +24,7 @@ int outbox_enable_channel(Session *session, Text channel, Text recipient)
         return r < 0 ? r : session_reload(session, STALE_ADDRESSES);
 }
 
-/* Returns the delivery's own channel or, if it had none or that was removed, the recipient's first working channel. */
-static const Channel *retry_channel(const Txn *tx, const Delivery *row)
+const Channel *outbox_retry_channel(const Txn *tx, const Delivery *row)
 {
         const Channel *own = config_channel(tx->config, row->channel);
         return own ? own : outbox_first_channel(tx, row);
@@ -45,16 +44,16 @@ static int delivery_move_to_channel(Txn *tx, Delivery *row, Text channel)
         return r <= 0 ? r : outbox_drop(tx, &old, arena_join(tx->arena, TEXT("retried on channel "), channel));
 }
 
-static int row_requeue(Txn *tx, Delivery *row)
+int outbox_requeue(Txn *tx, Delivery *row)
 {
-        const Channel *channel = retry_channel(tx, row);
+        const Channel *channel = outbox_retry_channel(tx, row);
         const Text name = channel ? channel->name : row->channel;
         row->state = DELIVERY_PENDING;
         row->next_at = tx->now;
         row->first_tried_at = row->ended_at = WALL_NONE;
         row->list = 0;
         row->fell_over = false;
-        row->obstacle = OBSTACLE_NONE;
+        row->obstacle = row->obstacle == OBSTACLE_OUTAGE ? OBSTACLE_RESENT : OBSTACLE_NONE;
         channels_expect(tx->channels, name, tx->now);
         int r = text_equal(name, row->channel) ? store_delivery_save(tx->store, row)
                                                : delivery_move_to_channel(tx, row, name);
@@ -70,7 +69,7 @@ int outbox_retry(Session *session, int64_t delivery, WallTime now)
         if (r >= 0)
                 r = store_delivery_load(tx.store, delivery, tx.arena, &row);
         if (r >= 0)
-                r = row.state == DELIVERY_FAILED ? row_requeue(&tx, &row) : -EINVAL;
+                r = row.state == DELIVERY_FAILED ? outbox_requeue(&tx, &row) : -EINVAL;
         return cluster_end(&tx, r);
 }
 
@@ -84,7 +83,7 @@ static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, R
                 pending.state = DELIVERY_PENDING;
                 if (pending.list > 0) /* An entry is retried with its list. */
                         continue;
-                const Channel *channel = retry_channel(tx, &pending);
+                const Channel *channel = outbox_retry_channel(tx, &pending);
                 if (only_channel.data && pending.channel.len == 0 &&
                     !(channel && text_equal(channel->name, only_channel)))
                         continue;
@@ -97,7 +96,7 @@ static int page_requeue(Txn *tx, Text only_channel, Delivery *rows, int count, R
                 if (r < 0 || skips)
                         continue;
                 channels_probe_now(tx->channels, channel->name);
-                r = row_requeue(tx, &rows[i]);
+                r = outbox_requeue(tx, &rows[i]);
                 counts->queued += rows[i].state == DELIVERY_PENDING;
         }
         return r;

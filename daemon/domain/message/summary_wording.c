@@ -76,6 +76,7 @@ static Text miss_text(const Facts *entry, const FollowUp *work, Arena *arena)
                 [MISS_TAKEN_OVER] = PHRASE("taken over from %who%"),
                 [MISS_AWAY] = PHRASE("was away then"),
                 [MISS_DAY_OFF] = PHRASE("had a day off"),
+                [MISS_ALERT_DELAYED] = PHRASE("the alert did not arrive in time"),
         };
         const Occasion *o = &entry->occasion;
         if (!o->missed_work)

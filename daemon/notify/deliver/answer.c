@@ -160,7 +160,7 @@ static Text timeout_words(const Reply *a, const Channel *channel, Arena *arena)
         long long seconds = (a->took.us + 500000) / 1000000;
         if (a->was_greeted)
                 return arena_textf(arena, "no reply within %lld s%s", seconds,
-                                   a->was_sent ? ": it may have arrived" : "");
+                                   a->was_sent ? DETAIL_MAY_HAVE_ARRIVED : "");
         return arena_textf(arena, "no connection within %lld s (timeout of channel \"" TEXT_F "\": %lld s)", seconds,
                            TEXT_ARG(channel->name), (long long)channel->timeout.us / 1000000);
 }
@@ -245,7 +245,7 @@ static Text fault_words(const Reply *a, const Channel *channel, Arena *arena)
                 return timeout_words(a, channel, arena);
         case FAULT_LOST:
                 return arena_textf(arena, "the connection was lost before a reply%s",
-                                   a->was_sent ? ": it may have arrived" : "");
+                                   a->was_sent ? DETAIL_MAY_HAVE_ARRIVED : "");
         case FAULT_GARBAGE:
                 return channel->is_smtp ? TEXT("the reply is not SMTP") : TEXT("the reply is not HTTP");
         case FAULT_OTHER:

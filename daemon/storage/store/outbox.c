@@ -231,7 +231,8 @@ int store_former_owner_notices_waiting(Store *store, WallTime now, Arena *arena,
 STATEMENT(SQL_DELIVERY_TRIED, KEYED,
           "SELECT {delivery} FROM delivery WHERE number"
           AMONG("SELECT number FROM delivery WHERE " IS_PENDING " AND channel = ? AND next_at IS NOT NULL "
-                "ORDER BY next_at LIMIT 512") " AND first_tried_at IS NOT NULL ORDER BY next_at, number LIMIT 1");
+                "ORDER BY next_at LIMIT 512") " AND first_tried_at IS NOT NULL "
+          "ORDER BY obstacle = " N_OBSTACLE_ALERT ", next_at, number LIMIT 1");
 
 int store_delivery_tried(Store *store, Text channel, Arena *arena, Delivery *ret)
 {
@@ -267,11 +268,12 @@ static void alert_state_merge(const Delivery *d, AlertState *best, WallTime *tol
 ROW_TYPE(ALERT, "alert", Delivery, { OF(Delivery, state) }, { OF(Delivery, next_at) }, { OF(Delivery, ended_at) },
          { OF(Delivery, fell_over) }, { OF(Delivery, list) });
 STATEMENT(SQL_ALERT, KEYED,
-          "SELECT {alert} FROM delivery WHERE case_number = ? AND epoch = ? AND " IS_OWNER_ALERT " "
-          "AND state <> " N_DELIVERY_DROPPED, .rows = &ALERT,
+          "SELECT {alert} FROM delivery WHERE case_number = ? AND epoch = ? AND state <> " N_DELIVERY_DROPPED " "
+          "AND (" IS_OWNER_ALERT " OR +rung > 0 AND why = " N_RECIPIENT_OWNER " AND +state = " N_DELIVERY_ACCEPTED ")",
+          .rows = &ALERT,
           PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));
 
-/* An alert that waits on a list has the state of that list. */
+/* An alert that waits on a list has the state of that list. A reminder that has reached the owner counts as their alert. */
 int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret, WallTime *ret_told_at)
 {
         Delivery *rows;
@@ -380,4 +382,26 @@ int store_deliveries_retryable(Store *store, Text channel, int64_t after_row, si
 {
         return rows_find(store->db, &SQL_DELIVERIES_RETRYABLE,
                          VALUES(V_TEXT(channel), V_INTEGER(after_row), V_LIMIT(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_DELIVERIES_AWAITING_RESEND, SCAN,
+          FAILED_ON_ALL_CHANNELS "AND obstacle = " N_OBSTACLE_OUTAGE " AND list = 0 AND +number > ? "
+          "ORDER BY +number LIMIT ?");
+
+int store_deliveries_awaiting_resend(Store *store, int64_t after_row, size_t limit, Arena *arena, Delivery **ret_rows)
+{
+        return rows_find(store->db, &SQL_DELIVERIES_AWAITING_RESEND, VALUES(V_INTEGER(after_row), V_LIMIT(limit)), arena,
+                         ret_rows);
+}
+
+STATEMENT(SQL_CHANNEL_HAS_PROBE, SCAN,
+          "SELECT 1 FROM delivery WHERE " IS_PENDING " AND channel = ?1 AND next_at <= ?3 AND " ANY_OR("recipient", "?2") " "
+          "AND obstacle <> " N_OBSTACLE_ALERT " LIMIT 1");
+
+int store_channel_has_probe(Store *store, Text channel, Text recipient, WallTime until)
+{
+        int64_t found;
+        const int r = number_find(store->db, &SQL_CHANNEL_HAS_PROBE,
+                                  VALUES(V_TEXT(channel), V_TEXT(recipient), V_TIME(until)), 0, &found);
+        return r < 0 ? r : found > 0;
 }

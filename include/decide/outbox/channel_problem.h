@@ -17,6 +17,16 @@ bool is_channel_problem(const ProblemType *type);
 int channel_problem_begin(Txn *tx, ProblemRow key, bool has_lasted) MUST_CHECK;
 /* Records the problem that none of the recipient's channels works for this message. */
 int unreachable_person_problem_begin(Txn *tx, const Delivery *row) MUST_CHECK;
+
+typedef enum FailureScope {
+        FAILURE_NONE,
+        FAILURE_OF_RECIPIENT, /* The channel fails for this recipient, and may work for others. */
+        FAILURE_OF_CHANNEL,   /* The channel or its host fails for everybody. */
+} FailureScope;
+
+/* Returns the FailureScope of the open problems that affect the message's channel and recipient, or a negative errno. */
+int channel_failure_scope(Txn *tx, const Delivery *row) MUST_CHECK;
+
 /* Ends the problems that the accepted delivery disproves. If `accepted` is NULL, the host has merely responded, and
  * only its own problem ends. */
 int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accepted) MUST_CHECK;

@@ -37,6 +37,12 @@ int outbox_defer(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 /* Its channel is no longer in the configuration. */
 int outbox_channel_removed(Txn *tx, Delivery *row) MUST_CHECK;
 
+/* retry.c */
+/* Returns the delivery's own channel or, if it had none or that was removed, the recipient's first working channel. */
+const Channel *outbox_retry_channel(const Txn *tx, const Delivery *row);
+/* Makes a failed delivery pending on that channel. It stays failed if it has been tried there already. */
+int outbox_requeue(Txn *tx, Delivery *row) MUST_CHECK;
+
 /* overtaken.c */
 int outbox_find_thread(Txn *tx, const Delivery *row, Text *ret) MUST_CHECK; /* see Subject.thread */
 /* Messages in chats that speak of how it was before this event say how it is now. */

@@ -7,6 +7,7 @@
         X(JOB_RETENTION, RETENTION_JOB)         \
         X(JOB_ERASURE_JOURNAL, ERASURE_JOURNAL_JOB) \
         X(JOB_SYNC, SYNC_JOB)                   \
+        X(JOB_RESEND, RESEND_JOB)               \
         X(JOB_SWEEP, SWEEP_JOB)                 \
         X(JOB_RECHECK, RECHECK_JOB)             \
         X(JOB_ROSTER, ROSTER_JOB)               \

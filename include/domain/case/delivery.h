@@ -106,12 +106,16 @@ static inline bool fate_has_error_status(const Fate *fate)
         return fate->code >= 400;
 }
 
-/* Why a message did not reach the customer's address. Stored. */
+/* Why a message did not reach its recipient, or did not at first. Stored. */
 typedef enum Obstacle {
         OBSTACLE_NONE,
         OBSTACLE_NO_ADDRESS, /* none that is valid, or one of the staff's */
         OBSTACLE_STOPPED,
         OBSTACLE_BOUNCED,
+        /* Those above concern the customer's address, and the following only messages to staff. */
+        OBSTACLE_OUTAGE, /* It has failed in an outage, and will be resent: see outbox/resend.h. */
+        OBSTACLE_RESENT, /* It has been queued again after that. */
+        OBSTACLE_ALERT,  /* It waits, or has waited, for the owner's alert: see outbox/alert_wait.h. */
         OBSTACLE_MAX,
 } Obstacle;
 
@@ -191,6 +195,30 @@ static inline void delivery_restart(Delivery *d, WallTime now)
         d->attempts = d->fate.code = 0;
         d->fell_over = false;
         d->detail = TEXT_NONE;
+}
+
+/* Ends the detail of an attempt whose reply was lost. */
+#define DETAIL_MAY_HAVE_ARRIVED ": it may have arrived"
+
+/* Lets a message that was held up join a grouped notification. One that may have arrived stays single, and so keeps
+ * the ID by which its receiver recognises a repeat. */
+static inline void delivery_allow_grouping(Delivery *d)
+{
+        if (d->message == MESSAGE_LIST || text_ends(d->detail, TEXT(DETAIL_MAY_HAVE_ARRIVED)))
+                return;
+        d->attempts = 0;
+        d->hold = HOLD_UNASKED;
+}
+
+/* Returns whether an outage has delayed the message, directly or through the owner's alert. */
+static inline bool delivery_is_held_up_by_outage(const Delivery *d)
+{
+        return d->obstacle == OBSTACLE_OUTAGE || d->obstacle == OBSTACLE_RESENT || d->obstacle == OBSTACLE_ALERT;
+}
+
+static inline WallTime delivery_decided_at(const Delivery *d)
+{
+        return wall_add(d->due_at, d->late);
 }
 
 /* Of a message about a follow-up: it is for the person responsible, not for their manager. */

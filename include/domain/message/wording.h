@@ -44,6 +44,7 @@ typedef enum MissReason {
         MISS_TAKEN_OVER,
         MISS_AWAY,
         MISS_DAY_OFF,
+        MISS_ALERT_DELAYED,
 } MissReason;
 
 typedef struct MissContext {

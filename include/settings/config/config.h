@@ -97,6 +97,7 @@ typedef struct Channel {
         Span timeout;
         Span patience; /* how long a temporary failure may last before the person's next channel is tried */
         Span give_up;  /* how long it is retried at all */
+        bool states_give_up; /* That is not the default, so a failed message is not resent after the outage. */
         const struct Channel *original; /* of the customers' copy, which shares its limits; else NULL */
 } Channel;
 

@@ -63,6 +63,11 @@ int store_deliveries_given_up(Store *store, WallTime since, size_t limit, Arena 
  * no channel always match. */
 int store_deliveries_retryable(Store *store, Text channel, int64_t after_row, size_t limit, Arena *arena,
                                Delivery **ret_rows) MUST_CHECK;
+/* Lists those of them that have OBSTACLE_OUTAGE and are on no list. */
+int store_deliveries_awaiting_resend(Store *store, int64_t after_row, size_t limit, Arena *arena,
+                                     Delivery **ret_rows) MUST_CHECK;
+/* Returns 1 if a message will be tried on this channel by `until`, and otherwise 0. An absent recipient matches all. */
+int store_channel_has_probe(Store *store, Text channel, Text recipient, WallTime until) MUST_CHECK;
 
 /* These prefetch what adding deliveries to this case, or saving this delivery, will look up; see store_ask_ahead(). */
 void store_delivery_add_prefetch(Store *store, int64_t case_number);

@@ -15,7 +15,8 @@ static bool is_put_by(const Case *c, const Delivery *row)
 }
 
 /* Responses that have waited in Kafka for longer than max_age come in their hundreds, so their escalation steps are grouped
- * even without `quiet`. So are those of the younger responses behind them, while that lasts. */
+ * even without `quiet`. So are those of the younger responses behind them, while that lasts, and the messages that an outage
+ * has held up. */
 typedef enum Backlog {
         BACKLOG_NONE,
         BACKLOG_JOINS,
@@ -26,6 +27,8 @@ typedef enum Backlog {
 
 static Backlog backlog_of(const Txn *tx, const Case *c, const Delivery *row)
 {
+        if (delivery_is_held_up_by_outage(row))
+                return BACKLOG_BEGINS;
         if (!c || !delivery_is_of_step(row) || c->measure.is_woken || txn_clock_in_doubt(tx) || wall_before(tx->now, c->opened_at))
                 return BACKLOG_NONE;
         const Span late = row->message == MESSAGE_ALERT ? row->late : wall_since(c->opened_at, c->submitted_at);

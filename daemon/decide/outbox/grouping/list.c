@@ -7,6 +7,7 @@
 #include <errno.h>
 
 #include "case/delivery_key.h"
+#include "outbox/alert_wait.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/recipient.h"
@@ -37,6 +38,15 @@ static int head_entries_read(Txn *tx, const Delivery *list, ListHead *head)
         return daily_summary_collect(tx, list, &head->rows, &head->summary);
 }
 
+/* Returns 1 if the entry has left the list, and otherwise 0. */
+static int entry_check(Txn *tx, const Delivery *list, Subject *s, Delivery *row)
+{
+        const int r = outbox_readdress(tx, s, row, tx->now);
+        if (r != 0 || list_is_of_morning(list_kind(list, NULL)))
+                return r;
+        return alert_wait_apply(tx, &s->scene, &s->c, row);
+}
+
 static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret)
 {
         *ret = (ListHead){ .there_at = WALL_NEVER };
@@ -52,7 +62,7 @@ static int head_read(Txn *tx, const Delivery *list, Arena *memory, ListHead *ret
                 if (r == -ENOENT)
                         r = outbox_drop(tx, row, TEXT_NONE) ?: 1;
                 else if (r >= 0 && ret->summary.lines == 0) /* a summary's lines have been checked */
-                        r = outbox_readdress(tx, s, row, tx->now);
+                        r = entry_check(tx, list, s, row);
                 else if (r >= 0)
                         r = daily_summary_describe(tx, s, row);
                 ret->has_shrunk |= r > 0;

@@ -4,6 +4,7 @@
 #include "case/daily_summary.h"
 #include "outbox/recipient.h"
 #include "store/events.h"
+#include "store/outbox.h"
 
 enum {
         SATURDAY = 5 /* as in Civil.weekday */
@@ -103,6 +104,33 @@ static MissContext work_explain(Txn *tx, const Subject *s, const FollowUp *work,
         return miss.assignee ? miss_explain(tx, s, &miss, reader) : (MissContext){ MISS_UNEXPLAINED };
 }
 
+/* Returns 1 if the owner's alert is undelivered, or if a failing channel has left them less than least_notice. */
+static int alert_was_delayed(Txn *tx, const Subject *s)
+{
+        AlertState alert;
+        WallTime told_at;
+        const int r = store_alert_state(tx->store, s->c.number, s->c.epoch, &alert, &told_at);
+        if (r < 0 || alert == ALERT_NONE)
+                return r;
+        if (alert == ALERT_GIVEN_UP && !wall_is_set(s->c.told_at))
+                return 1;
+
+        const WallTime missed_at = call_missed_at(&s->c, tx->now);
+        if (wall_is_set(s->c.told_at))
+                told_at = s->c.told_at;
+        if (!wall_before(missed_at, ladder_delay_from(&s->scene, s->policy->least_notice, told_at)))
+                return 0;
+
+        Delivery *rows;
+        const int count = store_deliveries(tx->store, &(DeliveryFilter){ s->c.number }, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const bool is_alert = is_owner_alert(rows[i].message, rows[i].why) && rows[i].epoch == s->c.epoch;
+                if (is_alert && (rows[i].fell_over || delivery_is_held_up_by_outage(&rows[i])))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
 int miss_context_describe(Txn *tx, Subject *s, const Person *reader)
 {
         EventRow *newest;
@@ -117,5 +145,11 @@ int miss_context_describe(Txn *tx, Subject *s, const Person *reader)
                 contexts[i] = work_explain(tx, s, &work.items[i], reader, history);
         s->occasion.missed_work = contexts;
         s->occasion.missed_call = work_explain(tx, s, NULL, reader, history);
-        return 0;
+        if (s->occasion.missed_call.reason != MISS_UNEXPLAINED || !work_or_first_contact_is_overdue(&s->c, NULL, tx->now))
+                return 0;
+
+        const int r = alert_was_delayed(tx, s);
+        if (r > 0)
+                s->occasion.missed_call.reason = MISS_ALERT_DELAYED;
+        return MIN_OF(r, 0);
 }

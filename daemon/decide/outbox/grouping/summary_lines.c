@@ -191,8 +191,9 @@ int summary_miss_is_reported(Txn *tx, const Case *c, Text reader)
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
                 const bool is_theirs = text_equal(row->recipient, reader) || text_equal(row->instead_of, reader);
-                const bool is_on_its_way = row->state == DELIVERY_PENDING && row->list == 0 &&
-                                           delivery_is_of_step(row) && !wall_before(tx->now, row->due_at);
+                const bool is_held = wall_before(tx->now, row->due_at) || row->obstacle == OBSTACLE_ALERT;
+                const bool is_on_its_way =
+                        row->state == DELIVERY_PENDING && row->list == 0 && delivery_is_of_step(row) && !is_held;
                 const bool has_arrived =
                         row->state == DELIVERY_ACCEPTED && !wall_before(row->ended_at, case_call_by(c));
                 const bool is_escalation = row->why != RECIPIENT_OWNER &&

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "cluster/cluster.h"
+#include "outbox/resend.h"
 #include "outbox/state.h"
 #include "outbox/sync.h"
 
@@ -131,6 +132,33 @@ int unreachable_person_problem_begin(Txn *tx, const Delivery *row)
         return r < 0 || !is_digest ? r : hints_send_weekly_summary(tx);
 }
 
+static FailureScope problem_scope(const Txn *tx, const ProblemRow *problem, const Delivery *row)
+{
+        const Channel *channel = config_channel(tx->config, row->channel);
+        if (!channel || !row_is_channel_problem(problem))
+                return FAILURE_NONE;
+        if (text_is(problem->kind, "host"))
+                return text_equal(problem->subject, host_text(channel->target)) ? FAILURE_OF_CHANNEL : FAILURE_NONE;
+        if (!text_is(problem->kind, "channel") || !text_equal(problem->subject, channel->name))
+                return FAILURE_NONE;
+        if (problem->item.len == 0)
+                return FAILURE_OF_CHANNEL;
+        return text_equal(problem->item, row->recipient) ? FAILURE_OF_RECIPIENT : FAILURE_NONE;
+}
+
+int channel_failure_scope(Txn *tx, const Delivery *row)
+{
+        ProblemRow *problems = NULL;
+        const int count = store_problems(tx->store, tx->arena, &problems);
+        if (count < 0)
+                return count;
+
+        FailureScope widest = FAILURE_NONE;
+        for (int i = 0; i < count; i++)
+                widest = MAX_OF(widest, problem_scope(tx, &problems[i], row));
+        return (int)widest;
+}
+
 static bool problem_is_disproved(const ProblemRow *row, const Channel *channel, const Delivery *accepted)
 {
         if (text_is(row->kind, "host") || !accepted)
@@ -215,6 +243,8 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                                               (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
                 row->detail = arena_join(tx->arena, row->detail, missed_problems_text(tx, row, rows, count));
                 r = recovery_report(tx, channel, row);
+                if (r >= 0)
+                        r = resend_wake(tx);
         }
         outbox_set_may_have_problems(tx->writer->outbox, has_others || r < 0);
         return MIN_OF(r, 0);

@@ -142,6 +142,12 @@ static Text target_make(Loader *l, const Channel *channel)
         return arena_lower(l->arena, origin);
 }
 
+static bool setting_is_stated(const Setting *group, const char *name)
+{
+        const Setting *setting = setting_get(group, name);
+        return setting && !setting->is_default;
+}
+
 static void channel_read(Loader *l, Setting *group, Channel *channel)
 {
         *channel = (Channel){
@@ -156,6 +162,7 @@ static void channel_read(Loader *l, Setting *group, Channel *channel)
                 .timeout = setting_span(group, "timeout"),
                 .patience = setting_span(group, "patience"),
                 .give_up = setting_span(group, "give_up"),
+                .states_give_up = setting_is_stated(group, "give_up"),
                 .rate_messages = (int)setting_integer(setting_get(group, "rate_limit"), "messages"),
                 .rate_window = setting_span(setting_get(group, "rate_limit"), "per"),
                 .proxy = loader_proxy(l, group),
