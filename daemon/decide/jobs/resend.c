@@ -14,7 +14,7 @@ enum {
 /* One pass over the waiting messages, which may take several transactions. */
 typedef struct ResendPass {
         int64_t after_row;
-        bool has_waiting;   /* A message that the pass has seen still waits. */
+        bool has_waiting;    /* A message that the pass has seen still waits. */
         bool probes_at_once; /* A start or a reload may have fixed the channel. */
 } ResendPass;
 

@@ -16,9 +16,9 @@ enum {
 
 static bool is_step_after_alert(const Txn *tx, const Delivery *row)
 {
-        const bool is_reminder_or_escalation = row->message == MESSAGE_REMINDER || row->message == MESSAGE_HELP_NEEDED ||
-                                               row->message == MESSAGE_HELP_TOLD ||
-                                               row->message == MESSAGE_WINDOW_MISSED;
+        const bool is_reminder_or_escalation =
+                row->message == MESSAGE_REMINDER || row->message == MESSAGE_HELP_NEEDED ||
+                row->message == MESSAGE_HELP_TOLD || row->message == MESSAGE_WINDOW_MISSED;
         return is_reminder_or_escalation && delivery_is_of_step(row) && txn_recipient(tx, row);
 }
 

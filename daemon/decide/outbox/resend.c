@@ -42,7 +42,8 @@ int resend_wake(Txn *tx)
         const int r = resend_due_load(tx, &due_at);
         if (r < 0 || !wall_is_set(due_at))
                 return r;
-        return resend_due_save(tx, tx->now);
+        const int saved = resend_due_save(tx, tx->now);
+        return saved < 0 ? saved : 1;
 }
 
 /* ---- which messages ---------------------------------------------------------------------------------------------- */
@@ -111,6 +112,8 @@ int resend_plan(Txn *tx, Delivery *row, const Channel *channel)
 static bool is_later_step_for_same_person(const Delivery *other, const Delivery *row)
 {
         if (!delivery_is_of_step(other) || other->epoch != row->epoch || other->row <= row->row)
+                return false;
+        if (other->list > 0) /* A line of a list says less. */
                 return false;
         if (!text_equal(other->recipient, row->recipient) || delivery_is_same_notification(other, row))
                 return false;

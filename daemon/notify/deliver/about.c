@@ -277,7 +277,9 @@ static const Zone *zone_of(const About *about)
 
 static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
 {
-        Hold hold = delivery_hold(d);
+        /* The minute for which a backlog is gathered does not explain a delay of days. */
+        const Delivery *first = d->about->list ? d->about->list->shown[0] : d;
+        Hold hold = delivery_is_held_up_by_outage(first) && first->hold == HOLD_STORM ? HOLD_NONE : delivery_hold(d);
         const bool is_on_schedule = hold == HOLD_MORNING && d->about->reader && d->about->reader->gets_daily_summary;
         Text link = delivery_link(d, arena);
         return (Facts){

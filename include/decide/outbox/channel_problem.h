@@ -6,6 +6,8 @@
 
 #include "outbox/problem_log.h"
 
+/* Returns "40 minutes" or "3 days". */
+Text outage_duration_text(Arena *arena, Span duration);
 /* Returns the log message that describes this kind of failure. */
 NoticeId channel_problem_notice(FateKind fate, bool is_blocked);
 /* Returns whether this module records problems of this type, which may be NULL. */

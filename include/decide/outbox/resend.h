@@ -26,7 +26,7 @@ int resend_plan(Txn *tx, Delivery *row, const Channel *channel) MUST_CHECK;
  * queued, and otherwise 0. */
 int resend_enqueue(Txn *tx, Delivery *row) MUST_CHECK;
 
-/* Has the waiting messages, if any, checked at once, because a channel works again. */
+/* Has the waiting messages, if any, checked at once, because a channel works again. Returns 1 if any may wait. */
 int resend_wake(Txn *tx) MUST_CHECK;
 
 /* The stored time of the next check; unset if no message waits. */

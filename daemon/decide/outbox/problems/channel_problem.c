@@ -8,6 +8,14 @@
 #include "outbox/sync.h"
 
 #define NOTIFY_EVERY SPAN_HOUR /* the least time between notices of an intermittent failure */
+#define RESEND_NOTICE ". Notifications to staff that have failed meanwhile, and are still needed, are sent again"
+
+Text outage_duration_text(Arena *arena, Span duration)
+{
+        if (duration.us >= span_times(SPAN_HOUR, 2).us)
+                return span_text(arena, duration);
+        return arena_textf(arena, "%lld minutes", (long long)(duration.us / SPAN_MINUTE.us));
+}
 
 NoticeId channel_problem_notice(FateKind fate, bool is_blocked)
 {
@@ -238,13 +246,14 @@ int channel_problems_end(Txn *tx, const Channel *channel, const Delivery *accept
                         text_is(row->kind, "person") ? TEXT("a message has reached them")
                         : row->item.len > 0
                                 ? arena_join(tx->arena, TEXT("it works again for \""), accepted->recipient, TEXT("\""))
-                                : arena_textf(tx->arena, TEXT_F " works again after %lld minutes",
-                                              TEXT_ARG(row->subject),
-                                              (long long)(wall_since(tx->now, row->since).us / SPAN_MINUTE.us));
+                                : arena_join(tx->arena, row->subject, TEXT(" works again after "),
+                                             outage_duration_text(tx->arena, wall_since(tx->now, row->since)));
                 row->detail = arena_join(tx->arena, row->detail, missed_problems_text(tx, row, rows, count));
-                r = recovery_report(tx, channel, row);
+                r = resend_wake(tx);
+                if (r > 0)
+                        row->detail = arena_join(tx->arena, row->detail, TEXT(RESEND_NOTICE));
                 if (r >= 0)
-                        r = resend_wake(tx);
+                        r = recovery_report(tx, channel, row);
         }
         outbox_set_may_have_problems(tx->writer->outbox, has_others || r < 0);
         return MIN_OF(r, 0);
